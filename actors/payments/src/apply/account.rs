@@ -1,0 +1,220 @@
+//! A hotel's own accounts at the bank: their keys, their passes, and the payments that each may affect.
+//!
+//! The server's pass begins one for each account, and does not wait for it.
+
+use contracts::events::{RecordSecurityEntry, SecurityKind};
+use contracts::payments::{
+    AccountPassAdvanced, AccountSecrets, BankAccountId, BankMode, BeginPass, EnterIntent, InvalidField, Pass,
+    PassStep, Refusal, SetBankAccount, reconcile_from,
+};
+use contracts::{scope, staff_may};
+use domain::HotelId;
+use protocol::codec;
+
+use super::T;
+use crate::accounts::Account;
+use crate::state::{ACCOUNTS, BANK, FAILING_ACCOUNTS, PAYMENTS, Record};
+use crate::{Effect, Timer, limits};
+
+/// The longest id of an account, in bytes.
+const ID_BYTES_MAX: usize = 64;
+/// The passes that begin in one second, so that mails do not wait behind all of them.
+const PASSES_PER_SEC: i64 = 4;
+/// The pause after a pass that fails is this doubled for each failure, in seconds.
+const RETRY_SECS: i64 = 5;
+const RETRY_SECS_MAX: i64 = 3600;
+/// For so long after its end, the failures of an account are shown in the status and on the desk's first page, in seconds.
+const NOTICE_SECS: i64 = 180 * 24 * 3600;
+
+pub(super) fn set(turn: &mut T<'_>, request: SetBankAccount) -> Result<(), Refusal> {
+    let SetBankAccount { hotel, keys, sealed_webhook_secret, only_earlier_payments } = request;
+    require_right(turn, hotel)?;
+    let (all, now) = (of_hotel(turn, hotel), turn.now());
+    let current = all.iter().find(|(_, account)| account.ended_at.is_none()).cloned();
+    let kept = current.as_ref().map(|(_, account)| account.secrets.keys.clone());
+    let keys = keys.or(kept).ok_or(Refusal::NoBankAccount)?;
+    if let Some(bank) = turn.get(&BANK, &0).filter(|bank| *bank != keys.mode) {
+        return Err(Refusal::Invalid(InvalidField::KeyMode { server_is_live: bank == BankMode::Live }));
+    }
+    if keys.account.len() > ID_BYTES_MAX {
+        return Err(Refusal::Invalid(InvalidField::SecretKey));
+    }
+    let id = (hotel, keys.account.clone());
+    let stored = turn.get(&ACCOUNTS, &id);
+    if stored.is_none() && all.len() >= limits::ACCOUNTS_MAX {
+        return Err(Refusal::TooManyBankAccounts { limit: limits::ACCOUNTS_MAX as u32 });
+    }
+    // No writes above this line, no refusals below it.
+    let mut account = stored.unwrap_or_else(|| Account {
+        secrets: AccountSecrets { keys: keys.clone(), sealed_webhook_secret: None },
+        ended_at: Some(now),
+        // It may have been entered before, in a period that was lost.
+        compared_until: reconcile_from(None, now),
+        is_set_back: true,
+        pass: None,
+        reconciled_at: None,
+        failures: 0,
+        problem: None,
+    });
+    if account.secrets.keys != keys {
+        // The bank has just accepted them.
+        (account.secrets.keys, account.failures, account.problem) = (keys, 0, None);
+    }
+    if sealed_webhook_secret.is_some() {
+        account.secrets.sealed_webhook_secret = sealed_webhook_secret;
+    }
+    if !only_earlier_payments {
+        if let Some((other, before)) = current.filter(|(other, _)| *other != id) {
+            save(turn, &other, &Account { ended_at: Some(now), ..before });
+        }
+        account.ended_at = None;
+    }
+    begin_pass(turn, id, account, 0);
+    audit(turn, hotel);
+    Ok(())
+}
+
+pub(super) fn remove(turn: &mut T<'_>, hotel: HotelId) -> Result<(), Refusal> {
+    require_right(turn, hotel)?;
+    let current = of_hotel(turn, hotel).into_iter().find(|(_, account)| account.ended_at.is_none());
+    let (id, account) = current.ok_or(Refusal::NoBankAccount)?;
+    // No writes above this line, no refusals below it.
+    let ended = Account { ended_at: Some(turn.now()), ..account };
+    save(turn, &id, &ended);
+    audit(turn, hotel);
+    Ok(())
+}
+
+/// The store changes to this bank. The accounts of any other were for tests.
+pub(super) fn end_other_modes(turn: &mut T<'_>, mode: BankMode) {
+    for (id, account) in turn.first(&ACCOUNTS, usize::MAX) {
+        if account.secrets.keys.mode != mode {
+            turn.remove(&ACCOUNTS, &id);
+            turn.remove(&FAILING_ACCOUNTS, &id);
+        }
+    }
+}
+
+/// The account that new payments of a hotel go to; `None`: the server's.
+pub(super) fn current(turn: &T<'_>, hotel: HotelId) -> Option<BankAccountId> {
+    of_hotel(turn, hotel).into_iter().find(|(_, account)| account.ended_at.is_none()).map(|(id, _)| id)
+}
+
+pub(super) fn of_hotel(turn: &T<'_>, hotel: HotelId) -> Vec<(BankAccountId, Account)> {
+    turn.scan(&ACCOUNTS, &hotel, limits::ACCOUNTS_MAX)
+}
+
+/// Whether the card of `record` has to wait after a loss of data. Its own account may have a lost charge or cancellation, and the
+/// hotel's current one a lost payment by the guest.
+pub(super) fn is_unread(turn: &T<'_>, record: &Record) -> bool {
+    let accounts = record.hotel().map(|hotel| of_hotel(turn, hotel)).unwrap_or_default();
+    accounts.iter().any(|(id, account)| {
+        account.is_set_back && (account.ended_at.is_none() || record.account.as_ref() == Some(id))
+    })
+}
+
+/// A hotel can write any metadata in its own account. So an intent there must be for a booking of that hotel, and not for a payment
+/// of another account.
+pub(super) fn may_enter(turn: &T<'_>, found: &EnterIntent) -> bool {
+    let Some(&(hotel, _)) = found.account.as_ref() else { return true };
+    let is_same = |record: Record| {
+        record.reservation == found.reservation
+            && (record.account == found.account || record.hotel().is_none())
+    };
+    found.payment.slot() == hotel.slot()
+        && found.reservation.slot() == hotel.slot()
+        && found.payable.as_ref().is_none_or(|payable| payable.hotel == hotel)
+        && turn.get(&PAYMENTS, &found.payment).is_none_or(is_same)
+}
+
+/// The server's pass has begun. After a loss of data, a pass in progress has read too little, and begins again.
+pub(super) fn begin_passes(turn: &mut T<'_>, request: BeginPass) {
+    for (position, (id, mut account)) in (0_i64..).zip(turn.first(&ACCOUNTS, usize::MAX)) {
+        if request.catches_up {
+            account.is_set_back = true;
+            account.compared_until = account.compared_until.min(request.from);
+        }
+        if request.catches_up || account.pass.is_none() {
+            begin_pass(turn, id, account, position / PASSES_PER_SEC);
+        }
+    }
+}
+
+/// A payment has failed at an account. A pass finds out whether its keys still work.
+pub(super) fn check(turn: &mut T<'_>, id: &BankAccountId) {
+    if let Some(account) = turn.get(&ACCOUNTS, id).filter(|account| account.pass.is_none()) {
+        begin_pass(turn, id.clone(), account, 0);
+    }
+}
+
+/// The effect has compared some pages.
+pub(super) fn pass_advanced(turn: &mut T<'_>, request: AccountPassAdvanced) {
+    let AccountPassAdvanced { account: id, run, pass, pause_secs } = request;
+    let is_running = |account: &Account| account.pass.as_ref().is_some_and(|(own, _)| *own == run);
+    let Some(mut account) = turn.get(&ACCOUNTS, &id).filter(is_running) else { return };
+    if !matches!(pass.step, PassStep::Payments { .. }) {
+        account.pass = Some((run, pass));
+        save(turn, &id, &account);
+        return proceed(turn, id, run, i64::from(pause_secs).min(RETRY_SECS_MAX));
+    }
+    if let Some((_, why)) = pass.failed.into_iter().next() {
+        (account.failures, account.problem) = (account.failures.saturating_add(1), Some(why));
+        let pause_secs = (RETRY_SECS << account.failures.min(16)).min(RETRY_SECS_MAX);
+        return begin_pass(turn, id, account, pause_secs);
+    }
+    let ended = Account {
+        compared_until: if pass.again { pass.from } else { pass.until },
+        is_set_back: false,
+        pass: None,
+        reconciled_at: Some(turn.now()),
+        failures: 0,
+        problem: None,
+        ..account
+    };
+    save(turn, &id, &ended);
+}
+
+/// Has the next pages of a pass compared, now or after a pause. The effect does nothing if the pass was abandoned meanwhile.
+pub(super) fn proceed(turn: &mut T<'_>, account: BankAccountId, run: u128, pause_secs: i64) {
+    if pause_secs > 0 {
+        turn.schedule(turn.now().plus_secs(pause_secs), Timer::ReconcileAccount(account, run));
+    } else {
+        let key = codec::hash128(&[b"account", &account.0.0.to_be_bytes(), account.1.as_bytes()]);
+        turn.effect(key, &Effect::ReconcileAccount { account, run });
+    }
+}
+
+/// Writes an account with a new pass, in place of any other.
+fn begin_pass(turn: &mut T<'_>, id: BankAccountId, account: Account, pause_secs: i64) {
+    let (run, until) = (turn.fresh_random(), turn.now());
+    let pass = Pass {
+        from: account.compared_until.min(until),
+        until,
+        step: PassStep::Intents { after: None },
+        again: false,
+        catches_up: account.is_set_back,
+        attempts: 0,
+        failed: Vec::new(),
+    };
+    save(turn, &id, &Account { pass: Some((run, pass)), ..account });
+    proceed(turn, id, run, pause_secs);
+}
+
+fn save(turn: &mut T<'_>, id: &BankAccountId, account: &Account) {
+    let is_recent = account.ended_at.is_none_or(|at| turn.now() < at.plus_secs(NOTICE_SECS));
+    if account.problem.is_some() && is_recent {
+        turn.put(&FAILING_ACCOUNTS, id, &());
+    } else if turn.has(&FAILING_ACCOUNTS, id) {
+        turn.remove(&FAILING_ACCOUNTS, id);
+    }
+    turn.put(&ACCOUNTS, id, account);
+}
+
+fn require_right(turn: &T<'_>, hotel: HotelId) -> Result<(), Refusal> {
+    staff_may(turn.caller(), hotel, scope::BANK_DETAILS_WRITE).then_some(()).ok_or(Refusal::NotYourHotel)
+}
+
+fn audit(turn: &mut T<'_>, hotel: HotelId) {
+    let entry = RecordSecurityEntry::new(SecurityKind::StripeAccountChanged, turn.caller(), turn.now());
+    turn.audit(hotel.0, RecordSecurityEntry { hotel: Some(hotel), ..entry });
+}

@@ -1,0 +1,150 @@
+//! The clients of hotels' own accounts, and the trial of their keys.
+//!
+//! Source: <https://docs.stripe.com/api/accounts/retrieve>.
+
+use std::sync::Arc;
+
+use contracts::payments::{AccountKeys, BankAccountId, BankMode, InvalidField, Refusal};
+use domain::HotelId;
+use protocol::{Timestamp, codec};
+use token::Seal;
+use use_cases::stripe_account::{KeyVault, Trial};
+
+use super::client::Bank;
+use super::keys::KeyRejection;
+use super::signals::BankSignals;
+use super::webhook::{WEBHOOK_EVENTS, WebhookSecret};
+
+/// The id of the only account of a server with a subset of the API, which has no ids of accounts.
+const ONLY_ACCOUNT: &str = "acct_default";
+/// Stripe's keys from 2020 on are longer than this, and contain the id of their account.
+const OLD_KEY_BYTES_MAX: usize = 100;
+
+/// The part of a client that is for a hotel's account.
+pub(super) struct OwnAccount {
+    id: BankAccountId,
+    /// The client of the server's account, which has the epoch.
+    pub server: Bank,
+}
+
+impl Bank {
+    /// Seals the secrets of hotels' own accounts. Without it, none can be entered or used.
+    #[must_use]
+    pub fn with_account_seal(mut self, seal: Seal) -> Self {
+        self.account_seal = Some(seal);
+        self
+    }
+
+    /// The account that this client acts on; `None`: the server's.
+    pub(crate) fn account(&self) -> Option<&BankAccountId> {
+        self.own_account.as_ref().map(|own| &own.id)
+    }
+
+    /// The client of a hotel's account. Its objects have a name of their own, so that hotels that share an account, with each other or
+    /// with the server, each find only theirs. Its failures are not those of the server's bank.
+    ///
+    /// # Errors
+    /// Why this node cannot use the keys.
+    pub(crate) fn of_account(&self, hotel: HotelId, keys: &AccountKeys) -> Result<Self, String> {
+        if keys.mode != self.mode() {
+            return Err("the hotel's keys are of another mode than the server's".to_owned());
+        }
+        let secret_key = self.open(&keys.sealed_secret_key);
+        let mut bank = self.with_key(&secret_key.ok_or("the cluster key does not open the hotel's keys")?);
+        let name = codec::hash128(&[self.installation.as_bytes(), &hotel.0.to_be_bytes()]);
+        bank.installation = format!("{name:032x}").into();
+        bank.own_account =
+            Some(Arc::new(OwnAccount { id: (hotel, keys.account.clone()), server: self.clone() }));
+        Ok(bank)
+    }
+
+    pub(crate) fn open_webhook_secret(&self, sealed: &str) -> Option<WebhookSecret> {
+        self.open(sealed).map(WebhookSecret::new)
+    }
+
+    fn open(&self, sealed: &str) -> Option<String> {
+        // They do not expire.
+        self.account_seal.as_ref()?.open::<String>(sealed, Timestamp::default()).ok()
+    }
+
+    fn with_key(&self, secret_key: &str) -> Self {
+        let mut bank = self.clone().with_signals(BankSignals::default());
+        secret_key.clone_into(&mut bank.settings.secret_key);
+        bank
+    }
+
+    async fn try_account(&self, secret_key: &str, publishable_key: &str) -> Result<AccountKeys, Refusal> {
+        let mode = self.mode();
+        let sealed = KeyVault::seal(self, secret_key).filter(|_| mode != BankMode::None);
+        let sealed_secret_key = sealed.ok_or(Refusal::NoBank)?;
+        let is_live =
+            is_live_key(secret_key, &["sk_", "rk_"]).ok_or(Refusal::Invalid(InvalidField::SecretKey))?;
+        let (bank, server_is_live) = (self.with_key(secret_key), mode == BankMode::Live);
+        if is_live != server_is_live || bank.mode() != mode {
+            return Err(Refusal::Invalid(InvalidField::KeyMode { server_is_live }));
+        }
+        if is_live_key(publishable_key, &["pk_"]) != Some(is_live) {
+            return Err(Refusal::Invalid(InvalidField::PublishableKey));
+        }
+        bank.try_keys(publishable_key).await.map_err(refusal)?;
+        let account = bank.account_id().await?;
+        // No request shows whether two keys belong together. With a wrong pair, every card would be refused.
+        let name = account.trim_start_matches("acct_");
+        let names_account = mode == BankMode::Sandbox || publishable_key.len() > OLD_KEY_BYTES_MAX;
+        if names_account && secret_key.contains(name) && !publishable_key.contains(name) {
+            return Err(Refusal::Invalid(InvalidField::PublishableKey));
+        }
+        Ok(AccountKeys { account, mode, publishable_key: publishable_key.to_owned(), sealed_secret_key })
+    }
+
+    async fn account_id(&self) -> Result<String, Refusal> {
+        let response = self.transport.send(self.request(false, "/v1/account", Vec::new())).await;
+        let (status, body) = response.map_err(|_| Refusal::BankUnreachable)?;
+        let account: serde_json::Value = serde_json::from_slice(&body).unwrap_or_default();
+        match (status, account["id"].as_str()) {
+            (200, Some(id)) if is_plain(id) => Ok(id.to_owned()),
+            (403, _) => Err(Refusal::KeyLacks { scope: "read Accounts".to_owned() }),
+            (404 | 405, _) if self.mode() != BankMode::Live => Ok(ONLY_ACCOUNT.to_owned()),
+            _ => Err(Refusal::BankUnreachable),
+        }
+    }
+}
+
+impl KeyVault for Bank {
+    fn try_and_seal<'a>(&'a self, secret_key: &'a str, publishable_key: &'a str) -> Trial<'a> {
+        Box::pin(self.try_account(secret_key, publishable_key))
+    }
+
+    fn seal(&self, secret: &str) -> Option<String> {
+        self.account_seal.as_ref().map(|seal| seal.seal(secret, None))
+    }
+
+    fn webhook_events(&self) -> &'static [&'static str] {
+        &WEBHOOK_EVENTS
+    }
+}
+
+/// `None` if it is no key with one of these prefixes.
+fn is_live_key(key: &str, prefixes: &[&str]) -> Option<bool> {
+    let rest = prefixes.iter().find_map(|prefix| key.strip_prefix(*prefix)).filter(|_| is_plain(key))?;
+    (rest.starts_with("live_") || rest.starts_with("test_")).then(|| rest.starts_with("live_"))
+}
+
+/// Whether it can be part of a header or a path.
+fn is_plain(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
+}
+
+/// Without the bank's own words, which quote a part of the key.
+fn refusal(rejection: KeyRejection) -> Refusal {
+    match rejection {
+        KeyRejection::Refused { key: Some("publishable_key"), .. } => {
+            Refusal::Invalid(InvalidField::PublishableKey)
+        }
+        KeyRejection::Refused { status: 401, .. } => Refusal::Invalid(InvalidField::SecretKey),
+        KeyRejection::Refused { status: 403, permission, .. } => {
+            Refusal::KeyLacks { scope: permission.to_owned() }
+        }
+        KeyRejection::Refused { .. } | KeyRejection::Unreachable(_) => Refusal::BankUnreachable,
+    }
+}

@@ -1,0 +1,41 @@
+//! The pass of a hotel's own account. It runs in the hotel's shard, and has only the steps that read the bank.
+
+use contracts::payments::{AccountPassAdvanced, BankAccountId, Command};
+use domain::PaymentId;
+use group::Outcome;
+
+use super::{Reconciliation, Why};
+use crate::state::{ACCOUNTS, PAYMENTS, Record};
+
+impl Reconciliation<'_> {
+    /// Compares the next pages of the pass `run`, unless it was abandoned.
+    pub async fn advance_account(&self, account: BankAccountId, run: u128) -> Outcome<Command> {
+        let running = match self.context.read(|view| view.get(&ACCOUNTS, &account)).await {
+            Ok(stored) => stored.and_then(|stored| stored.pass).filter(|(own, _)| *own == run),
+            Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
+        };
+        let Some((_, pass)) = running else { return Outcome::Done };
+        let advanced = self.compare(pass).await;
+        let Some(pass) = advanced.pass else { return Outcome::Done };
+        Outcome::Report(AccountPassAdvanced { account, run, pass, pause_secs: advanced.pause_secs }.into())
+    }
+
+    /// Leaves out the objects of a hotel's account that name a payment of another one, or that do not `fit` theirs. The account may
+    /// be shared, and the hotel can write any metadata in it.
+    pub(super) async fn of_own_payments<T: Send>(
+        &self,
+        mut items: Vec<T>,
+        payment: fn(&T) -> PaymentId,
+        fit: fn(&T, &Record) -> bool,
+    ) -> Result<Vec<T>, Why> {
+        let Some(account) = self.bank.account() else { return Ok(items) };
+        let kept = self.context.read(move |view| {
+            items.retain(|item| {
+                let record = view.get(&PAYMENTS, &payment(item));
+                record.is_some_and(|record| record.account.as_ref() == Some(account) && fit(item, &record))
+            });
+            items
+        });
+        kept.await.map_err(|why| why.to_string())
+    }
+}

@@ -1,0 +1,128 @@
+//! A hotel's own accounts at the bank. Each has the address and the mode of the server's.
+
+use domain::HotelId;
+use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::{BankEvent, BankMode, Pass};
+
+/// The hotel, and the bank's id of the account: `acct_…`. Two hotels may have entered the same one.
+pub type BankAccountId = (HotelId, String);
+
+/// Only this service sends it.
+const OWN: Access = Access::services(&["payments"]);
+
+/// Keys that the bank has accepted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AccountKeys {
+    /// The bank's id of their account.
+    pub account: String,
+    pub mode: BankMode,
+    pub publishable_key: String,
+    /// Sealed by the cluster key.
+    pub sealed_secret_key: String,
+}
+
+/// Stores the keys of an account, in place of its earlier ones. New payments of the hotel then go to it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BANK_DETAILS_WRITE))]
+pub struct SetBankAccount {
+    pub hotel: HotelId,
+    /// `None`: those of the current account stay.
+    pub keys: Option<AccountKeys>,
+    /// Sealed by the cluster key. `None`: that of the account stays.
+    pub sealed_webhook_secret: Option<String>,
+    /// New payments go where they went before.
+    pub only_earlier_payments: bool,
+}
+
+/// New payments of the hotel go to the server's account again. The keys stay, for the earlier payments and saved cards.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BANK_DETAILS_WRITE))]
+pub struct RemoveBankAccount {
+    pub hotel: HotelId,
+}
+
+/// Lists the accounts of a hotel: the current one, and then the earlier ones from the latest back.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<BankAccount>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BANK_DETAILS_WRITE))]
+pub struct ListBankAccounts {
+    pub hotel: HotelId,
+}
+
+/// An account without its secrets.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BankAccount {
+    pub id: BankAccountId,
+    pub publishable_key: String,
+    pub has_webhook_secret: bool,
+    /// When it was replaced or removed; `None` for the current one.
+    pub ended_at: Option<Timestamp>,
+    /// When its last pass succeeded.
+    pub reconciled_at: Option<Timestamp>,
+    /// Why its last pass failed, if it did.
+    pub problem: Option<String>,
+}
+
+impl BankAccount {
+    /// The path to which the bank sends its events.
+    pub fn webhook_path(&self) -> String {
+        format!("/v1/webhooks/stripe/{}/{}", self.id.0, self.id.1)
+    }
+}
+
+/// Reads the facts about a hotel's accounts that pages show.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = HotelBank,
+    route = Route::Slot(self.hotel.slot()),
+    access = Access::ANYONE,
+    consistency = ReadConsistency::BoundedStaleness,
+)]
+pub struct GetHotelBank {
+    pub hotel: HotelId,
+}
+
+/// The reply to [`GetHotelBank`].
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HotelBank {
+    /// That of the current account; `None` if payments go to the server's.
+    pub publishable_key: Option<String>,
+    /// Whether an account cannot be read at the bank.
+    pub is_failing: bool,
+}
+
+/// Reads the sealed secrets of an account.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Option<AccountSecrets>, route = Route::Slot(self.account.0.slot()), access = OWN)]
+pub struct GetAccountSecrets {
+    pub account: BankAccountId,
+}
+
+/// The reply to [`GetAccountSecrets`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AccountSecrets {
+    pub keys: AccountKeys,
+    pub sealed_webhook_secret: Option<String>,
+}
+
+/// From the API, after it has verified the signature of an account's webhook. An event about any other payment is dropped.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.account.0.slot()), access = OWN)]
+pub struct AccountEvent {
+    pub account: BankAccountId,
+    pub event: BankEvent,
+}
+
+/// How far the pass of an account has come. It has only the steps that read the bank, and ends before
+/// [`PassStep::Payments`](super::PassStep::Payments).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.account.0.slot()), access = OWN)]
+pub struct AccountPassAdvanced {
+    pub account: BankAccountId,
+    /// Identifies the pass. The report of one that was abandoned is dropped.
+    pub run: u128,
+    pub pass: Pass,
+    /// The pause before the next page, in seconds.
+    pub pause_secs: u32,
+}
