@@ -35,7 +35,14 @@ fn refunds_never_exceed_what_was_captured() {
     let ask = |amount| {
         bench.call(
             &staff(hotel()),
-            RequestRefund { payment, amount, reason: "Noise".into(), is_correction: false, expect: None },
+            RequestRefund {
+                payment,
+                amount,
+                reason: "Noise".into(),
+                is_correction: false,
+                expect: None,
+                lines: Vec::new(),
+            },
         )
     };
     assert!(matches!(ask(Some(0)), Err(Refusal::Invalid(InvalidField::NoAmount))));
@@ -68,7 +75,6 @@ fn cancelled(payment: PaymentId, amount: i64) -> RefundPayment {
         reservation: reservation(1),
         amount: euros(amount),
         reason: RefundReason::Cancelled,
-        credit: None,
     }
 }
 
@@ -89,6 +95,7 @@ fn only_staff_of_the_hotel_and_administrators_refund() {
                 reason: String::new(),
                 is_correction: false,
                 expect: None,
+                lines: Vec::new(),
             },
         )
     };
@@ -97,8 +104,15 @@ fn only_staff_of_the_hotel_and_administrators_refund() {
     assert!(ask(&admin()).is_ok());
     use protocol::Contract as _;
     let access = Payments::command_access(
-        &RequestRefund { payment, amount: None, reason: String::new(), is_correction: false, expect: None }
-            .into(),
+        &RequestRefund {
+            payment,
+            amount: None,
+            reason: String::new(),
+            is_correction: false,
+            expect: None,
+            lines: Vec::new(),
+        }
+        .into(),
     );
     assert!(!access.allows(&guest()), "the guest who paid may not");
     let long = RequestRefund {
@@ -107,6 +121,7 @@ fn only_staff_of_the_hotel_and_administrators_refund() {
         reason: "x".repeat(201),
         is_correction: false,
         expect: None,
+        lines: Vec::new(),
     };
     assert!(matches!(bench.call(&admin(), long), Err(Refusal::Invalid(InvalidField::Reason { .. }))));
     let open = confirming(&bench, 2, 100);
@@ -116,6 +131,7 @@ fn only_staff_of_the_hotel_and_administrators_refund() {
         reason: String::new(),
         is_correction: false,
         expect: None,
+        lines: Vec::new(),
     };
     assert_eq!(bench.call(&admin(), early), Err(Refusal::NotRefundable));
     let none = RequestRefund {
@@ -124,6 +140,7 @@ fn only_staff_of_the_hotel_and_administrators_refund() {
         reason: String::new(),
         is_correction: false,
         expect: None,
+        lines: Vec::new(),
     };
     assert_eq!(bench.call(&admin(), none), Err(Refusal::NoSuchPayment));
 }
@@ -137,7 +154,6 @@ fn a_cancelled_reservation_is_refunded_and_notified() {
         reservation: reservation(2),
         amount: euros(1),
         reason: RefundReason::Cancelled,
-        credit: None,
     };
     assert_eq!(bench.call(&from_reservations(), other), Err(Refusal::NoSuchPayment));
     let Ok(Some(refund)) = bench.call(&from_reservations(), cancelled(payment, 5000)) else { panic!() };
@@ -153,6 +169,9 @@ fn a_cancelled_reservation_is_refunded_and_notified() {
             amount,
             status,
             sums: RefundSums { refunded, pending, failed, ..RefundSums::default() },
+            lines: Vec::new(),
+            by: None,
+            is_at_bank: false,
         }
         .into()
     };
@@ -185,7 +204,8 @@ fn a_cancelled_reservation_is_refunded_and_notified() {
                     amount: None,
                     reason: String::new(),
                     is_correction: false,
-                    expect: None
+                    expect: None,
+                    lines: Vec::new(),
                 }
             )
             .is_ok()
@@ -229,12 +249,12 @@ fn events_trigger_retrieval_or_are_parked() {
         Ok(BankEventReply::Accepted)
     );
     assert!(bench.effects().is_empty());
-    // An event about a refund retrieves that refund.
+    // An event about a refund retrieves that refund, and looks for others.
     let Ok(Some(refund)) = bench.call(&from_reservations(), cancelled(payment, 40)) else { panic!() };
     let retrieval = Effect::Refund { payment, refund, intent: "pi_1".into(), amount: euros(40) };
     assert_eq!(bench.effects(), std::slice::from_ref(&retrieval));
     assert_eq!(event("evt_3", "charge.refunded", Some(payment), "pi_1"), Ok(BankEventReply::Accepted));
-    assert_eq!(bench.effects(), [retrieval]);
+    assert_eq!(bench.effects(), [retrieval, Effect::FindRefunds { payment, intent: "pi_1".into() }]);
 }
 
 #[test]
@@ -339,10 +359,7 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
     assert_eq!(data["issued_at"], data["paid"]["at"]);
     assert_eq!((&data["test"], &data["booking"]["url"]), (&true.into(), &serde_json::Value::Null));
     assert_eq!(data["booking"]["room"], "2 × Double, Flexible");
-    assert_eq!(
-        (&data["lines"][0]["text"], &data["taxes"][0]["included"]),
-        (&"2026-12-13 · 2 × Double".into(), &true.into())
-    );
+    assert_eq!(data.get("taxes"), None, "only invoices state tax");
     let note = |who: &protocol::Principal, payment, number: &str| {
         let request = GetCreditNote { payment, number: number.into() };
         bench.call(who, request)
@@ -360,9 +377,7 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
     assert_eq!((&data["credit"]["amount"], &data["reverses"]), (&400.into(), &"".into()));
     assert_eq!(data["issued_at"], "2026-11-23T12:01:00Z");
     assert_eq!(data["reason"], "Cancellation");
-    // 6.54 of VAT in 10.00: 2.62 in 4.00.
-    let tax = serde_json::json!({"name": "VAT", "percent": 7.0, "taxable_amount": 3_738, "amount": 262, "included": true});
-    assert_eq!(data["taxes"], serde_json::json!([tax]));
+    assert_eq!(data.get("taxes"), None, "only invoices state tax");
     assert_invariants(&bench);
 }
 
@@ -374,7 +389,14 @@ fn credit_notes_are_numbered_without_a_gap_and_add_up_to_what_was_refunded() {
         bench
             .call(
                 &admin(),
-                RequestRefund { payment, amount, reason: String::new(), is_correction: false, expect: None },
+                RequestRefund {
+                    payment,
+                    amount,
+                    reason: String::new(),
+                    is_correction: false,
+                    expect: None,
+                    lines: Vec::new(),
+                },
             )
             .expect("a refund")
     };
@@ -397,18 +419,9 @@ fn credit_notes_are_numbered_without_a_gap_and_add_up_to_what_was_refunded() {
     settle(&bench, one, second, RefundStatus::Succeeded);
     assert_eq!(numbers(one), [numbered("CN-000001", 333, None), numbered("CN-000003", 667, None)]);
     assert_eq!(numbers(two), [numbered("CN-000002", 500, None)]);
-    // The taxes of the parts add up to those of the receipt.
-    let taxes = |number: &str| {
-        let request = GetCreditNote { payment: one, number: number.into() };
-        let note = bench.call(&guest(), request).expect("a credit note");
-        let data: serde_json::Value = serde_json::from_str(&note.data_json).expect("JSON");
-        data["taxes"][0]["amount"].as_i64().expect("an amount")
-    };
-    assert_eq!(taxes("CN-000001") + taxes("CN-000003"), 654);
     // Days later the guest's bank returns the money: the number stays, and another credit note reverses the first one.
     settle(&bench, one, first, RefundStatus::Failed);
     assert_eq!(numbers(one).last(), Some(&numbered("CN-000004", 333, Some("CN-000001"))));
-    assert_eq!(taxes("CN-000004"), taxes("CN-000001"));
     assert_invariants(&bench);
     if read(&bench, one).refunds.iter().all(|refund| refund.status != RefundStatus::Pending) {
         let again = ask(one, Some(333));

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use crate::accounts::{at_account, enter, other_hotel};
 use crate::common::*;
 use domain::ReservationId;
 use hmac::{Hmac, Mac};
@@ -32,7 +33,10 @@ impl Drop for Served {
 
 impl Served {
     async fn new() -> Self {
-        let world = World::new().await;
+        Self::with(World::new().await, None).await
+    }
+
+    async fn with(world: World, bank: Option<payments::Bank>) -> Self {
         let settings = ApiSettings {
             credentials: Arc::new(world.services.clone()),
             webhook_secret: Some(WebhookSecret::new(world.bank().webhook_secret.clone())),
@@ -45,7 +49,7 @@ impl Served {
             },
             mode: contracts::payments::BankMode::Sandbox,
             publishable_key: String::new(),
-            bank: None,
+            bank,
         };
         let api = api(world.services.client(), settings);
         let api =
@@ -100,13 +104,17 @@ impl Served {
 
     /// Posts an event as a bank would; the status.
     async fn event(&self, secret: &str, secs_ago: i64, body: &str) -> u16 {
+        self.event_at("/v1/webhooks/stripe", secret, secs_ago, body).await
+    }
+
+    async fn event_at(&self, path: &str, secret: &str, secs_ago: i64, body: &str) -> u16 {
         let at = Timestamp::wall_clock().seconds() - secs_ago;
         let mut mac = Hmac::<Sha256>::new_from_slice(secret.as_bytes()).expect("any key");
         mac.update(format!("{at}.{body}").as_bytes());
         let tag = data_encoding::HEXLOWER.encode(&mac.finalize().into_bytes());
         let request = self
             .http
-            .post(format!("{}/v1/webhooks/stripe", self.url))
+            .post(format!("{}{path}", self.url))
             .header("Stripe-Signature", format!("t={at},v1={tag}"));
         request
             .header("Content-Type", "application/json")
@@ -225,7 +233,7 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
     }
     let mailed = || {
         let mails = served.world.mails();
-        mails.into_values().find(|mail| mail.contains("credit-note-CN-000001.pdf"))
+        mails.into_values().find(|mail| mail.contains("refund-receipt-CN-000001.pdf"))
     };
     let mut mail = mailed();
     let begun = Instant::now();
@@ -431,4 +439,68 @@ async fn cards_that_a_guest_tries_are_limited() {
     let (status, problem) = served.pay(reservation, "pm_card_visa", None).await;
     assert!(status == 429 && is(&problem, "rate-limited"), "{problem}");
     assert_eq!(served.world.charged().await, 0);
+}
+
+#[tokio::test]
+async fn the_webhook_of_an_account_needs_its_secret_and_affects_only_its_payments() {
+    use contracts::payments::PaymentStatus::{RequiresAction, Succeeded};
+    let world = World::new().await;
+    enter(&world, hotel(), "lake").await;
+    enter(&world, other_hotel(), "hill").await;
+    let card = "pm_card_authenticationRequired";
+    let first = world.pay(world.hold(1, euros(10_000)), card).await;
+    let second = world.pay(world.hold(2, euros(10_000)), card).await;
+    let bank = world.bank_client();
+    let served = Served::with(world, Some(bank)).await;
+    let http = reqwest::Client::builder().no_proxy().redirect(reqwest::redirect::Policy::none());
+    let (world, http) = (&served.world, http.build().expect("a client"));
+    let approve = |page: &Option<String>| {
+        http.post(page.as_deref().expect("a page")).form(&[("outcome", "complete")]).send()
+    };
+    approve(&first.redirect_url).await.expect("an answer");
+
+    let metadata = json!({"payment": first.id.to_string()});
+    let object = json!({"object": "payment_intent", "id": first.bank_reference, "metadata": metadata});
+    let event =
+        json!({"id": "evt_1", "type": "payment_intent.succeeded", "data": {"object": object}}).to_string();
+    let own = format!("/v1/webhooks/stripe/{}/acct_lake", hotel());
+    let other = format!("/v1/webhooks/stripe/{}/acct_hill", other_hotel());
+    let of_server = world.bank().webhook_secret.as_str();
+    for (path, secret, status) in [
+        (own.as_str(), "whsec_hotel_hill", 400),
+        (own.as_str(), of_server, 400),
+        (own.replace("lake", "hill").as_str(), "whsec_hotel_hill", 404),
+        (other.as_str(), "whsec_hotel_hill", 200),
+        ("/v1/webhooks/stripe", of_server, 200),
+    ] {
+        assert_eq!(served.event_at(path, secret, 0, &event).await, status, "{path} {secret}");
+    }
+
+    let url = format!("{}{own}", served.url);
+    at_account(world, "lake", "POST", "/v1/webhook_endpoints", &[("url", url.as_str())]).await;
+    approve(&second.redirect_url).await.expect("an answer");
+    let begun = Instant::now();
+    while world.payment(second.id).await.status != Succeeded {
+        assert!(begun.elapsed() < PATIENCE, "the sandbox has sent no event");
+        tokio::time::sleep(Duration::from_millis(10)).await;
+    }
+    assert_eq!(world.payment(first.id).await.status, RequiresAction);
+}
+
+#[tokio::test]
+async fn the_webhook_of_a_dispute_reaches_its_payment() {
+    let served = Served::new().await;
+    served.world.bank().send_webhooks_to(format!("{}/v1/webhooks/stripe", served.url));
+    let (_, mut payment) = served.pay(served.world.hold(1, euros(900)), "pm_card_createDispute", None).await;
+    let (path, begun) = (format!("/v1/payments/{}", payment["id"].as_str().expect("an id")), Instant::now());
+    while payment["disputes"][0].is_null() && begun.elapsed() < PATIENCE {
+        tokio::time::sleep(Duration::from_millis(25)).await;
+        payment = served.send(&admin(), "GET", &path, None, None).await.1;
+    }
+    let dispute = &payment["disputes"][0];
+    assert_eq!((&dispute["status"], &dispute["amount"]["amount"]), (&json!("needs_response"), &json!(900)));
+    assert!(dispute["response_due_at"].is_string() && dispute["funds_withdrawn"] == true, "{dispute}");
+    let (status, problem) =
+        served.send(&admin(), "POST", &format!("{path}/refunds"), None, Some(json!({}))).await;
+    assert!(status == 409 && is(&problem, "payment-disputed"), "{problem}");
 }

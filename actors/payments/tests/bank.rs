@@ -248,6 +248,7 @@ async fn refund(world: &World, payment: &Payment, amount: i64) -> Payment {
         reason: "Noise".into(),
         is_correction: false,
         expect: None,
+        lines: Vec::new(),
     };
     world.services.client().call(&world.call(&staff(hotel())), request).await.expect("a refund");
     world.services.settle().await;
@@ -343,13 +344,7 @@ async fn a_test_payment_is_refunded_without_its_replaced_bank_and_a_live_bank_st
         client.call(&call, SetBankMode { slot: payment.slot(), mode }).await.unwrap();
     }
     assert!(client.call_every_shard(&call, GetBankMode).await.unwrap().contains(&Some(BankMode::Live)));
-    let refund = RefundPayment {
-        payment,
-        reservation,
-        amount: euros(900),
-        reason: RefundReason::Cancelled,
-        credit: None,
-    };
+    let refund = RefundPayment { payment, reservation, amount: euros(900), reason: RefundReason::Cancelled };
     client.call(&world.call(&protocol::Principal::service("reservations")), refund).await.unwrap();
     assert_eq!(world.payment(payment).await.refunds[0].status, RefundStatus::Succeeded);
 }

@@ -50,7 +50,7 @@ impl Transport for EmptyBank {
 }
 
 #[tokio::test]
-async fn an_idle_store_reads_four_lists_an_hour() {
+async fn an_idle_store_reads_five_lists_an_hour() {
     let (world, empty) = (World::new().await, Arc::new(EmptyBank::default()));
     let settings =
         BankSettings { base_url: String::new(), secret_key: String::new(), sandbox: true, timeout: None };
@@ -60,8 +60,8 @@ async fn an_idle_store_reads_four_lists_an_hour() {
         world.services.settle().await;
         world.services.advance_secs(60);
     }
-    // With the four probes of each hour, 5,952 in a month.
-    assert_eq!(empty.0.load(Ordering::Relaxed), 3 * 4);
+    // With the four probes of each hour, 6,696 in a month.
+    assert_eq!(empty.0.load(Ordering::Relaxed), 3 * 5);
 }
 
 #[tokio::test]

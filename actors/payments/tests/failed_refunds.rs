@@ -19,6 +19,7 @@ fn goodwill(bench: &PaymentBench, payment: PaymentId, amount: i64) -> RefundId {
         reason: "Noise".into(),
         is_correction: false,
         expect: None,
+        lines: Vec::new(),
     };
     bench.call(&staff(hotel()), request).expect("a refund")
 }
@@ -26,8 +27,7 @@ fn goodwill(bench: &PaymentBench, payment: PaymentId, amount: i64) -> RefundId {
 /// A cancellation: the guest gets back `total`.
 fn cancelled(bench: &PaymentBench, payment: PaymentId, total: i64) -> Option<RefundId> {
     let (reservation, amount) = (reservation(1), euros(total));
-    let request =
-        RefundPayment { payment, reservation, amount, reason: RefundReason::Cancelled, credit: None };
+    let request = RefundPayment { payment, reservation, amount, reason: RefundReason::Cancelled };
     bench.call(&from_reservations(), request).expect("accepted")
 }
 
@@ -98,7 +98,7 @@ fn staff_settles_a_failed_refund_in_another_way() {
     let payment = succeeded(&bench, 1, 1000);
     let refund = cancelled(&bench, payment, 400).expect("a refund");
     let settle_by = |note: &str| {
-        let request = SettleRefund { payment, refund, note: note.to_owned(), expect: None };
+        let request = SettleRefund { payment, refund, note: note.to_owned(), method: None, expect: None };
         bench.call(&staff(hotel()), request)
     };
     assert_eq!(settle_by("Bank transfer"), Err(Refusal::RefundNotFailed));
@@ -171,6 +171,7 @@ fn a_cancellation_and_goodwill_refunds_give_everything_due_in_any_order() {
             reason: "Noise".into(),
             is_correction: false,
             expect: None,
+            lines: Vec::new(),
         };
         let granted = bench.call(&admin(), request);
         let expected = if due == 1000 { Err(Refusal::MoreThanLeft { left: 0 }) } else { Ok(()) };
@@ -207,8 +208,14 @@ fn staff_cannot_use_up_the_refunds_that_a_cancellation_needs() {
         let refund = goodwill(&bench, payment, 1);
         settle(&bench, payment, refund, RefundStatus::Succeeded);
     }
-    let one_more =
-        RequestRefund { payment, amount: Some(1), reason: String::new(), is_correction: false, expect: None };
+    let one_more = RequestRefund {
+        payment,
+        amount: Some(1),
+        reason: String::new(),
+        is_correction: false,
+        expect: None,
+        lines: Vec::new(),
+    };
     assert!(matches!(
         bench.call(&admin(), one_more),
         Err(Refusal::Invalid(InvalidField::TooManyRefunds { .. }))
@@ -229,6 +236,6 @@ fn retrying_and_settling_a_refund_need_a_recent_sign_in() {
     assert!(bench.needs_recent_sign_in(&clerk, RetryRefund { payment, refund, expect: None }));
     assert!(bench.needs_recent_sign_in(
         &clerk,
-        SettleRefund { payment, refund, note: "In cash".into(), expect: None }
+        SettleRefund { payment, refund, note: "In cash".into(), method: None, expect: None }
     ));
 }

@@ -16,7 +16,14 @@ fn refund(
 ) -> Result<RefundId, Refusal> {
     bench.call(
         who,
-        RequestRefund { payment, amount, reason: String::new(), is_correction: false, expect: None },
+        RequestRefund {
+            payment,
+            amount,
+            reason: String::new(),
+            is_correction: false,
+            expect: None,
+            lines: Vec::new(),
+        },
     )
 }
 

@@ -1,5 +1,6 @@
 //! Integration tests of `payments`.
 
+mod accounts;
 mod afterwards;
 mod api;
 mod at_hotel;
@@ -8,6 +9,7 @@ mod bank_failures;
 mod cancel;
 mod card_testing;
 mod common;
+mod disputes;
 mod failed_refunds;
 mod lost_bookings;
 mod markers;

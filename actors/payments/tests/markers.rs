@@ -17,11 +17,11 @@ use crate::reconciliation::lost;
 const SENT: &str = "BankReported EnterIntent EnterSavedCard ImportPayment Quoted RefundPayment RequestRefund ResolveFinding \
                     SettleRefund StartPayment";
 /// Those whose only texts are the ids of the bank and of callers, and the reasons of failures.
-const IMPERSONAL: &str = "BankEvent PaidAtBooking PassAdvanced";
+const IMPERSONAL: &str =
+    "AccountEvent AccountPassAdvanced SetBankAccount BankEvent PaidAtBooking PassAdvanced";
 
 fn subject() -> Payable {
-    let extras = vec![(domain::Date(20_800), "Flowers".to_owned(), 0)];
-    marked(Payable { extras, ..payable(euros(20_000)) })
+    marked(payable(euros(20_000)))
 }
 
 fn snapshot() -> IntentSnapshot {
@@ -39,12 +39,19 @@ fn pay_and_refund(bench: &PaymentBench) {
     created(bench, payment);
     report(bench, payment, BankReport::Intent(snapshot()));
     let (amount, reason) = (Some(1_000), "Noise at Quaxley's".to_owned());
-    bench.call(&desk, RequestRefund { payment, amount, reason, is_correction: false, expect: None }).unwrap();
+    bench
+        .call(
+            &desk,
+            RequestRefund { payment, amount, reason, is_correction: false, expect: None, lines: Vec::new() },
+        )
+        .unwrap();
     let (amount, reason) = (euros(3_000), marked(RefundReason::Requested("Goodwill".into())));
-    let order = RefundPayment { payment, reservation: reservation(1), amount, reason, credit: None };
+    let order = RefundPayment { payment, reservation: reservation(1), amount, reason };
     let refund = bench.call(&from_reservations(), order).unwrap().unwrap();
     report(bench, payment, BankReport::Refund { refund, status: RefundStatus::Failed });
-    bench.call(&desk, SettleRefund { payment, refund, note: "To Quaxley".into(), expect: None }).unwrap();
+    bench
+        .call(&desk, SettleRefund { payment, refund, note: "To Quaxley".into(), method: None, expect: None })
+        .unwrap();
 }
 
 /// Payments that come from the bank after a loss of data, or from another server, and a finding without a payment.
@@ -70,6 +77,8 @@ fn enter(bench: &PaymentBench) {
         refunded: 1_000,
         refunded_at: bench.now(),
         owed: 0,
+        settled: SettledRefunds::default(),
+        disputes: DisputeSums::default(),
         reason: marked(RefundReason::Requested("Goodwill".into())),
     };
     bench.call(&from_reservations(), imported).unwrap();

@@ -20,6 +20,7 @@ pub fn lost(n: u64, state: IntentState, payable: Option<Payable>) -> EnterIntent
         created_at: Timestamp(1_795_000_000_000),
         hotel: Some(hotel()),
         address: None,
+        account: None,
     }
 }
 
@@ -145,7 +146,7 @@ fn two_charges_of_one_payment_wait_for_staff() {
 fn a_paid_reservation_without_a_payment_waits_for_staff_or_for_the_bank() {
     let bench = bench();
     let (slot, until) = (LOST.slot(), bench.now());
-    bench.call(&own(), BeginPass { slot, from: Timestamp(0), until }).expect("a pass");
+    bench.call(&own(), BeginPass { slot, from: Timestamp(0), until, catches_up: false }).expect("a pass");
     let missing = PaymentMissing { pass: until, payment: LOST, reservation: reservation(1), hotel: hotel() };
     assert_eq!(are_recorded(&bench, vec![Recorded::Payment(LOST)]), [false]);
     bench.call(&own(), missing).expect("a finding");
@@ -215,7 +216,6 @@ fn refunds_that_were_lost_are_not_made_twice() {
             reservation: reservation(1),
             amount: euros(60),
             reason: RefundReason::Cancelled,
-            credit: None,
         };
         let refund = bench.call(&from_reservations(), request).expect("a refund").expect("a refund");
         let listed = BankReport::RefundsFound { refunds: refunds_found.clone(), instead_of: None };
@@ -240,7 +240,7 @@ fn a_lost_refund_replaces_several_that_were_requested_since() {
     // Each amount is the total that is due.
     let requested = [20, 50].map(|amount| {
         let (amount, reason) = (euros(amount), RefundReason::Cancelled);
-        let request = RefundPayment { payment, reservation: reservation(1), amount, reason, credit: None };
+        let request = RefundPayment { payment, reservation: reservation(1), amount, reason };
         bench.call(&from_reservations(), request).expect("a refund").expect("a refund")
     });
     let (reason, created_at) = (RefundReason::Cancelled, Timestamp(5));
@@ -296,7 +296,7 @@ fn events_about_lost_payments_are_not_refused() {
     let (answer, amount, reason) = (Err(NotPayable::NotHeld), euros(5), RefundReason::Cancelled);
     assert_eq!(bench.call(&from_reservations(), Quoted { payment: LOST, answer }), Ok(()));
     assert_eq!(bench.call(&from_reservations(), CancelPayment { payment: LOST, expect: None }), Ok(()));
-    let refund = RefundPayment { payment: LOST, reservation: reservation(1), amount, reason, credit: None };
+    let refund = RefundPayment { payment: LOST, reservation: reservation(1), amount, reason };
     assert_eq!(bench.call(&from_reservations(), refund), Ok(None));
     assert_eq!(
         bench.call(&guest(), CancelPayment { payment: LOST, expect: None }),
@@ -318,6 +318,7 @@ async fn a_state_without_payments_gets_back_what_the_bank_has() {
         reason: "Noise".into(),
         is_correction: false,
         expect: None,
+        lines: Vec::new(),
     };
     world.services.client().call(&world.call(&admin()), refund).await.expect("a refund");
     world.services.settle().await;
@@ -357,6 +358,7 @@ async fn a_state_without_payments_gets_back_what_the_bank_has() {
         reason: String::new(),
         is_correction: false,
         expect: None,
+        lines: Vec::new(),
     };
     client.call(&staff, refund).await.expect("a refund");
     world.services.settle().await;
@@ -405,7 +407,7 @@ fn a_state_that_was_set_back_during_a_pass_is_compared_again() {
     let (now, slot) = (bench.now(), LOST.slot());
     let begin = |from: i64, until: i64| {
         let (from, until) = (now.plus_secs(from), now.plus_secs(until));
-        bench.call(&own(), BeginPass { slot, from, until }).expect("a pass");
+        bench.call(&own(), BeginPass { slot, from, until, catches_up: false }).expect("a pass");
     };
     let complete = |until: i64| {
         bench.call(&own(), MarkReconciled { slot, until: now.plus_secs(until) }).expect("a mark");

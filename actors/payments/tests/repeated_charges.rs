@@ -70,7 +70,7 @@ fn a_shard_that_was_set_back_postpones_charges_until_a_pass_has_caught_up() {
 
     let (slot, until) = (card.slot(), bench.now());
     for is_set_back_again in [true, false] {
-        bench.call(&own(), BeginPass { slot, from: Timestamp(0), until }).expect("a pass");
+        bench.call(&own(), BeginPass { slot, from: Timestamp(0), until, catches_up: true }).expect("a pass");
         if is_set_back_again {
             bench.begin_generation();
         }

@@ -11,9 +11,15 @@ fn a_payment_is_quoted_then_recorded_then_confirmed_then_receipted() {
     let bench = bench();
     let payment = begin(&bench, 1);
     assert_eq!(payment.slot(), reservation(1).slot());
-    let opened =
-        OpenPayment { reservation: reservation(1), payment, amount: None, at_hotel: false, payer: None }
-            .into();
+    let opened = OpenPayment {
+        reservation: reservation(1),
+        payment,
+        amount: None,
+        at_hotel: false,
+        payer: None,
+        is_cash: false,
+    }
+    .into();
     assert_eq!(bench.sent::<Reservations>(), [opened]);
     assert!(bench.effects().is_empty(), "nothing is requested from the bank before the amount is known");
 

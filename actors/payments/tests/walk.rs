@@ -78,6 +78,9 @@ fn report(effect: Effect, rng: &mut Rng) -> Option<BankReported> {
         | Effect::MailRefund { .. }
         | Effect::MailLoss { .. }
         | Effect::LeaveMark { .. }
+        | Effect::FindRefunds { .. }
+        | Effect::FindDisputes { .. }
+        | Effect::ReconcileAccount { .. }
         | Effect::Reconcile { .. } => return None,
     };
     Some(BankReported { payment, report })
@@ -109,7 +112,7 @@ fn step(bench: &PaymentBench, produced: &mut Produced, rng: &mut Rng) {
                     if rng.roll(4) == 0 {
                         let _ = bench.call(
                             &admin(),
-                            SettleRefund { payment, refund, note: "Cash".into(), expect: None },
+                            SettleRefund { payment, refund, note: "Cash".into(), method: None, expect: None },
                         );
                     }
                 }
@@ -118,7 +121,14 @@ fn step(bench: &PaymentBench, produced: &mut Produced, rng: &mut Rng) {
                 // Refused or not: both are fine.
                 let _ = bench.call(
                     &admin(),
-                    RequestRefund { payment, amount, reason, is_correction: false, expect: None },
+                    RequestRefund {
+                        payment,
+                        amount,
+                        reason,
+                        is_correction: false,
+                        expect: None,
+                        lines: Vec::new(),
+                    },
                 );
             }
         }
@@ -126,7 +136,7 @@ fn step(bench: &PaymentBench, produced: &mut Produced, rng: &mut Rng) {
             if let Some(reservations::Command::PaymentSucceeded(succeeded)) = rng.pick(&produced.received) {
                 let PaymentSucceeded { reservation, payment, amount, .. } = succeeded;
                 let reason = RefundReason::TooLate;
-                let refund = RefundPayment { payment, reservation, amount, reason, credit: None };
+                let refund = RefundPayment { payment, reservation, amount, reason };
                 bench.call(&from_reservations(), refund).expect("never refused");
             }
         }
@@ -146,7 +156,8 @@ fn step(bench: &PaymentBench, produced: &mut Produced, rng: &mut Rng) {
         }
         _ => bench.advance_secs(i64::try_from(rng.roll(900)).expect("small")),
     }
-    produced.effects.extend(bench.effects());
+    let effects = bench.effects().into_iter();
+    produced.effects.extend(effects.filter(|effect| !matches!(effect, Effect::FindRefunds { .. })));
     produced.received.extend(bench.sent::<Reservations>());
 }
 

@@ -4,6 +4,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::disputes::Claim;
+
 /// The behaviour of a card when it is charged or refunded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -28,6 +30,8 @@ pub(crate) enum Behaviour {
     Processes,
     /// Succeeds with one minor unit less than was requested.
     PaysLess,
+    /// Succeeds, and is disputed at once, so many times.
+    Disputed(Claim, u8),
 }
 
 impl Behaviour {
@@ -123,8 +127,8 @@ const fn card(
 }
 
 use Behaviour::{
-    Authenticates, AuthenticatesOnSetup, AuthenticatesThen, Declined, Pays, RefundFails, RefundPends,
-    SavedThenDeclined,
+    Authenticates, AuthenticatesOnSetup, AuthenticatesThen, Declined, Disputed, Pays, RefundFails,
+    RefundPends, SavedThenDeclined,
 };
 
 /// Tokens are listed without their prefix `pm_card_`.
@@ -144,7 +148,10 @@ const TEST_CARDS: &[TestCard] = &[
     card("6200000000000005", "unionpay", Pays, &["unionpay"]),
     card("4000000000000077", "visa", Pays, &["bypassPending"]),
     card("4000000000003055", "visa", Pays, &["threeDSecureOptional"]),
-    card("4000000000000259", "visa", Pays, &["createDispute"]),
+    card("4000000000000259", "visa", Disputed(Claim::Fraudulent, 1), &["createDispute"]),
+    card("4000000000002685", "visa", Disputed(Claim::ProductNotReceived, 1), &["createDisputeProductNotReceived"]),
+    card("4000000000001976", "visa", Disputed(Claim::Inquiry, 1), &["createDisputeInquiry"]),
+    card("4000000404000079", "visa", Disputed(Claim::Fraudulent, 2), &["createMultipleDisputes"]),
     card("4000000000000002", "visa", Declined(Decline::Generic), &["chargeDeclined", "visa_chargeDeclined"]),
     card("4000000000009995", "visa", Declined(Decline::InsufficientFunds), &["chargeDeclinedInsufficientFunds", "visa_chargeDeclinedInsufficientFunds"]),
     card("4000000000009987", "visa", Declined(Decline::LostCard), &["chargeDeclinedLostCard", "visa_chargeDeclinedLostCard"]),

@@ -1,7 +1,8 @@
 //! The bank's store: rows of JSON, changed in atomic batches that are on disk before they become visible.
 //!
-//! Keys: `intent/pi_…`, `refund/re_…`, `refunds-of/pi_…/SEQ`, `charge/ch_…`, `charges-of/pi_…/SEQ`, `method/pm_…`,
+//! Keys: `intent/pi_…`, `refund/re_…`, `refunds-of/pi_…/SEQ`, `charge/ch_…`, `charges-of/pi_…/SEQ`, `method/pm_…`, `dispute/du_…`,
 //! `intent-list/SEQ` and `refund-list/SEQ` (ids in the order of their creation), `key/…` (idempotency), `event/SEQ` (not delivered yet), `later/MILLIS/re_…` (refunds that will change), `meta/…`.
+//! The rows of a further account are below `account/NAME/`, except for the [`SHARED`] ones.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;
@@ -11,6 +12,11 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use serde::{Serialize, de::DeserializeOwned};
 use store::{Batch, Fault, State};
+
+/// The rows that all accounts share.
+const SHARED: [&str; 3] = ["meta/", "event/", "later/"];
+/// The objects that also change without a request that has a key. `meta/owner/ID` names the account of each.
+const OWNED: [&str; 3] = ["intent/", "refund/", "dispute/"];
 
 /// The store. Transactions run one at a time, but wait for the disk together.
 pub(crate) struct Database {
@@ -24,6 +30,8 @@ pub(crate) struct Database {
 pub(crate) struct Transaction<'a> {
     database: &'a Database,
     writes: BTreeMap<String, Option<Vec<u8>>>,
+    /// `None`: the account of the bank's own keys.
+    account: Option<String>,
 }
 
 impl Database {
@@ -44,7 +52,7 @@ impl Database {
                 self.state.reopen()?;
             }
             let reopened = self.reopened.load(Ordering::SeqCst);
-            let mut tx = Transaction { database: self, writes: BTreeMap::new() };
+            let mut tx = Transaction { database: self, writes: BTreeMap::new(), account: None };
             let result = run(&mut tx)?;
             tx.commit()?;
             (result, reopened)
@@ -59,7 +67,29 @@ impl Database {
 }
 
 impl Transaction<'_> {
+    /// From now on, reads and writes see only the rows of this account.
+    pub fn act_for(&mut self, account: Option<String>) {
+        self.account = account;
+    }
+
+    /// The same for the account that has the object with this id.
+    pub fn act_for_owner_of(&mut self, id: &str) -> Result<(), Fault> {
+        self.account = self.get(&format!("meta/owner/{id}"))?;
+        Ok(())
+    }
+
+    pub fn account(&self) -> Option<&str> {
+        self.account.as_deref()
+    }
+
+    /// The part that a key or a prefix has before it in the store.
+    fn folder(&self, key: &str) -> String {
+        let own = self.account().filter(|_| !SHARED.iter().any(|shared| key.starts_with(shared)));
+        own.map(|name| format!("account/{name}/")).unwrap_or_default()
+    }
+
     pub fn get<T: DeserializeOwned>(&self, key: &str) -> Result<Option<T>, Fault> {
+        let key = &(self.folder(key) + key);
         let bytes = match self.writes.get(key) {
             Some(written) => written.clone(),
             None => self.database.state.get(key.as_bytes())?,
@@ -69,15 +99,22 @@ impl Transaction<'_> {
 
     pub fn put(&mut self, key: &str, value: &impl Serialize) {
         let bytes = serde_json::to_vec(value).expect("rows are plain data");
-        self.writes.insert(key.to_owned(), Some(bytes));
+        self.writes.insert(self.folder(key) + key, Some(bytes));
+        let id = OWNED.iter().find_map(|kind| key.strip_prefix(kind));
+        if let Some((id, name)) = id.zip(self.account()) {
+            let owner = serde_json::to_vec(name).expect("rows are plain data");
+            self.writes.insert(format!("meta/owner/{id}"), Some(owner));
+        }
     }
 
     pub fn remove(&mut self, key: &str) {
-        self.writes.insert(key.to_owned(), None);
+        self.writes.insert(self.folder(key) + key, None);
     }
 
     /// Rows whose key begins with `prefix`, in key order, including this request's writes.
     pub fn list<T: DeserializeOwned>(&self, prefix: &str, limit: usize) -> Result<Vec<(String, T)>, Fault> {
+        let folder = self.folder(prefix);
+        let prefix = &format!("{folder}{prefix}");
         let end = format!("{prefix}\u{10ffff}");
         let range = (Bound::Included(prefix.as_bytes()), Bound::Excluded(end.as_bytes()));
         let stored = self.database.state.scan(range.0, range.1, limit + self.writes.len(), false)?;
@@ -85,7 +122,7 @@ impl Transaction<'_> {
             .into_iter()
             .map(|(key, value)| (String::from_utf8_lossy(&key).into_owned(), value))
             .collect();
-        for (key, value) in self.writes.iter().filter(|(key, _)| key.starts_with(prefix)) {
+        for (key, value) in self.writes.iter().filter(|(key, _)| key.starts_with(prefix.as_str())) {
             match value {
                 Some(value) => rows.insert(key.clone(), value.clone()),
                 None => rows.remove(key),
@@ -93,7 +130,7 @@ impl Transaction<'_> {
         }
         rows.into_iter()
             .take(limit)
-            .map(|(key, value)| read(&key, &value).map(|value| (key, value)))
+            .map(|(key, value)| read(&key, &value).map(|value| (key[folder.len()..].to_owned(), value)))
             .collect()
     }
 
@@ -106,14 +143,16 @@ impl Transaction<'_> {
         ascending: bool,
         limit: usize,
     ) -> Result<Vec<(String, T)>, Fault> {
+        let folder = self.folder(prefix);
+        let (prefix, last) = (format!("{folder}{prefix}"), last.map(|last| format!("{folder}{last}")));
         let end = format!("{prefix}\u{10ffff}");
         let (first, end) = (Bound::Included(prefix.as_bytes()), Bound::Excluded(end.as_bytes()));
-        let last = last.map(|last| Bound::Excluded(last.as_bytes()));
+        let last = last.as_ref().map(|last| Bound::Excluded(last.as_bytes()));
         let (from, to) = if ascending { (last.unwrap_or(first), end) } else { (first, last.unwrap_or(end)) };
         let rows = self.database.state.scan(from, to, limit, !ascending)?;
         rows.into_iter()
             .map(|(key, value)| {
-                let key = String::from_utf8_lossy(&key).into_owned();
+                let key = String::from_utf8_lossy(&key[folder.len()..]).into_owned();
                 read(&key, &value).map(|value| (key, value))
             })
             .collect()

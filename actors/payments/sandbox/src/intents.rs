@@ -15,7 +15,7 @@ use crate::intent_json::{error_json, to_json, unexpected};
 use crate::lists::{self, Listed};
 use crate::methods::{self, Method};
 use crate::response::{ApiResponse, invalid, invalid_param, not_found};
-use crate::{saved_cards, webhooks};
+use crate::{disputes, saved_cards, webhooks};
 
 /// The names of the lists.
 pub(crate) const PAYMENTS: &str = "intent";
@@ -377,7 +377,13 @@ fn charge(
     intent.status = Status::Succeeded;
     intent.shortfall = i64::from(method.card.behaviour == Behaviour::PaysLess && !intent.is_setup());
     saved_cards::attach(tx, intent, method);
-    announce(tx, intent, "succeeded", base)
+    announce(tx, intent, "succeeded", base)?;
+    if let (Behaviour::Disputed(claim, count), false) = (method.card.behaviour, intent.is_setup()) {
+        for _ in 0..count {
+            disputes::open(tx, intent, intent.amount, claim)?;
+        }
+    }
+    Ok(())
 }
 
 fn fail(

@@ -2,24 +2,28 @@
 //! without a real bank, but with the failure modes of one.
 //!
 //! PaymentIntents (create, confirm, retrieve, cancel, list), SetupIntents, saved cards and off-session payments,
-//! Refunds (create, retrieve, list), Charges (retrieve, list),
+//! Refunds (create, retrieve, list), Charges (retrieve, list), Disputes (retrieve, list, evidence, close),
 //! Customers (create, list by address), PaymentMethods (create, retrieve), idempotency keys, signed webhooks that are retried until they are accepted, a
 //! page for 3-D Secure, and the documented test cards and `pm_card_…` tokens
 //! (<https://docs.stripe.com/testing>).
+//!
+//! Besides the account of its own keys, it has any number of further ones: see `accounts.rs`.
 //!
 //! Invariants:
 //! - responses are sent after the change is on disk: a restart loses no intent, refund, key or event;
 //! - an intent is charged at most once;
 //! - card numbers are never stored: only brand, last four digits and behaviour are.
 //!
-//! Deliberately absent: real money, manual capture, disputes, TLS (it listens on loopback only).
+//! Deliberately absent: real money, manual capture, fees, TLS (it listens on loopback only).
 
+mod accounts;
 mod cards;
 mod charges;
 mod control;
 mod currencies;
 mod customers;
 mod database;
+mod disputes;
 mod embedded;
 mod faults;
 mod form;

@@ -15,7 +15,7 @@ use crate::intents::{self, Intent, Status};
 use crate::lists::{self, Listed};
 use crate::methods;
 use crate::response::{ApiResponse, invalid, invalid_param, not_found};
-use crate::webhooks;
+use crate::{disputes, webhooks};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -77,7 +77,12 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, delay: Duration) -> 
     let (Status::Succeeded, Some(charge)) = (intent.status, &intent.latest_charge) else {
         return Ok(invalid("This PaymentIntent does not have a successful charge to refund."));
     };
-    let left = intent.received() - refunded(tx, &intent.id)?;
+    let Some(lost) = disputes::lost(tx, &intent.id)?.filter(|lost| *lost < intent.received()) else {
+        let message = "This charge has been charged back; cannot issue a refund.";
+        let error = json!({"type": "invalid_request_error", "code": "charge_disputed", "message": message});
+        return Ok(ApiResponse::error(400, error));
+    };
+    let left = (intent.received() - refunded(tx, &intent.id)? - lost).max(0);
     let amount = match form.integer("amount") {
         None => left,
         Some(Ok(amount)) if amount > 0 => amount,
@@ -160,6 +165,7 @@ pub(crate) fn apply_due_changes(tx: &mut Transaction<'_>) -> Result<(), Fault> {
             break;
         }
         tx.remove(&key);
+        tx.act_for_owner_of(&later.refund)?;
         change(tx, &later.refund, later.status)?;
     }
     Ok(())

@@ -10,12 +10,13 @@ use serde_json::Value;
 use store::Fault as StoreFault;
 use tokio::sync::Notify;
 
+use crate::accounts::{self, KeyKind};
 use crate::database::{Database, Transaction};
 use crate::faults::{Fault, Faults, Operation};
 use crate::form::Form;
 use crate::response::{ApiResponse, Body, invalid, not_found, server_error, unauthorized};
 use crate::webhooks::WebhookTarget;
-use crate::{charges, control, customers, idempotency, intents, methods, page, refunds};
+use crate::{charges, control, customers, disputes, idempotency, intents, methods, page, refunds};
 
 /// The longest request body, in bytes.
 const BODY_BYTES_MAX: usize = 64 * 1024;
@@ -113,6 +114,7 @@ impl Bank {
         match (request.method.as_str(), path.as_slice()) {
             ("OPTIONS", ["v1", "payment_methods"]) => return Ok(cors(ApiResponse::empty(204))),
             ("GET", ["3ds", id, action]) => {
+                tx.act_for_owner_of(id)?;
                 let intent = intents::awaiting(tx, id, action)?;
                 return Ok(
                     intent.map_or_else(page::nothing_to_confirm, |intent| page::confirmation_form(&intent))
@@ -121,6 +123,7 @@ impl Bank {
             ("POST", ["3ds", id, action]) => {
                 let form = text.and_then(Form::read).unwrap_or_default();
                 let success = form.get("outcome") == Some("complete");
+                tx.act_for_owner_of(id)?;
                 let intent = intents::authenticated(tx, id, action, success, &base)?;
                 return Ok(intent.map_or_else(page::nothing_to_confirm, |intent| {
                     page::redirect_to_merchant(&intent, intent.status == intents::Status::Succeeded)
@@ -128,12 +131,19 @@ impl Bank {
             }
             _ => {}
         }
-        let own_page = request.key.as_ref() == Some(&self.publishable_key);
-        if request.key.as_ref() != Some(&self.secret_key) && !(own_page && path == ["v1", "payment_methods"])
-        {
+        let kind = match request.key.as_deref() {
+            Some(key) if key == self.secret_key => Some(KeyKind::Secret),
+            Some(key) if key == self.publishable_key => Some(KeyKind::Publishable),
+            key => accounts::enter(tx, key)?,
+        };
+        if kind.is_none() || (kind == Some(KeyKind::Publishable) && path != ["v1", "payment_methods"]) {
             return Ok(if path == ["v1", "payment_methods"] { cors(unauthorized()) } else { unauthorized() });
         }
         match (request.method.as_str(), path.as_slice()) {
+            (_, ["_sandbox", "faults" | "webhooks"]) if tx.account().is_some() => return Ok(unauthorized()),
+            ("DELETE", ["_sandbox", "key"]) if tx.account().is_some() => {
+                return Ok(accounts::revoke(tx, request.key.as_deref()));
+            }
             ("POST", ["_sandbox", "faults"]) => return Ok(control::faults(self, &request.body)),
             ("DELETE", ["_sandbox", "faults"]) => return Ok(control::clear(self)),
             ("POST", ["_sandbox", "webhooks"]) => return Ok(control::webhooks(self, &request.body)),
@@ -171,8 +181,17 @@ impl Bank {
             ("POST", ["v1", "refunds"]) => refunds::create(tx, &form, self.refund_delay)?,
             ("GET", ["v1", "refunds"]) => refunds::list(tx, &form)?,
             ("GET", ["v1", "refunds", id]) => refunds::retrieve(tx, id)?,
+            ("GET", ["v1", "disputes"]) => disputes::list(tx, &form)?,
+            ("GET", ["v1", "disputes", id]) => disputes::retrieve(tx, id)?,
+            ("POST", ["v1", "disputes", id]) => disputes::update(tx, id, Some(&form))?,
+            ("POST", ["v1", "disputes", id, "close"]) => disputes::update(tx, id, None)?,
+            ("POST", ["_sandbox", "disputes"]) => disputes::create(tx, &form)?,
             ("GET", ["v1", "charges"]) => charges::list(tx, &form)?,
             ("GET", ["v1", "charges", id]) => charges::retrieve(tx, id)?,
+            ("GET", ["v1", "account"]) => accounts::retrieve(tx),
+            ("POST", ["v1", "webhook_endpoints"]) if tx.account().is_some() => {
+                accounts::add_endpoint(tx, &form)
+            }
             ("POST", ["v1", "customers"]) => customers::create(tx, &form)?,
             ("GET", ["v1", "customers"]) => customers::list(tx, &form)?,
             ("POST", ["v1", "payment_methods"]) => cors(methods::create(tx, &form)?),

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use sha2::Sha256;
 use store::Fault;
 
+use crate::accounts;
 use crate::database::{Transaction, now_millis, now_secs, random_id};
 use crate::server::Bank;
 
@@ -36,7 +37,6 @@ pub(crate) struct WebhookTarget {
 /// Stores an event to send. Merchants subscribe to types of events: duplicates of other types, such as `charge.succeeded`,
 /// are not sent.
 pub(crate) fn enqueue(tx: &mut Transaction<'_>, kind: &str, object: &Value) -> Result<(), Fault> {
-    let sequence = tx.next()?;
     let event = json!({
         "id": random_id("evt_"),
         "object": "event",
@@ -47,7 +47,10 @@ pub(crate) fn enqueue(tx: &mut Transaction<'_>, kind: &str, object: &Value) -> R
         "pending_webhooks": 1,
         "type": kind,
     });
-    tx.put(&format!("event/{sequence:020}"), &event);
+    for event in accounts::addressed(tx, event)? {
+        let sequence = tx.next()?;
+        tx.put(&format!("event/{sequence:020}"), &event);
+    }
     Ok(())
 }
 
@@ -79,7 +82,7 @@ pub(crate) async fn deliver(bank: Arc<Bank>) {
             Err(_) => return,
         };
         idle = due.is_empty();
-        let Some(target) = bank.target() else { continue };
+        let first_target = bank.target();
         let (double, hold) = bank.faults.webhooks();
         if hold {
             continue;
@@ -87,9 +90,13 @@ pub(crate) async fn deliver(bank: Arc<Bank>) {
         let now = now_millis();
         let ready =
             |key: &String| tried.lock().is_ok_and(|tried| tried.get(key).is_none_or(|(at, _)| *at <= now));
-        let due: Vec<_> = due.into_iter().filter(|(key, _)| ready(key)).take(BATCH).collect();
+        let due = due.into_iter().filter(|(key, _)| ready(key)).filter_map(|(key, mut event)| {
+            let target = accounts::take_endpoint(&mut event).or_else(|| first_target.clone())?;
+            Some((key, event, target))
+        });
+        let due: Vec<_> = due.take(BATCH).collect();
         let mut delivered = Vec::new();
-        for (key, event) in due {
+        for (key, event, target) in due {
             let mut good = send(&http, &target, &event).await;
             if double {
                 good &= send(&http, &target, &event).await;

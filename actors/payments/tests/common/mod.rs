@@ -15,7 +15,6 @@ use contracts::reservations::{
     GuestContact, OpenPayment, PaidReservation, PaymentSucceeded, ReconcilePayment, Reservations,
 };
 use contracts::{events, pdf};
-use domain::TaxAmount;
 use domain::{Date, HotelId, Money, PaymentId, ReservationId};
 use group::testing::TestServices;
 use group::{Call, NoEffects, Service, Turn, View};
@@ -70,8 +69,6 @@ pub fn euros(minor: i64) -> Money {
 pub fn payable(amount: Money) -> Payable {
     Payable {
         hotel_vat_id: Some("DE111111111".into()),
-        adjustments: Vec::new(),
-        other_rooms: Vec::new(),
         amount,
         hotel: hotel(),
         hotel_name: "Hotel Grand".into(),
@@ -87,17 +84,7 @@ pub fn payable(amount: Money) -> Payable {
         plan_name: "Flexible".into(),
         check_in: Date(20_800),
         check_out: Date(20_802),
-        nights: vec![(Date(20_800), amount.amount - 1), (Date(20_801), 1)],
-        taxes: vec![TaxAmount {
-            name: "VAT".into(),
-            amount: 654,
-            included: true,
-            rate: Some(domain::Percent::from_basis_points(700)),
-            base: 9_346,
-            ..TaxAmount::default()
-        }],
         owner: "cli_partner".into(),
-        extras: Vec::new(),
         saves_card: false,
         remaining: 0,
     }
@@ -214,10 +201,7 @@ impl Service for FakeReservations {
                     state.confirmed.insert(reservation, payment);
                 } else {
                     let reason = RefundReason::TooLate;
-                    turn.emit(
-                        reservation.0,
-                        RefundPayment { payment, reservation, amount, reason, credit: None },
-                    );
+                    turn.emit(reservation.0, RefundPayment { payment, reservation, amount, reason });
                 }
             }
             reservations::Command::ReconcilePayment(ReconcilePayment { payment: captured }) => {
@@ -432,7 +416,7 @@ impl World {
 
     pub fn bank_client(&self) -> Bank {
         let bank = Bank::new(self.settings.clone()).expect("a client").with_signals(self.signals.clone());
-        bank.of_installation("test", self.key.seal("guests"))
+        bank.of_installation("test", self.key.seal("guests")).with_account_seal(self.key.seal("accounts"))
     }
 
     /// Creates a confirmed intent of this store behind its back, as in a period that was lost. Without an amount it saves a card.
