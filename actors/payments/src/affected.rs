@@ -1,6 +1,6 @@
 //! Fetches the stay and the guest of a finding, which stores neither.
 
-use contracts::payments::FindingDetails;
+use contracts::payments::{FindingDetails, GetAccountSecrets};
 use contracts::reservations::{GetReceiptDetails, Refusal};
 use group::{Call, Client, Failure};
 
@@ -28,6 +28,15 @@ pub(crate) async fn booking(
         return Ok(Some(payable.clone().into()));
     }
     let (Some(bank), Some(intent)) = (bank, &details.intent) else { return Ok(None) };
+    let bank = match details.account.clone() {
+        None => bank.clone(),
+        Some(account) => {
+            let hotel = account.0;
+            let secrets = client.call(own, GetAccountSecrets { account }).await;
+            let Some(secrets) = secrets.map_err(|failure| failure.to_string())? else { return Ok(None) };
+            bank.of_account(hotel, &secrets.keys)?
+        }
+    };
     match bank.retrieve_with_booking(intent).await {
         Ok((_, booking)) if details.is_erased => Ok(booking.map(|booking| Booking {
             guest_name: String::new(),

@@ -14,7 +14,7 @@ use protocol::Timestamp;
 use crate::bank::{Bank, BankError, BankSignals, Booking, CardUse, Confirmation, NewIntent};
 use crate::reconcile::Reconciliation;
 use crate::state::PAYMENTS;
-use crate::{Effect, repetition};
+use crate::{Effect, account_effects, find, repetition};
 
 /// The number of attempts under one idempotency key. The bank repeats its response for a key, including its own errors, so a
 /// new key is used after that. Retrieving first has shown by then that nothing was done under the old key.
@@ -45,7 +45,11 @@ impl BankEffects {
 
     /// Makes one attempt.
     pub async fn perform(&self, context: &EffectContext, effect: Effect) -> Outcome<Command> {
-        Self { bank: self.bank.within(&context.trace), ..self.clone() }.attempt(context, effect).await
+        let bank = match account_effects::bank_of(self.bank.within(&context.trace), context, &effect) {
+            Ok(bank) => bank,
+            Err(outcome) => return *outcome,
+        };
+        Self { bank, ..self.clone() }.attempt(context, effect).await
     }
 
     async fn attempt(&self, context: &EffectContext, effect: Effect) -> Outcome<Command> {
@@ -80,6 +84,13 @@ impl BankEffects {
             Effect::Reconcile { pass } => {
                 self.reconciliation(context, self.own_signals()).advance(pass).await
             }
+            Effect::ReconcileAccount { account, run } => {
+                self.reconciliation(context, self.bank.clone()).advance_account(account, run).await
+            }
+            Effect::FindRefunds { payment, intent } => {
+                find::refunds(&self.bank, context, payment, &intent).await
+            }
+            Effect::FindDisputes { payment, intent } => find::disputes(&self.bank, payment, &intent).await,
             Effect::LeaveMark { mark } => self.leave_mark(mark).await,
             Effect::MailReceipt { .. } | Effect::MailRefund { .. } | Effect::MailLoss { .. } => {
                 Outcome::Poison("a mail is no request to the bank".to_owned())
@@ -133,6 +144,10 @@ impl BankEffects {
         }
         let report = match self.bank.create(new).await {
             Ok(intent) => BankReport::IntentCreated { intent, mode: self.bank.mode() },
+            // The guest does not wait until the hotel has entered new keys.
+            Err(error) if self.bank.account().is_some() && error.is_of_key() => {
+                BankReport::NoIntent { code: "bank_unavailable".to_owned() }
+            }
             Err(BankError::Unavailable(why)) => return Outcome::Retry(why),
             Err(BankError::Declined { code, .. }) => BankReport::NoIntent { code },
             Err(BankError::Refused { is_unknown, code, message: _ }) => {
@@ -247,26 +262,27 @@ impl BankEffects {
             Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
         };
         let known = record.map(|record| record.refunds).unwrap_or_default();
-        let refunds = match self.bank.refunds(intent).await {
+        let refunds = match self.bank.refunds(payment, intent).await {
             Ok(refunds) => refunds,
             Err(BankError::Unavailable(why)) => return Outcome::Retry(why),
             Err(refused) => return Outcome::Poison(refused.to_string()),
         };
-        if let Some((_, found)) = refunds.iter().find(|(_, found)| found.refund == refund) {
+        if let Some(found) = refunds.iter().find(|found| found.refund == refund) {
             if found.status == RefundStatus::Failed {
                 tracing::error!(%payment, %refund, "a refund failed at the bank: staff has to resolve it");
             }
             return report(found.status);
         }
-        // This group has lost refunds: the requested one may have been made already.
-        let lost = refunds.into_iter().filter(|(of, _)| *of == payment).map(|(_, refund)| refund);
-        let lost: Vec<_> = lost.filter(|lost| known.iter().all(|row| row.id != lost.refund)).collect();
-        if !lost.is_empty() {
-            let report = BankReport::RefundsFound { refunds: lost, instead_of: Some(refund) };
-            return Outcome::Report(BankReported { payment, report }.into());
-        }
-        let reason = known.into_iter().find(|row| row.id == refund).map(|row| row.reason);
+        let reason = known.iter().find(|row| row.id == refund).map(|row| row.reason.clone());
         let reason = reason.unwrap_or(RefundReason::TooLate);
+        // Such a refund is only retrieved, and never made here.
+        if reason == RefundReason::AtBank {
+            return Outcome::Done;
+        }
+        // The requested refund may have been made already: in the dashboard, or in a period that this group has lost.
+        if let Some(found) = find::unknown(payment, refunds, &known, Some(refund)) {
+            return found;
+        }
         let key = format!("{refund}-{key_number}");
         if let Err(why) = self.bank.check_epoch().await {
             return Outcome::Retry(why.to_string());
@@ -275,6 +291,17 @@ impl BankEffects {
             Ok(status) => report(status),
             Err(BankError::Unavailable(why)) => Outcome::Retry(why),
             Err(BankError::Declined { code, .. } | BankError::Refused { code, .. }) => {
+                // The cause may be a refund in the dashboard or a dispute, of which this service has not learnt yet.
+                let refunds = self.bank.refunds(payment, intent).await.unwrap_or_default();
+                if let Some(found) = find::unknown(payment, refunds, &known, Some(refund)) {
+                    return found;
+                }
+                if code == "charge_disputed" {
+                    let reconciliation = self.reconciliation(context, self.bank.clone());
+                    if let Err(why) = reconciliation.enter_disputes(payment, intent).await {
+                        tracing::warn!(%payment, why, "the disputes of a payment could not be read");
+                    }
+                }
                 tracing::error!(%payment, %refund, %code, attempt = context.attempt, "the bank refused a refund: staff has to resolve it");
                 report(RefundStatus::Failed)
             }

@@ -1,15 +1,17 @@
 //! The shard data that reconciliation reads, and the differences that it has found.
 
 use contracts::payments::{
-    AreRecorded, CapturedPayment, Finding, FindingDetails, FindingKind, GetFinding, ListCaptured,
-    ListFindings, PAGE_MAX, Recorded, RefundStatus, Refusal,
+    AreRecorded, CapturedPayment, FindIntentPayments, Finding, FindingDetails, FindingKind, GetFinding,
+    IntentPayment, ListCaptured, ListFindings, PAGE_MAX, Recorded, Refusal,
 };
 use contracts::scope;
 use domain::PaymentId;
 use group::View;
 use protocol::{Principal, Timestamp};
 
-use crate::state::{CAPTURED, FINDINGS, FINDINGS_BY_TIME, OPEN_FINDINGS, PAYMENTS, Record};
+use crate::state::{
+    BY_INTENT, CAPTURED, FINDINGS, FINDINGS_BY_TIME, OPEN_FINDINGS, PAYMENTS, Record, intent_key,
+};
 use crate::{access, limits};
 
 /// Whether this shard has recorded objects of the bank, and payments that reservations name.
@@ -33,14 +35,31 @@ fn is_recorded(view: &View<'_>, object: &Recorded) -> bool {
         // Of a payment of another store with the same account, or one that was not entered again.
         (Recorded::Refund { .. }, None) => true,
         (Recorded::Refund { refund, .. }, Some(record)) => {
-            // The effect of a pending refund finds the others itself.
-            record.refunds.iter().any(|row| row.id == *refund || row.status == RefundStatus::Pending)
+            // The effect of a new refund finds the others itself.
+            record.refunds.iter().any(|row| row.id == *refund || row.is_unconfirmed())
+        }
+        (Recorded::Dispute { dispute, .. }, record) => {
+            record.is_none_or(|record| record.disputes.contains(dispute))
         }
         (Recorded::SavedCard { intent, .. }, record) => {
             record.is_some_and(|record| record.stage.is_open() || record.intent.as_ref() == Some(intent))
         }
         (Recorded::Payment(_), record) => record.is_some() || view.has(&FINDINGS, &payment),
     }
+}
+
+/// Those of the intents that this shard has.
+pub(crate) fn intent_payments(view: &View<'_>, request: &FindIntentPayments) -> Vec<IntentPayment> {
+    let mut found = Vec::new();
+    for intent in request.intents.iter().take(PAGE_MAX as usize) {
+        let prefix = (intent_key(intent),);
+        for ((_, payment), ()) in view.scan(&BY_INTENT, &prefix) {
+            if view.get(&PAYMENTS, &payment).is_some_and(|record| record.intent.as_ref() == Some(intent)) {
+                found.push(IntentPayment { intent: intent.clone(), payment });
+            }
+        }
+    }
+    found
 }
 
 fn was_charged_twice(view: &View<'_>, payment: PaymentId) -> bool {
@@ -83,8 +102,9 @@ pub(crate) fn get_finding(
     let captured = record.as_ref().and_then(Record::captured_amount);
     let refunded = record.as_ref().map_or(0, Record::refunds_total);
     let is_erased = record.as_ref().is_some_and(|record| record.is_erased);
+    let account = record.as_ref().and_then(|record| record.account.clone());
     let (payable, intent) = record.map(|record| (record.payable, record.intent)).unwrap_or_default();
-    Ok(FindingDetails { finding, captured, refunded, payable, intent, is_erased })
+    Ok(FindingDetails { finding, captured, refunded, payable, intent, is_erased, account })
 }
 
 /// The differences that cannot be mended without staff: violations of the invariants over all services. A lost booking,

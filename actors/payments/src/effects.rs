@@ -64,6 +64,7 @@ impl Effects<Payments> for PaymentEffects {
                 | Effect::MailRefund { .. }
                 | Effect::MailLoss { .. }
                 | Effect::Reconcile { .. }
+                | Effect::ReconcileAccount { .. }
         )
     }
 

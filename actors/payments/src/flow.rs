@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use contracts::payments::{
-    AwaitPayment, CancelPayment, GetPayment, Payment, Refund, Refusal, RequestRefund, RetryRefund,
+    AwaitPayment, BankEvent, CancelPayment, FindIntentPayments, GetPayment, Payment, Refund, Refusal,
+    RetryRefund,
 };
 use domain::{PaymentId, RefundId};
 use group::{Call, Client, Failure, Unavailable, Why};
@@ -32,21 +33,11 @@ pub async fn wait_for(
     settled(client, call, AwaitPayment { payment, refund: None }, wait).await
 }
 
-/// Requests a refund and waits until it succeeds or fails, like [`wait_for`].
+/// Waits until a refund has succeeded or failed, or the wait is over.
 ///
 /// # Errors
-/// The refusals of [`RequestRefund`], and the other cases of [`Failure`].
-pub async fn refund_and_wait(
-    client: &Client,
-    call: &Call,
-    request: RequestRefund,
-) -> Result<(Payment, Refund), Failure<Refusal>> {
-    let payment = request.payment;
-    let id = client.call(call, request).await?;
-    refund_settled(client, call, payment, id).await
-}
-
-async fn refund_settled(
+/// If the payment cannot be read.
+pub async fn refund_settled(
     client: &Client,
     call: &Call,
     payment: PaymentId,
@@ -95,4 +86,22 @@ async fn settled(
     let deadline = (Instant::now() + wait).min(call.deadline.checked_sub(MARGIN).unwrap_or(call.deadline));
     // The idempotency key belongs to the command, not to the query.
     client.call(&Call { key: None, deadline, ..call.clone() }, request).await
+}
+
+/// Adds the payment to an event about a dispute, or about a refund in the bank's dashboard: these name only their intent.
+///
+/// # Errors
+/// If a shard is unavailable.
+pub(crate) async fn with_payment(
+    client: &Client,
+    call: &Call,
+    mut event: BankEvent,
+) -> Result<BankEvent, Failure<Refusal>> {
+    let lacks_payment = event.payment.is_none() && (event.is_of_refund || event.is_of_dispute());
+    if let Some(intent) = event.intent.clone().filter(|_| lacks_payment) {
+        let call = Call { key: None, ..call.clone() };
+        let found = client.call_every_shard(&call, FindIntentPayments { intents: vec![intent] }).await?;
+        event.payment = found.iter().flatten().next().map(|one| one.payment);
+    }
+    Ok(event)
 }

@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::payments::RefundStatus;
+use contracts::payments::{RefundReason, RefundStatus};
 use domain::{PaymentId, ReservationId};
 use group::View;
 
 use crate::state::{
-    ALL, ATTENTION, CREDIT_NOTES, LAST_CREDIT_NOTE, LAST_RECEIPT, OPEN, PAYMENTS, RECEIPTS, Record, Stage,
+    ALL, ATTENTION, BY_INTENT, CREDIT_NOTES, LAST_CREDIT_NOTE, LAST_RECEIPT, OPEN, PAYMENTS, RECEIPTS,
+    Record, Stage, intent_key,
 };
 use crate::{comparison, numbers};
 
@@ -26,6 +27,9 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
         if !comparison::is_listed_as_captured(view, &record) {
             found.push(format!("{id}: captured, and missing in the list of captured payments"));
         }
+        if record.intent.as_ref().is_some_and(|intent| !view.has(&BY_INTENT, &(intent_key(intent), id))) {
+            found.push(format!("{id}: missing in the index of intents"));
+        }
         if record.stage.is_open()
             && let Some(other) = live.insert(record.reservation, id)
         {
@@ -39,11 +43,15 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     found.extend(receipt_numbers_have_no_gap(view));
     found.extend(credit_note_numbers_have_no_gap(view));
     found.extend(comparison::waiting_for_staff(view));
+    found.extend(crate::accounts::violations(view));
     found
 }
 
 fn refunds_never_exceed_what_was_captured(id: PaymentId, record: &Record) -> Option<String> {
-    let total = record.refunds_total();
+    // The bank does not count the refunds that staff has paid out, and so allows them once more in its dashboard.
+    let has_foreign = record.refunds.iter().any(|refund| refund.reason == RefundReason::AtBank);
+    let settled = if has_foreign { record.refund_sums().settled.total() } else { 0 };
+    let total = record.refunds_total() - settled;
     (total > record.captured)
         .then(|| format!("{id}: refunds of {total} exceed the {} captured", record.captured))
 }
@@ -90,7 +98,7 @@ fn each_refund_that_succeeded_has_a_credit_note(id: PaymentId, record: &Record) 
 
 /// All that was captured by mistake is refunded, on its way, or before staff.
 fn a_mismatch_is_refunded_in_full(id: PaymentId, record: &Record) -> Option<String> {
-    let promised = record.refunds_total() + record.unresolved();
+    let promised = record.captured - record.left() + record.unresolved();
     let short = record.stage == Stage::Mismatched && !record.unmatched && promised != record.captured;
     short.then(|| format!("{id}: {promised} of {} captured by mistake are refunded", record.captured))
 }

@@ -6,7 +6,7 @@
 //!
 //! Invariants (see [`Payments`]'s `violations`):
 //! - at most one payment of a reservation is open;
-//! - refunds never exceed the captured amount;
+//! - the refunds that this service makes never exceed the captured amount, and none is made while a chargeback is open;
 //! - a refund that failed is replaced by another one, paid another way, or listed for staff;
 //! - an amount that the bank captured by mistake is refunded in full;
 //! - no saved card is charged after a restore or a recovery until the reconciliation has read the bank, and no charge is made
@@ -15,12 +15,15 @@
 //! - the receipt numbers of a series have no gap: each is assigned in the turn that records the success;
 //! - the credit note numbers of a series have no gap, and the credit notes of a payment add up to the refunded amount;
 //! - every payment that captured money has a receipt and an intent, unless the hotel took it itself;
-//! - a store never changes its kind of bank.
+//! - a store never changes its kind of bank;
+//! - a payment stays with the account that it began with, the server's or its hotel's own, and no other account affects it.
 //!
 //! Deliberately absent: card numbers (the bank issues `pm_…` ids for cards); a simulated bank (the sandbox is a server of its
-//! own with the same API); disputes, and refunds made in the bank's dashboard.
+//! own with the same API); evidence for disputes, which staff sends in the bank's dashboard; the bank's fees.
 
 mod access;
+mod account_effects;
+mod accounts;
 mod affected;
 mod apply;
 mod bank;
@@ -28,7 +31,9 @@ mod bank_effects;
 mod comparison;
 mod credit_note;
 mod description;
+mod disputes;
 mod effects;
+mod find;
 pub mod flow;
 mod invariants;
 mod mails;
@@ -126,6 +131,12 @@ pub enum Effect {
     },
     /// Writes a mark at the bank.
     LeaveMark { mark: Mark },
+    /// Looks for refunds of an intent that this service lacks.
+    FindRefunds { payment: PaymentId, intent: String },
+    /// Retrieves the disputes of an intent.
+    FindDisputes { payment: PaymentId, intent: String },
+    /// Compares the next pages of a hotel's own account, if `run` is still its pass.
+    ReconcileAccount { account: contracts::payments::BankAccountId, run: u128 },
 }
 
 /// The timers of the service. Stored: variants are only appended.
@@ -145,6 +156,10 @@ pub enum Timer {
     RetryFinding(PaymentId),
     /// A finding that has ended is too old to be kept.
     ForgetFinding(PaymentId),
+    /// The next page of this pass of a hotel's own account is due.
+    ReconcileAccount(contracts::payments::BankAccountId, u128),
+    /// The hotel's own accounts have had time to be read.
+    StillMissing(contracts::payments::PaymentMissing),
 }
 
 impl Service for Payments {
@@ -179,8 +194,8 @@ impl Service for Payments {
             Timer::Recheck(_) => limits::RECHECK_SECS_MAX,
             Timer::RecheckRefund(..) => limits::REFUND_RECHECK_DAYS[2] * 24 * 3600,
             Timer::ForgetAttempts(_) => limits::ATTEMPTS_SECS,
-            Timer::Reconcile => limits::RECONCILE_SECS_MAX,
-            Timer::RetryFinding(_) => limits::FINDING_RETRY_SECS,
+            Timer::Reconcile | Timer::ReconcileAccount(..) => limits::RECONCILE_SECS_MAX,
+            Timer::RetryFinding(_) | Timer::StillMissing(_) => limits::FINDING_RETRY_SECS,
             Timer::ForgetFinding(_) => limits::FINDING_DAYS * 24 * 3600,
         })
     }
@@ -210,9 +225,13 @@ impl Service for Payments {
             | Query::GetBankMode(_)
             | Query::GetReconciledUntil(_)
             | Query::AreRecorded(_)
+            | Query::FindIntentPayments(_)
             | Query::ListCaptured(_)
             | Query::GetFinding(_)
             | Query::GetEpoch(_)
+            | Query::ListBankAccounts(_)
+            | Query::GetHotelBank(_)
+            | Query::GetAccountSecrets(_)
             | Query::GetReconciliationHealth(_)
             | Query::ListFindings(_) => None,
         }
@@ -230,6 +249,6 @@ impl Service for Payments {
     }
 
     fn attention(&self, view: &View<'_>) -> Vec<String> {
-        comparison::attention(view)
+        [comparison::attention(view), accounts::attention(view)].concat()
     }
 }

@@ -57,10 +57,16 @@ pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Res
             view.get(&RECONCILIATION, &0).map(|progress| progress.health).into()
         }
         Query::AreRecorded(request) => comparison::are_recorded(view, &request).into(),
+        Query::FindIntentPayments(request) => comparison::intent_payments(view, &request).into(),
         Query::ListCaptured(request) => comparison::list_captured(view, &request).into(),
         Query::ListFindings(_) if !access::reads_a_hotel(caller) => return Err(Refusal::NotYourHotel),
         Query::ListFindings(request) => comparison::list_findings(view, caller, &request).into(),
         Query::GetFinding(request) => comparison::get_finding(view, caller, request)?.into(),
+        Query::ListBankAccounts(request) => crate::accounts::list(view, caller, request.hotel)?.into(),
+        Query::GetHotelBank(request) => crate::accounts::of_hotel(view, request.hotel).into(),
+        Query::GetAccountSecrets(request) => {
+            view.get(&crate::state::ACCOUNTS, &request.account).map(|account| account.secrets).into()
+        }
         Query::GetEpoch(_) => view.get(&EPOCH, &0).into(),
         Query::AwaitPayment(request) => visible(view, caller, request.payment)?.to_payment().into(),
     })

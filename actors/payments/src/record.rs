@@ -1,8 +1,8 @@
 //! A stored payment: its status, the sums of its refunds, and the form in which callers see it.
 
 use contracts::payments::{
-    Attention, BankMode, CapturedPayment, CreditNote, HotelMethod, Payment, PaymentStatus, Refund,
-    RefundReason, RefundStatus, RefundSums,
+    Attention, BankMode, CapturedPayment, CreditNote, DisputeStatus, DisputeSums, HotelMethod, Payment,
+    PaymentStatus, Refund, RefundReason, RefundStatus, RefundSums, SettledRefunds,
 };
 use contracts::reservations::BookingLink;
 use contracts::scope;
@@ -58,6 +58,10 @@ impl Record {
             generation: 0,
             payer: None,
             is_imported: false,
+            disputes: Vec::new(),
+            imported_disputes: DisputeSums::default(),
+            refunded_lines: Vec::new(),
+            account: None,
         }
     }
 
@@ -71,9 +75,26 @@ impl Record {
             captured,
             refunds: self.refund_sums(),
             cancelled: self.refunds.iter().any(cancelled),
+            named: self.named_refunds(),
             changed_at: self.changed_at,
             version: self.version,
         })
+    }
+
+    /// The lines of the folio that a refund names.
+    pub fn lines_of(&self, refund: RefundId) -> Vec<u32> {
+        let named = self.refunded_lines.iter().find(|(id, _)| *id == refund);
+        named.map(|(_, lines)| lines.clone()).unwrap_or_default()
+    }
+
+    /// See [`CapturedPayment::named`]. A retry repeats a refund, and so does not count.
+    fn named_refunds(&self) -> Vec<(i64, Vec<u32>)> {
+        let counts = |row: &&RefundRow| {
+            !self.refunded_lines.is_empty()
+                && matches!(row.reason, RefundReason::Requested(_))
+                && self.refunds.iter().all(|failed| failed.retried_as != Some(row.id))
+        };
+        self.refunds.iter().filter(counts).map(|row| (row.amount, self.lines_of(row.id))).collect()
     }
 
     /// How the guest paid at the hotel; `None` for payments at the bank.
@@ -163,7 +184,7 @@ impl Record {
 
     /// The amount that can still be refunded, in minor units.
     pub fn left(&self) -> i64 {
-        self.captured - self.refunds_total()
+        (self.captured - self.refunds_total()).saturating_sub(self.charged_back()).max(0)
     }
 
     /// The sum of the refunds that failed and that no other refund replaces, in minor units: staff has to resolve them.
@@ -183,15 +204,32 @@ impl Record {
             failed: self.unresolved(),
             at_hotel: if self.is_refunded_by_hotel() { self.unresolved() } else { 0 },
             corrections: self.refunds.iter().filter(is_correction).map(|refund| refund.amount).sum(),
+            settled: SettledRefunds::new(|method| self.settled_with(method)),
+            disputes: self.dispute_sums(),
         }
+    }
+
+    /// The sum of the refunds that staff has paid out in this way, unless it is that of the payment.
+    fn settled_with(&self, method: HotelMethod) -> i64 {
+        let method = Some(method).filter(|method| Some(*method) != self.hotel_method());
+        let refunds = self.refunds.iter().filter(|refund| method.is_some() && refund.settled_with == method);
+        refunds.map(|refund| refund.amount).sum()
+    }
+
+    /// Whether all of it has gone back to the guest, by refunds or by disputes.
+    fn is_returned(&self) -> bool {
+        self.refunded().saturating_add(self.charged_back()) >= self.captured
     }
 
     /// Why staff has to act.
     pub fn attention(&self) -> Vec<Attention> {
         let failed = (self.unresolved() > 0).then_some(Attention::RefundFailed);
         // An unmatched payment has a finding.
-        let differs = self.mismatch.is_some() && !self.unmatched && self.refunded() < self.captured;
-        failed.into_iter().chain(differs.then_some(Attention::BankMismatch)).collect()
+        let differs = self.mismatch.is_some() && !self.unmatched && !self.is_returned();
+        let disputed = self.disputes.iter().any(|one| one.state.status == DisputeStatus::NeedsResponse);
+        let all =
+            [failed, differs.then_some(Attention::BankMismatch), disputed.then_some(Attention::Disputed)];
+        all.into_iter().flatten().collect()
     }
 
     pub fn status(&self) -> PaymentStatus {
@@ -202,7 +240,7 @@ impl Record {
             // The guest must not continue a payment that is being cancelled.
             Stage::Action if self.cancelling.is_some() => PaymentStatus::Processing,
             Stage::Action => PaymentStatus::RequiresAction,
-            Stage::Mismatched if self.refunded() >= self.captured => PaymentStatus::Refunded,
+            Stage::Mismatched if self.is_returned() => PaymentStatus::Refunded,
             // Waiting for the refund.
             Stage::Mismatched if !self.unmatched => PaymentStatus::Processing,
             Stage::Failed => PaymentStatus::Failed,
@@ -253,6 +291,8 @@ impl Record {
             invoice: self.invoice,
             payer: self.payer,
             bank_reference: self.intent.clone(),
+            account: self.account.as_ref().map(|(_, id)| id.clone()),
+            disputes: self.disputes.clone(),
             changed_at: self.changed_at,
         }
     }
@@ -272,7 +312,7 @@ impl Record {
         is(&self.owner) || (is_booker && !self.is_of_other_guest()) || self.is_read_in_full_by(caller)
     }
 
-    /// Whether `caller` may read its receipt and credit notes. Those of another guest list that guest's charges, so a booker does not
+    /// Whether `caller` may read its receipt and credit notes. Those of another guest show that guest's payments, so a booker does not
     /// get them by starting the payment.
     pub fn shows_documents_to(&self, caller: &Principal) -> bool {
         if self.is_of_other_guest() { self.is_read_in_full_by(caller) } else { self.is_visible_to(caller) }
@@ -292,6 +332,11 @@ impl Record {
 }
 
 impl RefundRow {
+    /// Whether it is pending, and the bank has not reported it yet.
+    pub fn is_unconfirmed(&self) -> bool {
+        self.status == RefundStatus::Pending && self.rechecks == 0
+    }
+
     pub fn to_refund(&self, currency: domain::Currency) -> Refund {
         Refund {
             id: self.id,
@@ -301,6 +346,7 @@ impl RefundRow {
             created_at: self.created_at,
             settled_at: self.settled_at,
             retried_as: self.retried_as,
+            settled_with: self.settled_with,
             settled_otherwise: self.settled_otherwise.as_ref().map(|note| match HotelMethod::named(note) {
                 Some(method) => method.label().to_owned(),
                 None => note.clone(),

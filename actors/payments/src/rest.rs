@@ -1,8 +1,10 @@
 //! The REST API.
 
+mod account;
 mod applied;
 mod card_form;
 mod create;
+mod disputes;
 mod findings;
 mod problems;
 mod types;
@@ -26,11 +28,13 @@ use group::{Call, Client, Credentials, Failure};
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
-use use_cases::payments::{CardFailure, check_payable, pay_by_card};
+use use_cases::payments::{CardFailure, RefundFailure, check_payable, pay_by_card};
 
 use crate::bank::{Bank, Signature, WebhookSecret, read_event};
 use crate::flow;
+pub use account::AccountApi;
 pub use card_form::CardFormApi;
+pub use disputes::{Dispute, DisputeDecision, DisputeOutcome, DisputeStatus};
 pub use findings::{Finding, FindingKind, FindingOutcome, FindingResolve, FindingsApi};
 pub use problems::ALL;
 use problems::{payment_failure_problem, payment_problem};
@@ -60,7 +64,7 @@ pub struct ApiSettings {
     pub mode: payments::BankMode,
     /// The bank's key for card forms.
     pub publishable_key: String,
-    /// Has the guests of lost bookings. `None` where the API is only described.
+    /// Has the guests of lost bookings, and tries and seals the keys of hotels. `None` where the API is only described.
     pub bank: Option<Bank>,
 }
 
@@ -71,10 +75,11 @@ pub struct Api {
 }
 
 /// The API of payments.
-pub fn api(client: Client, settings: ApiSettings) -> (Api, FindingsApi, CardFormApi) {
+pub fn api(client: Client, settings: ApiSettings) -> (Api, FindingsApi, CardFormApi, AccountApi) {
     let findings = FindingsApi { client: client.clone(), settings: settings.clone() };
-    let card_form = CardFormApi(settings.clone());
-    (Api { client, settings }, findings, card_form)
+    let plain = || Api { client: client.clone(), settings: settings.clone() };
+    let (card_form, account) = (CardFormApi(plain()), AccountApi(plain()));
+    (Api { client, settings }, findings, card_form, account)
 }
 
 #[derive(Tags)]
@@ -109,7 +114,8 @@ impl Api {
         hotel_id: Query<Option<String>>,
         /// Only with this status
         status: Query<Option<PaymentStatus>>,
-        /// Only payments on which staff has to act, see `attention`: a refund failed, or the bank captured a wrong amount
+        /// Only payments on which staff has to act, see `attention`: a refund failed, the bank captured a wrong amount, or a
+        /// dispute needs a response
         needs_attention: Query<Option<bool>>,
         /// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
         updated_since: Query<Option<edge::Instant>>,
@@ -301,6 +307,7 @@ impl Api {
     /// Refund a payment
     ///
     /// For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a `correction`.
+    /// With `lines` it reduces these charges, and nothing is refunded if one is not a standing charge or the amount exceeds them.
     /// Cancellations and changes are refunded automatically.
     #[oai(path = "/payments/:payment_id/refunds", method = "post", operation_id = "createRefund")]
     async fn refund(
@@ -321,9 +328,17 @@ impl Api {
         }
         let call = caller.call();
         let (amount, reason) = (new.0.amount.map(|amount| amount.amount), new.0.reason.unwrap_or_default());
-        let request = RequestRefund { payment, amount, reason, is_correction: new.0.correction, expect };
-        let refunded = flow::refund_and_wait(&self.client, &call, request).await;
-        let (paid, refund) = refunded.map_err(failed)?;
+        let (is_correction, lines) = (new.0.correction, new.0.lines.unwrap_or_default());
+        if is_correction && !lines.is_empty() {
+            return Err(ApiError::invalid("/lines", "not together with `correction`"));
+        }
+        let request = RequestRefund { payment, amount, reason, is_correction, lines, expect };
+        let started = use_cases::payments::refund(&self.client, &call, request).await;
+        let id = started.map_err(|failure| match failure {
+            RefundFailure::Reservations(failure) => edge::api_error(failure, problems::reservation_problem),
+            RefundFailure::Payments(failure) => failed(failure),
+        })?;
+        let (paid, refund) = flow::refund_settled(&self.client, &call, payment, id).await.map_err(failed)?;
         Ok(Created::new(format!("/v1/payments/{payment}"), paid.version, Refund::new(payment, refund)))
     }
 
@@ -377,18 +392,47 @@ impl Api {
         let request = SettleRefund {
             payment,
             refund: api_types::id_in_path(&refund_id)?,
+            method: settlement.0.hotel_method()?,
             note: settlement.0.note,
             expect,
         };
         let call = caller.call();
+        let checked = use_cases::payments::check_payout(&self.client, &call, payment, request.method).await;
+        checked.map_err(|failure| edge::api_error(failure, problems::reservation_problem))?;
         self.call(&call, request).await?;
+        let payment = self.call(&call, GetPayment { payment }).await?;
+        Ok(WithETag::new(payment.version, payment.into()))
+    }
+
+    /// Decide an imported dispute
+    ///
+    /// For staff of the hotel and administrators. The bank does not report to this server about a payment that was imported, so
+    /// record its decision here. It is for the most urgent open dispute, or else for the latest: one that was lost can still be
+    /// won. The books, the folio and the refunds that have waited then follow as after a report of the bank.
+    #[oai(path = "/payments/:payment_id/decide-dispute", method = "post", operation_id = "decideDispute")]
+    async fn decide_dispute(
+        &self,
+        #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The payment
+        payment_id: Path<String>,
+        decision: Json<DisputeDecision>,
+    ) -> Result<WithETag<Payment>, ApiError> {
+        let expect = edge::expected_version(if_match.0.as_ref())?;
+        let payment: PaymentId = api_types::id_in_path(&payment_id)?;
+        let (call, is_won) = (caller.call(), decision.0.outcome == DisputeOutcome::Won);
+        // Nobody is asked to sign in again for a request that cannot succeed.
+        if self.call(&call, GetPayment { payment }).await?.disputes.is_empty() {
+            return Err(ApiError::not_found("The payment has no dispute."));
+        }
+        self.call(&call, payments::DecideDispute { payment, is_won, expect }).await?;
         let payment = self.call(&call, GetPayment { payment }).await?;
         Ok(WithETag::new(payment.version, payment.into()))
     }
 
     /// Get the receipt as PDF
     ///
-    /// A payment has a receipt once it has succeeded. Refunds do not change it: they get credit notes.
+    /// A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts state no tax: invoices do.
     #[oai(path = "/payments/:payment_id/receipt.pdf", method = "get", operation_id = "getReceipt")]
     async fn receipt(
         &self,
@@ -403,10 +447,10 @@ impl Api {
         Ok(edge::Pdf { name: format!("receipt-{}.pdf", receipt.number), bytes })
     }
 
-    /// List the credit notes of a payment
+    /// List the refund receipts of a payment
     ///
-    /// A refund that succeeds gets a credit note with a number of its own; the receipt is never changed. If the bank returns the
-    /// money of a refund later, another credit note `reverses` the first one.
+    /// A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank returns the
+    /// money of a refund later, another refund receipt `reverses` the first one.
     #[oai(path = "/payments/:payment_id/credit-notes", method = "get", operation_id = "listCreditNotes")]
     async fn credit_notes(
         &self,
@@ -422,7 +466,7 @@ impl Api {
         paging.page(&self.settings.cursors, limit.0, notes, |note: &CreditNote| note.number.clone()).map(Json)
     }
 
-    /// Get a credit note as PDF
+    /// Get a refund receipt as PDF
     ///
     /// The document that the guest got with the mail about the refund.
     #[oai(
@@ -435,7 +479,7 @@ impl Api {
         #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
-        /// The number of the credit note: `CN-000123`
+        /// The number of the refund receipt: `CN-000123`
         #[oai(validator(max_length = 32))]
         number: Path<String>,
     ) -> Result<edge::Pdf, ApiError> {
@@ -443,7 +487,7 @@ impl Api {
         let reservation = self.call(&call, GetPayment { payment }).await?.reservation;
         let note = self.call(&call, GetCreditNote { payment, number: number.0 }).await?;
         let bytes = self.rendered(call, reservation, pdf::CREDIT_NOTE, &note).await?;
-        Ok(edge::Pdf { name: format!("credit-note-{}.pdf", note.number), bytes })
+        Ok(edge::Pdf { name: format!("refund-receipt-{}.pdf", note.number), bytes })
     }
 
     /// Receive a bank event
@@ -458,18 +502,9 @@ impl Api {
         signature: Header<String>,
         body: Vec<u8>,
     ) -> Result<Json<Received>, ApiError> {
-        let Some(secret) = &self.settings.webhook_secret else {
-            return Err(ApiError::not_found("Webhooks are not configured."));
-        };
-        match Signature::check(secret, &signature.0, &body, Timestamp::wall_clock()) {
-            Signature::Good => {}
-            Signature::Stale => return Err(ApiError::new(&problems::STALE_SIGNATURE)),
-            Signature::Wrong => return Err(ApiError::new(&problems::BAD_SIGNATURE)),
-        }
-        let Some(event) = read_event(&body) else {
-            return Err(ApiError::bad_request("The body is not an event."));
-        };
+        let event = verified_event(self.settings.webhook_secret.as_ref(), &signature.0, &body)?;
         let call = Call { token: Some(self.own_token().await?), ..caller.call() };
+        let event = flow::with_payment(&self.client, &call, event).await.map_err(failed)?;
         let kind = event.kind.clone();
         let reply = self.call(&call, event).await?;
         tracing::debug!(%kind, parked = reply == BankEventReply::Parked, "bank event");
@@ -516,6 +551,20 @@ impl Api {
     async fn own_token(&self) -> Result<Arc<str>, ApiError> {
         let token = self.settings.credentials.service_token("payments", None).await;
         token.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))
+    }
+}
+
+/// The event in the body of a webhook, if it is signed with `secret`.
+fn verified_event(
+    secret: Option<&WebhookSecret>,
+    signature: &str,
+    body: &[u8],
+) -> Result<payments::BankEvent, ApiError> {
+    let secret = secret.ok_or_else(|| ApiError::not_found("Webhooks are not configured."))?;
+    match Signature::check(secret, signature, body, Timestamp::wall_clock()) {
+        Signature::Good => read_event(body).ok_or_else(|| ApiError::bad_request("The body is not an event.")),
+        Signature::Stale => Err(ApiError::new(&problems::STALE_SIGNATURE)),
+        Signature::Wrong => Err(ApiError::new(&problems::BAD_SIGNATURE)),
     }
 }
 

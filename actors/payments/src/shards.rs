@@ -22,6 +22,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(BY_OWNER, |(_, _, payment)| payment.slot())
         .by_slot(BY_HOTEL, |(hotel, _, _)| hotel.slot())
         .by_slot(crate::state::BY_ADDRESS, |(_, payment)| payment.slot())
+        .by_slot(crate::state::BY_INTENT, |(_, payment)| payment.slot())
         .by_slot(RECEIPTS, |(hotel, _, _)| hotel.slot())
         .by_slot(LAST_RECEIPT, |hotel| hotel.slot())
         .by_slot(CREDIT_NOTES, |(hotel, _, _)| hotel.slot())
@@ -33,6 +34,8 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(ATTENTION, |(_, _, payment)| payment.slot())
         .by_slot(ATTEMPTS, |key| Slot::of(*key))
         .by_slot(CAPTURED, |(_, payment)| payment.slot())
+        .by_slot(crate::state::ACCOUNTS, |(hotel, _)| hotel.slot())
+        .by_slot(crate::state::FAILING_ACCOUNTS, |(hotel, _)| hotel.slot())
         .in_first_shard(RECONCILIATION)
         .in_first_shard(EPOCH)
         .in_every_shard(RECONCILED, |one, other| one.common(other))
@@ -49,6 +52,8 @@ fn of_timer(timer: &Timer) -> Slot {
         | Timer::RetryFinding(payment)
         | Timer::ForgetFinding(payment) => payment.slot(),
         Timer::ForgetAttempts(key) => Slot::of(*key),
+        Timer::ReconcileAccount((hotel, _), _) => hotel.slot(),
+        Timer::StillMissing(missing) => missing.payment.slot(),
         // With the row of [`RECONCILIATION`].
         Timer::Reconcile => Slot::default(),
     }
@@ -60,12 +65,15 @@ fn of_effect(effect: &Effect) -> Slot {
         | Effect::Confirm { payment, .. }
         | Effect::Check { payment, .. }
         | Effect::Cancel { payment, .. }
+        | Effect::FindRefunds { payment, .. }
+        | Effect::FindDisputes { payment, .. }
         | Effect::Refund { payment, .. }
         | Effect::MailReceipt { payment }
         | Effect::MailRefund { payment, .. }
         | Effect::MailLoss { payment, .. }
         | Effect::RefundAll { payment, .. } => payment.slot(),
         Effect::LeaveMark { mark } => mark.reservation.slot(),
+        Effect::ReconcileAccount { account, .. } => account.0.slot(),
         Effect::Reconcile { .. } => Slot::default(),
     }
 }

@@ -4,7 +4,7 @@ use contracts::payments::{
     BankCard, BankMode, Failure, Finding, Pass, Payable, Reconciled, ReconciliationHealth, RefundReason,
     RefundStatus,
 };
-use domain::{HotelId, Money, PaymentId, RefundId, ReservationId, TaxAmount};
+use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
 use group::Tree;
 use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -28,6 +28,8 @@ pub(crate) const BY_OWNER: Tree<(String, Timestamp, PaymentId), ()> = Tree::new(
 pub(crate) const BY_HOTEL: Tree<(HotelId, Timestamp, PaymentId), ()> = Tree::new(37, "payments by hotel");
 /// The payments by the [key](contracts::privacy::AddressHash::key) of each address that they were made under, until an erasure.
 pub(crate) const BY_ADDRESS: Tree<(u64, PaymentId), ()> = Tree::new(170, "payments by address");
+/// The payments by the [`intent_key`] of their intents.
+pub(crate) const BY_INTENT: Tree<(u64, PaymentId), ()> = Tree::new(100, "payments by intent");
 /// The payment of a receipt number.
 pub(crate) const RECEIPTS: Documents = Tree::new(38, "receipts");
 /// The last receipt number of a hotel.
@@ -63,6 +65,12 @@ pub(crate) const FINDINGS: Tree<PaymentId, Finding> = Tree::new(55, "findings");
 pub(crate) const FINDINGS_BY_TIME: Tree<(Timestamp, PaymentId), ()> = Tree::new(56, "findings by time");
 /// Unresolved ones only.
 pub(crate) const OPEN_FINDINGS: Tree<(Timestamp, PaymentId), ()> = Tree::new(57, "open findings by time");
+
+/// The hotels' own accounts at the bank, current and earlier ones, with their sealed keys and their reconciliation.
+pub(crate) const ACCOUNTS: Tree<(HotelId, String), crate::accounts::Account> =
+    Tree::new(110, "bank accounts");
+/// The [`ACCOUNTS`] whose last pass has failed, except those that ended long ago.
+pub(crate) const FAILING_ACCOUNTS: Tree<(HotelId, String), ()> = Tree::new(111, "failing bank accounts");
 
 /// See [`RECONCILIATION`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -121,6 +129,8 @@ pub mod limits {
     pub const FINDING_DAYS: i64 = 30;
     /// The most findings that the state of the cluster names.
     pub const FINDINGS_NAMED_MAX: usize = 20;
+    /// The most accounts of one hotel at the bank, earlier ones included.
+    pub const ACCOUNTS_MAX: usize = 20;
 }
 
 /// A payment as it is stored.
@@ -204,6 +214,18 @@ pub(crate) struct Record {
     pub payer: Option<contracts::reservations::Payer>,
     /// Whether it has come from another server. It has neither an intent nor a receipt then.
     pub is_imported: bool,
+    /// In the order in which they were recorded.
+    #[impersonal]
+    pub disputes: Vec<contracts::payments::Dispute>,
+    /// The sums of those that it had on the other server, and that `disputes` lacks.
+    #[impersonal]
+    pub imported_disputes: contracts::payments::DisputeSums,
+    /// The refunds that name lines of the folio, with these.
+    #[impersonal]
+    pub refunded_lines: Vec<(RefundId, Vec<u32>)>,
+    /// The hotel's own account, if that has its intent and its card. Set before the intent is created.
+    #[impersonal]
+    pub account: Option<contracts::payments::BankAccountId>,
 }
 
 /// The stage of a payment; more detailed than its status.
@@ -256,9 +278,9 @@ pub(crate) struct RefundRow {
     /// How staff paid the guest, if the bank could not. The bank's reports do not count any more then.
     #[personal(erased = settled_otherwise.as_ref().map(|_| String::new()))]
     pub settled_otherwise: Option<String>,
-    /// The taxes in `amount`, if reservations has named them.
+    /// See [`contracts::payments::SettleRefund::method`].
     #[impersonal]
-    pub taxes: Option<Vec<TaxAmount>>,
+    pub settled_with: Option<contracts::payments::HotelMethod>,
 }
 
 /// A credit note as it is stored. It is never changed.
@@ -317,6 +339,9 @@ pub(crate) enum TimelineEvent {
         amount: Money,
     },
     CardSaved,
+    DisputeChanged {
+        status: contracts::payments::DisputeStatus,
+    },
 }
 
 /// A bank event about an unknown intent.
@@ -346,8 +371,14 @@ impl std::fmt::Display for TimelineEvent {
             Self::EnteredAgain => "entered_again",
             Self::BookingLost { .. } => "booking_lost",
             Self::CardSaved => "card_saved",
+            Self::DisputeChanged { status } => return write!(f, "dispute_{}", status.as_str()),
         })
     }
+}
+
+/// A hash of the bank's id of an intent.
+pub(crate) fn intent_key(intent: &str) -> u64 {
+    protocol::codec::hash128(&[intent.as_bytes()]) as u64
 }
 
 /// The receipt number in its printed form.
@@ -371,6 +402,7 @@ pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
         || BY_OWNER.contains(key)
         || BY_HOTEL.contains(key)
         || BY_ADDRESS.contains(key)
+        || BY_INTENT.contains(key)
         || CAPTURED.contains(key)
         || RECEIPTS.contains(key)
         || CREDIT_NOTES.contains(key)
@@ -379,7 +411,6 @@ pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
 #[cfg(test)]
 mod tests {
     use contracts::payments::PaymentStatus;
-    use domain::TaxAmount;
     use domain::{Currency, Date};
     use protocol::codec;
 
@@ -398,8 +429,6 @@ mod tests {
             expected_amount: Some(money(100)),
             payable: Some(Payable {
                 hotel_vat_id: None,
-                adjustments: Vec::new(),
-                other_rooms: Vec::new(),
                 amount: money(100),
                 hotel: HotelId(3),
                 hotel_name: "Grand".into(),
@@ -415,15 +444,7 @@ mod tests {
                 plan_name: "Flexible".into(),
                 check_in: Date(1),
                 check_out: Date(2),
-                nights: vec![(Date(1), 100)],
-                taxes: vec![TaxAmount {
-                    name: "VAT".into(),
-                    amount: 7,
-                    included: true,
-                    ..TaxAmount::default()
-                }],
                 owner: "cli_partner".into(),
-                extras: Vec::new(),
                 saves_card: true,
                 remaining: 200,
             }),
@@ -436,7 +457,6 @@ mod tests {
             captured: 100,
             receipt: Some(number(1)),
             refunds: vec![RefundRow {
-                taxes: None,
                 id: RefundId(4),
                 amount: 5,
                 reason: RefundReason::Requested("Noise".into()),
@@ -446,6 +466,7 @@ mod tests {
                 rechecks: 1,
                 retried_as: Some(RefundId(5)),
                 settled_otherwise: Some("Bank transfer".into()),
+                settled_with: None,
             }],
             surplus: true,
             checking: true,
@@ -484,6 +505,10 @@ mod tests {
             generation: 0,
             payer: None,
             is_imported: false,
+            disputes: Vec::new(),
+            imported_disputes: Default::default(),
+            refunded_lines: vec![(RefundId(4), vec![1])],
+            account: None,
         }
     }
 

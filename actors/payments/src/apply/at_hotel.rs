@@ -1,8 +1,9 @@
 //! Payments that a hotel takes itself. The bank is not involved in them or their refunds.
 
 use contracts::payments::{PaidAtBooking, RecordPayment, RefundReason, RefundStatus, Refusal};
+use contracts::reservations::RefundChanged;
 use contracts::scope;
-use domain::{Money, PaymentId, RefundId, TaxAmount};
+use domain::{Money, PaymentId, RefundId};
 
 use super::{T, bank_mode, credit_note, refund, save, start};
 use crate::access;
@@ -50,7 +51,6 @@ pub(super) fn begin_refund(
     id: RefundId,
     amount: Money,
     reason: RefundReason,
-    taxes: Option<Vec<TaxAmount>>,
 ) {
     let now = turn.now();
     let is_test = bank_mode::is_of_earlier_test(turn, &record);
@@ -67,10 +67,10 @@ pub(super) fn begin_refund(
         settled_at: Some(now),
         rechecks: 0,
         retried_as: None,
+        settled_with: None,
         // The code of the method, which readers word.
         settled_otherwise: is_paid
             .then(|| if is_test { "TEST".to_owned() } else { record.payment_method.clone() }),
-        taxes,
     });
     record.record(now, TimelineEvent::RefundStarted { amount });
     if is_paid {
@@ -78,5 +78,6 @@ pub(super) fn begin_refund(
         credit_note::issue_if_due(turn, &mut record, id);
     }
     save(turn, &record);
-    turn.emit(record.reservation.0, refund::changed(&record, id, amount, status));
+    let by = refund::cashier(turn).filter(|_| is_paid);
+    turn.emit(record.reservation.0, RefundChanged { by, ..refund::changed(&record, id, amount, status) });
 }

@@ -1,12 +1,13 @@
-//! A bank event: triggers retrieval of the intent or its refunds. An event about an unknown intent is stored for operators.
+//! A bank event: triggers retrieval of the intent, its refunds or its disputes. An event about an unknown intent is stored for operators.
 
 use contracts::payments::{BankEvent, BankEventReply, RefundStatus};
 
 use super::{T, check, refund};
-use crate::limits;
 use crate::state::{PARKED, PARKED_COUNT, PAYMENTS, Parked};
+use crate::{Effect, limits};
 
-pub(super) fn bank_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply {
+fn bank_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply {
+    let is_of_dispute = request.is_of_dispute();
     let BankEvent { event, kind, is_of_refund, payment, intent } = request;
     let record = payment.and_then(|payment| turn.get(&PAYMENTS, &payment));
     // If the payment has no intent yet, the report of its creation is pending, so the event's intent is accepted.
@@ -16,6 +17,7 @@ pub(super) fn bank_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply
         park(turn, event, Parked { kind, intent });
         return BankEventReply::Parked;
     };
+    let (payment, intent) = (record.id, record.intent.clone());
     if is_of_refund {
         let open = record
             .refunds
@@ -24,10 +26,36 @@ pub(super) fn bank_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply
         for id in open.map(|row| row.id).collect::<Vec<_>>() {
             refund::request_at_bank(turn, &record, id);
         }
-    } else if check::is_useful(record.stage) {
+        if let Some(intent) = intent.filter(|_| record.captured > 0) {
+            turn.effect(payment.0, &Effect::FindRefunds { payment, intent });
+        }
+        return BankEventReply::Accepted;
+    }
+    if check::is_useful(record.stage) {
         check::retrieve(turn, record);
     }
+    // It has the key of the effects that report the capture, and so comes after them.
+    if let Some(intent) = intent.filter(|_| is_of_dispute) {
+        turn.effect(payment.0, &Effect::FindDisputes { payment, intent });
+    }
     BankEventReply::Accepted
+}
+
+/// An event of the server's account. The payments of a hotel's own have their own webhook, even if the account is the same.
+pub(super) fn server_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply {
+    let record = request.payment.and_then(|payment| turn.get(&PAYMENTS, &payment));
+    if record.is_some_and(|record| record.account.is_some()) {
+        return BankEventReply::Accepted;
+    }
+    bank_event(turn, request)
+}
+
+/// A hotel's account has other business too, so its unknown events are not stored.
+pub(super) fn account_event(turn: &mut T<'_>, request: contracts::payments::AccountEvent) {
+    let record = request.event.payment.and_then(|payment| turn.get(&PAYMENTS, &payment));
+    if record.is_some_and(|record| record.account == Some(request.account)) {
+        bank_event(turn, request.event);
+    }
 }
 
 fn park(turn: &mut T<'_>, event: String, parked: Parked) {

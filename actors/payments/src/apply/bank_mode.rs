@@ -6,7 +6,11 @@ use super::T;
 use crate::state::{BANK, Record};
 
 pub(super) fn set(turn: &mut T<'_>, request: SetBankMode) {
-    if turn.get(&BANK, &0) != Some(BankMode::Live) {
+    let before = turn.get(&BANK, &0);
+    if before != Some(BankMode::Live) {
+        if before != Some(request.mode) {
+            super::account::end_other_modes(turn, request.mode);
+        }
         turn.put(&BANK, &0, &request.mode);
     }
 }

@@ -10,7 +10,11 @@ use crate::state::{
 };
 
 pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
-    let EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel, address } = request;
+    if !super::account::may_enter(turn, &request) {
+        return;
+    }
+    let EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel, address, account } =
+        request;
     // The bank has been replaced meanwhile.
     if turn.get(&BANK, &0).is_some_and(|bank| bank != mode) {
         return;
@@ -38,7 +42,7 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
     };
     let id = intent.intent.clone();
     record.intent = Some(id.clone());
-    record.mode = Some(mode);
+    (record.mode, record.account) = (Some(mode), account);
     record.payable = record.payable.or(payable);
     record.hotel_at_bank = hotel;
     record.address_at_bank = address;
@@ -69,7 +73,10 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
 
 /// The card stays usable if only its payment was lost. A booking that was lost goes to staff, as if it were paid.
 pub(super) fn enter_saved_card(turn: &mut T<'_>, request: EnterSavedCard) {
-    let EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel, address } =
+    if !super::account::may_enter(turn, &request.found) {
+        return;
+    }
+    let EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel, address, account } =
         request.found;
     let owner = payable.as_ref().map(|payable| payable.owner.clone()).unwrap_or_default();
     let mut record =
@@ -82,6 +89,7 @@ pub(super) fn enter_saved_card(turn: &mut T<'_>, request: EnterSavedCard) {
         (record.intent, record.card, record.method) = (Some(intent.intent), intent.card, intent.method);
         (record.stage, record.failure, record.succeeded_at) = (Stage::CardSaved, None, Some(created_at));
         (record.mode, record.hotel_at_bank, record.address_at_bank) = (Some(mode), hotel, address);
+        record.account = account;
         record.payable = record.payable.or(payable);
         record.record(turn.now(), TimelineEvent::EnteredAgain);
         turn.put(&BANK, &0, &mode);

@@ -51,7 +51,21 @@ pub(super) fn reported(turn: &mut T<'_>, request: ReportFinding) {
 pub(super) fn payment_missing(turn: &mut T<'_>, request: PaymentMissing) {
     let PaymentMissing { pass, payment, reservation, hotel } = request;
     let compared = turn.get(&RECONCILED, &0).unwrap_or_default();
-    if compared.pass == Some(pass) && !turn.has(&PAYMENTS, &payment) {
+    if compared.pass != Some(pass) || turn.has(&PAYMENTS, &payment) {
+        return;
+    }
+    if super::account::of_hotel(turn, hotel).is_empty() {
+        put(turn, payment, reservation, Some(hotel), FindingKind::PaymentMissing);
+    } else {
+        // The pass of one of the hotel's own accounts may be about to enter it.
+        turn.schedule(turn.now().plus_secs(limits::FINDING_RETRY_SECS), Timer::StillMissing(request));
+    }
+}
+
+/// A timer: see [`payment_missing`].
+pub(super) fn still_missing(turn: &mut T<'_>, missing: PaymentMissing) {
+    let PaymentMissing { payment, reservation, hotel, .. } = missing;
+    if !turn.has(&PAYMENTS, &payment) && !turn.has(&FINDINGS, &payment) {
         put(turn, payment, reservation, Some(hotel), FindingKind::PaymentMissing);
     }
 }

@@ -1,24 +1,31 @@
-//! Records a payment of another server, with the refund that is still owed.
+//! Records a payment of another server, with the refund that is still owed and its disputes, whose decisions staff enters.
 
-use contracts::payments::{BankMode, ImportPayment, RefundStatus};
-use domain::RefundId;
+use contracts::events::{RecordSecurityEntry, SecurityKind};
+use contracts::payments::{
+    BankMode, DecideDispute, Dispute, DisputeState, DisputeStatus, DisputeSums, HotelMethod, ImportPayment,
+    RefundStatus, Refusal,
+};
+use domain::{Money, RefundId};
+use protocol::Timestamp;
 
-use super::{T, enter_intent, save};
+use super::{T, disputes_found, enter_intent, refund, save};
 use crate::state::{PAYMENTS, Record, RefundRow, Stage};
 
 /// The largest amount, in minor units. No sum of its refunds can overflow then.
 const CAPTURED_MAX: i64 = 1_000_000_000_000_000;
 
 pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
-    let ImportPayment { payment, reservation, paid_at, refunded, refunded_at, owed, .. } = request;
+    let ImportPayment { payment, reservation, paid_at, refunded, refunded_at, owed, settled, .. } = request;
     let (captured, now) = (request.payable.amount.amount, turn.now());
     let is_valid = (1..=CAPTURED_MAX).contains(&captured)
         && (0..=captured).contains(&refunded)
-        && (0..=captured - refunded).contains(&owed);
+        && (0..=captured - refunded).contains(&owed)
+        && settled.are_within(refunded);
     if !is_valid || turn.has(&PAYMENTS, &payment) {
         return;
     }
     let (owner, paid_at) = (request.payable.hotel.to_string(), paid_at.min(now));
+    let (disputes, imported_disputes) = disputes_of(request.disputes, request.payable.amount, now);
     let mut record = Record {
         payment_method: request.method.map(|method| method.as_str().to_owned()).unwrap_or_default(),
         payable: Some(request.payable),
@@ -31,11 +38,15 @@ pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
         invoice: request.invoice,
         payer: request.payer,
         is_imported: true,
+        disputes,
+        imported_disputes,
         ..Record::new(payment, reservation, owner, paid_at)
     };
-    let refunds =
-        [(refunded, RefundStatus::Succeeded, refunded_at.min(now)), (owed, RefundStatus::Failed, now)];
-    for (amount, status, at) in refunds.into_iter().filter(|(amount, ..)| *amount > 0) {
+    let made = |amount: i64, method| (amount, RefundStatus::Succeeded, refunded_at.min(now), method);
+    let mut refunds = vec![made(refunded - settled.total(), None)];
+    refunds.extend(HotelMethod::ALL.map(|method| made(settled.of(method), Some(method))));
+    refunds.push((owed, RefundStatus::Failed, now, None));
+    for (amount, status, at, settled_with) in refunds.into_iter().filter(|(amount, ..)| *amount > 0) {
         record.refunds.push(RefundRow {
             id: RefundId(turn.fresh_id(payment.slot())),
             amount,
@@ -46,9 +57,64 @@ pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
             rechecks: 0,
             retried_as: None,
             settled_otherwise: None,
-            taxes: None,
+            settled_with,
         });
     }
     enter_intent::write_indices(turn, &record);
     save(turn, &record);
+}
+
+/// An export has the sums and the current dispute. Returns that one, before it one for the other open chargebacks, and the sums that
+/// these leave.
+fn disputes_of(sums: DisputeSums, paid: Money, now: Timestamp) -> (Vec<Dispute>, DisputeSums) {
+    let DisputeSums { mut withheld, mut lost, blocks_refunds, current } = sums.bounded(paid.amount);
+    let current = current.filter(|state| state.amount.currency == paid.currency && state.amount.amount > 0);
+    let mut states = Vec::new();
+    if let Some(state) = current {
+        let amount = state.amount.amount.min(paid.amount);
+        let is_lost = state.status == DisputeStatus::Lost;
+        let is_withheld = state.blocks_refunds() && withheld >= amount;
+        withheld -= if is_withheld { amount } else { 0 };
+        lost -= if is_lost { amount.min(lost) } else { 0 };
+        states.push((state, is_lost || is_withheld));
+    }
+    let other = withheld.min(paid.amount);
+    if other > 0 || (blocks_refunds && !current.is_some_and(DisputeState::blocks_refunds)) {
+        let amount = if other > 0 { Money::new(other, paid.currency) } else { paid };
+        let state =
+            DisputeState { amount, status: DisputeStatus::UnderReview, is_inquiry: false, respond_by: None };
+        states.insert(0, (state, other > 0));
+    }
+    let disputes = states.into_iter().enumerate().map(|(index, (state, is_withdrawn))| Dispute {
+        reference: format!("imported_{}", index + 1),
+        reason: "general".to_owned(),
+        state,
+        is_withdrawn,
+        created_at: now,
+    });
+    (disputes.collect(), DisputeSums { withheld: withheld - other, lost, ..DisputeSums::default() })
+}
+
+/// From staff. It has the effects of the bank's report.
+pub(super) fn decide_dispute(turn: &mut T<'_>, request: &DecideDispute) -> Result<(), Refusal> {
+    let DecideDispute { payment, is_won, expect } = *request;
+    let record = refund::find_for_staff(turn, payment, expect)?;
+    let current = record.disputes.iter().rev().min_by_key(|dispute| dispute.state.urgency());
+    let mut dispute = current.filter(|_| record.is_imported).cloned().ok_or(Refusal::NoDisputeToDecide)?;
+    let status = match (dispute.state.status, is_won) {
+        // A retry, because the first reply was lost.
+        (DisputeStatus::Won | DisputeStatus::Closed, true) | (DisputeStatus::Lost, false) => return Ok(()),
+        (DisputeStatus::Won | DisputeStatus::Closed, false) => return Err(Refusal::NoDisputeToDecide),
+        (_, true) if dispute.state.is_inquiry => DisputeStatus::Closed,
+        (_, true) => DisputeStatus::Won,
+        (_, false) => DisputeStatus::Lost,
+    };
+    // No writes above this line, no refusals below it.
+    let is_inquiry = status == DisputeStatus::Closed;
+    dispute.state = DisputeState { status, is_inquiry, respond_by: None, ..dispute.state };
+    dispute.is_withdrawn = !is_won;
+    let entry = RecordSecurityEntry::new(SecurityKind::DisputeDecided, turn.caller(), turn.now());
+    turn.audit(payment.0, RecordSecurityEntry { hotel: record.hotel(), ..entry });
+    disputes_found::disputes_found(turn, record, vec![dispute]);
+    Ok(())
 }

@@ -19,7 +19,7 @@ pub(super) fn intent_created(turn: &mut T<'_>, mut record: Record, intent: Strin
         }
         return;
     }
-    if record.is_off_session && pass::is_set_back(turn) {
+    if record.is_off_session && (pass::is_set_back(turn) || super::account::is_unread(turn, &record)) {
         turn.effect(payment.0, &Effect::Cancel { payment, intent });
         return saved_card::postpone(turn, record);
     }
@@ -41,6 +41,9 @@ pub(super) fn intent_created(turn: &mut T<'_>, mut record: Record, intent: Strin
 
 /// The bank refused to create an intent, or does not know the recorded one. Nothing was charged.
 pub(super) fn no_intent(turn: &mut T<'_>, mut record: Record, code: &str) {
+    if let Some(account) = record.account.as_ref().filter(|_| code == "bank_unavailable") {
+        super::account::check(turn, account);
+    }
     check::completed(turn, &mut record);
     fail::fail(turn, record, code);
 }

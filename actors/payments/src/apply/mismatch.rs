@@ -30,5 +30,5 @@ pub(super) fn refund_all(turn: &mut T<'_>, mut record: Record, expected: Money, 
         turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
     }
     let id = RefundId(turn.fresh_id(payment.slot()));
-    refund::begin(turn, record, id, captured.amount, RefundReason::BankMismatch, None);
+    refund::begin(turn, record, id, captured.amount, RefundReason::BankMismatch);
 }

@@ -1,5 +1,6 @@
 //! The transitions, one per file.
 
+mod account;
 mod at_hotel;
 mod bank_event;
 mod bank_mode;
@@ -7,6 +8,7 @@ mod cancel;
 mod check;
 mod count_card_attempt;
 mod credit_note;
+mod disputes_found;
 mod enter_intent;
 mod erase;
 mod expire;
@@ -44,7 +46,7 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::RefundPayment(request) => refund::refund_payment(turn, request)?.into(),
         Command::StartPayment(request) => start::start_payment(turn, request)?.into(),
         Command::RequestRefund(request) => refund::request_refund(turn, request)?.into(),
-        Command::BankEvent(request) => bank_event::bank_event(turn, request).into(),
+        Command::BankEvent(request) => bank_event::server_event(turn, request).into(),
         Command::BankReported(request) => bank_reported(turn, request)?.into(),
         Command::GuestReturned(request) => check::guest_returned(turn, &request)?.into(),
         Command::CancelPayment(request) => cancel::cancel_payment(turn, &request)?.into(),
@@ -74,6 +76,11 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::EnterMark(request) => mark::enter(turn, request.mark).into(),
         Command::ReportFinding(request) => finding::reported(turn, request).into(),
         Command::ChargeSavedCard(request) => saved_card::charge(turn, request).into(),
+        Command::SetBankAccount(request) => account::set(turn, request)?.into(),
+        Command::RemoveBankAccount(request) => account::remove(turn, request.hotel)?.into(),
+        Command::DecideDispute(request) => import::decide_dispute(turn, &request)?.into(),
+        Command::AccountEvent(request) => bank_event::account_event(turn, request).into(),
+        Command::AccountPassAdvanced(request) => account::pass_advanced(turn, request).into(),
     })
 }
 
@@ -87,6 +94,7 @@ fn bank_reported(turn: &mut T<'_>, request: BankReported) -> Result<(), Refusal>
         BankReport::ChargedBefore { payment, intent } => {
             intent_reported::charged_before(turn, record, payment, intent);
         }
+        BankReport::Disputes(disputes) => disputes_found::disputes_found(turn, record, disputes),
         BankReport::NoIntent { code } => intent_reported::no_intent(turn, record, &code),
         BankReport::Refund { refund, status } => {
             refund_reported::refund_reported(turn, record, refund, status);
@@ -105,6 +113,8 @@ pub(crate) fn fire(turn: &mut T<'_>, timer: Timer) {
         Timer::RecheckRefund(payment, refund) => refund_reported::recheck(turn, payment, refund),
         Timer::ForgetAttempts(key) => count_card_attempt::forget(turn, key),
         Timer::Reconcile => pass::reconcile(turn),
+        Timer::ReconcileAccount(id, run) => account::proceed(turn, id, run, 0),
+        Timer::StillMissing(missing) => finding::still_missing(turn, missing),
         Timer::RetryFinding(payment) => finding::retry(turn, payment),
         Timer::ForgetFinding(payment) => finding::forget(turn, payment),
     }
@@ -123,6 +133,9 @@ fn save(turn: &mut T<'_>, record: &Record) {
     }
     erase::update_index(turn, &stored);
     turn.put(&PAYMENTS, &record.id, &stored);
+    if let Some(intent) = &record.intent {
+        turn.put(&crate::state::BY_INTENT, &(crate::state::intent_key(intent), record.id), &());
+    }
     // Only captured money needs attention, or is compared with reservations.
     if record.captured > 0 {
         turn.remove(&CAPTURED, &(record.changed_at, record.id));
@@ -154,6 +167,7 @@ fn within_bounds(reason: &RefundReason) -> bool {
         | RefundReason::BankMismatch
         | RefundReason::BookingLost
         | RefundReason::Changed
+        | RefundReason::AtBank
         | RefundReason::Correction => true,
         RefundReason::Requested(words) => words.chars().count() <= crate::limits::REASON_CHARS_MAX,
     }

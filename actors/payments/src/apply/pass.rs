@@ -60,6 +60,7 @@ pub(super) fn begin_pass(turn: &mut T<'_>, request: BeginPass) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
     compared.begin(request.from, request.until, turn.now(), turn.generation());
     turn.put(&RECONCILED, &0, &compared);
+    super::account::begin_passes(turn, request);
 }
 
 pub(super) fn resume_charges(turn: &mut T<'_>, request: ResumeCharges) {

@@ -3,7 +3,7 @@
 use contracts::events::{
     Change, EventObject, EventType, PaymentChange, Publish, RecordSecurityEntry, RefundChange, SecurityKind,
 };
-use contracts::payments::{PaymentStatus, RefundStatus};
+use contracts::payments::{Dispute, DisputeStatus, PaymentStatus, RefundStatus};
 use domain::{RefundId, ReservationId};
 
 use super::T;
@@ -21,7 +21,10 @@ pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
         known.find(|known| known.id == refund.id).map(|known| known.status)
     };
     let reservation = record.reservation;
-    let kinds = payment_events(before.as_ref(), record).into_iter().flatten();
+    let disputes = before.as_ref().map_or(&[][..], |before| before.disputes.as_slice());
+    let of_disputes = record.disputes.iter().enumerate();
+    let of_disputes = of_disputes.flat_map(|(index, now)| dispute_events(disputes.get(index), now));
+    let kinds = payment_events(before.as_ref(), record).into_iter().chain(of_disputes).flatten();
     let mut changes: Vec<Change> = kinds.map(|kind| of_payment(kind, record, reservation)).collect();
     for refund in &record.refunds {
         if refund_before(refund).is_none() {
@@ -64,6 +67,17 @@ fn payment_events(before: Option<&Record>, now: &Record) -> [Option<EventType>; 
         (_, Processing | PartiallyRefunded | Refunded) => Some(EventType::PaymentUpdated),
     };
     [before.is_none().then_some(EventType::PaymentCreated), changed]
+}
+
+fn dispute_events(before: Option<&Dispute>, now: &Dispute) -> [Option<EventType>; 2] {
+    let changed = match (before.map(|before| before.state.status), now.state.status) {
+        _ if before == Some(now) => None,
+        (Some(old), new) if old == new => Some(EventType::PaymentDisputeUpdated),
+        (_, DisputeStatus::Won) => Some(EventType::PaymentDisputeWon),
+        (_, DisputeStatus::Lost) => Some(EventType::PaymentDisputeLost),
+        (old, _) => old.map(|_| EventType::PaymentDisputeUpdated),
+    };
+    [before.is_none().then_some(EventType::PaymentDisputed), changed]
 }
 
 fn refund_events(before: Option<RefundStatus>, now: RefundStatus) -> [Option<EventType>; 2] {

@@ -36,6 +36,10 @@ pub(super) fn quoted(turn: &mut T<'_>, request: Quoted) {
         }
         return succeed::succeed(turn, record, amount);
     }
+    // A saved card is charged in the account that has saved it.
+    if !record.is_off_session {
+        record.account = record.hotel().and_then(|hotel| super::account::current(turn, hotel));
+    }
     record.stage = Stage::Creating;
     save(turn, &record);
     let (reservation, payment_method) = (record.reservation, record.payment_method);
@@ -49,6 +53,7 @@ fn failure_code(why: &NotPayable) -> &'static str {
         NotPayable::PaymentOpen => "reservation_payment_open",
         NotPayable::NothingDue => "reservation_nothing_due",
         NotPayable::Paid => "reservation_paid",
+        NotPayable::CashTurnedOff => "cash_turned_off",
         NotPayable::WrongAmount { .. } => "amount_changed",
         NotPayable::BeyondBankLimits { .. } => "amount_beyond_bank_limits",
     }

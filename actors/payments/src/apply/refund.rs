@@ -2,13 +2,13 @@
 
 use contracts::events::SecurityKind;
 use contracts::payments::{
-    InvalidField, RefundPayment, RefundReason, RefundStatus, RefundSums, Refusal, RequestRefund, RetryRefund,
-    SettleRefund,
+    HotelMethod, InvalidField, RefundPayment, RefundReason, RefundStatus, RefundSums, Refusal, RequestRefund,
+    RetryRefund, SettleRefund,
 };
-use contracts::reservations::RefundChanged;
+use contracts::reservations::{NAMED_LINES_MAX, RefundChanged};
 use contracts::scope;
 use domain::text::is_blank;
-use domain::{Money, PaymentId, RefundId, TaxAmount};
+use domain::{Money, PaymentId, RefundId};
 
 use super::{T, at_hotel, bank_mode, credit_note, refund_key, require_version, save, within_bounds};
 use crate::state::{PAYMENTS, Record, RefundRow, Stage, TimelineEvent};
@@ -17,7 +17,7 @@ use crate::{Effect, access, limits};
 /// From reservations: the guest gets back `amount` in total. Refunds that were made before or are pending count towards it.
 /// Refunds that failed are made good by the new one, so that the guest never gets less because of them.
 pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result<Option<RefundId>, Refusal> {
-    let RefundPayment { payment, reservation, amount, reason, credit } = request;
+    let RefundPayment { payment, reservation, amount, reason } = request;
     // This group has lost the payment. Once reconciliation has entered it again, reservations requests the amount still due.
     if !turn.has(&PAYMENTS, &payment) {
         return Ok(None);
@@ -25,7 +25,12 @@ pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result
     let record = turn.get(&PAYMENTS, &payment).filter(|record| record.reservation == reservation);
     let mut record = record.ok_or(Refusal::NoSuchPayment)?;
     let id = RefundId(turn.fresh_id(payment.slot()));
-    let made = record.refunds_total();
+    // Reservations repeats its order when the dispute is decided.
+    if record.is_disputed() {
+        turn.emit(reservation.0, changed(&record, id, Money::zero(amount.currency), RefundStatus::Pending));
+        return Ok(None);
+    }
+    let made = record.captured - record.left();
     let due = amount.amount.min(record.captured).max(made + record.unresolved());
     let minor = due - made;
     let captured = record.stage == Stage::Succeeded && record.currency() == Some(amount.currency);
@@ -39,15 +44,15 @@ pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result
     for refund in record.refunds.iter_mut().filter(|refund| refund.status == RefundStatus::Failed) {
         refund.retried_as.get_or_insert(id);
     }
-    let taxes = credit.filter(|(amount, _)| *amount == minor).map(|(_, taxes)| taxes);
-    begin(turn, record, id, minor, reason, taxes);
+    begin(turn, record, id, minor, reason);
     Ok(Some(id))
 }
 
 /// From staff of the hotel or an administrator.
 pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result<RefundId, Refusal> {
-    let RequestRefund { payment, amount, reason, is_correction, expect } = request;
-    let record = find_for_staff(turn, payment, expect)?;
+    let RequestRefund { payment, amount, reason, is_correction, mut lines, expect } = request;
+    let mut record = find_for_staff(turn, payment, expect)?;
+    check_undisputed(&record)?;
     let reason = if is_correction { RefundReason::Correction } else { RefundReason::Requested(reason) };
     if !within_bounds(&reason) {
         return Err(Refusal::Invalid(InvalidField::Reason { chars_max: limits::REASON_CHARS_MAX as u32 }));
@@ -75,7 +80,11 @@ pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result
     check_count(&record)?;
     // No writes above this line, no refusals below it.
     let id = RefundId(turn.fresh_id(payment.slot()));
-    begin(turn, record, id, minor, reason, None);
+    if !lines.is_empty() {
+        lines.truncate(NAMED_LINES_MAX);
+        record.refunded_lines.push((id, lines));
+    }
+    begin(turn, record, id, minor, reason);
     Ok(id)
 }
 
@@ -92,18 +101,23 @@ pub(super) fn retry_refund(turn: &mut T<'_>, request: &RetryRefund) -> Result<Re
     if failed.status != RefundStatus::Failed {
         return Err(Refusal::RefundNotFailed);
     }
+    check_undisputed(&record)?;
     if left <= 0 {
         return Err(Refusal::MoreThanLeft { left });
     }
     check_count(&record)?;
     // No writes above this line, no refusals below it.
-    let (minor, reason) = (failed.amount.min(left), failed.reason.clone());
-    let taxes = failed.taxes.clone().filter(|_| minor == failed.amount);
+    let reason = match &failed.reason {
+        // This one is not made in the dashboard.
+        RefundReason::AtBank => RefundReason::Requested(String::new()),
+        reason => reason.clone(),
+    };
+    let minor = failed.amount.min(left);
     let id = RefundId(turn.fresh_id(payment.slot()));
     if let Some(failed) = record.refunds.iter_mut().find(|row| row.id == refund) {
         failed.retried_as = Some(id);
     }
-    begin(turn, record, id, minor, reason, taxes);
+    begin(turn, record, id, minor, reason);
     Ok(id)
 }
 
@@ -117,7 +131,7 @@ pub(super) fn check_note(note: &str) -> Result<(), Refusal> {
 
 /// From staff: the guest was paid in another way.
 pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(), Refusal> {
-    let SettleRefund { payment, refund, note, expect } = request;
+    let SettleRefund { payment, refund, note, method, expect } = request;
     let mut record = find_for_staff(turn, payment, expect)?;
     let (left, failed) = (record.left(), find_refund(&record, refund)?);
     check_note(&note)?;
@@ -128,38 +142,38 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
     if failed.status != RefundStatus::Failed || failed.retried_as.is_some() {
         return Err(Refusal::RefundNotFailed);
     }
-    if failed.amount > left {
+    check_undisputed(&record)?;
+    // A dispute that was lost may have covered a part.
+    let minor = if record.charged_back() > 0 { failed.amount.min(left) } else { failed.amount };
+    if minor > left || left == 0 {
         return Err(Refusal::MoreThanLeft { left });
     }
     let Some(currency) = record.currency() else { return Err(Refusal::NotRefundable) };
     // No writes above this line, no refusals below it.
-    let (now, amount) = (turn.now(), Money::new(failed.amount, currency));
+    let (now, amount) = (turn.now(), Money::new(minor, currency));
+    let method = method.or(record.hotel_method()).unwrap_or(HotelMethod::BankTransfer);
     if let Some(row) = record.refunds.iter_mut().find(|row| row.id == refund) {
         row.status = RefundStatus::Succeeded;
         row.settled_at = Some(now);
         row.settled_otherwise = Some(note);
+        (row.amount, row.settled_with) = (minor, Some(method));
     }
     record.record(now, TimelineEvent::RefundSettledOtherwise { amount });
     super::publish::audit(turn, SecurityKind::RefundSettled, &record, refund);
     credit_note::issue_if_due(turn, &mut record, refund);
     save(turn, &record);
-    turn.emit(record.reservation.0, changed(&record, refund, amount, RefundStatus::Succeeded));
+    let event =
+        RefundChanged { by: cashier(turn), ..changed(&record, refund, amount, RefundStatus::Succeeded) };
+    turn.emit(record.reservation.0, event);
     Ok(())
 }
 
 /// Records a refund and creates it at the bank. `minor` does not exceed the refundable amount.
-pub(super) fn begin(
-    turn: &mut T<'_>,
-    mut record: Record,
-    id: RefundId,
-    minor: i64,
-    reason: RefundReason,
-    taxes: Option<Vec<TaxAmount>>,
-) {
+pub(super) fn begin(turn: &mut T<'_>, mut record: Record, id: RefundId, minor: i64, reason: RefundReason) {
     let now = turn.now();
     let Some(currency) = record.currency() else { return };
     if record.is_refunded_by_hotel() || bank_mode::is_of_earlier_test(turn, &record) {
-        return at_hotel::begin_refund(turn, record, id, Money::new(minor, currency), reason, taxes);
+        return at_hotel::begin_refund(turn, record, id, Money::new(minor, currency), reason);
     }
     record.refunds.push(RefundRow {
         id,
@@ -170,8 +184,8 @@ pub(super) fn begin(
         settled_at: None,
         rechecks: 0,
         retried_as: None,
+        settled_with: None,
         settled_otherwise: None,
-        taxes,
     });
     let amount = Money::new(minor, currency);
     record.record(now, TimelineEvent::RefundStarted { amount });
@@ -196,6 +210,12 @@ pub(super) fn request_at_bank(turn: &mut T<'_>, record: &Record, id: RefundId) {
     turn.effect(refund_key(id), &effect);
 }
 
+/// The caller, for [`RefundChanged::by`]. Services and timers pay nothing out.
+pub(super) fn cashier(turn: &T<'_>) -> Option<String> {
+    let subject = turn.caller().effective_subject();
+    (!subject.is_empty() && !subject.starts_with("svc:")).then(|| subject.to_owned())
+}
+
 /// The event about a refund that has `status` now.
 pub(super) fn changed(
     record: &Record,
@@ -203,17 +223,25 @@ pub(super) fn changed(
     amount: Money,
     status: RefundStatus,
 ) -> RefundChanged {
+    let is_at_bank = |row: &RefundRow| row.reason == RefundReason::AtBank && row.settled_with.is_none();
     RefundChanged {
+        is_at_bank: find_refund(record, refund).is_ok_and(is_at_bank),
         reservation: record.reservation,
         payment: record.id,
         refund,
         amount,
         status,
         sums: record.refund_sums(),
+        lines: record.lines_of(refund),
+        by: None,
     }
 }
 
-fn find_for_staff(turn: &T<'_>, payment: PaymentId, expect: Option<u64>) -> Result<Record, Refusal> {
+pub(super) fn find_for_staff(
+    turn: &T<'_>,
+    payment: PaymentId,
+    expect: Option<u64>,
+) -> Result<Record, Refusal> {
     let record = turn.get(&PAYMENTS, &payment).ok_or(Refusal::NoSuchPayment)?;
     if !access::may(turn.caller(), record.hotel(), scope::REFUNDS_WRITE) {
         return Err(Refusal::NoSuchPayment);
@@ -223,6 +251,11 @@ fn find_for_staff(turn: &T<'_>, payment: PaymentId, expect: Option<u64>) -> Resu
 
 fn find_refund(record: &Record, id: RefundId) -> Result<&RefundRow, Refusal> {
     record.refunds.iter().find(|refund| refund.id == id).ok_or(Refusal::NoSuchRefund)
+}
+
+/// The guest would get the disputed amount twice.
+fn check_undisputed(record: &Record) -> Result<(), Refusal> {
+    if record.is_disputed() { Err(Refusal::Disputed) } else { Ok(()) }
 }
 
 fn check_count(record: &Record) -> Result<(), Refusal> {

@@ -1,7 +1,7 @@
-//! The bank has refunds that this service lacks, because its group lost entries: they are entered again, so that nothing is
-//! refunded twice.
+//! The bank has refunds that this service lacks: they were made in its dashboard, or this group has lost entries. They are entered, so
+//! that nothing is refunded twice.
 
-use contracts::payments::{FoundRefund, RefundStatus};
+use contracts::payments::{FoundRefund, RefundReason, RefundStatus};
 use domain::{Money, RefundId};
 
 use super::{T, refund, refund_reported, save};
@@ -11,75 +11,109 @@ use crate::state::{PAYMENTS, Record, RefundRow, TimelineEvent};
 pub(super) fn refunds_found(
     turn: &mut T<'_>,
     mut record: Record,
-    refunds: Vec<FoundRefund>,
+    mut refunds: Vec<FoundRefund>,
     instead_of: Option<RefundId>,
 ) {
     let (payment, now) = (record.id, turn.now());
-    let Some(currency) = record.currency() else { return };
-    // The capture was lost as well: the next pass enters the intent first.
-    if record.captured == 0 {
-        return;
-    }
+    // If the capture was lost as well, the next pass enters the intent first.
+    let Some(Money { currency, .. }) = record.captured_amount() else { return };
     let is_new = |found: &FoundRefund| !record.refunds.iter().any(|row| row.id == found.refund);
     // No bank refunds more than it has captured, so larger amounts would only overflow the sums.
-    let is_possible = |found: &FoundRefund| (1..=record.captured).contains(&found.amount);
-    let refunds: Vec<_> = refunds.into_iter().filter(is_new).filter(is_possible).collect();
-    let is_pending = |row: &RefundRow| row.status == RefundStatus::Pending;
-    // The effect of a pending refund finds the others itself.
-    if instead_of.is_none() && record.refunds.iter().any(is_pending) {
+    refunds
+        .retain(|found| is_new(found) && !found.is_void() && (1..=record.captured).contains(&found.amount));
+    // The effect of a new refund finds the others itself.
+    if instead_of.is_none() && record.refunds.iter().any(RefundRow::is_unconfirmed) {
         return;
     }
-    let made = refunds.iter().filter(|found| found.status != RefundStatus::Failed);
-    let (covered, first) = (made.clone().map(|found| found.amount).sum::<i64>(), made.clone().next());
-    let mut rest = None;
-    if let Some(id) = instead_of {
-        let requested = record.refunds.iter_mut().find(|row| row.id == id && is_pending(row));
-        match (requested, first) {
-            (Some(requested), Some(first)) => {
-                requested.status = RefundStatus::Failed;
-                requested.settled_at = Some(now);
-                requested.retried_as = Some(first.refund);
-                rest = Some((requested.amount - covered, requested.reason.clone()));
-            }
-            (Some(_), None) => refund::request_at_bank(turn, &record, id),
-            (None, _) => {}
-        }
+    let rest = instead_of.and_then(|id| replace(turn, &mut record, id, &refunds));
+    // Other new refunds are covered as well. The effect of each finds these again, and the last one has them entered.
+    if !fit(&record, &refunds) && record.refunds.iter().any(RefundRow::is_unconfirmed) {
+        refunds.clear();
     }
-    // Other pending refunds are covered as well. The effect of each finds these again, and the last one has them entered.
-    let refunds =
-        if covered > record.left() && record.refunds.iter().any(is_pending) { Vec::new() } else { refunds };
     for found in &refunds {
+        if instead_of.is_none() && found.reason == RefundReason::AtBank {
+            make_good(&mut record, found);
+        }
+        let has_failed = found.status == RefundStatus::Failed;
         record.refunds.push(RefundRow {
             id: found.refund,
             amount: found.amount,
             reason: found.reason.clone(),
-            status: RefundStatus::Pending,
+            status: if has_failed { RefundStatus::Failed } else { RefundStatus::Pending },
             created_at: found.created_at,
-            settled_at: None,
+            settled_at: has_failed.then_some(now),
             rechecks: 0,
             retried_as: None,
             settled_otherwise: None,
-            taxes: None,
+            settled_with: None,
         });
-        record.record(now, TimelineEvent::RefundStarted { amount: Money::new(found.amount, currency) });
+        let amount = Money::new(found.amount, currency);
+        record.record(now, TimelineEvent::RefundStarted { amount });
+        if has_failed {
+            record.record(now, TimelineEvent::RefundFailed { amount });
+        }
     }
-    save(turn, &record);
-    for found in refunds {
-        let Some(record) = turn.get(&PAYMENTS, &payment) else { return };
-        refund_reported::refund_reported(turn, record, found.refund, found.status);
-    }
-    let Some(record) = turn.get(&PAYMENTS, &payment) else { return };
+    // The rest comes first, so that the folio never has less than the total.
     match rest {
         Some((amount, reason)) if amount.min(record.left()) > 0 => {
             let id = RefundId(turn.fresh_id(payment.slot()));
             let amount = amount.min(record.left());
-            refund::begin(turn, record, id, amount, reason, None);
+            refund::begin(turn, record, id, amount, reason);
         }
         // The sums may have changed although no refund has: reservations gets them without an amount.
         _ => {
+            save(turn, &record);
             let id = instead_of.unwrap_or(RefundId(payment.0));
             let changed = refund::changed(&record, id, Money::zero(currency), RefundStatus::Pending);
             turn.emit(record.reservation.0, changed);
+        }
+    }
+    for found in refunds {
+        let Some(record) = turn.get(&PAYMENTS, &payment) else { return };
+        refund_reported::refund_reported(turn, record, found.refund, found.status);
+    }
+}
+
+fn made(refunds: &[FoundRefund]) -> impl Iterator<Item = &FoundRefund> {
+    refunds.iter().filter(|found| found.status != RefundStatus::Failed)
+}
+
+/// Whether the payment has room for these refunds beside its own.
+fn fit(record: &Record, refunds: &[FoundRefund]) -> bool {
+    made(refunds).map(|found| found.amount).sum::<i64>() <= record.captured - record.refunds_total()
+}
+
+/// Gives up a requested refund that the others cover, and returns the amount and the reason of its rest. Otherwise requests it again.
+fn replace(
+    turn: &mut T<'_>,
+    record: &mut Record,
+    id: RefundId,
+    refunds: &[FoundRefund],
+) -> Option<(i64, RefundReason)> {
+    let index = record.refunds.iter().position(|row| row.id == id && row.status == RefundStatus::Pending)?;
+    let reason = record.refunds[index].reason.clone();
+    // Reservations orders a total. Staff names an amount, which comes on top of those in the dashboard.
+    let is_by_staff = matches!(reason, RefundReason::Requested(_) | RefundReason::Correction);
+    let counted = made(refunds).filter(|found| !is_by_staff || found.reason != RefundReason::AtBank);
+    let covered: i64 = counted.map(|found| found.amount).sum();
+    let Some(first) = made(refunds).next().filter(|_| covered > 0 || !fit(record, refunds)) else {
+        refund::request_at_bank(turn, record, id);
+        return None;
+    };
+    let requested = &mut record.refunds[index];
+    requested.status = RefundStatus::Failed;
+    requested.settled_at = Some(turn.now());
+    requested.retried_as = Some(first.refund);
+    Some((requested.amount - covered, reason))
+}
+
+/// Staff can repeat in the dashboard the refunds that have failed here.
+fn make_good(record: &mut Record, found: &FoundRefund) {
+    let mut left = found.amount;
+    for row in &mut record.refunds {
+        if row.status == RefundStatus::Failed && row.retried_as.is_none() && row.amount <= left {
+            row.retried_as = Some(found.refund);
+            left -= row.amount;
         }
     }
 }

@@ -42,11 +42,11 @@ pub(super) fn charge(turn: &mut T<'_>, request: ChargeSavedCard) {
     if turn.has(&PAYMENTS, &payment) {
         return;
     }
-    if pass::is_set_back(turn) {
+    let saved = turn.get(&PAYMENTS, &card).filter(|saved| saved.reservation == reservation);
+    if pass::is_set_back(turn) || saved.as_ref().is_some_and(|saved| super::account::is_unread(turn, saved)) {
         return turn.emit(reservation.0, ChargePostponed { reservation, payment });
     }
-    let saved = turn.get(&PAYMENTS, &card).filter(|saved| saved.reservation == reservation);
-    let Some(Record { card: Some(card), owner, method, .. }) =
+    let Some(Record { card: Some(card), owner, method, account, .. }) =
         saved.filter(|_| start::check_no_other(turn, reservation).is_ok())
     else {
         return turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
@@ -56,6 +56,7 @@ pub(super) fn charge(turn: &mut T<'_>, request: ChargeSavedCard) {
         expected_amount: Some(amount),
         method,
         card: Some(card),
+        account,
         is_off_session: true,
         charge_key: Some(key),
         payer: Some(contracts::reservations::Payer::Booker),

@@ -48,8 +48,9 @@ pub(super) fn start(turn: &mut T<'_>, mut record: Record) {
     turn.put(&OF_RESERVATION, &(reservation, id), &());
     turn.put(&BY_TIME, &(ALL, now, id), &());
     let (amount, at_hotel, payer) = (record.expected_amount, record.hotel_method().is_some(), record.payer);
+    let is_cash = record.hotel_method() == Some(contracts::payments::HotelMethod::Cash);
     turn.put(&BY_OWNER, &(record.owner, now, id), &());
-    turn.emit(reservation.0, OpenPayment { reservation, payment: id, amount, at_hotel, payer });
+    turn.emit(reservation.0, OpenPayment { reservation, payment: id, amount, at_hotel, payer, is_cash });
     turn.schedule(now.plus_secs(limits::PAY_WITHIN_SECS), Timer::Expire(id));
 }
 

@@ -34,7 +34,7 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
         record.surplus = true;
         record.record(now, TimelineEvent::Surplus);
         let id = RefundId(turn.fresh_id(payment.slot()));
-        refund::begin(turn, record, id, amount.amount, RefundReason::TooLate, None);
+        refund::begin(turn, record, id, amount.amount, RefundReason::TooLate);
     }
 }
 

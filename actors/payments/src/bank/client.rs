@@ -57,11 +57,15 @@ impl BankSettings {
 #[derive(Clone)]
 pub struct Bank {
     pub(super) transport: Arc<dyn Transport>,
-    settings: BankSettings,
+    pub(super) settings: BankSettings,
     /// Names this store in the metadata of its intents: several may share one account.
     pub(super) installation: Arc<str>,
     /// Seals guests' names and addresses in the metadata. Without it they are left out.
     pub(super) guests: Option<Seal>,
+    /// See [`Bank::with_account_seal`].
+    pub(super) account_seal: Option<Seal>,
+    /// `None` for the server's account.
+    pub(super) own_account: Option<Arc<super::account::OwnAccount>>,
     /// Whether the bank has refused to filter its lists.
     pub(super) lists_all: Arc<AtomicBool>,
     pub(super) signals: BankSignals,
@@ -90,7 +94,18 @@ impl Bank {
     /// Creates a client with another transport.
     pub fn with_transport(settings: BankSettings, transport: Arc<dyn Transport>) -> Self {
         let (installation, lists_all, signals) = Default::default();
-        Self { transport, settings, installation, guests: None, lists_all, signals, trace: None }
+        let (guests, account_seal, own_account, trace) = (None, None, None, None);
+        Self {
+            transport,
+            settings,
+            installation,
+            guests,
+            account_seal,
+            own_account,
+            lists_all,
+            signals,
+            trace,
+        }
     }
 
     /// Names this store in the metadata of its intents. The reconciliation ignores the intents of others. Only a store with

@@ -26,9 +26,10 @@ impl Bank {
         Ok(list.data.into_iter().filter_map(epoch).max().map(Timestamp))
     }
 
-    /// Fails unless this is the newest instance of the store. Called before money moves.
+    /// Fails unless this is the newest instance of the store. Called before money moves, also in a hotel's own account.
     pub(crate) async fn check_epoch(&self) -> Result<(), BankError> {
-        if self.signals.is_replaced_by(self.epoch().await.map_err(BankError::Unavailable)?) {
+        let server = self.own_account.as_ref().map_or(self, |own| &own.server);
+        if server.signals.is_replaced_by(server.epoch().await.map_err(BankError::Unavailable)?) {
             return Err(BankError::Unavailable("another instance of this store has taken over".to_owned()));
         }
         Ok(())

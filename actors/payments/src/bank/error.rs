@@ -4,11 +4,13 @@ use contracts::payments::IntentSnapshot;
 
 use super::objects::{ErrorObject, decline_code_of};
 
+const KEY_REFUSED: &str = "Stripe has refused the key";
+
 /// Why a request to the bank failed.
 #[derive(Debug, Clone, thiserror::Error)]
 pub(crate) enum BankError {
     /// No response, or a temporary error. Whether the request was executed is unknown.
-    #[error("the bank is unavailable: {0}")]
+    #[error("{}", unavailable(.0))]
     Unavailable(String),
     /// The card was declined.
     #[error("declined: {code}")]
@@ -34,6 +36,11 @@ impl BankError {
         Self::Refused { is_unknown: false, code: code.to_owned(), message: String::new() }
     }
 
+    /// Whether the key is revoked, or lacks a permission.
+    pub(crate) fn is_of_key(&self) -> bool {
+        matches!(self, Self::Unavailable(why) if why.starts_with(KEY_REFUSED))
+    }
+
     pub(super) fn is_internal(&self) -> bool {
         matches!(self, Self::Unavailable(why) if *why == responded_with(500))
     }
@@ -45,7 +52,15 @@ impl BankError {
 }
 
 fn responded_with(status: u16) -> String {
-    format!("it responded with {status}")
+    match status {
+        401 => format!("{KEY_REFUSED} (401): it is wrong or was revoked"),
+        403 => format!("{KEY_REFUSED} (403): it lacks a permission"),
+        _ => format!("it responded with {status}"),
+    }
+}
+
+fn unavailable(why: &str) -> String {
+    if why.starts_with(KEY_REFUSED) { why.to_owned() } else { format!("the bank is unavailable: {why}") }
 }
 
 /// Converts an error response.

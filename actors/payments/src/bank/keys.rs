@@ -17,12 +17,16 @@ pub enum KeyRejection {
 }
 
 /// The lists that have to succeed, each with the permission of a restricted key that it needs.
-const LISTS: [(&str, &str); 4] = [
+const LISTS: [(&str, &str); 5] = [
     ("read PaymentIntents", "/v1/payment_intents"),
     ("read SetupIntents", "/v1/setup_intents"),
     ("read Refunds", "/v1/refunds"),
     ("read Customers", "/v1/customers"),
+    ("read Disputes", DISPUTES),
 ];
+
+/// The only list that a server with a subset of the API may lack.
+const DISPUTES: &str = "/v1/disputes";
 
 /// Requests that lack a parameter or name an object that does not exist, and so change nothing. The bank checks permissions first.
 const INVALID: [(&str, bool, &str); 5] = [
@@ -50,6 +54,9 @@ impl Bank {
             let response =
                 self.transport.send(self.request(false, path, vec![("limit", "1".to_owned())])).await;
             let (status, body) = response.map_err(KeyRejection::Unreachable)?;
+            if (path, status) == (DISPUTES, 404) {
+                continue;
+            }
             if !(200..300).contains(&status) {
                 return Err(rejection(permission, status, message_in(&body)));
             }

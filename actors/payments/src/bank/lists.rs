@@ -2,7 +2,7 @@
 
 use std::sync::atomic::Ordering;
 
-use contracts::payments::{BankMode, FoundRefund, IntentSnapshot, PAGE_MAX};
+use contracts::payments::{BankMode, IntentSnapshot, PAGE_MAX};
 use domain::{PaymentId, ReservationId};
 use protocol::Timestamp;
 use serde::de::DeserializeOwned;
@@ -10,6 +10,7 @@ use serde::de::DeserializeOwned;
 use super::client::{Bank, Form};
 use super::error::BankError;
 use super::objects::{BankRefund, Intent, List, Listed};
+use super::refunds::ListedRefund;
 
 #[derive(Debug)]
 pub(crate) struct Page<T> {
@@ -57,8 +58,8 @@ impl Bank {
         &self,
         from: Timestamp,
         after: Option<&str>,
-    ) -> Result<Page<(PaymentId, FoundRefund)>, BankError> {
-        self.list(("/v1/refunds", Vec::new()), (from, Vec::new()), after, BankRefund::found).await
+    ) -> Result<Page<ListedRefund>, BankError> {
+        self.list(("/v1/refunds", Vec::new()), (from, Vec::new()), after, BankRefund::listed).await
     }
 
     fn own(&self, intent: &Intent) -> Option<OwnIntent> {

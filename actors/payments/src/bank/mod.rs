@@ -5,8 +5,10 @@
 //!
 //! Sources: <https://docs.stripe.com/api/payment_intents>, `/api/setup_intents`, `/api/refunds`, `/api/customers`, `/api/errors`, `/webhooks/signature`.
 
+mod account;
 mod booking;
 mod client;
+mod disputes;
 mod epoch;
 mod error;
 mod intents;
@@ -26,6 +28,7 @@ pub(crate) use error::BankError;
 pub(crate) use intents::{CardUse, Confirmation, NewIntent};
 pub use keys::KeyRejection;
 pub(crate) use lists::OwnIntent;
+pub(crate) use refunds::ListedRefund;
 pub use signals::BankSignals;
 pub use transport::{API_VERSION, BankRequest, BankResponse, Transport};
 pub use webhook::{Signature, WEBHOOK_EVENTS, WebhookSecret, read_event};

@@ -1,12 +1,13 @@
 //! The objects in the bank's responses, with the fields that are read. Unknown fields are ignored.
 
 use contracts::payments::{BankCard, FoundRefund, IntentSnapshot, IntentState, RefundReason, RefundStatus};
-use domain::{PaymentId, ReservationId};
+use domain::{PaymentId, RefundId, ReservationId};
 use protocol::{Timestamp, codec};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
 use super::minor::from_bank;
+use super::refunds::ListedRefund;
 
 /// A PaymentIntent or a SetupIntent.
 #[derive(Debug, Clone, Deserialize)]
@@ -78,6 +79,8 @@ pub(super) struct BankRefund {
     pub metadata: Option<BTreeMap<String, String>>,
     #[serde(default)]
     pub status: Option<String>,
+    /// An id.
+    pub payment_intent: Option<serde_json::Value>,
 }
 
 /// A Customer. Marks and epochs are customers too.
@@ -231,19 +234,28 @@ impl BankRefund {
         }
     }
 
-    /// The payment and the refund that its metadata names; `None` for a refund that this service has not made.
-    pub fn found(&self) -> Option<(PaymentId, FoundRefund)> {
-        let metadata = self.metadata.as_ref()?;
-        let reason = metadata.get("reason").map_or("", String::as_str);
-        let refund = FoundRefund {
-            refund: metadata.get("refund")?.parse().ok()?,
+    /// The refund with the payment that its metadata names, or else with its intent.
+    pub fn listed(&self) -> Option<ListedRefund> {
+        let value = |key: &str| Some(self.metadata.as_ref()?.get(key)?.as_str());
+        let found = |refund, reason| FoundRefund {
+            refund,
             // The refund of a mistaken capture may have an amount that its currency does not allow.
             amount: from_bank(self.amount, &self.currency.to_ascii_uppercase()).unwrap_or(self.amount),
             status: self.status(),
-            reason: reason_of(reason),
+            reason,
             created_at: Timestamp(self.created.saturating_mul(1000)),
         };
-        Some((metadata.get("payment")?.parse().ok()?, refund))
+        let payment = value("payment").and_then(|id| id.parse::<PaymentId>().ok());
+        if let Some((payment, refund)) =
+            payment.zip(value("refund").and_then(|id| id.parse::<RefundId>().ok()))
+        {
+            let reason = reason_of(value("reason").unwrap_or_default());
+            return Some(ListedRefund::Own(payment, found(refund, reason)));
+        }
+        let intent = self.payment_intent.as_ref()?.as_str()?.to_owned();
+        // It gets the same id each time, so that it is recorded once.
+        let id = RefundId(codec::hash128(&[self.id.as_bytes()]));
+        Some(ListedRefund::AtBank(intent, found(id, RefundReason::AtBank)))
     }
 }
 
@@ -256,7 +268,7 @@ pub(super) const fn reason_code(reason: &RefundReason) -> &'static str {
         RefundReason::BookingLost => "booking_lost",
         RefundReason::Changed => "changed",
         RefundReason::Correction => "correction",
-        RefundReason::Requested(_) => "requested",
+        RefundReason::Requested(_) | RefundReason::AtBank => "requested",
     }
 }
 

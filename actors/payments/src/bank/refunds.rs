@@ -7,12 +7,38 @@ use super::client::{Bank, minor_units};
 use super::error::BankError;
 use super::objects::{BankRefund, List, reason_code};
 
+/// A refund in a list of the bank.
+#[derive(Debug)]
+pub(crate) enum ListedRefund {
+    /// This service has made it for this payment.
+    Own(PaymentId, FoundRefund),
+    /// It was made in the dashboard, or by another program, for this intent.
+    AtBank(String, FoundRefund),
+}
+
+impl ListedRefund {
+    /// The refund, if it belongs to this payment with this intent. Its id has the payment's slot.
+    pub fn of(self, payment: PaymentId, intent: &str) -> Option<FoundRefund> {
+        match self {
+            Self::Own(own, found) => (own == payment).then_some(found),
+            Self::AtBank(own, found) => {
+                let refund = RefundId(payment.slot().prefix(found.refund.0));
+                (own == intent).then_some(FoundRefund { refund, ..found })
+            }
+        }
+    }
+}
+
 impl Bank {
-    /// The refunds of an intent that this service has made, newest first. One page holds the most refunds that a payment can have.
-    pub(crate) async fn refunds(&self, intent: &str) -> Result<Vec<(PaymentId, FoundRefund)>, BankError> {
+    /// The refunds of a payment, newest first. One page holds the most refunds that a payment can have.
+    pub(crate) async fn refunds(
+        &self,
+        payment: PaymentId,
+        intent: &str,
+    ) -> Result<Vec<FoundRefund>, BankError> {
         let query = vec![("payment_intent", intent.to_owned()), ("limit", "100".to_owned())];
         let list: List<BankRefund> = self.get("/v1/refunds", query).await?;
-        Ok(list.data.iter().filter_map(BankRefund::found).collect())
+        Ok(list.data.iter().filter_map(|refund| refund.listed()?.of(payment, intent)).collect())
     }
 
     /// Creates a refund; without an amount, of all that was captured.

@@ -14,15 +14,21 @@ const TOLERANCE_SECS: i64 = 300;
 const SIGNATURES_MAX: usize = 8;
 
 /// The events that the endpoint at the bank should send. Each only makes this service retrieve the object.
-pub const WEBHOOK_EVENTS: [&str; 8] = [
+pub const WEBHOOK_EVENTS: [&str; 14] = [
     "payment_intent.succeeded",
     "payment_intent.payment_failed",
     "payment_intent.canceled",
     "setup_intent.succeeded",
     "setup_intent.setup_failed",
     "setup_intent.canceled",
+    "refund.created",
     "refund.updated",
     "refund.failed",
+    "charge.dispute.created",
+    "charge.dispute.updated",
+    "charge.dispute.closed",
+    "charge.dispute.funds_withdrawn",
+    "charge.dispute.funds_reinstated",
 ];
 
 /// The secret that the bank signs with. It is never printed.

@@ -79,6 +79,7 @@ impl Reconciliation<'_> {
     }
 
     pub(super) async fn compare_refunds(&self, refunds: Vec<(PaymentId, FoundRefund)>) -> Result<(), Why> {
+        let refunds = self.of_own_payments(refunds, |refund| refund.0, |_, _| true).await?;
         let own = refunds.into_iter().rev();
         let own = own.map(|(payment, found)| (Recorded::Refund { payment, refund: found.refund }, found));
         let mut lost: BTreeMap<PaymentId, Vec<FoundRefund>> = BTreeMap::new();
@@ -87,14 +88,20 @@ impl Reconciliation<'_> {
         }
         let mut result = Ok(());
         for (payment, refunds) in lost {
-            tracing::warn!(%payment, "the bank has refunds that are missing here: they are entered again");
+            tracing::warn!(%payment, "the bank has refunds that are missing here: they are entered");
             let report = BankReport::RefundsFound { refunds, instead_of: None };
             result = self.call(BankReported { payment, report }).await.and(result);
         }
         result
     }
 
-    pub(super) async fn compare_marks(&self, mut marks: Vec<Mark>) -> Result<(), Why> {
+    pub(super) async fn compare_marks(&self, marks: Vec<Mark>) -> Result<(), Why> {
+        let own = self.of_own_payments(
+            marks,
+            |mark| mark.payment,
+            |mark, record| mark.reservation == record.reservation,
+        );
+        let mut marks = own.await?;
         marks.reverse();
         let mut result = Ok(());
         for (mark, state) in self.with_states(marks, |mark| mark.reservation).await? {
@@ -110,7 +117,9 @@ impl Reconciliation<'_> {
     async fn fetch(&self, own: &OwnIntent) -> Result<EnterIntent, Why> {
         let OwnIntent { payment, reservation, created_at, .. } = *own;
         let (intent, booking) = self.bank.retrieve_with_booking(&own.snapshot.intent).await.map_err(away)?;
-        let hotel = booking.as_ref().map(|booking| booking.hotel);
+        let account = self.bank.account().cloned();
+        let hotel =
+            account.as_ref().map(|account| account.0).or(booking.as_ref().map(|booking| booking.hotel));
         let address = booking.map(|booking| AddressHash::of(&booking.guest_email));
         let payable =
             self.receipt_details(GetReceiptDetails { reservation, payment, amount: intent.amount }).await?;
@@ -123,6 +132,7 @@ impl Reconciliation<'_> {
             created_at,
             hotel,
             address,
+            account,
         })
     }
 

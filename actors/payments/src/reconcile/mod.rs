@@ -4,7 +4,9 @@
 //! The repairs reach a reservation through this service's outbox, in the order of the steps. So does the request for the amount of a
 //! later charge, which therefore never overtakes them.
 
+mod account;
 mod at_bank;
+mod changes;
 pub(crate) mod schedule;
 mod stores;
 
@@ -85,7 +87,7 @@ impl Reconciliation<'_> {
         // Where the shard that was compared least recently has left off.
         let from = shards.iter().map(|shard| reconcile_from(shard.until, first)).fold(until, Timestamp::min);
         for slot in self.slot_of_each_shard::<Payments>() {
-            self.call(BeginPass { slot, from, until }).await?;
+            self.call(BeginPass { slot, from, until, catches_up }).await?;
         }
         for slot in self.slot_of_each_shard::<Reservations>() {
             self.call(reservations::BeginPass { slot, from, until }).await?;
@@ -103,6 +105,10 @@ impl Reconciliation<'_> {
     async fn compare(&self, mut pass: Pass) -> PassAdvanced {
         let pause = |pass, pause_secs| PassAdvanced { pass: Some(pass), pause_secs, end: None };
         for _ in 0..PAGES_MAX {
+            // The server's pass compares the services for all accounts.
+            if self.bank.account().is_some() && matches!(pass.step, PassStep::Payments { .. }) {
+                return pause(pass, 0);
+            }
             let compared = self.compare_page(&mut pass).await;
             pass.attempts = if compared.is_err() { pass.attempts.saturating_add(1) } else { 0 };
             match compared {
@@ -144,8 +150,12 @@ impl Reconciliation<'_> {
             }
             PassStep::Refunds { after } => {
                 let page = self.bank.list_refunds(bank_from, after.as_deref()).await.map_err(away)?;
-                self.compare_refunds(page.items).await?;
+                self.compare_refunds(self.with_payments(page.items).await?).await?;
                 page.next.map(|last| PassStep::Refunds { after: Some(last) })
+            }
+            PassStep::Disputes { after } => {
+                let next = self.compare_disputes(pass.from, after.as_deref()).await?;
+                next.map(|last| PassStep::Disputes { after: Some(last) })
             }
             PassStep::Marks { after } => {
                 let page = self.bank.list_marks(bank_from, after.as_deref()).await.map_err(away)?;
@@ -250,13 +260,14 @@ impl Reconciliation<'_> {
     }
 }
 
-/// Charges come before their refunds, and both before the cancellations that count them.
+/// Charges come before their refunds and disputes, and all before the cancellations that count them.
 fn next_step(pass: &Pass) -> Option<PassStep> {
     let lacks_charges = pass.failed.iter().any(|(step, _)| matches!(step, PassStep::Intents { .. }));
     Some(match pass.step {
         PassStep::Intents { .. } => PassStep::SavedCards { after: None },
         PassStep::SavedCards { .. } => PassStep::Refunds { after: None },
-        PassStep::Refunds { .. } => PassStep::Marks { after: None },
+        PassStep::Refunds { .. } => PassStep::Disputes { after: None },
+        PassStep::Disputes { .. } => PassStep::Marks { after: None },
         PassStep::Marks { .. } => PassStep::Payments { after: None },
         // The last step would tell staff that the bank lacks payments which were only not read.
         PassStep::Payments { .. } if lacks_charges => return None,
@@ -270,6 +281,7 @@ const fn name(step: &PassStep) -> &'static str {
         PassStep::Intents { .. } => "the bank's charges",
         PassStep::SavedCards { .. } => "the bank's saved cards",
         PassStep::Refunds { .. } => "the bank's refunds",
+        PassStep::Disputes { .. } => "the bank's disputes",
         PassStep::Marks { .. } => "the marks of cancellations at the bank",
         PassStep::Payments { .. } => "captured payments",
         PassStep::Reservations { .. } => "paid reservations",

@@ -1,4 +1,4 @@
-//! When a pass is due, and when operators are told that passes fail or lag. A pass of an idle store reads four of the bank's lists.
+//! When a pass is due, and when operators are told that passes fail or lag. A pass of an idle store reads five of the bank's lists.
 
 use std::time::Duration;
 

@@ -13,6 +13,8 @@ edge::problems! {
     NOT_PAYABLE = "not-payable", "The reservation cannot be paid now", 409;
     /// Only a captured payment can be refunded.
     NOT_REFUNDABLE = "not-refundable", "Only a payment that succeeded can be refunded", 409;
+    /// A chargeback of the payment is open.
+    PAYMENT_DISPUTED = "payment-disputed", "The payment is disputed", 409;
     /// The refund exceeds the refundable amount of the payment.
     REFUND_TOO_LARGE = "refund-too-large", "The refund exceeds the refundable amount", 409;
     /// Only a refund that failed can be retried or settled in another way.
@@ -34,30 +36,36 @@ pub(super) fn payment_problem(refusal: Refusal) -> Problem {
         Refusal::NoSuchPayment
         | Refusal::NoSuchCreditNote
         | Refusal::NoSuchRefund
+        | Refusal::NoBankAccount
         | Refusal::NoSuchFinding => of(&problem_types::NOT_FOUND),
         Refusal::PaymentOpen(payment) => of(&PAYMENT_OPEN).with("payment_id", &payment.to_string()),
         Refusal::AlreadyPaid(payment) => of(&ALREADY_PAID).with("payment_id", &payment.to_string()),
-        Refusal::Invalid(_) => of(&problem_types::INVALID),
+        Refusal::Invalid(_) | Refusal::KeyLacks { .. } => of(&problem_types::INVALID),
         Refusal::NotYourHotel => of(&problem_types::FORBIDDEN),
         Refusal::Changed => of(&problem_types::PRECONDITION_FAILED),
         Refusal::NotRefundable => of(&NOT_REFUNDABLE),
         Refusal::MoreThanLeft { .. } => of(&REFUND_TOO_LARGE),
+        Refusal::Disputed => of(&PAYMENT_DISPUTED),
         Refusal::NoReceipt => of(&NO_RECEIPT),
         Refusal::TooManyCards { retry_after_secs } => {
             of(&problem_types::RATE_LIMITED).retry_after(retry_after_secs)
         }
         Refusal::TooManyAttempts { .. } => of(&TOO_MANY_ATTEMPTS),
-        Refusal::NothingToMail => of(&problem_types::CONFLICT),
+        Refusal::NothingToMail
+        | Refusal::NoBank
+        | Refusal::NoDisputeToDecide
+        | Refusal::TooManyBankAccounts { .. } => of(&problem_types::CONFLICT),
+        Refusal::BankUnreachable => of(&problem_types::UNAVAILABLE).retry_after(30),
         Refusal::RefundNotFailed => of(&REFUND_NOT_FAILED),
     }
 }
 
-/// Converts a refusal of [`reservations::GetPayable`].
+/// Converts a refusal of [`reservations::GetPayable`], or of the lines of a refund.
 pub(super) fn reservation_problem(refusal: reservations::Refusal) -> Problem {
     let kind = match &refusal {
         reservations::Refusal::NotPayable(why) => match why {
             NotPayable::NoSuchReservation => &problem_types::NOT_FOUND,
-            NotPayable::NotHeld | NotPayable::NothingDue => &NOT_PAYABLE,
+            NotPayable::NotHeld | NotPayable::NothingDue | NotPayable::CashTurnedOff => &NOT_PAYABLE,
             NotPayable::PaymentOpen => &PAYMENT_OPEN,
             NotPayable::Paid => &ALREADY_PAID,
             NotPayable::WrongAmount { .. } | NotPayable::BeyondBankLimits { .. } => {
@@ -65,6 +73,8 @@ pub(super) fn reservation_problem(refusal: reservations::Refusal) -> Problem {
             }
         },
         reservations::Refusal::NoSuchReservation => &problem_types::NOT_FOUND,
+        reservations::Refusal::Invalid(_) => &problem_types::UNPROCESSABLE,
+        reservations::Refusal::Cash(_) => &problem_types::UNPROCESSABLE,
         // The query has no other refusals.
         _ => &NOT_PAYABLE,
     };
@@ -79,6 +89,7 @@ pub(super) fn payment_failure_problem(failure: &Failure) -> Option<Problem> {
         "reservation_not_held" => not_payable(NotPayable::NotHeld),
         "reservation_payment_open" => not_payable(NotPayable::PaymentOpen),
         "reservation_nothing_due" => not_payable(NotPayable::NothingDue),
+        "cash_turned_off" => not_payable(NotPayable::CashTurnedOff),
         "reservation_paid" => not_payable(NotPayable::Paid),
         "amount_beyond_bank_limits" => Some(
             Problem::new(&NOT_PAYABLE).detail("No card can be charged this amount: pay it at the hotel."),

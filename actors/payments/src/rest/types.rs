@@ -3,8 +3,8 @@
 use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
 
-use api_types::{Money, TimelineEntry};
-use contracts::payments::{self, RefundReason};
+use api_types::{Money, PaymentMethodCode, TimelineEntry};
+use contracts::payments::{self, HotelMethod, RefundReason};
 use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::{ParseError, ParseFromJSON, ParseResult, ToJSON, Type};
 use poem_openapi::{Enum, Object};
@@ -61,7 +61,7 @@ pub struct Refund {
     pub amount: Money,
     /// The status.
     pub status: RefundStatus,
-    /// `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, or the text entered by staff.
+    /// `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, `at_bank` for one made in the bank's dashboard, or the text entered by staff.
     pub reason: String,
     /// When it was requested.
     pub created_at: edge::Instant,
@@ -71,6 +71,8 @@ pub struct Refund {
     pub retry_id: Option<String>,
     /// How staff paid the guest, because the bank could not.
     pub settled_otherwise: Option<String>,
+    /// The `method` with which it was settled.
+    pub settled_with: Option<PaymentMethodCode>,
 }
 
 /// Why staff has to act on a payment.
@@ -81,6 +83,8 @@ pub enum Attention {
     RefundFailed,
     /// The bank captured something else than was requested, and the refund of all of it has not succeeded yet.
     BankMismatch,
+    /// A dispute needs a response in the bank's dashboard.
+    Disputed,
 }
 
 /// How a guest was paid in another way.
@@ -89,9 +93,26 @@ pub struct RefundSettle {
     /// For example `Bank transfer of 24 November`.
     #[oai(validator(min_length = 1, max_length = 200))]
     pub note: String,
+    /// The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or else
+    /// `bank_transfer`.
+    pub method: Option<PaymentMethodCode>,
 }
 
-/// A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
+impl RefundSettle {
+    pub(super) fn hotel_method(&self) -> Result<Option<HotelMethod>, edge::ApiError> {
+        Ok(match self.method {
+            None => None,
+            Some(PaymentMethodCode::Cash) => Some(HotelMethod::Cash),
+            Some(PaymentMethodCode::CardTerminal) => Some(HotelMethod::CardTerminal),
+            Some(PaymentMethodCode::BankTransfer) => Some(HotelMethod::BankTransfer),
+            Some(PaymentMethodCode::Card) => {
+                return Err(edge::ApiError::unprocessable("/method", "to refund the card, retry the refund"));
+            }
+        })
+    }
+}
+
+/// A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct CreditNote {
     /// `CN-000123`, consecutive for each hotel. After a restore or recovery a new series begins: `CN-20270601093000-000001`.
@@ -102,7 +123,7 @@ pub struct CreditNote {
     pub amount: Money,
     /// When it was issued.
     pub issued_at: edge::Instant,
-    /// The credit note that this one reverses, because the bank returned the money of the refund.
+    /// The refund receipt that this one reverses, because the bank returned the money of the refund.
     #[oai(skip_serializing_if_is_none)]
     pub reverses: Option<String>,
 }
@@ -140,7 +161,7 @@ pub struct Payment {
     /// The action that the guest has to take, while `requires_action`.
     pub next_action: Option<NextAction>,
     /// How it is paid.
-    pub method: api_types::PaymentMethodCode,
+    pub method: PaymentMethodCode,
     /// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.
     pub method_name: Option<String>,
     /// The invoice that it was recorded for.
@@ -149,12 +170,16 @@ pub struct Payment {
     pub payer: Option<api_types::Payer>,
     /// The id by which the bank's dashboard and payout reports list it, `pi_…`. Absent for payments at the hotel.
     pub bank_reference: Option<String>,
+    /// The hotel's own Stripe account that has it, `acct_…`. Absent for the server's account, and for payments at the hotel.
+    pub stripe_account_id: Option<String>,
     /// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
     /// new series begins: `R-20270601093000-000001`.
     pub receipt_number: Option<String>,
     /// In the order of their creation.
     pub refunds: Vec<Refund>,
-    /// The credit notes of the refunds, in the order of their numbers.
+    /// The chargebacks and inquiries of the cardholder, the oldest first.
+    pub disputes: Vec<super::Dispute>,
+    /// The receipts of the refunds, in the order of their numbers.
     pub credit_notes: Vec<CreditNote>,
     /// Whether no real money moves; absent until the bank has an intent.
     pub test: Option<bool>,
@@ -234,6 +259,10 @@ pub struct RefundCreate {
     /// way. Otherwise the folio gets a discount of this amount.
     #[oai(default)]
     pub correction: bool,
+    /// The numbers of the folio's charges that it is for. The discount then takes back exactly their taxes, and `amount` is by default all
+    /// that is left of them. Without them, the discount is spread over the nights.
+    #[oai(validator(min_items = 1, max_items = 4000))]
+    pub lines: Option<Vec<u32>>,
 }
 
 /// A number of minor units of the payment's currency, or money.
@@ -300,12 +329,14 @@ impl Refund {
                 RefundReason::BookingLost => "booking_lost".to_owned(),
                 RefundReason::Changed => "changed".to_owned(),
                 RefundReason::Correction => "correction".to_owned(),
+                RefundReason::AtBank => "at_bank".to_owned(),
                 RefundReason::Requested(text) => text,
             },
             created_at: refund.created_at.into(),
             settled_at: refund.settled_at.map(Into::into),
             retry_id: refund.retried_as.map(|refund| refund.to_string()),
             settled_otherwise: refund.settled_otherwise,
+            settled_with: refund.settled_with.map(|method| Some(method).into()),
         }
     }
 }
@@ -328,9 +359,11 @@ impl From<payments::Payment> for Payment {
             invoice_id: payment.invoice.map(|invoice| invoice.to_string()),
             payer: payment.payer.map(Into::into),
             bank_reference: payment.bank_reference,
+            stripe_account_id: payment.account,
             receipt_number: payment.receipt_number,
             refunds: payment.refunds.into_iter().map(|refund| Refund::new(id, refund)).collect(),
             credit_notes: payment.credit_notes.into_iter().map(CreditNote::from).collect(),
+            disputes: payment.disputes.into_iter().map(Into::into).collect(),
             test: payment.test,
             attention: payment.attention.into_iter().map(Attention::from).collect(),
             created_at: payment.created_at.into(),

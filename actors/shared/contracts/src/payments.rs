@@ -1,7 +1,9 @@
 //! The messages of `payments`: payments, refunds and receipts, and reports from the bank.
 
+mod account;
 mod at_hotel;
 mod bank;
+mod dispute;
 mod finding;
 mod imported;
 mod invalid;
@@ -14,10 +16,18 @@ mod reconciliation;
 mod refund;
 mod refusal;
 
+pub use account::{
+    AccountEvent, AccountKeys, AccountPassAdvanced, AccountSecrets, BankAccount, BankAccountId,
+    GetAccountSecrets, GetHotelBank, HotelBank, ListBankAccounts, RemoveBankAccount, SetBankAccount,
+};
 pub use at_hotel::{HotelMethod, PaidAtBooking, RecordPayment};
 pub use bank::{
     BankCard, BankEvent, BankEventReply, BankMode, BankReport, BankReported, GetBankMode, IntentSnapshot,
     IntentState, SetBankMode,
+};
+pub use dispute::{
+    DISPUTES_MAX, DecideDispute, Dispute, DisputeState, DisputeStatus, DisputeSums, FindIntentPayments,
+    IntentPayment,
 };
 pub use finding::{
     Finding, FindingDetails, FindingKind, FindingOutcome, GetFinding, ListFindings, MailAffectedGuest,
@@ -43,6 +53,7 @@ pub use reconciliation::{
 };
 pub use refund::{
     Refund, RefundPayment, RefundReason, RefundStatus, RefundSums, RequestRefund, RetryRefund, SettleRefund,
+    SettledRefunds,
 };
 pub use refusal::Refusal;
 
@@ -92,6 +103,11 @@ protocol::contract! {
         ReportFinding,
         PaidAtBooking,
         ImportPayment,
+        SetBankAccount,
+        RemoveBankAccount,
+        AccountEvent,
+        AccountPassAdvanced,
+        DecideDispute,
     }
 
     /// The replies to commands.
@@ -127,6 +143,10 @@ protocol::contract! {
         GetEpoch,
         ListChangedPayments,
         GetReconciliationHealth,
+        ListBankAccounts,
+        GetHotelBank,
+        GetAccountSecrets,
+        FindIntentPayments,
     }
 
     /// The replies to queries.
@@ -148,6 +168,10 @@ protocol::contract! {
         Page(PaymentPage),
         ReconciledUntil(ReconciledUntil),
         ReconciliationHealth(Option<ReconciliationHealth>),
+        BankAccounts(Vec<BankAccount>),
+        HotelBank(HotelBank),
+        AccountSecrets(Option<AccountSecrets>),
+        IntentPayments(Vec<IntentPayment>),
     }
 }
 

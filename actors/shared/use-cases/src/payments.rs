@@ -1,8 +1,8 @@
-//! Starts payments.
+//! Starts payments and refunds.
 
-use contracts::payments::{self, NotPayable, StartPayment};
-use contracts::reservations::{GetPayable, GetReservation, Refusal};
-use domain::PaymentId;
+use contracts::payments::{self, GetPayment, HotelMethod, NotPayable, RequestRefund, StartPayment};
+use contracts::reservations::{CashRefusal, GetHotel, GetPayable, GetReservation, Refusal};
+use domain::{PaymentId, RefundId};
 use edge::ClientAddress;
 use edge::rate_limit::CardLimits;
 use group::{Call, Client, Failure};
@@ -39,6 +39,32 @@ pub async fn check_payable(
     if is_retry { Ok(Some(refusal)) } else { Err(Failure::Refused(refusal)) }
 }
 
+/// Refuses to settle a refund in cash at a hotel that has turned cash off, unless the payment was in cash too.
+///
+/// # Errors
+/// [`CashRefusal::TurnedOff`], and those of [`GetHotel`].
+pub async fn check_payout(
+    client: &Client,
+    call: &Call,
+    payment: PaymentId,
+    method: Option<HotelMethod>,
+) -> Result<(), Failure<Refusal>> {
+    if method != Some(HotelMethod::Cash) {
+        return Ok(());
+    }
+    let call = &call.preliminary();
+    // The command reports a payment that cannot be read.
+    let found = client.call(call, GetPayment { payment }).await.ok();
+    let Some(hotel) = found.filter(|found| found.hotel_method != method).and_then(|found| found.hotel) else {
+        return Ok(());
+    };
+    if client.call(call, GetHotel { hotel }).await?.takes_cash() {
+        Ok(())
+    } else {
+        Err(Failure::Refused(CashRefusal::TurnedOff.into()))
+    }
+}
+
 /// Why [`pay_by_card`] has started no payment, by the service that failed.
 pub enum CardFailure {
     Reservations(Failure<Refusal>),
@@ -62,4 +88,41 @@ pub async fn pay_by_card(
         check_payable(client, call, payable, may_be_retry).await.map_err(CardFailure::Reservations)?;
     visitor::card_attempts::count(client, call, limits, address).await.map_err(CardFailure::Payments)?;
     Ok((client.call(call, start).await.map_err(CardFailure::Payments)?, not_payable))
+}
+
+/// Why [`refund`] has started no refund, by the service that failed.
+pub enum RefundFailure {
+    Reservations(Failure<Refusal>),
+    Payments(Failure<payments::Refusal>),
+}
+
+/// Starts a refund by staff. Its lines and its amount are checked against the folio first, which `payments` does not have.
+///
+/// # Errors
+/// Those of [`contracts::reservations::Reservation::refund_for`] and [`RequestRefund`].
+pub async fn refund(
+    client: &Client,
+    call: &Call,
+    mut request: RequestRefund,
+) -> Result<RefundId, RefundFailure> {
+    if !request.lines.is_empty() {
+        let first = &call.preliminary();
+        let paid = client
+            .call(first, GetPayment { payment: request.payment })
+            .await
+            .map_err(RefundFailure::Payments)?;
+        let read = GetReservation { reservation: paid.reservation };
+        let found = client.call(first, read).await.map_err(RefundFailure::Reservations)?;
+        match found.refund_for(paid.payer.unwrap_or_default(), &request.lines, request.amount) {
+            Ok(amount) => request.amount = Some(amount),
+            Err(field) => {
+                // This may be the retry of the request that has reduced these lines. That gets its first reply, and any other is refused
+                // for its amount.
+                let replayed = client.call(call, RequestRefund { amount: Some(0), ..request }).await;
+                return replayed
+                    .map_err(|_| RefundFailure::Reservations(Failure::Refused(Refusal::Invalid(field))));
+            }
+        }
+    }
+    client.call(call, request).await.map_err(RefundFailure::Payments)
 }

@@ -17,7 +17,7 @@ use crate::booking::{confirm, extend_hold, find, record, save};
 use crate::folio::{Posting, receipt, refund};
 use crate::inventory::taken::{self, Rooms};
 use crate::state::HOTELS;
-use crate::{Reservations, clock};
+use crate::{Effect, Occasion, Recipient, Reservations, clock};
 
 /// A payment was started: sends the amount that it is for. A hold is not extended before the bank has accepted the card.
 pub(crate) fn open(turn: &mut Turn<'_, Reservations>, request: OpenPayment) {
@@ -26,9 +26,12 @@ pub(crate) fn open(turn: &mut Turn<'_, Reservations>, request: OpenPayment) {
 }
 
 fn quote(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Result<Payable, NotPayable> {
-    let OpenPayment { reservation: id, payment, amount, at_hotel, payer } = *request;
+    let OpenPayment { reservation: id, payment, amount, at_hotel, payer, is_cash } = *request;
     let mut reservation = find(turn, id).ok_or(NotPayable::NoSuchReservation)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed").hotel;
+    if is_cash && !hotel.takes_cash() {
+        return Err(NotPayable::CashTurnedOff);
+    }
     // The guest has begun a change since the charge was ordered. That has a payment of its own.
     if collect::is_charge(&reservation, payment) && reservation.pending_change().is_some() {
         return Err(NotPayable::PaymentOpen);
@@ -215,13 +218,24 @@ fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation
 pub(crate) fn refund_changed(turn: &mut Turn<'_, Reservations>, request: RefundChanged) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
     let (now, before) = (clock::now(turn, reservation.hotel), reservation.clone());
-    Posting::at(turn, &reservation, now).refunds(&mut reservation, request.payment, request.sums);
+    super::dispute::follow(turn, &mut reservation, request.payment, request.sums, now);
+    let named = [(request.amount.amount, request.lines)];
+    Posting::at(turn, &reservation, now).refunds(&mut reservation, request.payment, request.sums, &named);
+    let new_lines = reservation.folio.lines.iter_mut().skip(before.folio.lines.len());
+    for line in new_lines.filter(|line| line.item == FolioItem::Refund(request.payment)) {
+        line.by.clone_from(&request.by);
+    }
     match request.status {
         _ if request.amount.amount == 0 => {}
         RefundStatus::Pending => {}
         RefundStatus::Succeeded => record(&mut reservation, now, TimelineEvent::Refunded),
         RefundStatus::Failed if request.sums.at_hotel > 0 => {}
         RefundStatus::Failed => record(&mut reservation, now, TimelineEvent::RefundFailed),
+    }
+    if request.is_at_bank && request.status == RefundStatus::Succeeded {
+        let occasion = Occasion::RefundAtBank { refund: request.refund, amount: request.amount };
+        let mail = Effect::Mail { reservation: reservation.id, occasion, to: Recipient::Hotel };
+        turn.effect(reservation.id.0 ^ 1, &mail);
     }
     if reservation != before {
         save(turn, reservation, now);

@@ -81,7 +81,7 @@ pub(in crate::booking) fn leave_mark(
     let Some(payment) = card.or_else(by_card) else { return };
     let kind = match after.state {
         State::Cancelled { by: Some(_), .. } if before.status() != Status::Cancelled => {
-            MarkKind::Cancelled { fee: (fees(after) - after.folio.discount()).max(0) }
+            MarkKind::Cancelled { fee: (fees(after) - after.folio.discount_on_stay()).max(0) }
         }
         State::Cancelled { .. } => return,
         _ if card.is_some() && is_hidden_from_bank(before, after) => {
@@ -119,10 +119,9 @@ pub(crate) fn reconcile_mark(turn: &mut Turn<'_, Reservations>, mark: Mark) {
             // The bank's dashboard can edit a mark.
             let fee =
                 fee.saturating_sub(fees(&reservation)).clamp(0, *reservation.currency.charge_limits().end());
-            let since = reservation.folio.lines.len();
             cancel_again(turn, &mut reservation, fee, now);
             // The orders are for totals, so the refunds that the bank has made count.
-            let refund = refund::refund_overpayment(turn, &mut reservation, since);
+            let refund = refund::refund_overpayment(turn, &mut reservation);
             let earlier: i64 = reservation.accepted_payments().map(|paid| paid.refunds.sent()).sum();
             reservation.state = State::Cancelled { by: None, refund: refund + earlier };
             (FindingKind::CancellationLost, reservation.totals().due == 0)
@@ -213,7 +212,13 @@ fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Opti
         }
         Difference::Update => FindingOutcome::Updated,
     };
-    Posting::at(turn, &reservation, now).refunds(&mut reservation, payment.payment, payment.refunds);
+    super::dispute::follow(turn, &mut reservation, payment.payment, payment.refunds, now);
+    Posting::at(turn, &reservation, now).refunds(
+        &mut reservation,
+        payment.payment,
+        payment.refunds,
+        &payment.named,
+    );
     if difference == Difference::CancelAgain && reservation.totals().refundable > 0 {
         report(turn, &reservation, payment.payment, FindingKind::CancellationLost, None);
     }

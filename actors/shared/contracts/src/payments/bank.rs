@@ -4,7 +4,7 @@ use domain::{PaymentId, RefundId};
 use protocol::{Access, Personal, Request, Route, Slot, codec};
 use serde::{Deserialize, Serialize};
 
-use super::{FoundRefund, RefundStatus};
+use super::{Dispute, FoundRefund, RefundStatus};
 use crate::scope;
 
 /// The kind of bank that a store's payments are with. It never changes once it is [`Self::Live`].
@@ -138,6 +138,8 @@ pub enum BankReport {
         payment: PaymentId,
         intent: IntentSnapshot,
     },
+    /// The current state of some disputes of the payment.
+    Disputes(Vec<Dispute>),
 }
 
 /// From this service's own effects: the bank's report.
@@ -162,7 +164,7 @@ pub struct BankReported {
 pub struct BankEvent {
     /// The bank's id of the event.
     pub event: String,
-    /// The bank's name for the type of the event. It is only shown to operators.
+    /// The bank's name for the type of the event.
     pub kind: String,
     /// Whether the event is about a refund of the payment, and not about the payment itself.
     pub is_of_refund: bool,
@@ -170,6 +172,12 @@ pub struct BankEvent {
     pub payment: Option<PaymentId>,
     /// The bank's id of the intent, if the event is about one.
     pub intent: Option<String>,
+}
+
+impl BankEvent {
+    pub fn is_of_dispute(&self) -> bool {
+        self.kind.contains("dispute")
+    }
 }
 
 /// The outcome of handling a bank event.

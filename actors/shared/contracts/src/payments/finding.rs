@@ -137,6 +137,8 @@ pub struct FindingDetails {
     pub intent: Option<String>,
     /// The guest's data was erased, so that the bank's copy must not be used.
     pub is_erased: bool,
+    /// The account that has the intent; `None`: the server's.
+    pub account: Option<super::BankAccountId>,
 }
 
 /// Mails a guest that their booking or payment was lost, unless that was done before.

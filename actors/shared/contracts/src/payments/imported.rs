@@ -4,7 +4,7 @@ use domain::{Payer, PaymentId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{HotelMethod, Payable, RefundReason};
+use super::{DisputeSums, HotelMethod, Payable, RefundReason, SettledRefunds};
 
 /// Records a payment of an imported reservation. Its receipt, its credit notes and its intent stay with the other server, so the hotel
 /// pays out its refunds itself. Repeating it records nothing.
@@ -30,4 +30,7 @@ pub struct ImportPayment {
     pub owed: i64,
     /// The reason of both.
     pub reason: RefundReason,
+    /// See [`super::RefundSums::settled`].
+    pub settled: SettledRefunds,
+    pub disputes: DisputeSums,
 }

@@ -18,6 +18,11 @@ pub enum InvalidField {
     TooManyRefunds { max: u32 },
     /// How a guest was paid in another way.
     Note { chars_max: u32 },
+    SecretKey,
+    PublishableKey,
+    WebhookSecret,
+    /// The keys are not of the server's mode.
+    KeyMode { server_is_live: bool },
 }
 
 impl InvalidField {
@@ -29,6 +34,9 @@ impl InvalidField {
             Self::Reason { .. } => "reason",
             Self::NoAmount | Self::AmountIncrement { .. } | Self::TooManyRefunds { .. } => "amount",
             Self::Note { .. } => "note",
+            Self::SecretKey | Self::KeyMode { .. } => "secret_key",
+            Self::PublishableKey => "publishable_key",
+            Self::WebhookSecret => "webhook_secret",
         }
     }
 }

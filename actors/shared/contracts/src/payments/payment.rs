@@ -4,7 +4,7 @@ use domain::{HotelId, InvoiceId, Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{CreditNote, HotelMethod, Refund, RefundStatus};
+use super::{CreditNote, Dispute, HotelMethod, Refund, RefundStatus};
 use crate::scope;
 
 /// Callers who may read payments, as far as the state shows that these are theirs.
@@ -30,7 +30,7 @@ pub enum PaymentStatus {
 pub struct Failure {
     /// A stable code: the bank's decline code (`card_declined`, `insufficient_funds`, `expired_card`, …), or one of this
     /// service: `reservation_not_found`, `reservation_not_held`, `reservation_paid`, `reservation_payment_open`, `amount_changed`, `cancelled`,
-    /// `amount_beyond_bank_limits`, `authentication_required`, `authentication_expired`, `bank_unavailable`, `bank_refused`, `bank_mismatch`,
+    /// `amount_beyond_bank_limits`, `cash_turned_off`, `authentication_required`, `authentication_expired`, `bank_unavailable`, `bank_refused`, `bank_mismatch`,
     /// `charge_postponed`.
     pub code: String,
 }
@@ -63,7 +63,7 @@ pub struct Payment {
     pub test: Option<bool>,
     /// Stable event names: `started`, `quoted`, `known_to_bank`, `requires_action`, `bank_processing`, `succeeded`, `failed`,
     /// `refund_started`, `refund_succeeded`, `refund_failed`, `paid_twice`, `cancel_requested`, `bank_mismatch`,
-    /// `refund_settled_otherwise`, `entered_again`, `booking_lost`, `card_saved`.
+    /// `refund_settled_otherwise`, `entered_again`, `booking_lost`, `card_saved`, and `dispute_` with the status of a dispute.
     pub timeline: Vec<(Timestamp, String)>,
     /// Grows with each change: the entity tag.
     pub version: u64,
@@ -79,8 +79,12 @@ pub struct Payment {
     pub invoice: Option<InvoiceId>,
     /// The bank's id of its intent, `pi_…`; `None` for a payment at the hotel.
     pub bank_reference: Option<String>,
+    /// The bank's id of the hotel's own account that has it; `None` for the server's, and for a payment at the hotel.
+    pub account: Option<String>,
     /// When it was last written.
     pub changed_at: Timestamp,
+    /// In the order in which they were recorded.
+    pub disputes: Vec<Dispute>,
     /// See [`GetPayable::payer`](crate::reservations::GetPayable::payer).
     pub payer: Option<domain::Payer>,
 }
@@ -108,6 +112,8 @@ pub enum Attention {
     /// The bank captured another amount, another currency or in another mode than was requested, and the refund of all of
     /// it has not succeeded yet.
     BankMismatch,
+    /// A dispute needs a response.
+    Disputed,
 }
 
 /// Starts a payment. The sender has verified, in the caller's name, that the caller may see the reservation; `reservations`

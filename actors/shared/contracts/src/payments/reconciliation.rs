@@ -9,8 +9,8 @@ use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::RefundSums;
 use super::{BankMode, FindingOutcome, IntentSnapshot, Payable, PaymentCursor, RefundReason, RefundStatus};
+use super::{Dispute, RefundSums};
 
 /// The most objects that one page of a comparison has.
 pub const PAGE_MAX: u32 = 100;
@@ -115,6 +115,8 @@ pub enum PassStep {
     SavedCards { after: Option<String> },
     /// [Marks](super::Mark) that their reservations lack.
     Marks { after: Option<String> },
+    /// Disputes that are new or have changed.
+    Disputes { after: Option<String> },
 }
 
 /// Begins the reconciliation of this store, unless it has begun. Safe to repeat at any time.
@@ -168,6 +170,8 @@ pub struct BeginPass {
     pub slot: Slot,
     pub from: Timestamp,
     pub until: Timestamp,
+    /// See [`Pass::catches_up`]. The hotels' own accounts are then read from `from` too.
+    pub catches_up: bool,
 }
 
 /// The pass that compares the changes up to `until` is complete. See [`Reconciled::complete`].
@@ -221,6 +225,11 @@ pub enum Recorded {
         /// The bank's id.
         intent: String,
     },
+    /// A dispute in this state.
+    Dispute {
+        payment: PaymentId,
+        dispute: Dispute,
+    },
 }
 
 impl Recorded {
@@ -230,6 +239,7 @@ impl Recorded {
             Self::Intent { payment, .. }
             | Self::Refund { payment, .. }
             | Self::Payment(payment)
+            | Self::Dispute { payment, .. }
             | Self::SavedCard { payment, .. } => *payment,
         }
     }
@@ -263,6 +273,8 @@ pub struct EnterIntent {
     pub hotel: Option<HotelId>,
     /// The guest's address there.
     pub address: Option<crate::privacy::AddressHash>,
+    /// The account that has the intent; `None`: the server's.
+    pub account: Option<super::BankAccountId>,
 }
 
 /// The bank has saved a card without a charge, and its payment or its booking was lost.
@@ -285,6 +297,13 @@ pub struct FoundRefund {
     pub created_at: Timestamp,
 }
 
+impl FoundRefund {
+    /// Whether it was made in the bank's dashboard and has failed. If it is not recorded yet, it never is: it has moved no money.
+    pub fn is_void(&self) -> bool {
+        self.reason == RefundReason::AtBank && self.status == RefundStatus::Failed
+    }
+}
+
 /// A payment whose money was captured, as `reservations` has to know it. Amounts are in minor units.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CapturedPayment {
@@ -294,6 +313,8 @@ pub struct CapturedPayment {
     pub refunds: RefundSums,
     /// Whether a refund was made because the reservation was cancelled or the guest did not arrive.
     pub cancelled: bool,
+    /// If a refund names [lines](super::RequestRefund::lines): the amount and the lines of each that staff has requested, the oldest first.
+    pub named: Vec<(i64, Vec<u32>)>,
     /// When the payment changed last.
     pub changed_at: Timestamp,
     /// The version that this is.
@@ -302,8 +323,8 @@ pub struct CapturedPayment {
 
 impl CapturedPayment {
     /// The part that the hotel has kept.
-    pub const fn left(&self) -> i64 {
-        self.captured.amount.saturating_sub(self.refunds.sent()).saturating_sub(self.refunds.failed)
+    pub fn left(&self) -> i64 {
+        self.captured.amount.saturating_sub(self.refunds.returned()).max(0)
     }
 }
 

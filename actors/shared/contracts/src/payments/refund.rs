@@ -1,8 +1,10 @@
 //! Refunds of payments.
 
-use domain::{Money, PaymentId, RefundId, ReservationId, TaxAmount};
+use domain::{Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
+
+use super::{DisputeSums, HotelMethod};
 
 /// Why a payment is refunded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
@@ -21,6 +23,8 @@ pub enum RefundReason {
     Changed,
     /// Staff takes back a payment that was recorded by mistake, or that the guest makes in another way. Its amount is due again.
     Correction,
+    /// It was made in the bank's dashboard. Like one that staff requests, it is a discount unless the guest was owed the amount.
+    AtBank,
 }
 
 /// The status of a refund.
@@ -48,9 +52,11 @@ pub struct Refund {
     pub retried_as: Option<RefundId>,
     /// How staff paid the guest, if the bank could not.
     pub settled_otherwise: Option<String>,
+    /// See [`SettleRefund::method`].
+    pub settled_with: Option<HotelMethod>,
 }
 
-/// The refunds of a payment. Amounts are in minor units.
+/// The refunds and disputes of a payment. Amounts are in minor units.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RefundSums {
     /// The refunds that have succeeded.
@@ -62,12 +68,53 @@ pub struct RefundSums {
     pub at_hotel: i64,
     /// Of all these, the refunds with [`RefundReason::Correction`].
     pub corrections: i64,
+    /// The part of `refunded` that did not go back the way the payment came.
+    pub settled: SettledRefunds,
+    pub disputes: DisputeSums,
+}
+
+/// Refunds that staff has paid out, by method. Amounts are in minor units.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SettledRefunds {
+    pub cash: i64,
+    pub card_terminal: i64,
+    pub bank_transfer: i64,
+}
+
+impl SettledRefunds {
+    /// Each method with the sum that `of` returns for it.
+    pub fn new(of: impl Fn(HotelMethod) -> i64) -> Self {
+        let [cash, card_terminal, bank_transfer] = HotelMethod::ALL.map(of);
+        Self { cash, card_terminal, bank_transfer }
+    }
+
+    pub const fn of(self, method: HotelMethod) -> i64 {
+        match method {
+            HotelMethod::Cash => self.cash,
+            HotelMethod::CardTerminal => self.card_terminal,
+            HotelMethod::BankTransfer => self.bank_transfer,
+        }
+    }
+
+    pub const fn total(self) -> i64 {
+        self.cash.saturating_add(self.card_terminal).saturating_add(self.bank_transfer)
+    }
+
+    /// Whether they can be a part of refunds with this sum.
+    pub fn are_within(self, refunded: i64) -> bool {
+        HotelMethod::ALL.into_iter().all(|method| self.of(method) >= 0) && self.total() <= refunded
+    }
 }
 
 impl RefundSums {
     /// The refunds that have succeeded or are on their way.
     pub const fn sent(self) -> i64 {
         self.refunded.saturating_add(self.pending)
+    }
+
+    /// All refunds, with those that staff has to resolve, and the disputes that were lost.
+    pub const fn returned(self) -> i64 {
+        self.sent().saturating_add(self.failed).saturating_add(self.disputes.lost)
     }
 }
 
@@ -83,12 +130,10 @@ pub struct RefundPayment {
     /// The reservation that the payment is for.
     pub reservation: ReservationId,
     /// The total that the guest gets back. Refunds that were made before or are pending count towards it, so that it does not
-    /// matter in which order a cancellation and a refund by staff arrive. Never more than was captured.
+    /// matter in which order a cancellation and a refund by staff arrive. Never more than was captured. Disputes that were
+    /// lost count too. While a chargeback is open nothing is refunded, and `reservations` repeats the order when it is decided.
     pub amount: Money,
     pub reason: RefundReason,
-    /// For the credit note: the part of `amount` that is new, in minor units, and the taxes in it. `None`: a share of the taxes on
-    /// the receipt.
-    pub credit: Option<(i64, Vec<TaxAmount>)>,
 }
 
 /// Staff of the hotel or an administrator refunds a payment.
@@ -106,6 +151,8 @@ pub struct RequestRefund {
     pub reason: String,
     /// In place of `reason`: see [`RefundReason::Correction`].
     pub is_correction: bool,
+    /// The lines of the folio that its discount reduces. [`Reservation::refund_for`](crate::reservations::Reservation::refund_for) checks them.
+    pub lines: Vec<u32>,
     /// Refused if the payment has another version.
     #[serde(default)]
     pub expect: Option<u64>,
@@ -140,6 +187,8 @@ pub struct SettleRefund {
     pub refund: RefundId,
     /// How the guest was paid, for staff and for the guest.
     pub note: String,
+    /// The way in which the money went out, for the books. `None`: that of a payment at the hotel, or else a bank transfer.
+    pub method: Option<HotelMethod>,
     /// Refused if the payment has another version.
     #[serde(default)]
     pub expect: Option<u64>,

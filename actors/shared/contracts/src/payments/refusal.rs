@@ -42,4 +42,21 @@ pub enum Refusal {
     NotYourHotel,
     /// The payment has another version than the caller expects.
     Changed,
+    /// The hotel has no account of its own at the bank.
+    NoBankAccount,
+    TooManyBankAccounts {
+        limit: u32,
+    },
+    /// The server has no bank.
+    NoBank,
+    /// Keys could not be tried.
+    BankUnreachable,
+    /// A restricted key lacks this permission of the bank.
+    KeyLacks {
+        scope: String,
+    },
+    /// A dispute of the payment is open.
+    Disputed,
+    /// The payment was not imported with a dispute, or that has been won.
+    NoDisputeToDecide,
 }

@@ -1,0 +1,40 @@
+//! The bank reported disputes of a payment. They are recorded, and move no money here.
+
+use contracts::payments::{DISPUTES_MAX, Dispute, DisputeStatus, RefundStatus};
+use domain::{Money, RefundId};
+
+use super::{T, refund, save};
+use crate::state::{Record, TimelineEvent};
+
+pub(super) fn disputes_found(turn: &mut T<'_>, mut record: Record, disputes: Vec<Dispute>) {
+    // If the capture is not recorded yet, the next pass of the reconciliation reports them again.
+    let Some(Money { currency, .. }) = record.captured_amount() else { return };
+    let (version, now) = (record.version, turn.now());
+    for dispute in disputes {
+        let (amount, status) = (dispute.state.amount, dispute.state.status);
+        let index = record.disputes.iter().position(|known| known.reference == dispute.reference);
+        match index {
+            _ if amount.currency != currency || amount.amount <= 0 => continue,
+            Some(index) if follows(&dispute, &record.disputes[index]) => record.disputes[index] = dispute,
+            None if record.disputes.len() < DISPUTES_MAX => record.disputes.push(dispute),
+            Some(_) | None => continue,
+        }
+        record.record(now, TimelineEvent::DisputeChanged { status });
+    }
+    if record.version != version {
+        save(turn, &record);
+        let (id, nothing) = (RefundId(record.id.0), Money::zero(currency));
+        turn.emit(record.reservation.0, refund::changed(&record, id, nothing, RefundStatus::Pending));
+    }
+}
+
+/// Whether a report is a later state. That of a list can be older than that of a webhook which was applied before it.
+fn follows(report: &Dispute, known: &Dispute) -> bool {
+    let stage = |dispute: &Dispute| match dispute.state.status {
+        _ if dispute.state.is_inquiry => 0,
+        DisputeStatus::NeedsResponse | DisputeStatus::UnderReview => 1,
+        DisputeStatus::Lost => 2,
+        DisputeStatus::Won | DisputeStatus::Closed => 3,
+    };
+    report != known && stage(report) >= stage(known)
+}

@@ -1,0 +1,39 @@
+//! The disputes of a stored payment.
+
+use contracts::payments::{Dispute, DisputeState, DisputeStatus, DisputeSums};
+
+use crate::state::Record;
+
+impl Record {
+    /// The disputes as reservations needs them.
+    pub fn dispute_sums(&self) -> DisputeSums {
+        let sum = |is_wanted: fn(&Dispute) -> bool| {
+            let wanted = self.disputes.iter().filter(|dispute| is_wanted(dispute));
+            // An exchange rate can make a dispute larger than its payment. The difference is a cost of the bank, like its fees.
+            wanted.map(|dispute| dispute.state.amount.amount.min(self.captured)).fold(0, i64::saturating_add)
+        };
+        let withheld = sum(|dispute| dispute.is_withdrawn && dispute.state.status.is_open());
+        let lost = sum(|dispute| dispute.state.status == DisputeStatus::Lost);
+        DisputeSums {
+            withheld: withheld.saturating_add(self.imported_disputes.withheld),
+            lost: lost.saturating_add(self.imported_disputes.lost),
+            blocks_refunds: self.is_disputed(),
+            current: self
+                .disputes
+                .iter()
+                .rev()
+                .map(|dispute| dispute.state)
+                .min_by_key(DisputeState::urgency),
+        }
+    }
+
+    /// Whether the bank refuses its refunds until a dispute is decided.
+    pub fn is_disputed(&self) -> bool {
+        self.disputes.iter().any(|dispute| dispute.state.blocks_refunds())
+    }
+
+    /// The money that the cardholder has got back by disputes, in minor units.
+    pub fn charged_back(&self) -> i64 {
+        self.dispute_sums().lost
+    }
+}

@@ -1,0 +1,57 @@
+//! The disputes that payments reports: the mail to the hotel, and the refund that has waited.
+
+use contracts::payments::{DisputeState, DisputeStatus, RefundReason, RefundSums};
+use contracts::reservations::{ReceivedPayment, Reservation};
+use domain::{Money, PaymentId};
+use group::Turn;
+use protocol::Timestamp;
+
+use crate::folio::{Posting, refund};
+use crate::{Effect, Occasion, Recipient, Reservations};
+
+/// Records the disputes in a report, before its refunds. The caller saves the reservation.
+pub(super) fn follow(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    id: PaymentId,
+    sums: RefundSums,
+    now: Timestamp,
+) {
+    let Some(index) = reservation.payments.iter().position(|payment| payment.id == id) else { return };
+    let before = reservation.payments[index].refunds.disputes;
+    if before == sums.disputes {
+        return;
+    }
+    Posting::at(turn, reservation, now).disputes(reservation, index, sums.disputes);
+    let payment = reservation.payments[index];
+    let after = payment.refunds.disputes;
+    if let Some(state) = after.current.filter(|state| is_news(before.current, *state)) {
+        let occasion = Occasion::Dispute { version: reservation.version, state };
+        let mail = Effect::Mail { reservation: reservation.id, occasion, to: Recipient::Hotel };
+        turn.effect(reservation.id.0 ^ 1, &mail);
+    }
+    let is_decided = !after.blocks_refunds && (before.blocks_refunds || after.lost < before.lost);
+    if is_decided && payment.promised > sums.sent().saturating_add(after.lost) {
+        order_again(turn, reservation, &payment);
+    }
+}
+
+/// Staff knows that it has sent its evidence.
+fn is_news(before: Option<DisputeState>, after: DisputeState) -> bool {
+    before.is_none_or(|before| {
+        let is_answered =
+            (before.status, after.status) == (DisputeStatus::NeedsResponse, DisputeStatus::UnderReview);
+        before.is_inquiry != after.is_inquiry || (before.status != after.status && !is_answered)
+    })
+}
+
+/// Repeats the order for the refunds of a payment. It is for their total, so nothing is refunded twice.
+fn order_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, payment: &ReceivedPayment) {
+    let reason = match reservation.status() {
+        _ if !payment.is_accepted => RefundReason::TooLate,
+        status if status.takes_rooms() => RefundReason::Changed,
+        _ => RefundReason::Cancelled,
+    };
+    let total = Money::new(payment.promised, reservation.currency);
+    refund::order(turn, reservation.id, payment.id, total, reason);
+}

@@ -1,0 +1,152 @@
+//! Disputes and refunds that are paid out in another way: the folio, the journal, the night audit and the hotel's mail.
+
+use contracts::payments::{
+    DisputeState, DisputeStatus, DisputeSums, RefundReason, RefundSums, SettledRefunds,
+};
+use contracts::reservations::{
+    AuditTask, FolioItem, GetBalances, GetNightAudit, LedgerAccount, RefundStatus, Reservation,
+};
+use domain::Money;
+use reservations::{Effect, Occasion, Recipient};
+
+use crate::collection::{DAY, DEPOSIT, booked_with, charges, go_to, now};
+use crate::common::*;
+use crate::rooms::clerk;
+
+/// The report of one chargeback.
+fn disputed(of: &Reservation, amount: i64, status: DisputeStatus) -> RefundSums {
+    let state =
+        DisputeState { amount: Money::new(amount, of.currency), status, is_inquiry: false, respond_by: None };
+    let disputes = DisputeSums {
+        withheld: if status.is_open() { amount } else { 0 },
+        lost: if status == DisputeStatus::Lost { amount } else { 0 },
+        blocks_refunds: status.is_open(),
+        current: Some(state),
+    };
+    RefundSums { disputes, ..RefundSums::default() }
+}
+
+fn balance(bench: &ReservationBench, account: &LedgerAccount) -> i64 {
+    let request =
+        GetBalances { hotel: hotel().id, date: date("2030-01-01"), ledger: None, after: None, limit: 1 };
+    let accounts = bench.call(&administrator(), request).unwrap().accounts;
+    accounts.iter().filter(|one| one.account == *account).map(|one| one.amount).sum()
+}
+
+/// Card clearing, disputes, and whether the night audit lists a dispute.
+fn books(bench: &ReservationBench) -> (i64, i64, bool) {
+    assert_eq!(bench.violations(), Vec::<String>::new());
+    let tasks = bench.call(&clerk(), GetNightAudit { hotel: hotel().id }).unwrap().tasks;
+    let is_listed = tasks.iter().any(|(task, ..)| *task == AuditTask::Dispute);
+    (balance(bench, &LedgerAccount::CardClearing), balance(bench, &LedgerAccount::Disputes), is_listed)
+}
+
+fn mails(bench: &ReservationBench) -> usize {
+    let is_mail = |effect: &Effect| {
+        matches!(effect, Effect::Mail { occasion: Occasion::Dispute { .. }, to: Recipient::Hotel, .. })
+    };
+    bench.effects().into_iter().filter(is_mail).count()
+}
+
+#[test]
+fn a_dispute_is_due_from_the_guest_only_while_it_is_lost() {
+    let bench = open();
+    let booked = confirmed(&bench, &user("ann"), nights(DAY, 2));
+    for (status, expected, due, mailed) in [
+        (DisputeStatus::NeedsResponse, (0, 21_000, true), 0, 1),
+        (DisputeStatus::UnderReview, (0, 21_000, true), 0, 0),
+        (DisputeStatus::Lost, (0, 0, false), 21_000, 1),
+        (DisputeStatus::Lost, (0, 0, false), 21_000, 0),
+        (DisputeStatus::Won, (21_000, 0, false), 0, 1),
+    ] {
+        report_refunds(&bench, &booked, booked.id.0, disputed(&booked, 21_000, status));
+        let found = now(&bench, &booked);
+        let lines = found.folio.sum(|item| matches!(item, FolioItem::Chargeback(_)));
+        assert_eq!((found.totals().due, found.folio.balance(), lines), (due, due, due), "{status:?}");
+        assert_eq!(
+            (books(&bench), mails(&bench), found.folio.discount()),
+            (expected, mailed, 0),
+            "{status:?}"
+        );
+        assert_eq!(refunds_ordered(&bench), []);
+    }
+}
+
+#[test]
+fn the_refund_of_a_cancellation_waits_for_the_decision() {
+    for (amount, outcome, is_ordered) in [
+        (21_000, DisputeStatus::Won, true),
+        (21_000, DisputeStatus::Lost, false),
+        (5_000, DisputeStatus::Lost, true),
+    ] {
+        let bench = open();
+        let booked = confirmed(&bench, &user("ann"), nights(DAY, 2));
+        report_refunds(&bench, &booked, booked.id.0, disputed(&booked, amount, DisputeStatus::NeedsResponse));
+        let cancelled = cancel(&bench, &user("ann"), booked.id).unwrap();
+        assert_eq!(cancelled.refund().map(|refund| refund.status), Some(RefundStatus::Pending));
+        refunds_ordered(&bench);
+        let decided = disputed(&booked, amount, outcome);
+        report_refunds(&bench, &booked, booked.id.0, decided);
+        // The order is for the total, towards which the loss counts.
+        let order = is_ordered.then_some((booked.id.0, 21_000, RefundReason::Cancelled));
+        assert_eq!(refunds_ordered(&bench), Vec::from_iter(order));
+        let refunded = 21_000 - decided.disputes.lost;
+        report_refunds(&bench, &booked, booked.id.0, RefundSums { refunded, ..decided });
+        assert_eq!((now(&bench, &booked).folio.balance(), books(&bench)), (0, (0, 0, false)), "{outcome:?}");
+    }
+}
+
+#[test]
+fn a_guest_who_disputes_a_refunded_amount_owes_it_too() {
+    let bench = open();
+    let booked = confirmed(&bench, &user("ann"), nights(DAY, 2));
+    report_refunds(&bench, &booked, booked.id.0, refunded(1_000));
+    let lost = RefundSums { refunded: 1_000, ..disputed(&booked, 21_000, DisputeStatus::Lost) };
+    report_refunds(&bench, &booked, booked.id.0, lost);
+    assert_eq!((now(&bench, &booked).totals().due, books(&bench)), (21_000, (-1_000, 0, false)));
+}
+
+#[test]
+fn a_saved_card_is_not_charged_for_a_chargeback() {
+    let (bench, booked) = booked_with(DEPOSIT);
+    report_refunds(&bench, &booked, 1, disputed(&booked, 6_300, DisputeStatus::Lost));
+    go_to(&bench, "2026-12-20T12:00:00Z");
+    let charged: Vec<_> = charges(&bench).iter().map(|charge| charge.amount.amount).collect();
+    assert_eq!((charged, now(&bench, &booked).totals().due), (vec![14_700], 21_000));
+}
+
+#[test]
+fn a_refund_that_is_paid_out_in_cash_leaves_card_clearing_alone() {
+    let bench = open();
+    let booked = confirmed(&bench, &user("ann"), nights(DAY, 2));
+    cancel(&bench, &user("ann"), booked.id).unwrap();
+    let settled = SettledRefunds { cash: 21_000, ..SettledRefunds::default() };
+    report_refunds(&bench, &booked, booked.id.0, RefundSums { settled, ..refunded(21_000) });
+    assert_eq!((books(&bench), balance(&bench, &LedgerAccount::Cash)), ((21_000, 0, false), -21_000));
+}
+
+#[test]
+fn the_hotel_is_told_of_a_refund_in_the_dashboard() {
+    use contracts::payments::RefundStatus::{Pending, Succeeded};
+    for (is_at_bank, status, count) in [(true, Succeeded, 1), (true, Pending, 0), (false, Succeeded, 0)] {
+        let bench = open();
+        let booked = confirmed(&bench, &user("ann"), nights(DAY, 2));
+        let (reservation, refund) = (booked.id, domain::RefundId(1));
+        let amount = Money::new(1_000, booked.currency);
+        let changed = contracts::reservations::RefundChanged {
+            reservation,
+            payment: domain::PaymentId(reservation.0),
+            refund,
+            amount,
+            status,
+            sums: refunded(1_000),
+            lines: Vec::new(),
+            by: None,
+            is_at_bank,
+        };
+        bench.call(&payments(), changed).unwrap();
+        let occasion = Occasion::RefundAtBank { refund, amount };
+        let mail = Effect::Mail { reservation, occasion, to: Recipient::Hotel };
+        assert_eq!(bench.effects().into_iter().filter(|effect| *effect == mail).count(), count);
+    }
+}

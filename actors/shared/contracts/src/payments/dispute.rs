@@ -1,0 +1,125 @@
+//! Disputes: a cardholder has asked their bank to take back a payment. Staff answers in the bank's dashboard.
+
+use domain::{Money, PaymentId};
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+/// The most disputes of one payment that are recorded.
+pub const DISPUTES_MAX: usize = 8;
+
+/// The status of a dispute. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DisputeStatus {
+    NeedsResponse,
+    UnderReview,
+    Won,
+    /// The cardholder keeps the money. The issuer can still decide for the hotel later.
+    Lost,
+    /// It has ended without a decision, and no money has moved.
+    Closed,
+}
+
+impl DisputeStatus {
+    pub const fn is_open(self) -> bool {
+        matches!(self, Self::NeedsResponse | Self::UnderReview)
+    }
+
+    /// The name in REST responses, and in the keys of messages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::NeedsResponse => "needs_response",
+            Self::UnderReview => "under_review",
+            Self::Won => "won",
+            Self::Lost => "lost",
+            Self::Closed => "closed",
+        }
+    }
+}
+
+/// A dispute as the bank has it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Dispute {
+    /// The bank's id.
+    pub reference: String,
+    /// The bank's code for the cardholder's claim: `fraudulent`, `product_not_received`, …
+    pub reason: String,
+    pub state: DisputeState,
+    /// Whether the bank has taken the amount from the hotel's balance.
+    pub is_withdrawn: bool,
+    pub created_at: Timestamp,
+}
+
+/// The part of a [`Dispute`] that a reservation shows.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DisputeState {
+    pub amount: Money,
+    pub status: DisputeStatus,
+    /// An inquiry only asks for information, and moves no money. It can become a chargeback.
+    pub is_inquiry: bool,
+    /// The deadline for evidence, while a response is needed.
+    pub respond_by: Option<Timestamp>,
+}
+
+impl DisputeState {
+    /// Whether the bank refuses to refund the payment.
+    pub const fn blocks_refunds(self) -> bool {
+        self.status.is_open() && !self.is_inquiry
+    }
+
+    /// The smallest is the most urgent: open ones, by their deadlines.
+    pub fn urgency(&self) -> (bool, Timestamp) {
+        (!self.status.is_open(), self.respond_by.unwrap_or(Timestamp(i64::MAX)))
+    }
+}
+
+/// The disputes of a payment. Amounts are in minor units. A cardholder can also dispute an amount that was refunded.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DisputeSums {
+    /// The money that the bank keeps until they are decided.
+    pub withheld: i64,
+    /// The money that has gone back to the cardholder.
+    pub lost: i64,
+    /// Whether any of them [blocks refunds](DisputeState::blocks_refunds).
+    pub blocks_refunds: bool,
+    /// The most urgent one, or else the latest.
+    pub current: Option<DisputeState>,
+}
+
+impl DisputeSums {
+    /// The same with sums that the disputes of a payment of `captured` can have.
+    #[must_use]
+    pub fn bounded(self, captured: i64) -> Self {
+        let bound = |sum: i64| sum.clamp(0, captured.max(0).saturating_mul(DISPUTES_MAX as i64));
+        Self { withheld: bound(self.withheld), lost: bound(self.lost), ..self }
+    }
+}
+
+/// Staff of the hotel or an administrator records the bank's decision of a dispute that an imported payment has brought along: this
+/// server cannot follow it at the bank. It is for the most urgent open one, or else for the latest, which can still be won.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = (),
+    route = Route::Slot(self.payment.slot()),
+    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive(),
+)]
+pub struct DecideDispute {
+    pub payment: PaymentId,
+    pub is_won: bool,
+    /// Refused if the payment has another version.
+    pub expect: Option<u64>,
+}
+
+/// Finds the payments of the bank's intents. Disputes, and refunds that were made at the bank, name only their intent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<IntentPayment>, route = Route::AllShards, access = Access::services(&["payments"]))]
+pub struct FindIntentPayments {
+    /// At most [`super::PAGE_MAX`].
+    pub intents: Vec<String>,
+}
+
+/// An intent that a shard has.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct IntentPayment {
+    pub intent: String,
+    pub payment: PaymentId,
+}
