@@ -69,10 +69,9 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let (mut files, mut photos) = (Vec::new(), Vec::new());
     let add_invoice = |invoice: Value| {
         let (name, id) = (text(&invoice["number"]).replace('/', "-"), text(&invoice["id"]));
-        files
-            .extend(["pdf", "xml"].map(|kind| {
-                (format!("invoices/{name}.{kind}"), format!("/v1/invoices/{id}/invoice.{kind}"))
-            }));
+        for kind in ["pdf", "xml"].into_iter().filter(|kind| *kind == "pdf" || invoice["has_xml"] == true) {
+            files.push((format!("invoices/{name}.{kind}"), format!("/v1/invoices/{id}/invoice.{kind}")));
+        }
         Ok(())
     };
     let invoices = export.list("invoices.jsonl", &format!("{base}/invoices?limit=100"), add_invoice).await?;

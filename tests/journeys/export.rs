@@ -100,7 +100,7 @@ async fn importing_an_export_gives_the_same_hotel() {
     let folder = first.to_str().unwrap();
     server.operate(&["export", "--hotel", &river, folder]).done();
     assert!(
-        first.join("invoices/INV-000001.pdf").is_file()
+        first.join("invoices/TEST-INV-000001.pdf").is_file()
             && server.operate(&["export", "--hotel", &river, folder]).refused().contains("not empty")
     );
     for (server, created) in [(&other, 2), (&other, 0), (&server, 0)] {
@@ -128,7 +128,7 @@ async fn importing_an_export_gives_the_same_hotel() {
         lines(folder, "guests.jsonl").iter().map(|guest| guest["id"].clone()).collect()
     };
     assert_eq!((guests(&second), guests(&first).len()), (guests(&first), 1));
-    for name in ["invoices/INV-000001.pdf", "invoice-originals.jsonl"] {
+    for name in ["invoices/TEST-INV-000001.pdf", "invoice-originals.jsonl"] {
         assert!(
             std::fs::read(second.join(name)).unwrap() == std::fs::read(first.join(name)).unwrap(),
             "{name}"
@@ -142,18 +142,25 @@ async fn importing_an_export_gives_the_same_hotel() {
             admin.get(&report).await.expect(200).json()
         );
     }
+    other.wait_until_outboxes_empty().await;
+    assert!(other.mails().is_empty(), "an import mails nobody");
     // The booking keeps its number, its charges stay invoiced, and the series goes on.
     let (again, buyer) =
         (format!("{}/invoices", paths[0]), json!({"buyer": with("name", "Wisła S.A.".into())}));
     successor.post(&again, &buyer).await.expect(409);
     let invoice = text(&lines(&first, "invoices.jsonl")[0]["id"]).to_owned();
     successor.post(&format!("/v1/invoices/{invoice}/credit-note"), &json!({})).await.expect(201);
-    assert_eq!(successor.post(&again, &buyer).await.expect(201).json()["number"], "INV-000003");
+    assert_eq!(successor.post(&again, &buyer).await.expect(201).json()["number"], "TEST-INV-000003");
     let mut forged = lines(&first, "invoice-originals.jsonl").remove(0);
     forged["original"] = text(&forged["original"]).chars().skip(4).collect::<String>().into();
     let refused = successor.post(&format!("{base}/export/invoices"), &json!({"items": [forged]})).await;
     assert_eq!(refused.expect(422).json()["errors"][0]["pointer"], "/items/0/original");
-    assert!(other.mails().is_empty());
+    other.wait_until_outboxes_empty().await;
+    for mail in other.mails() {
+        let is_new =
+            ["TEST-INV-000002", "TEST-INV-000003"].iter().any(|number| mail.subject.contains(number));
+        assert!(is_new, "only the documents that were issued here are mailed: {}", mail.subject);
+    }
     other.assert_invariants().await;
 }
 

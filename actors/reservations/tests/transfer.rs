@@ -5,11 +5,11 @@ use contracts::reservations::InvalidField::{RecordChanged, RecordConflict, Recor
 use contracts::reservations::{
     AddGuestNote, BlockDetails, BlockRooms, BlockStatus, BookForGuest, CheckIn, CheckOut, Company,
     CompanyPays, ContactDetails, CreateGuest, DeskPayment, DeskTerms, ExportRecords, ExternalStatus,
-    GetManagedHotel, GetOffers, GetStatement, ImportHotels, ImportInvoices, ImportRecords, InvalidField,
-    InvoiceCompany, InvoiceOriginal, InvoiceStatus, IssueCreditNote, ListInvoices, MovedRecord, Nights,
-    NoShow, PaidBy, PaymentSucceeded, PutBlock, RecordCompanyPayment, RecordOriginal, RecordReservations,
-    RefundStatus, Refusal, Reservation, ReverseCompanyPayment, Routing, SetRouting, Source, Status,
-    StayStatus,
+    GetInvoice, GetManagedHotel, GetOffers, GetStatement, ImportHotels, ImportInvoices, ImportRecords,
+    InvalidField, InvoiceCompany, InvoiceOriginal, InvoiceStatus, IssueCreditNote, ListInvoices, MovedRecord,
+    Nights, NoShow, PaidBy, PaymentSucceeded, PutBlock, RecordCompanyPayment, RecordOriginal,
+    RecordReservations, RefundStatus, Refusal, Reservation, ReverseCompanyPayment, Routing, SetRouting,
+    Source, Status, StayStatus,
 };
 use domain::{CompanyId, Hotel, PaymentId, RatePlanId, ReservationId, RoomTypeId};
 use protocol::Timestamp;
@@ -129,7 +129,7 @@ pub fn successor(of: &ReservationBench) -> ReservationBench {
     bench
 }
 
-fn export(bench: &ReservationBench) -> Vec<RecordOriginal> {
+pub fn export(bench: &ReservationBench) -> Vec<RecordOriginal> {
     let (mut all, mut after) = (Vec::new(), None);
     loop {
         let page = bench.call(&clerk(), ExportRecords { hotel: hotel().id, after, limit: 2 }).unwrap();
@@ -141,7 +141,7 @@ fn export(bench: &ReservationBench) -> Vec<RecordOriginal> {
     }
 }
 
-fn send(bench: &ReservationBench, original: &RecordOriginal) -> Result<u32, Refusal> {
+pub fn send(bench: &ReservationBench, original: &RecordOriginal) -> Result<u32, Refusal> {
     let imported =
         bench.call(&clerk(), ImportRecords { hotel: hotel().id, originals: vec![original.clone()] });
     check(bench);
@@ -149,7 +149,7 @@ fn send(bench: &ReservationBench, original: &RecordOriginal) -> Result<u32, Refu
 }
 
 const fn is_entry(original: &RecordOriginal) -> bool {
-    matches!(original.record, MovedRecord::AccountEntry(_))
+    matches!(original.record, MovedRecord::AccountEntry(_) | MovedRecord::CashEntry(_))
 }
 
 /// Imports all but the entries of accounts, and returns the number of new records.
@@ -158,8 +158,10 @@ fn import_until_entries(from: &ReservationBench, to: &ReservationBench) -> u32 {
     let (hotel, filter) = (hotel().id, Default::default());
     let list =
         ListInvoices { hotel, before: None, only_open: false, limit: 100, filter, before_updated_at: None };
-    let original =
-        |one: InvoiceStatus| InvoiceOriginal { invoice: one.invoice, letterhead: Some("{}".into()) };
+    let original = |one: InvoiceStatus| {
+        let read = from.call(&clerk(), GetInvoice { invoice: one.invoice.content.id }).unwrap();
+        InvoiceOriginal { invoice: one.invoice, letterhead: Some(read.letterhead) }
+    };
     let originals = from.call(&clerk(), list).unwrap().into_iter().rev().map(original).collect();
     to.call(&clerk(), ImportInvoices { hotel, originals }).unwrap();
     created
@@ -176,6 +178,7 @@ fn comparable(bench: &ReservationBench) -> Vec<MovedRecord> {
     let mut records: Vec<_> = export(bench).into_iter().map(|original| original.record).collect();
     for record in &mut records {
         match record {
+            MovedRecord::Books(_) => {}
             MovedRecord::Company(one) => {
                 one.updated_at = never;
                 one.details.rate_plans.fill(no_plan);
@@ -200,6 +203,7 @@ fn comparable(bench: &ReservationBench) -> Vec<MovedRecord> {
                 }
             }
             MovedRecord::AccountEntry(moved) => moved.entry.updated_at = never,
+            MovedRecord::CashEntry(_) => {}
         }
     }
     records
@@ -308,7 +312,7 @@ fn a_changed_reservation_is_refused() {
     let party = records.iter().find(is_party).unwrap();
     let refused = |why| Err(Refusal::InvalidItem { index: 0, why });
     assert_eq!(send(&new, party), refused(RecordOutOfOrder));
-    send(&new, &records[0]).unwrap();
+    send(&new, records.iter().find(|one| matches!(one.record, MovedRecord::Company(_))).unwrap()).unwrap();
     let table: [(Edit, InvalidField); 11] = [
         (|one| one.stays.clear(), RecordChanged),
         (|one| one.stays[1].nights.clear(), RecordChanged),

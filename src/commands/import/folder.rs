@@ -12,6 +12,8 @@ use serde_json::{Value, json};
 const RECORDS: usize = 50;
 /// The invoices, or the entries of accounts, of one request. Few, because each may have a logo, or 1,000 reservations.
 const INVOICES: usize = 5;
+/// The records of the books in one request. Each can have 100 rows of the journal.
+const BOOKS: usize = 20;
 /// The most bytes of originals in one request, unless one is longer.
 const ORIGINALS_BYTES: usize = 1 << 20;
 const REVIEW_WAIT: Duration = Duration::from_secs(30);
@@ -25,6 +27,9 @@ pub struct Arguments {
     /// Send each member of the staff an invitation with their role. A client needs the scope `staff:write`.
     #[arg(long)]
     invite_staff: bool,
+    /// Leave out the journal and the statistics of closed days. Past bookings get opening entries instead.
+    #[arg(long)]
+    without_books: bool,
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,
@@ -34,7 +39,7 @@ pub struct Arguments {
 
 /// Runs the command. All files are read before the first change.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
-    let Arguments { folder, invite_staff, json, target } = arguments;
+    let Arguments { folder, invite_staff, without_books, json, target } = arguments;
     let names = ["hotel", "calendar-past", "calendar", "rooms", "feeds", "photos", "record-originals"];
     let [hotel, past, future, rooms, feeds, photos, records] =
         names.map(|name| lines(&folder, &format!("{name}.jsonl")));
@@ -62,6 +67,12 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     }
     let room_ids = import.rooms(&rooms).await.context(unfinished)?;
     let of_kind = |kind: &str| records.iter().filter(|record| record["kind"] == kind).collect::<Vec<_>>();
+    if !without_books {
+        import
+            .originals("records", "part of the books", &of_kind("books"), BOOKS)
+            .await
+            .context(unfinished)?;
+    }
     for kind in ["company", "guest", "block"] {
         import.originals("records", kind, &of_kind(kind), RECORDS).await.context(unfinished)?;
     }
@@ -73,6 +84,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         .originals("records", "account entry", &of_kind("account_entry"), INVOICES)
         .await
         .context(unfinished)?;
+    import.originals("records", "cash entry", &of_kind("cash_entry"), RECORDS).await.context(unfinished)?;
     import.feeds(&feeds, &room_ids).await.context(unfinished)?;
     import.photos(&folder, &photos).await.context(unfinished)?;
     import.reviews(&reviews).await.context(unfinished)?;

@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    ALIASES_MAX, AccountItem, Block, BookedPart, CHILD_AGE_MAX, Company, FolioItem, FolioLine, Guest,
-    GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MovedEntry, NOTE_CHARS_MAX, NOTES_MAX, Nights, Quote,
-    Reservation, Share, Source, State, Stay, StayState,
+    ALIASES_MAX, AccountItem, Block, BookedPart, CHILD_AGE_MAX, Company, DiscountKind, Folio, FolioItem,
+    FolioLine, Guest, GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MovedEntry, NOTE_CHARS_MAX, NOTES_MAX,
+    Nights, Quote, Reduction, Reservation, RevenueKind, Share, Source, State, Stay, StayState,
 };
 use domain::{BookedExtra, Date, Penalty, Percent, StayDates, TaxAmount, TimeOfDay};
 use protocol::{Personal, Timestamp};
@@ -20,6 +20,8 @@ const STAYS_MAX: usize = 500;
 const PARTS_MAX: usize = 100;
 /// The most lines of a folio, and the most entries of a timeline.
 const LINES_MAX: usize = 50_000;
+/// The most reductions of a folio.
+const REDUCTIONS_MAX: usize = 1_000_000;
 /// The most payments of a reservation.
 const PAYMENTS_MAX: usize = 1_000;
 /// The limit of numbers that grow by one.
@@ -68,6 +70,16 @@ pub(super) fn is_entry(MovedEntry { entry, business_date, .. }: &MovedEntry) -> 
         && is_date(entry.date)
         && is_date(*business_date)
         && (-AMOUNT_MAX..=AMOUNT_MAX).contains(&entry.amount)
+}
+
+pub(super) fn is_cash_entry(entry: &contracts::reservations::CashEntry) -> bool {
+    // A count can correct the sum of many entries, so only JSON limits it.
+    let is_exact = |amount: i64| amount.unsigned_abs() < 1 << 53;
+    entry.by.as_deref().is_none_or(is_line)
+        && is_date(entry.date)
+        && is_time(entry.at)
+        && is_exact(entry.amount)
+        && is_exact(entry.balance)
 }
 
 /// For one that is [detached](super::detach).
@@ -165,7 +177,11 @@ fn is_extra(booked: &BookedExtra) -> bool {
     is_line(&booked.extra.name)
         && (0..=AMOUNT_MAX).contains(&booked.extra.amount)
         && price <= 2 * i128::from(AMOUNT_MAX)
-        && booked.extra.tax.as_ref().is_none_or(|tax| is_line(&tax.name) && is_percent(tax.rate))
+        && booked
+            .extra
+            .tax
+            .as_ref()
+            .is_none_or(|tax| is_line(&tax.name) && is_tax_id(&tax.id) && is_percent(tax.rate))
         && most <= COUNT_MAX
         && booked.stays.len() <= PARTS_MAX
         && is_date(booked.from)
@@ -204,7 +220,11 @@ fn has_amounts(found: &Reservation) -> bool {
     let of_parts = found.parts.iter().flat_map(|part| part.taxes.iter().chain(&part.taxes_at_hotel));
     let taxes = found.folio.lines.iter().flat_map(|line| &line.taxes).chain(of_parts);
     let mut amounts: Vec<i64> = taxes.flat_map(|tax| [tax.amount, tax.base]).collect();
-    amounts.extend(found.folio.lines.iter().map(|line| line.amount));
+    amounts.extend(found.folio.lines.iter().flat_map(|line| [line.amount, line.meals]));
+    for reduction in found.folio.lines.iter().flat_map(|line| &line.reduces) {
+        amounts.extend([reduction.amount, reduction.persons]);
+        amounts.extend(reduction.taxes.iter().flat_map(|(amount, base)| [*amount, *base]));
+    }
     amounts.extend(stays().flat_map(|stay| &stay.nights).map(|night| night.price));
     amounts.extend(stays().map(|stay| stay.meal_amount));
     amounts.extend(found.folio.withheld.iter().map(|(_, amount)| *amount));
@@ -230,6 +250,8 @@ fn has_folio(found: &Reservation) -> bool {
     };
     folio.lines.len() <= LINES_MAX
         && (1..).zip(&folio.lines).all(|(number, line)| is_folio_line(number, line))
+        && folio.lines.iter().map(|line| line.reduces.len()).sum::<usize>() <= REDUCTIONS_MAX
+        && (1..).zip(&folio.lines).all(|(number, line)| has_reductions(folio, number, line))
         && folio.withheld.len() <= STAYS_MAX
         && folio.withheld.iter().all(|(_, amount)| *amount >= 0)
         && found.invoices.len() <= INVOICES_MAX
@@ -242,10 +264,14 @@ fn has_folio(found: &Reservation) -> bool {
 fn has_payments(found: &Reservation) -> bool {
     let ids: BTreeSet<_> = found.payments.iter().map(|payment| payment.id).collect();
     let is_known = |line: &FolioLine| match line.item {
-        FolioItem::Payment(id) | FolioItem::Refund(id) => ids.contains(&id),
+        FolioItem::Payment(id) | FolioItem::Refund(id) | FolioItem::Chargeback(id) => ids.contains(&id),
         _ => true,
     };
+    let mut disputes = found.payments.iter().filter_map(|payment| payment.refunds.disputes.current);
     ids.len() == found.payments.len()
+        && disputes.all(|one| {
+            (1..=1_000 * AMOUNT_MAX).contains(&one.amount.amount) && one.respond_by.is_none_or(is_time)
+        })
         && ids.len() <= PAYMENTS_MAX
         && ids.iter().all(|id| id.slot() == found.id.slot())
         && found.payments.iter().all(super::payments::is_valid)
@@ -259,9 +285,10 @@ fn is_folio_line(number: u32, line: &FolioLine) -> bool {
             is_line(name) && (1..=COUNT_MAX).contains(quantity)
         }
         FolioItem::Fee(_) | FolioItem::Discount => true,
-        FolioItem::Payment(_) | FolioItem::Refund(_) | FolioItem::PaidElsewhere => {
-            line.payer.company().is_none()
-        }
+        FolioItem::Payment(_)
+        | FolioItem::Refund(_)
+        | FolioItem::Chargeback(_)
+        | FolioItem::PaidElsewhere => line.payer.company().is_none(),
     };
     let mut texts = line.by.iter().chain(line.reference.as_ref().map(|reference| &reference.text));
     is_item
@@ -274,8 +301,28 @@ fn is_folio_line(number: u32, line: &FolioLine) -> bool {
         && texts.all(|text| is_line(text))
 }
 
+/// Whether a line can be divided into its parts and its revenue.
+fn has_reductions(folio: &Folio, number: u32, line: &FolioLine) -> bool {
+    let is_reduction = |reduction: &Reduction| {
+        folio.line(reduction.line).filter(|_| reduction.line < number).is_some_and(|reduced| {
+            reduced.is_reducible()
+                && reduction.amount.unsigned_abs() <= reduced.amount.unsigned_abs()
+                && reduction.taxes.len() == reduced.taxes.len()
+        })
+    };
+    line.reduces.iter().all(is_reduction)
+        && line.replaces.is_none_or(|first| (1..number).contains(&first))
+        && !matches!(&line.discount, DiscountKind::Waiver { reason } if !is_line(reason))
+        && !matches!(&line.revenue_kind, Some(RevenueKind::Extra(name)) if !is_line(name))
+}
+
 fn is_tax(tax: &TaxAmount) -> bool {
-    is_line(&tax.name) && tax.rate.is_none_or(is_percent)
+    is_line(&tax.name) && is_tax_id(&tax.id) && tax.rate.is_none_or(is_percent)
+}
+
+/// It becomes part of the name of an account.
+fn is_tax_id(id: &str) -> bool {
+    id.is_empty() || (id.chars().count() <= 64 && domain::slug(id) == id)
 }
 
 fn is_contact(Guest { name, email, phone }: &Guest) -> bool {
@@ -286,15 +333,15 @@ fn is_note(text: &str, by: &str, at: Timestamp) -> bool {
     text.chars().count() <= NOTE_CHARS_MAX && is_line(by) && is_time(at)
 }
 
-fn is_line(text: &str) -> bool {
+pub(super) fn is_line(text: &str) -> bool {
     text.chars().count() <= TEXT_CHARS_MAX && !text.contains(['\0', '\r', '\n'])
 }
 
-fn is_percent(percent: Percent) -> bool {
+pub(super) fn is_percent(percent: Percent) -> bool {
     percent.millionths() <= Percent::WHOLE
 }
 
-fn is_date(date: Date) -> bool {
+pub(super) fn is_date(date: Date) -> bool {
     check_bounds(Nights { from: date, to: date }).is_ok()
 }
 

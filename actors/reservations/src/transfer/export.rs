@@ -12,20 +12,23 @@ use domain::{BlockId, CompanyId, Date, GuestId, HotelId, ReservationId};
 use group::View;
 use protocol::Principal;
 
+use super::journal;
 use super::names::Names;
+use crate::books::cash_book;
 use crate::state::{
     ACCOUNT_ENTRIES, BANK, BLOCKS, BLOCKS_BY_END, BY_HOTEL, COMPANIES, COMPANY_PAYMENTS, DEADLINES, GUESTS,
     HOTELS, INVOICES, REGISTER, RESERVATIONS, ROOMS,
 };
 use crate::{access, companies};
 
-/// The lists, in the order of an export.
+/// The lists that follow the books, in the order of an export.
 const OF_COMPANIES: u8 = 0;
 const OF_GUESTS: u8 = 1;
 const OF_BLOCKS: u8 = 2;
 const OF_CONFIRMED: u8 = 3;
 const OF_OPTIONS: u8 = 4;
 const OF_ENTRIES: u8 = 5;
+const OF_CASH: u8 = 6;
 
 /// A page ends with the record that brings it to so many folio lines.
 const PAGE_LINES: usize = 10_000;
@@ -38,14 +41,20 @@ pub(crate) fn list(
     access::require(caller, request.hotel, scope::EXPORTS_READ)?;
     let hotel = view.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let limit = (request.limit as usize).clamp(1, MOVED_RECORDS_MAX);
+    let mut page = journal::export::page(view, hotel.id, request.after, limit);
+    if page.next.is_some() {
+        return Ok(page);
+    }
+    let (limit, start) =
+        (limit - page.items.len(), request.after.filter(|after| !journal::export::has(*after)));
     let mut positions = Vec::new();
-    for list in request.after.map_or(OF_COMPANIES, |after| after.0)..=OF_ENTRIES {
-        let after = request.after.filter(|after| after.0 == list).unwrap_or((list, Date(i32::MIN), 0, 0));
+    for list in start.map_or(OF_COMPANIES, |after| after.0)..=OF_CASH {
+        let after = start.filter(|after| after.0 == list).unwrap_or((list, Date(i32::MIN), 0, 0));
         positions.extend(positions_after(view, hotel.id, after, limit + 1 - positions.len()));
     }
     let rooms: Vec<_> = view.scan(&ROOMS, &(hotel.id,)).map(|(_, room)| room).collect();
     let names = Names::of(&hotel, &rooms);
-    let (mut page, mut lines) = (RecordPage { items: Vec::new(), next: None }, 0);
+    let mut lines = 0;
     for (index, position) in positions.iter().enumerate() {
         if index == limit || lines >= PAGE_LINES {
             page.next = Some(positions[index - 1]);
@@ -54,8 +63,12 @@ pub(crate) fn list(
         let Some(record) = read(view, hotel.id, *position) else { continue };
         lines += match &record {
             MovedRecord::Reservation(moved) => moved.reservation.folio.lines.len(),
+            MovedRecord::CashEntry(_) => 1,
             MovedRecord::AccountEntry(moved) => moved.folio_lines.iter().map(Vec::len).sum(),
-            MovedRecord::Company(_) | MovedRecord::Guest(_) | MovedRecord::Block(_) => 0,
+            MovedRecord::Books(_)
+            | MovedRecord::Company(_)
+            | MovedRecord::Guest(_)
+            | MovedRecord::Block(_) => 0,
         };
         page.items.push(names.attach(record));
     }
@@ -91,6 +104,10 @@ fn positions_after(
             .take(limit)
             .map(|((_, date, id), ())| (list, date, id.0, 0))
             .collect(),
+        OF_CASH => (number..cash_book::moved::last_number(view, hotel))
+            .take(limit)
+            .map(|before| (list, date, 0, before + 1))
+            .collect(),
         OF_OPTIONS => {
             let options = (hotel, Deadline::OfOption as u8);
             view.scan_after(&DEADLINES, &options, &(hotel, options.1, date, ReservationId(id)), false)
@@ -98,7 +115,7 @@ fn positions_after(
                 .map(|((_, _, date, id), ())| (list, date, id.0, 0))
                 .collect()
         }
-        _ => {
+        OF_ENTRIES => {
             let (mut found, before) = (Vec::new(), (hotel, CompanyId(id.saturating_sub(1))));
             for ((_, company), _) in view.scan_after(&COMPANIES, &own, &before, false) {
                 if found.len() == limit {
@@ -111,6 +128,7 @@ fn positions_after(
             }
             found
         }
+        _ => Vec::new(),
     }
 }
 
@@ -124,6 +142,7 @@ fn read(view: &View<'_>, hotel: HotelId, (list, _, id, number): RecordPosition) 
             block.picked_up = RoomNights::new();
             MovedRecord::Block(Box::new(block))
         }
+        OF_CASH => MovedRecord::CashEntry(Box::new(cash_book::moved::read(view, hotel, number)?)),
         OF_CONFIRMED | OF_OPTIONS => MovedRecord::Reservation(Box::new(reservation(
             view,
             view.get(&RESERVATIONS, &ReservationId(id))?,

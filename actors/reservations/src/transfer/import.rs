@@ -3,15 +3,16 @@
 use contracts::reservations::InvalidField::{RecordChanged, RecordConflict, RecordOutOfOrder};
 use contracts::reservations::{
     BankAccount, Block, Company, GuestRecord, ImportRecords, Imported, InvalidField, MOVED_RECORDS_MAX,
-    MovedEntry, MovedRecord, MovedReservation, NUMBERED_ROOMS_MAX, Night, Payer, Refusal, Reservation, Room,
+    MovedCashEntry, MovedEntry, MovedRecord, MovedReservation, NUMBERED_ROOMS_MAX, Night, Payer, Refusal,
+    Reservation, Room,
 };
 use contracts::{scope, staff_may};
 use domain::{CompanyId, Date, Hotel, HotelId, InvoiceId, RoomTypeId};
 use group::Turn;
 use protocol::Slot;
 
-use super::check;
 use super::names::Names;
+use super::{check, journal};
 use crate::booking::external;
 use crate::invoices::import_entry;
 use crate::state::{ACCOUNT_ENTRIES, BLOCKS, BY_EXTERNAL_ID, COMPANIES, GUESTS, HOTELS, RESERVATIONS, ROOMS};
@@ -39,11 +40,13 @@ pub(crate) fn import_records(
     let mut imported = Imported { created: 0, updated: 0, unchanged: 0 };
     for (index, original) in (0..).zip(originals) {
         let is_new = match names.resolve(original) {
+            MovedRecord::Books(part) => journal::import::insert(turn, &importer.hotel, *part),
             MovedRecord::Company(company) => importer.company(turn, *company),
             MovedRecord::Guest(record) => importer.guest(turn, *record),
             MovedRecord::Block(block) => importer.block(turn, *block),
             MovedRecord::Reservation(moved) => importer.reservation(turn, *moved),
             MovedRecord::AccountEntry(moved) => importer.entry(turn, *moved),
+            MovedRecord::CashEntry(moved) => importer.cash_entry(turn, *moved),
         };
         if is_new.map_err(|why| Refusal::InvalidItem { index, why })? {
             imported.created += 1;
@@ -132,6 +135,7 @@ impl Importer {
         {
             return Ok(false);
         }
+        require(!journal::import::is_incomplete(turn, hotel), RecordOutOfOrder)?;
         super::detach(new);
         require(check::is_reservation(new) && turn.time_zone(&new.time_zone).is_some(), RecordChanged)?;
         let is_over = new.taken_nights().all(|night| night.date < self.server_date);
@@ -185,6 +189,17 @@ impl Importer {
         import_entry::insert(turn, &self.hotel, moved).map(|()| true)
     }
 
+    fn cash_entry(
+        &self,
+        turn: &mut Turn<'_, Reservations>,
+        moved: MovedCashEntry,
+    ) -> Result<bool, InvalidField> {
+        require(moved.entry.hotel == self.hotel.id, RecordConflict)?;
+        require(!journal::import::is_incomplete(turn, self.hotel.id), RecordOutOfOrder)?;
+        require(check::is_cash_entry(&moved.entry), RecordChanged)?;
+        crate::books::cash_book::moved::insert(turn, moved)
+    }
+
     fn require_own(&self, hotel: HotelId, slot: Slot) -> Result<(), InvalidField> {
         require(hotel == self.hotel.id && slot == hotel.slot(), RecordConflict)
     }
@@ -198,6 +213,6 @@ impl Importer {
     }
 }
 
-fn require(is_valid: bool, why: InvalidField) -> Result<(), InvalidField> {
+pub(super) fn require(is_valid: bool, why: InvalidField) -> Result<(), InvalidField> {
     is_valid.then_some(()).ok_or(why)
 }

@@ -6,6 +6,7 @@
 mod check;
 pub(crate) mod export;
 pub(crate) mod import;
+mod journal;
 mod names;
 mod payments;
 
@@ -17,6 +18,8 @@ fn detach(reservation: &mut Reservation) {
     for reference in reservation.folio.lines.iter_mut().filter_map(|line| line.reference.as_mut()) {
         reference.is_imported = true;
     }
+    reservation.is_invoiced_by_staff |= matches!(reservation.state, State::Cancelled { .. })
+        || reservation.stays.iter().all(|stay| stay.state.has_ended());
     for invoiced in &mut reservation.invoices {
         invoiced.is_imported = true;
     }

@@ -76,6 +76,9 @@ fn each_id(record: &mut MovedRecord, visit: &mut dyn FnMut(&mut u128)) {
                 }
             }
         }
-        MovedRecord::Guest(_) | MovedRecord::AccountEntry(_) => {}
+        MovedRecord::Books(_)
+        | MovedRecord::Guest(_)
+        | MovedRecord::AccountEntry(_)
+        | MovedRecord::CashEntry(_) => {}
     }
 }

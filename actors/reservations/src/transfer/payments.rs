@@ -8,22 +8,28 @@ use group::Turn;
 use crate::Reservations;
 use crate::folio::receipt;
 
-/// A payment in an export. A refund that is on its way counts as made, and any other that is ordered is due at the hotel.
+/// A payment in an export. A refund that is on its way counts as made, and any other that is ordered is due at the hotel,
+/// unless it waits for a dispute: the decision orders it again.
 pub(super) fn exported(payment: ReceivedPayment) -> ReceivedPayment {
-    let (promised, refunded) = (payment.given_back(), payment.refunds.sent());
-    let owed = promised - refunded;
-    let refunds = RefundSums { refunded, failed: owed, at_hotel: owed, ..RefundSums::default() };
-    ReceivedPayment { promised, refunds, ..payment }
+    let (given_back, refunded) = (payment.given_back(), payment.refunds.sent());
+    let (settled, disputes) = (payment.refunds.settled, payment.refunds.disputes);
+    let owed =
+        if disputes.blocks_refunds { payment.refunds.failed } else { given_back - refunded - disputes.lost };
+    let refunds =
+        RefundSums { refunded, failed: owed, at_hotel: owed, settled, disputes, ..RefundSums::default() };
+    ReceivedPayment { promised: given_back.min(payment.captured), refunds, ..payment }
 }
 
 /// Whether the amounts of a payment fit into each other, and it is as [`exported`] leaves it.
 pub(super) fn is_valid(payment: &ReceivedPayment) -> bool {
     let ReceivedPayment { captured, for_due_at_hotel, promised, refunds, .. } = *payment;
-    let RefundSums { refunded, pending, failed, .. } = refunds;
+    let RefundSums { refunded, failed, settled, disputes, .. } = refunds;
     captured > 0
         && [for_due_at_hotel, promised].iter().all(|amount| (0..=captured).contains(amount))
         && (0..=promised).contains(&refunded)
-        && (pending, failed) == (0, promised - refunded)
+        && (0..=promised - refunded).contains(&failed)
+        && settled.are_within(refunded)
+        && disputes.bounded(captured) == disputes
         && exported(*payment) == *payment
         && payment.payer.company().is_none()
 }
@@ -54,6 +60,8 @@ pub(super) fn send(turn: &mut Turn<'_, Reservations>, reservation: &Reservation,
             refunded_at: times(FolioItem::Refund(id)).max().unwrap_or(paid_at),
             owed: refunds.failed,
             reason,
+            settled: refunds.settled,
+            disputes: refunds.disputes,
         };
         turn.emit(reservation.id.0, request);
     }

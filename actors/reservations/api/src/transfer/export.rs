@@ -30,11 +30,13 @@ pub(crate) struct Api(pub Shared);
 #[derive(Debug, Clone, Copy, Enum)]
 #[oai(rename_all = "snake_case")]
 enum OriginalRecordKind {
+    Books,
     Company,
     Guest,
     Block,
     Reservation,
     AccountEntry,
+    CashEntry,
 }
 
 /// A record of a property, in the form that an import takes over.
@@ -105,14 +107,15 @@ impl Api {
                     hotel: hotel.id,
                     before: None,
                     only_open: false,
-                    limit: 1,
+                    limit: 101,
                     filter: Default::default(),
                     before_updated_at: None,
                 },
             )
             .await?;
-        let next =
-            last.first().and_then(|last| u32::try_from(last.invoice.content.position.position + 1).ok());
+        // Tests have numbers of their own.
+        let last = last.iter().find(|status| !status.invoice.content.is_test);
+        let next = last.and_then(|last| u32::try_from(last.invoice.content.position.position + 1).ok());
         hotel.invoicing.first_number = next.or(hotel.invoicing.first_number);
         let line =
             api_types::Creation::from(domain::input::HotelInput::shown(&hotel)).to_json_string() + "\n";
@@ -171,9 +174,9 @@ impl Api {
 
     /// Export records
     ///
-    /// Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this order and in the form
-    /// that an import takes over. A page can be short and still have a next one. The first page needs a recent sign-in, and is in the
-    /// security log.
+    /// The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and of the cash book, in this
+    /// order and in the form that an import takes over. A page can be short and still have a next one. The first page needs a recent
+    /// sign-in, and is in the security log.
     #[oai(path = "/properties/:hotel_id/export/records", method = "get", operation_id = "exportRecords")]
     async fn records(
         &self,
@@ -200,11 +203,13 @@ impl Api {
                 moved.review = review.map(|review| (review.content, review.written_at));
             }
             let kind = match original.record {
+                MovedRecord::Books(_) => OriginalRecordKind::Books,
                 MovedRecord::Company(_) => OriginalRecordKind::Company,
                 MovedRecord::Guest(_) => OriginalRecordKind::Guest,
                 MovedRecord::Block(_) => OriginalRecordKind::Block,
                 MovedRecord::Reservation(_) => OriginalRecordKind::Reservation,
                 MovedRecord::AccountEntry(_) => OriginalRecordKind::AccountEntry,
+                MovedRecord::CashEntry(_) => OriginalRecordKind::CashEntry,
             };
             items.push(OriginalRecord { kind, original: BASE64.encode(&codec::encode(&original)) });
         }
@@ -215,6 +220,8 @@ impl Api {
     ///
     /// For managers of the same property on another server, after its rooms. The entries of accounts come after the invoices. Records
     /// keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
+    ///
+    /// A property that has postings refuses the records of the kind `books`. Without them, the past of each record is an opening entry.
     #[oai(path = "/properties/:hotel_id/export/records", method = "post", operation_id = "importRecords")]
     async fn import(
         &self,

@@ -1,16 +1,17 @@
 //! Moves a hotel's records to another server in their stored form, so that nothing that was agreed or posted is computed again.
 
-use domain::{Date, HotelId};
+use domain::{Currency, Date, HotelId};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::{AccountEntry, Block, Company, GuestRecord, Imported, Registration, Reservation};
+use super::{ClosedDay, Figures, JournalRow};
 use crate::search::ReviewText;
 
 /// The most records of one request.
 pub const MOVED_RECORDS_MAX: usize = 100;
 
-/// A record of an export. Each refers only to records of the kinds before it.
+/// A record of an export. Each refers only to records before it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum MovedRecord {
     Company(Box<Company>),
@@ -20,6 +21,34 @@ pub enum MovedRecord {
     Reservation(Box<MovedReservation>),
     /// It also needs its [invoice](super::ImportInvoices), and the earlier entries of its account.
     AccountEntry(Box<MovedEntry>),
+    /// These come before all others.
+    Books(Box<MovedBooks>),
+    /// It follows the reservations and the entries of accounts, and the earlier entries of the cash book.
+    CashEntry(Box<super::MovedCashEntry>),
+}
+
+/// A part of the books. The days that are open are not exported: their entries follow from the other records.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MovedBooks {
+    /// It comes first.
+    Header(BooksHeader),
+    /// The statistics that an import has brought for a day.
+    PastDay(Date, Figures),
+    /// The next rows of a closed day, by the keys of their origins.
+    Rows(Date, Vec<JournalRow>),
+    /// It follows its rows.
+    Day(ClosedDay),
+}
+
+/// The extent of the books in an export.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BooksHeader {
+    pub currency: Currency,
+    pub first_day: Date,
+    /// The first day that is not closed.
+    pub open_day: Date,
+    /// The rooms of each type on the days before the first.
+    pub rooms_before: Vec<(String, u32)>,
 }
 
 /// A reservation without its owner, its card and the bank's records. Its payments are [imported](crate::payments::ImportPayment) with it.

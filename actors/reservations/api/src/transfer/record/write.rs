@@ -147,6 +147,7 @@ fn charge(line: &FolioLine) -> Option<RecordCharge> {
         | FolioItem::Tax { .. }
         | FolioItem::Payment(_)
         | FolioItem::Refund(_)
+        | FolioItem::Chargeback(_)
         | FolioItem::PaidElsewhere => return None,
     };
     let description = match &line.item {
@@ -167,7 +168,7 @@ fn charge(line: &FolioLine) -> Option<RecordCharge> {
 
 fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
     let kind = match line.item {
-        FolioItem::Payment(id) | FolioItem::Refund(id) => {
+        FolioItem::Payment(id) | FolioItem::Refund(id) | FolioItem::Chargeback(id) => {
             let method =
                 found.payments.iter().find(|payment| payment.id == id).and_then(|payment| payment.method);
             method.map_or(PaymentKind::Online, PaymentKind::AtHotel)

@@ -1,0 +1,191 @@
+//! Restores the books of an export, in books that have no rows. A refusal drops the writes of the turn.
+//!
+//! The export's open day stays open until the end of today, so that the records after the books are entered on their own days. The night
+//! audit then closes the days since the export.
+
+use contracts::payments::BankMode;
+use contracts::reservations::InvalidField::{
+    BooksInUse, BooksOutOfDate, RecordChanged, RecordConflict, RecordOutOfOrder,
+};
+use contracts::reservations::{
+    BooksHeader, ClosedDay, Figures, InvalidField, JournalRow, MovedBooks, TEST_CLOCK_DAYS_MAX,
+};
+use domain::{Date, Hotel, HotelId};
+use group::Turn;
+
+use super::{ROWS_MAX, check};
+use crate::books::Books;
+use crate::books::state::{BALANCES, BOOKS, CARRIED, CLOSED_DAYS, JOURNAL, JournalKey, OPEN_DAYS, PAST_DAYS};
+use crate::state::RESERVATIONS;
+use crate::transfer::check::is_date;
+use crate::transfer::import::require;
+use crate::{Reservations, clock, zone};
+
+/// The most days between an export and its import. The night audit has to close each.
+const AGE_DAYS_MAX: i32 = 366;
+
+/// Returns whether the record is new.
+pub(crate) fn insert(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    part: MovedBooks,
+) -> Result<bool, InvalidField> {
+    let today = hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), clock::now(turn, hotel.id));
+    let books = Books::current(turn, hotel.id);
+    match part {
+        MovedBooks::Header(header) => begin(turn, hotel, books, header, today),
+        MovedBooks::PastDay(date, figures) => add_past_day(turn, &books, date, &figures, today),
+        MovedBooks::Rows(date, rows) => add_rows(turn, books, date, rows),
+        MovedBooks::Day(day) => add_day(turn, books, day),
+    }
+}
+
+/// Whether closed days of an export are still to come.
+pub(crate) fn is_incomplete(turn: &Turn<'_, Reservations>, hotel: HotelId) -> bool {
+    turn.get(&BOOKS, &hotel).is_some_and(|books| books.restoring.is_some())
+}
+
+fn begin(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    known: Books,
+    header: BooksHeader,
+    today: Date,
+) -> Result<bool, InvalidField> {
+    require(check::is_header(&header) && header.currency == hotel.currency, RecordChanged)?;
+    let BooksHeader { first_day, open_day, rooms_before, .. } = header;
+    let is_same = (known.has_rows || known.is_restored)
+        && known.first_day == first_day
+        && known.rooms_before == rooms_before;
+    if is_same && open_day <= known.restoring.unwrap_or(known.sealing.date) {
+        return Ok(false);
+    }
+    let is_continued = is_same && known.restoring.is_some();
+    require(is_continued || (!known.has_rows && known.entering.is_none()), BooksInUse)?;
+    // The clocks of two servers can differ. Only a test clock closes later days, and going live ends the books that have them.
+    let is_ahead = open_day > today.plus_days(1);
+    let allows_tests = known.bank.is_some_and(BankMode::is_test);
+    let days_ahead_max = if allows_tests { TEST_CLOCK_DAYS_MAX.cast_signed() + 1 } else { 1 };
+    require((-AGE_DAYS_MAX..=days_ahead_max).contains(&(open_day.0 - today.0)), BooksOutOfDate)?;
+    let mut books = if is_continued {
+        known
+    } else {
+        let empty = Books::empty(hotel, known.series + 1, known.bank, first_day);
+        Books { rooms_before, has_tests: known.has_tests, is_restored: true, ..empty }
+    };
+    books.has_tests |= is_ahead;
+    books.restoring = Some(open_day);
+    books.follow_clock(turn, hotel);
+    store(turn, books);
+    Ok(!is_continued)
+}
+
+fn add_past_day(
+    turn: &mut Turn<'_, Reservations>,
+    books: &Books,
+    date: Date,
+    figures: &Figures,
+    today: Date,
+) -> Result<bool, InvalidField> {
+    let key = books.day_key(date);
+    if turn.has(&PAST_DAYS, &key) {
+        return Ok(false);
+    }
+    require(books.is_restored, mismatch(books))?;
+    let is_past = is_date(date) && date <= books.restoring.unwrap_or(books.open_day).max(today);
+    require(is_past && check::is_day(figures, books.hotel.slot()), RecordChanged)?;
+    turn.put(&PAST_DAYS, &key, figures);
+    Ok(true)
+}
+
+fn add_rows(
+    turn: &mut Turn<'_, Reservations>,
+    mut books: Books,
+    date: Date,
+    mut rows: Vec<JournalRow>,
+) -> Result<bool, InvalidField> {
+    let is_valid = rows.len() <= ROWS_MAX
+        && rows.is_sorted_by(|one, next| one.origin.key() < next.origin.key())
+        && rows.iter().all(|row| check::is_row(row, books.hotel.slot()));
+    require(is_valid, RecordChanged)?;
+    let sealed = (books.sealing.date, books.sealing.last);
+    let new = rows.split_off(rows.partition_point(|row| (date, Some(row.origin.key())) <= sealed));
+    let is_known = |row: &JournalRow| turn.get(&JOURNAL, &row_key(&books, date, row)).as_ref() == Some(row);
+    require(rows.iter().all(is_known), mismatch(&books))?;
+    if new.is_empty() || !enter_day(turn, &mut books, date)? {
+        return Ok(false);
+    }
+    let mut sums = turn.get(&OPEN_DAYS, &books.day_key(date)).unwrap_or_default();
+    for row in &new {
+        // The hotel's own come later, so this would be a neighbour's.
+        require(row.origin.reservation().is_none_or(|id| !turn.has(&RESERVATIONS, &id)), RecordConflict)?;
+        let (id, number) = row.origin.key();
+        let key = (books.hotel, books.series, id, number);
+        let mut carried = turn.get(&CARRIED, &key).unwrap_or_default();
+        carried.add_all(row.figures.clone());
+        carried.add_all(row.opening.clone());
+        require(check::is_bounded(&carried), RecordChanged)?;
+        turn.put(&CARRIED, &key, &carried);
+        turn.put(&JOURNAL, &row_key(&books, date, row), row);
+        sums.add_all(row.posted().by_account());
+    }
+    turn.put(&OPEN_DAYS, &books.day_key(date), &sums);
+    books.seal_rows(turn, &new);
+    let balances =
+        turn.get(&BALANCES, &books.day_key(date.civil().first_of_month().into())).unwrap_or_default();
+    require(check::is_bounded(&sums) && check::are_balances(&balances), RecordChanged)?;
+    books.has_rows = true;
+    store(turn, books);
+    Ok(true)
+}
+
+fn add_day(
+    turn: &mut Turn<'_, Reservations>,
+    mut books: Books,
+    day: ClosedDay,
+) -> Result<bool, InvalidField> {
+    let key = books.day_key(day.seal.date);
+    if let Some(known) = turn.get(&CLOSED_DAYS, &key) {
+        return require(known == day, BooksInUse).map(|()| false);
+    }
+    if !enter_day(turn, &mut books, day.seal.date)? {
+        return Ok(false);
+    }
+    require(check::is_day(&day.figures, books.hotel.slot()), RecordChanged)?;
+    let sums = turn.get(&OPEN_DAYS, &key).unwrap_or_default();
+    require(day.figures.0.iter().filter(|(measure, _)| !measure.is_of_night()).eq(&sums.0), RecordChanged)?;
+    books.seal_rows(turn, &[]);
+    require(books.seal_day(turn, day.figures) == day.seal, RecordChanged)?;
+    store(turn, books);
+    Ok(true)
+}
+
+/// Keeps postings off the next day of the export while its rows arrive, as the night audit does while it seals one. Returns `false` for a
+/// day that has closed during the export: its entries follow from the other records.
+fn enter_day(turn: &Turn<'_, Reservations>, books: &mut Books, date: Date) -> Result<bool, InvalidField> {
+    if books.restoring.is_none() {
+        return require(books.is_restored, mismatch(books)).map(|()| false);
+    }
+    require(date == books.sealing.date, RecordOutOfOrder)?;
+    if books.open_day == date {
+        let key = books.day_key(date);
+        require(!turn.has(&OPEN_DAYS, &key) && turn.scan(&JOURNAL, &key, 1).is_empty(), BooksInUse)?;
+        books.open_day = date.plus_days(1);
+    }
+    Ok(true)
+}
+
+/// The refusal of a record that is not of these books. If they have no rows, only its header is missing.
+const fn mismatch(books: &Books) -> InvalidField {
+    if books.has_rows { BooksInUse } else { RecordOutOfOrder }
+}
+
+const fn row_key(books: &Books, date: Date, row: &JournalRow) -> JournalKey {
+    let (id, number) = row.origin.key();
+    (books.hotel, books.series, date, id, number)
+}
+
+fn store(turn: &mut Turn<'_, Reservations>, mut books: Books) {
+    books.restoring = books.restoring.filter(|open_day| books.sealing.date < *open_day);
+    books.store(turn);
+}
