@@ -1,190 +1,33 @@
 //! Reports, and the night audit.
 
-use api_types::{Balance, scope};
-use contracts::pdf::{self, RenderDocument};
-use contracts::reservations::{
-    self, AuditTask, Comparison, GetNightAudit, GetReport, Nights, Performance, Report,
-};
-use domain::{Currency, Hotel, TaxAmount};
-use edge::{ApiError, Csv, Json, JsonOrCsv, Page, Pdf, SignedIn};
-use poem_openapi::param::{Path, Query as Parameter};
-use poem_openapi::{Enum, Object, OpenApi};
-use spreadsheets::report;
+mod shapes;
 
+use api_types::scope;
+use contracts::pdf::{self, RenderDocument};
+use contracts::reservations::{self, AuditTask, Comparison, GetNightAudit, GetReport, Nights};
+use edge::{ApiError, Csv, Json, JsonOrCsv, Page, Pdf, SignedIn};
+use language::Locale;
+use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Enum, Object, OpenApi};
+use spreadsheets::report::{self, Subject};
+
+use self::shapes::{PerformanceDay, ReportSummary};
 use super::{Shared, Tag, now};
 
 pub(super) struct Api(pub Shared);
 
-/// The figures of a date. Revenue is without taxes.
-#[derive(Debug, Object)]
-struct PerformanceDay {
-    /// The date on which the night begins.
-    date: edge::Date,
-    /// The inventory, without rooms that are out of order.
-    rooms_available: i64,
-    /// Without holds, cancellations and no-shows.
-    rooms_sold: i64,
-    /// The price of these rooms.
-    room_revenue: Balance,
-    /// Extras, incidentals and fees, less discounts.
-    other_revenue: Balance,
-    /// `rooms_sold` in percent of `rooms_available`.
-    occupancy_percent: f64,
-    /// The average daily rate: `room_revenue` for each room sold.
-    adr: Balance,
-    /// `room_revenue` for each available room.
-    revpar: Balance,
-    /// The rooms that were booked in the last 7 days, less those that were cancelled.
-    pick_up: i64,
-}
-
-impl PerformanceDay {
-    fn new(date: domain::Date, day: Performance, currency: Currency) -> Self {
-        let money = |amount| Balance::new(amount, currency);
-        Self {
-            date: api_types::date(date),
-            rooms_available: day.rooms_available,
-            rooms_sold: day.rooms_sold,
-            room_revenue: money(day.room_revenue),
-            other_revenue: money(day.other_revenue),
-            occupancy_percent: day.occupancy_permille() as f64 / 10.0,
-            adr: money(day.adr()),
-            revpar: money(day.revpar()),
-            pick_up: day.pick_up,
-        }
-    }
-}
-
-/// The sums of a period, and of the same dates a year before.
-#[derive(Debug, Object)]
-struct ReportSummary {
-    /// The currency of all amounts.
-    currency: String,
-    /// The period that was asked for.
-    period: ReportPeriod,
-    /// The same dates a year before.
-    last_year: ReportPeriod,
-}
-
-/// The sums of a period. Revenue is without taxes.
-#[derive(Debug, Object)]
-struct ReportPeriod {
-    /// The inventory, without rooms that are out of order.
-    rooms_available: i64,
-    /// Without holds, cancellations and no-shows.
-    rooms_sold: i64,
-    /// The price of these rooms.
-    room_revenue: Balance,
-    /// Extras, incidentals and fees, less discounts.
-    other_revenue: Balance,
-    /// The amount that is still due for stays that ended in the period.
-    open_balance: Balance,
-    /// By source, the highest revenue first.
-    sources: Vec<ReportSource>,
-    /// By tax and rate.
-    taxes: Vec<ReportTax>,
-    /// The revenue that has no tax.
-    untaxed_revenue: Balance,
-    /// The tourist taxes of the nights.
-    tourist_taxes: Vec<ReportTax>,
-    /// By method.
-    payments: Vec<ReportPayments>,
-    /// By country of residence, the most nights first.
-    countries: Vec<ReportCountry>,
-}
-
-/// The room nights of one source.
-#[derive(Debug, Object)]
-struct ReportSource {
-    /// `website`, `front_desk`, `partner`, `import`, or the name of a channel.
-    source: String,
-    /// The number of room nights.
-    rooms_sold: i64,
-    /// Their price.
-    room_revenue: Balance,
-    /// The commission for the reservations that begin in the period.
-    commission: Balance,
-}
-
-/// The sum of a tax at one rate. Refunds can make it negative.
-#[derive(Debug, Object)]
-struct ReportTax {
-    /// The name of the tax.
-    name: String,
-    /// The rate. Absent for a tax with an amount for each person.
-    #[oai(skip_serializing_if_is_none)]
-    percent: Option<f64>,
-    /// The revenue on which it is due, in minor units.
-    taxable_amount: i64,
-    /// The tax, in minor units.
-    amount: i64,
-}
-
-/// The money that came in one way.
-#[derive(Debug, Object)]
-struct ReportPayments {
-    /// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
-    paid_by: String,
-    /// The sum of the payments, in minor units.
-    received_amount: i64,
-    /// The sum of the refunds, in minor units.
-    refunded_amount: i64,
-}
-
-/// The guests from one country.
-#[derive(Debug, Object)]
-struct ReportCountry {
-    /// Absent if it is not known.
-    #[oai(skip_serializing_if_is_none)]
-    country: Option<String>,
-    /// People whose first night is in the period.
-    arrivals: i64,
-    /// One for each person and night.
-    guest_nights: i64,
-}
-
-impl ReportPeriod {
-    fn new(report: Report, currency: Currency) -> Self {
-        let money = |amount| Balance::new(amount, currency);
-        let Performance { rooms_available, rooms_sold, room_revenue, other_revenue, .. } =
-            Performance::sum(&report.days);
-        let tax = |tax: TaxAmount| ReportTax {
-            name: tax.name,
-            percent: tax.rate.map(domain::Percent::to_f64),
-            taxable_amount: tax.base,
-            amount: tax.amount,
-        };
-        let source =
-            |reservations::SourceFigures { name, rooms_sold, room_revenue, commission }| ReportSource {
-                source: name,
-                rooms_sold,
-                room_revenue: money(room_revenue),
-                commission: money(commission),
-            };
-        let payments = |sums: reservations::PaymentFigures| ReportPayments {
-            paid_by: sums.method.as_str().to_owned(),
-            received_amount: sums.received,
-            refunded_amount: sums.refunded,
-        };
-        let country = |reservations::CountryFigures { country, arrivals, guest_nights }| ReportCountry {
-            country,
-            arrivals,
-            guest_nights,
-        };
-        Self {
-            rooms_available,
-            rooms_sold,
-            room_revenue: money(room_revenue),
-            other_revenue: money(other_revenue),
-            open_balance: money(report.open_balance),
-            sources: report.sources.into_iter().map(source).collect(),
-            taxes: report.taxes.into_iter().map(tax).collect(),
-            untaxed_revenue: money(report.untaxed_revenue),
-            tourist_taxes: report.tourist_taxes.into_iter().map(tax).collect(),
-            payments: report.payments.into_iter().map(payments).collect(),
-            countries: report.countries.into_iter().map(country).collect(),
-        }
-    }
+/// A table of a report.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case", remote = "Subject")]
+enum ReportTable {
+    Overview,
+    RoomTypes,
+    Sources,
+    Taxes,
+    TouristTaxes,
+    Payments,
+    Countries,
+    Days,
 }
 
 /// The decisions that the past business days have left to staff.
@@ -224,6 +67,8 @@ enum NightAuditTaskKind {
     CancelledAtPortal,
     OwedToGuest,
     OverdueDeposit,
+    Dispute,
+    OutdatedInvoice,
 }
 
 /// A night on which more rooms of a type are taken than exist.
@@ -263,7 +108,8 @@ impl From<reservations::NightAudit> for NightAudit {
 impl Api {
     /// Get occupancy and revenue by day
     ///
-    /// At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
+    /// At most 732 days, past or future, on one page. With `Accept: text/csv` it is a table whose amounts have decimals. Its headings
+    /// are names such as `rooms_sold`, unless `Accept-Language` names a language.
     #[oai(
         path = "/properties/:hotel_id/reports/performance",
         method = "get",
@@ -279,26 +125,23 @@ impl Api {
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
+        /// The language of the file: English or German. It also decides on the decimal separator
+        #[oai(name = "Accept-Language", validator(max_length = 8192))]
+        accept_language: Header<Option<String>>,
     ) -> Result<JsonOrCsv<Page<PerformanceDay>>, ApiError> {
-        let (hotel, comparison) = self.read(&caller, &hotel_id, from.0, to.0).await?;
-        let days = &comparison.period.days;
-        let json = || {
-            Page::single(
-                days.iter().map(|(date, day)| PerformanceDay::new(*date, *day, hotel.currency)).collect(),
-            )
-        };
-        let csv = || Csv {
-            name: "performance.csv".to_owned(),
-            bytes: report::days_csv(days, hotel.currency).into(),
-        };
-        Ok(JsonOrCsv::negotiate(request, json, csv))
+        let comparison = self.read(&caller, &hotel_id, from.0, to.0).await?;
+        let days = comparison.period.days.iter().map(|day| PerformanceDay::new(&comparison, *day));
+        let csv = || file(accept_language.0.as_deref(), &comparison, Subject::Days);
+        Ok(JsonOrCsv::negotiate(request, || Page::single(days.collect()), csv))
     }
 
     /// Get the sums of a period
     ///
-    /// Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A night counts on its
-    /// date. Any other line of a folio counts on the business date of its posting, or on the check-out date if it was posted later.
+    /// Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against last year. A night
+    /// counts on its date. Any other line of a folio, and any correction of a closed day, counts on the business date of its posting.
+    /// With `Accept: text/csv` it is the one table that `table` names.
     #[oai(path = "/properties/:hotel_id/reports/summary", method = "get", operation_id = "getSummaryReport")]
+    #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn summary(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
@@ -309,18 +152,16 @@ impl Api {
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
+        /// The table of the CSV file. The default is `overview`
+        table: Parameter<Option<ReportTable>>,
+        /// The language of the file: English or German. It also decides on the decimal separator
+        #[oai(name = "Accept-Language", validator(max_length = 8192))]
+        accept_language: Header<Option<String>>,
     ) -> Result<JsonOrCsv<ReportSummary>, ApiError> {
-        let (hotel, comparison) = self.read(&caller, &hotel_id, from.0, to.0).await?;
-        let json = || ReportSummary {
-            currency: hotel.currency.to_string(),
-            period: ReportPeriod::new(comparison.period.clone(), hotel.currency),
-            last_year: ReportPeriod::new(comparison.last_year.clone(), hotel.currency),
-        };
-        let csv = || Csv {
-            name: "report.csv".to_owned(),
-            bytes: report::tables_csv(&comparison, hotel.currency).into(),
-        };
-        Ok(JsonOrCsv::negotiate(request, json, csv))
+        let comparison = self.read(&caller, &hotel_id, from.0, to.0).await?;
+        let subject = table.0.map_or(Subject::Overview, Subject::from);
+        let csv = || file(accept_language.0.as_deref(), &comparison, subject);
+        Ok(JsonOrCsv::negotiate(request, || ReportSummary::new(&comparison), csv))
     }
 
     /// Get the report of a period as PDF
@@ -340,11 +181,16 @@ impl Api {
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
+        /// The language of the document: English or German
+        #[oai(name = "Accept-Language", validator(max_length = 8192))]
+        accept_language: Header<Option<String>>,
     ) -> Result<Pdf, ApiError> {
-        let (hotel, comparison) = self.read(&caller, &hotel_id, from.0, to.0).await?;
+        let comparison = self.read(&caller, &hotel_id, from.0, to.0).await?;
+        let hotel = self.0.hotel(&caller.call(), api_types::id_in_path(&hotel_id)?).await?;
+        let locale = reader(accept_language.0.as_deref()).unwrap_or(Locale::DEFAULT);
         let request = RenderDocument {
             template: pdf::REPORT.to_owned(),
-            data_json: report::document(language::Locale::DEFAULT, &comparison, &hotel, now()).to_string(),
+            data_json: report::document(locale, &comparison, &hotel, now()).to_string(),
         };
         let rendered = self.0.client.call(&self.0.service_call().await?, request).await;
         let bytes = rendered.map_err(|failure| {
@@ -376,9 +222,19 @@ impl Api {
         property: &str,
         from: edge::Date,
         to: edge::Date,
-    ) -> Result<(Hotel, Comparison), ApiError> {
+    ) -> Result<Comparison, ApiError> {
         let (hotel, call) = (api_types::id_in_path(property)?, caller.call());
         let nights = Nights { from: api_types::contract_date(from), to: api_types::contract_date(to) };
-        Ok((self.0.hotel(&call, hotel).await?, self.0.call(&call, GetReport { hotel, nights }).await?))
+        self.0.call(&call, GetReport { hotel, nights }).await
     }
+}
+
+/// `None` unless `Accept-Language` names a language: many clients send `*` by themselves.
+fn reader(accepted: Option<&str>) -> Option<Locale> {
+    accepted.filter(|header| !edge::accepted_languages(header).is_empty()).map(Locale::accepted)
+}
+
+fn file(accepted: Option<&str>, comparison: &Comparison, subject: Subject) -> Csv {
+    let bytes = report::csv(reader(accepted), comparison, subject).into();
+    Csv { name: format!("report-{}.csv", subject.as_str()), bytes }
 }

@@ -1,18 +1,17 @@
-//! Reports. They are counted from the reservations each time, so they always agree with the folios.
+//! Reports. They add up the figures of the books, and read no reservation.
 
 pub(crate) mod night_audit;
-mod tally;
+mod sums;
 
 use contracts::reservations::{Comparison, GetReport, Nights, Refusal};
 use contracts::scope;
-use domain::{Date, ReservationId, StayDates};
+use domain::Date;
 use group::View;
 use protocol::Principal;
 
-use self::tally::Tally;
+use crate::books::{Books, days};
 use crate::inventory::calendar::check_bounds;
-use crate::state::{BY_HOTEL, RESERVATIONS};
-use crate::{access, clock, hotel};
+use crate::{access, hotel};
 
 pub(crate) fn get_report(
     view: &View<'_>,
@@ -21,31 +20,11 @@ pub(crate) fn get_report(
 ) -> Result<Comparison, Refusal> {
     access::require(caller, request.hotel, scope::REPORTS_READ)?;
     check_bounds(request.nights)?;
-    let (hotel, now) =
-        (hotel::queries::hotel(view, request.hotel)?.hotel, clock::now_in(view, request.hotel));
+    let hotel = hotel::queries::hotel(view, request.hotel)?.hotel;
     let last_year = Nights { from: a_year_before(request.nights.from), to: a_year_before(request.nights.to) };
-    let mut tallies = [request.nights, last_year].map(|nights| Tally::new(view, &hotel, nights, now));
-    // A deposit or a fee can be posted long before the stay, so the scan has no end.
-    let (prefix, after) = (
-        (hotel.id,),
-        (hotel.id, last_year.from.plus_days(-StayDates::NIGHTS_MAX - 1), ReservationId(u128::MAX)),
-    );
-    let mut ids: Vec<_> =
-        view.scan_after(&BY_HOTEL, &prefix, &after, false).map(|((.., id), ())| id).collect();
-    // In the order of the store, each of its blocks is read once.
-    ids.sort_unstable();
-    // Test bookings count until their bank is replaced.
-    let bank = view.get(&crate::state::BANK, &0);
-    for id in ids {
-        let found = view.get(&RESERVATIONS, &id);
-        let Some(reservation) = found.filter(|found| found.test_bank.is_none() || found.test_bank == bank)
-        else {
-            continue;
-        };
-        tallies.iter_mut().for_each(|tally| tally.add(&reservation));
-    }
-    let [period, last_year] = tallies.map(Tally::finish);
-    Ok(Comparison { period, last_year })
+    let [period, last_year] =
+        [request.nights, last_year].map(|nights| sums::report(days::of_period(view, &hotel, nights)));
+    Ok(Comparison { period, last_year, books: Books::in_view(view, &hotel).status() })
 }
 
 fn a_year_before(date: Date) -> Date {

@@ -1,18 +1,23 @@
 //! A report as tables. Pages, CSV files and PDF documents show the same ones.
 
+mod files;
+
 use std::sync::LazyLock;
 
 use contracts::payments::HotelMethod;
-use contracts::reservations::{Comparison, PICK_UP_DAYS, PaymentKind, Performance, Report, ReportDay};
-use domain::{Currency, Hotel, Money};
-use language::{Catalogue, Language, Locale};
-use serde_json::{Value, json};
+use contracts::reservations::{
+    Comparison, GroupFigures, PICK_UP_DAYS, PaymentKind, Performance, Report, ReportDay,
+};
+use domain::{Currency, Date, Money, Percent, TaxKind};
+use language::{Catalogue, DateStyle, Language, Locale};
 
-use crate::formula::harmless;
-use crate::{minor_digits, sheet};
+pub use self::files::{csv, document};
 
 /// A period with more days is shown by month.
 const DAYS_SHOWN_MAX: usize = 62;
+
+/// The languages of the tables. Readers of others get English.
+const LANGUAGES: [Language; 2] = [Language::English, Language::German];
 
 static MESSAGES: LazyLock<Catalogue> = LazyLock::new(|| {
     let files = [
@@ -26,9 +31,51 @@ fn word(locale: Locale, key: &str) -> String {
     MESSAGES.text(locale, key, &[])
 }
 
+/// The subject of a table.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Subject {
+    Overview,
+    RoomTypes,
+    Sources,
+    Taxes,
+    TouristTaxes,
+    Payments,
+    Countries,
+    Days,
+}
+
+impl Subject {
+    /// In the order of a report.
+    pub const ALL: [Self; 8] = [
+        Self::Overview,
+        Self::RoomTypes,
+        Self::Sources,
+        Self::Taxes,
+        Self::TouristTaxes,
+        Self::Payments,
+        Self::Countries,
+        Self::Days,
+    ];
+
+    /// Its name in addresses and in the names of files.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Overview => "overview",
+            Self::RoomTypes => "room-types",
+            Self::Sources => "sources",
+            Self::Taxes => "taxes",
+            Self::TouristTaxes => "tourist-taxes",
+            Self::Payments => "payments",
+            Self::Countries => "countries",
+            Self::Days => "days",
+        }
+    }
+}
+
 /// A table whose first column names its rows.
 #[derive(Debug, Clone)]
 pub struct Table {
+    pub subject: Subject,
     pub title: String,
     pub headings: Vec<String>,
     pub rows: Vec<Row>,
@@ -37,31 +84,33 @@ pub struct Table {
 /// The name of a row, and its figures.
 pub type Row = (String, Vec<Figure>);
 
-/// A number in a table.
+/// A cell of a table.
 #[derive(Debug, Clone, Copy)]
 pub enum Figure {
     Count(i64),
     /// In minor units.
     Amount(i64),
+    /// Shown in percent. Its heading has the unit.
     Permille(i64),
+    Rate(Option<Percent>),
+    /// The key of a message.
+    Word(&'static str),
+    /// The column does not apply to the row.
+    Empty,
 }
 
 impl Figure {
-    /// For people: `€1,240.50`, `82.5 %`.
+    /// For people: `€1,240.50`, `82.5`.
     pub fn text(self, locale: Locale, currency: Currency) -> String {
         match self {
-            Self::Count(count) => count.to_string(),
+            Self::Count(count) => language::number(locale, count, 0),
             Self::Amount(amount) => guest_texts::amount(locale, Money::new(amount, currency)),
-            Self::Permille(permille) => format!("{}\u{a0}%", language::number(locale, permille, 1)),
-        }
-    }
-
-    /// For spreadsheets: `1240.50`, `82.5`.
-    fn plain(self, currency: Currency) -> String {
-        match self {
-            Self::Count(count) => count.to_string(),
-            Self::Amount(amount) => decimal(amount, minor_digits(currency)),
-            Self::Permille(permille) => decimal(permille, 1),
+            Self::Permille(permille) => language::number(locale, permille, 1),
+            Self::Rate(rate) => {
+                rate.map(|rate| language::percentage(locale, rate.to_f64())).unwrap_or_default()
+            }
+            Self::Word(key) => word(locale, key),
+            Self::Empty => String::new(),
         }
     }
 }
@@ -72,127 +121,194 @@ pub fn decimal(number: i64, digits: u32) -> String {
     if digits == 0 { number.to_string() } else { format!("{sign}{whole}.{part:0width$}") }
 }
 
-/// A figure of [`Performance`]: the key of its heading, its name in files, and its value.
-type Measure = (&'static str, &'static str, fn(Performance) -> Figure);
+/// A figure of [`Performance`]: its name in REST responses, which is the key of its heading too, and its value.
+type Column = (&'static str, fn(Performance) -> Figure);
 
-const MEASURES: [Measure; 8] = [
-    ("rooms-available", "rooms_available", |sum| Figure::Count(sum.rooms_available)),
-    ("rooms-sold", "rooms_sold", |sum| Figure::Count(sum.rooms_sold)),
-    ("room-revenue", "room_revenue", |sum| Figure::Amount(sum.room_revenue)),
-    ("occupancy", "occupancy_percent", |sum| Figure::Permille(sum.occupancy_permille())),
-    ("adr", "adr", |sum| Figure::Amount(sum.adr())),
-    ("revpar", "revpar", |sum| Figure::Amount(sum.revpar())),
-    ("other-revenue", "other_revenue", |sum| Figure::Amount(sum.other_revenue)),
-    ("pick-up", "pick_up", |sum| Figure::Count(sum.pick_up)),
+const AVAILABLE: Column = ("rooms_available", |sum| Figure::Count(sum.rooms_available));
+const SOLD: Column = ("rooms_sold", |sum| Figure::Count(sum.rooms_sold));
+const REVENUE: Column = ("room_revenue", |sum| Figure::Amount(sum.room_revenue));
+const OCCUPANCY: Column = ("occupancy_percent", |sum| Figure::Permille(sum.occupancy_permille()));
+const ADR: Column = ("adr", |sum| Figure::Amount(sum.adr()));
+const REVPAR: Column = ("revpar", |sum| Figure::Amount(sum.revpar()));
+const GUESTS: Column = ("guest_nights", |sum| Figure::Count(sum.guest_nights));
+const COMMISSION: Column = ("commission", |sum| Figure::Amount(sum.commission));
+const PICK_UP: Column = ("pick_up", |sum| Figure::Count(sum.pick_up));
+
+const COLUMNS: [Column; 16] = [
+    AVAILABLE,
+    SOLD,
+    REVENUE,
+    OCCUPANCY,
+    ADR,
+    REVPAR,
+    ("meal_revenue", |sum| Figure::Amount(sum.meal_revenue)),
+    ("other_revenue", |sum| Figure::Amount(sum.other_revenue)),
+    ("fee_revenue", |sum| Figure::Amount(sum.fee_revenue)),
+    ("service_charges", |sum| Figure::Amount(sum.service_charges)),
+    ("total_revenue", |sum| Figure::Amount(sum.total_revenue())),
+    COMMISSION,
+    GUESTS,
+    ("unpriced_rooms", |sum| Figure::Count(sum.unpriced_rooms)),
+    ("rooms_closed", |sum| Figure::Count(sum.rooms_closed)),
+    PICK_UP,
 ];
 
-/// The days of a short period, or the months of a long one: `2027-06-30`, `2027-06`.
-pub fn steps(days: &[ReportDay]) -> Vec<(String, Performance)> {
-    let by_month = days.len() > DAYS_SHOWN_MAX;
-    let name =
-        |days: &[ReportDay]| days[0].0.to_string().chars().take(if by_month { 7 } else { 10 }).collect();
+fn figures(columns: &[Column], sums: Performance) -> Vec<Figure> {
+    columns.iter().map(|(_, of)| of(sums)).collect()
+}
+
+/// The keys of the headings of a table with these columns.
+fn keys(first: &'static str, columns: &[Column]) -> Vec<&'static str> {
+    [first].into_iter().chain(columns.iter().map(|(key, _)| *key)).collect()
+}
+
+/// Whether the [`steps`] of a period are months.
+pub const fn is_by_month(days: &[ReportDay]) -> bool {
+    days.len() > DAYS_SHOWN_MAX
+}
+
+/// The days of a short period, or the months of a long one, each with its last date.
+pub fn steps(days: &[ReportDay], by_month: bool) -> Vec<ReportDay> {
     let steps = days.chunk_by(|one, next| by_month && one.0.month0() == next.0.month0());
-    steps.map(|days| (name(days), Performance::sum(days))).collect()
+    steps.map(|days| (days[days.len() - 1].0, Performance::sum(days))).collect()
 }
 
-/// All tables of a report. The first has the sums, and the last the [`steps`].
-pub fn tables(locale: Locale, Comparison { period, last_year }: &Comparison) -> Vec<Table> {
+/// The name of one of the [`steps`].
+pub fn step_name(locale: Locale, date: Date, by_month: bool) -> String {
+    if by_month {
+        language::month(locale, date.civil())
+    } else {
+        language::date(locale, date.civil(), DateStyle::Full)
+    }
+}
+
+/// The tables of a report that have rows.
+pub fn tables(locale: Locale, comparison: &Comparison) -> Vec<Table> {
+    let tables = Subject::ALL.into_iter().map(|subject| table(locale, comparison, subject));
+    tables.filter(|table| !table.rows.is_empty()).collect()
+}
+
+fn table(locale: Locale, comparison: &Comparison, subject: Subject) -> Table {
     use Figure::{Amount, Count};
+    let Comparison { period, last_year, .. } = comparison;
     let say = |key: &str| word(locale, key);
-    let sums = [period, last_year].map(|report| Performance::sum(&report.days));
-    let mut overview: Vec<_> =
-        MEASURES.iter().map(|(heading, _, of)| (say(heading), sums.map(of).to_vec())).collect();
-    overview[MEASURES.len() - 1].0 =
-        MESSAGES.text(locale, "pick-up-in-days", &[("days", PICK_UP_DAYS.into())]);
-    overview.push((say("open-balances"), vec![Amount(period.open_balance), Amount(last_year.open_balance)]));
-    let compared = |title, headings: &[&str], rows: &dyn Fn(&Report) -> Vec<Row>| {
-        compare(locale, title, headings, rows(period), rows(last_year))
+    let plain = |keys: &[&str], rows: Vec<Row>| Table {
+        subject,
+        title: say(&format!("table-{}", subject.as_str())),
+        headings: keys.iter().map(|key| say(key)).collect(),
+        rows,
     };
-    let measured = |(name, sum)| (name, MEASURES[1..].iter().map(|(.., of)| of(sum)).collect());
-    vec![
-        Table {
-            title: say("overview"),
-            headings: ["figure", "this-period", "last-year"].map(say).into(),
-            rows: overview,
-        },
-        compared("revenue-by-source", &["source", "room-revenue", "rooms-sold", "commission"], &|report| {
-            let rows = report.sources.iter();
-            rows.map(|one| {
-                (
-                    source_name(locale, &one.name),
-                    vec![Amount(one.room_revenue), Count(one.rooms_sold), Amount(one.commission)],
-                )
+    let compared = |keys: &[&str], rows: &dyn Fn(&Report) -> Vec<Row>| {
+        compare(locale, plain(keys, rows(period)), &rows(last_year))
+    };
+    match subject {
+        Subject::Overview => plain(&["figure", "this-period", "last-year"], overview(locale, comparison)),
+        Subject::RoomTypes => {
+            let columns = [REVENUE, AVAILABLE, SOLD, OCCUPANCY, ADR];
+            let row = |one: &GroupFigures| (one.name.clone(), figures(&columns, one.sums));
+            compared(&keys("room-type", &columns), &|report| report.room_types.iter().map(row).collect())
+        }
+        Subject::Sources => {
+            let columns = [REVENUE, SOLD, ADR, COMMISSION];
+            let row = |one: &GroupFigures| (source_name(locale, &one.name), figures(&columns, one.sums));
+            compared(&keys("source", &columns), &|report| report.sources.iter().map(row).collect())
+        }
+        Subject::Taxes => plain(&["tax", "kind", "rate", "tax-base", "tax-due"], taxes(locale, period)),
+        Subject::TouristTaxes => {
+            let keys = ["tax", "tax-due", "taxable-nights", "exempt-nights", "waived-nights", "tax-base"];
+            compared(&keys, &|report| {
+                let rows = report.tourist_taxes.iter().map(|tax| {
+                    let [taxable, exempt, waived] =
+                        [tax.taxable_nights, tax.exempt_nights, tax.waived_nights].map(Count);
+                    // A tax per person has no base.
+                    let base = if tax.base == 0 { Figure::Empty } else { Amount(tax.base) };
+                    (tax.name.clone(), vec![Amount(tax.amount), taxable, exempt, waived, base])
+                });
+                rows.collect()
             })
-            .collect()
+        }
+        Subject::Payments => compared(&["method", "received", "refunded"], &|report| {
+            let rows = report.payments.iter();
+            rows.map(|one| (say(method_name(one.method)), vec![Amount(one.received), Amount(one.refunded)]))
+                .collect()
         }),
-        compared("revenue-by-tax-rate", &["tax", "taxable-revenue", "tax-due"], &|report| {
-            let name = |tax: &domain::TaxAmount| {
-                format!("{} {}\u{a0}%", tax.name, tax.rate.map_or(0.0, domain::Percent::to_f64))
+        Subject::Countries => compared(&["country", "guest_nights", "arrivals"], &|report| {
+            let rows = report.countries.iter().map(|one| {
+                let name = one.country.as_deref().map(|code| language::country(locale, code).unwrap_or(code));
+                let name = name.map_or_else(|| say("unknown"), str::to_owned);
+                (name, vec![Count(one.guest_nights), Count(one.arrivals)])
+            });
+            rows.collect()
+        }),
+        Subject::Days => {
+            let (columns, by_month) =
+                ([SOLD, OCCUPANCY, REVENUE, ADR, REVPAR, PICK_UP], is_by_month(&period.days));
+            let row = |(date, sums): ReportDay| {
+                let status = Figure::Word(status(comparison, date));
+                (step_name(locale, date, by_month), [figures(&columns, sums), vec![status]].concat())
             };
-            let untaxed = (report.untaxed_revenue != 0)
-                .then(|| (say("no-tax"), vec![Amount(report.untaxed_revenue), Amount(0)]));
-            report
-                .taxes
-                .iter()
-                .map(|tax| (name(tax), vec![Amount(tax.base), Amount(tax.amount)]))
-                .chain(untaxed)
-                .collect()
-        }),
-        compared("tourist-tax", &["tax", "amount"], &|report| {
-            report.tourist_taxes.iter().map(|tax| (tax.name.clone(), vec![Amount(tax.amount)])).collect()
-        }),
-        compared("payments-by-method", &["method", "received", "refunded"], &|report| {
-            report
-                .payments
-                .iter()
-                .map(|one| (say(method_name(one.method)), vec![Amount(one.received), Amount(one.refunded)]))
-                .collect()
-        }),
-        compared("guests-by-country", &["country", "guest-nights", "arrivals"], &|report| {
-            let name = |code: Option<&str>| {
-                code.map_or_else(
-                    || say("unknown"),
-                    |code| language::country(locale, code).unwrap_or(code).to_owned(),
-                )
-            };
-            report
-                .countries
-                .iter()
-                .map(|one| (name(one.country.as_deref()), vec![Count(one.guest_nights), Count(one.arrivals)]))
-                .collect()
-        }),
-        Table {
-            title: say(if period.days.len() > DAYS_SHOWN_MAX { "by-month" } else { "by-day" }),
-            headings: ["date"]
-                .into_iter()
-                .chain(MEASURES[1..].iter().map(|(heading, ..)| *heading))
-                .map(say)
-                .collect(),
-            rows: steps(&period.days).into_iter().map(measured).collect(),
-        },
-    ]
-}
-
-/// A table with last year's first figure in a further column.
-fn compare(locale: Locale, title: &str, headings: &[&str], mut rows: Vec<Row>, before: Vec<Row>) -> Table {
-    let zero =
-        |figure: &Figure| if let Figure::Amount(_) = figure { Figure::Amount(0) } else { Figure::Count(0) };
-    for (name, figures) in &before {
-        if rows.iter().all(|(known, _)| known != name) {
-            rows.push((name.clone(), figures.iter().map(zero).collect()));
+            let keys = [keys("date", &columns), vec!["status"]].concat();
+            let table = plain(&keys, steps(&period.days, by_month).into_iter().map(row).collect());
+            if by_month { Table { title: say("by-month"), ..table } } else { table }
         }
     }
-    for (name, figures) in &mut rows {
+}
+
+fn overview(locale: Locale, comparison: &Comparison) -> Vec<Row> {
+    let sums = [&comparison.period, &comparison.last_year].map(|report| Performance::sum(&report.days));
+    let row = |(key, of): Column| {
+        let name = if key == PICK_UP.0 {
+            MESSAGES.text(locale, "pick-up-in-days", &[("days", PICK_UP_DAYS.into())])
+        } else {
+            word(locale, key)
+        };
+        (name, sums.map(of).to_vec())
+    };
+    COLUMNS.into_iter().map(row).collect()
+}
+
+fn taxes(locale: Locale, report: &Report) -> Vec<Row> {
+    use Figure::{Amount, Rate, Word};
+    let mut rows = Vec::new();
+    for tax in &report.taxes {
+        let kind = Word(if tax.kind == TaxKind::Vat { "vat" } else { "sales-tax" });
+        rows.push((tax.name.clone(), vec![kind, Rate(tax.rate), Amount(tax.base), Amount(tax.amount)]));
+    }
+    if report.untaxed_revenue != 0 {
+        let figures = vec![Word("vat"), Rate(None), Amount(report.untaxed_revenue), Amount(0)];
+        rows.push((word(locale, "no-vat"), figures));
+    }
+    rows
+}
+
+/// The key of the message that says whether a date is closed.
+fn status(comparison: &Comparison, date: Date) -> &'static str {
+    match (comparison.is_closed(date), date < comparison.books.first_day) {
+        (true, _) => "closed",
+        (false, true) => "before-books",
+        (false, false) => "open",
+    }
+}
+
+/// Adds last year's first figure in a further column.
+fn compare(locale: Locale, mut table: Table, before: &[Row]) -> Table {
+    let zero = |figure: &Figure| match figure {
+        Figure::Amount(_) => Figure::Amount(0),
+        Figure::Empty => Figure::Empty,
+        _ => Figure::Count(0),
+    };
+    for (name, figures) in before {
+        if table.rows.iter().all(|(known, _)| known != name) {
+            table.rows.push((name.clone(), figures.iter().map(zero).collect()));
+        }
+    }
+    for (name, figures) in &mut table.rows {
         let last = before.iter().find(|(known, _)| known == name);
         figures.push(last.map_or_else(|| zero(&figures[0]), |(_, last)| last[0]));
     }
-    let last_year =
-        MESSAGES.text(locale, "figure-last-year", &[("figure", word(locale, headings[1]).into())]);
-    Table {
-        title: word(locale, title),
-        headings: headings.iter().map(|heading| word(locale, heading)).chain([last_year]).collect(),
-        rows,
-    }
+    let heading = MESSAGES.text(locale, "figure-last-year", &[("figure", table.headings[1].clone().into())]);
+    table.headings.push(heading);
+    table
 }
 
 /// A [source](contracts::reservations::Source::name), for people.
@@ -215,48 +331,6 @@ const fn method_name(method: PaymentKind) -> &'static str {
         PaymentKind::AtHotel(HotelMethod::BankTransfer) => "bank-transfer",
         PaymentKind::Elsewhere => "paid-elsewhere",
     }
-}
-
-/// One line for each day. Amounts have decimals.
-pub fn days_csv(days: &[ReportDay], currency: Currency) -> String {
-    let headings = ["date"]
-        .into_iter()
-        .chain(MEASURES.iter().map(|(_, name, _)| *name))
-        .chain(["currency"])
-        .map(str::to_owned)
-        .collect();
-    let line = |(date, day): &ReportDay| {
-        let figures = MEASURES.iter().map(|(.., of)| of(*day).plain(currency));
-        [date.to_string()].into_iter().chain(figures).chain([currency.to_string()]).collect()
-    };
-    sheet::write([headings].into_iter().chain(days.iter().map(line)))
-}
-
-/// One line for each figure of the [`tables`], as pivot tables want it.
-pub fn tables_csv(comparison: &Comparison, currency: Currency) -> String {
-    let mut lines = vec![["table", "row", "column", "value"].map(str::to_owned).to_vec()];
-    for Table { title, headings, rows } in tables(Locale::DEFAULT, comparison) {
-        for (name, figures) in rows {
-            let name = harmless(&name);
-            let line = |(heading, figure): (&String, Figure)| {
-                vec![title.clone(), name.clone(), heading.clone(), figure.plain(currency)]
-            };
-            lines.extend(headings[1..].iter().zip(figures).map(line));
-        }
-    }
-    sheet::write(lines.into_iter())
-}
-
-/// The data of the PDF template `report`. Pages use its `tables` too.
-pub fn document(locale: Locale, comparison: &Comparison, hotel: &Hotel, now: protocol::Timestamp) -> Value {
-    let row = |(name, figures): (String, Vec<Figure>)| json!({ "name": name, "figures": figures.iter().map(|figure| figure.text(locale, hotel.currency)).collect::<Vec<_>>() });
-    let table = |Table { title, headings, rows }| json!({ "title": title, "headings": headings, "rows": rows.into_iter().map(row).collect::<Vec<_>>() });
-    let date = |day: Option<&ReportDay>| day.map(|(date, _)| date.to_string());
-    json!({
-        "hotel": { "name": hotel.name }, "from": date(comparison.period.days.first()), "to": date(comparison.period.days.last()),
-        "tables": tables(locale, comparison).into_iter().filter(|table| !table.rows.is_empty()).map(table).collect::<Vec<_>>(),
-        "time_zone": hotel.time_zone, "issued_at": jiff::Timestamp::from_second(now.seconds()).unwrap_or_default().to_string(),
-    })
 }
 
 #[cfg(test)]

@@ -1,78 +1,138 @@
-//! Reports of a period against last year: as a page with charts, as CSV and as PDF.
+//! Reports of a period against last year: as a page with charts, as CSV files and as PDF.
 
 use contracts::pdf::{self, RenderDocument};
-use contracts::reservations::{Comparison, GetReport, Nights, Performance};
+use contracts::reservations::{Comparison, GetReport, Nights, Performance, ReportDay};
 use contracts::scope;
-use domain::{Currency, Date};
+use domain::{Date, Money};
 use edge::{Csv, Pdf};
+use input::{Input, Text};
 use poem::{IntoResponse, Response, handler};
-use serde_json::{Value, json};
-use spreadsheets::report::{self, Figure};
+use serde::Serialize;
+use spreadsheets::report::{self, Subject, Table};
 
 use super::frame::{Desk, Section};
-use super::words;
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
 
 /// The size of a chart's plot, and the space left of it, in the units of its `viewBox`.
-const PLOT: (f64, f64, f64) = (520.0, 150.0, 72.0);
+const PLOT: (f64, f64, f64) = (510.0, 170.0, 100.0);
+/// The most dates on the axis of a chart. So many fit on a phone.
+const LABELS_MAX: usize = 6;
+
+#[derive(Clone, Input)]
+struct Period {
+    from: Date,
+    to: Date,
+    /// `pdf`, or the subject of a table.
+    #[input(Option<Text<0, 20>>)]
+    file: Option<String>,
+}
+
+#[derive(Serialize)]
+struct ReportsPage {
+    form: FormView,
+    periods: Vec<PeriodLink>,
+    /// `None` if the period is refused.
+    report: Option<ShownReport>,
+}
+
+template!(ReportsPage, "desk/reports.html");
+
+#[derive(Serialize)]
+struct PeriodLink {
+    name: String,
+    href: String,
+    is_shown: bool,
+}
+
+#[derive(Serialize)]
+struct ShownReport {
+    /// The query of its period.
+    query: String,
+    figures: Vec<KeyFigure>,
+    charts: Vec<Chart>,
+    tables: Vec<ShownTable>,
+}
+
+#[derive(Serialize)]
+struct KeyFigure {
+    name: String,
+    value: String,
+    last_year: String,
+}
+
+#[derive(Serialize)]
+struct ShownTable {
+    subject: &'static str,
+    title: String,
+    headings: Vec<String>,
+    rows: Vec<(String, Vec<String>)>,
+}
+
+#[derive(Serialize)]
+struct Chart {
+    title: String,
+    left: f64,
+    right: f64,
+    bottom: f64,
+    /// The height and the text of each line of the grid.
+    ticks: Vec<(f64, String)>,
+    bars: Vec<ChartBar>,
+    /// The points of last year's line.
+    last_year: Option<String>,
+}
+
+#[derive(Serialize)]
+struct ChartBar {
+    x: f64,
+    y: f64,
+    width: f64,
+    height: f64,
+    middle: f64,
+    is_open: bool,
+    about: String,
+    label: Option<String>,
+}
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::REPORTS_READ).await?;
-    let (periods, hotel) = (periods(desk.today), &desk.hotel);
-    let date = |name, otherwise| fields.get(name).parse().unwrap_or(otherwise);
-    let nights = Nights { from: date("from", periods[0].1.from), to: date("to", periods[0].1.to) };
-    let comparison = match context.attempt(&desk.call, GetReport { hotel: hotel.id, nights }).await? {
-        Ok(comparison) => comparison,
-        Err(refusal) => {
-            let why = words::refusal(&context, &refusal);
-            return Ok(context.redirect_with(&desk.href("/reports"), "failed", why));
+    let (periods, locale) = (periods(desk.today), context.locale);
+    let month = Period { from: periods[0].1.from, to: periods[0].1.to, file: None };
+    let mut form = Form::showing(&context, month.clone());
+    let period = if fields.has("from") { form.read(&fields) } else { Some(month) };
+    let (mut shown_nights, mut shown) = (None, None);
+    if let Some(Period { from, to, file }) = period {
+        let nights = Nights { from, to };
+        let found = context.client().call(&desk.call, GetReport { hotel: desk.hotel.id, nights }).await;
+        if let Some(comparison) = form.outcome(found)? {
+            let (name, file) = (format!("report-{from}-{to}"), file.unwrap_or_default());
+            if let Some(subject) = Subject::ALL.into_iter().find(|subject| subject.as_str() == file) {
+                let bytes = report::csv(Some(locale), &comparison, subject).into();
+                let csv = Csv { name: format!("{name}-{file}.csv"), bytes };
+                return Ok(context.with_session(csv.into_response()));
+            }
+            if file == "pdf" {
+                let data = report::document(locale, &comparison, &desk.hotel, context.hotel_now).to_string();
+                let request = RenderDocument { template: pdf::REPORT.to_owned(), data_json: data };
+                let bytes = context.client().call(&context.as_ui().await?, request).await?;
+                return Ok(context.with_session(Pdf { name: format!("{name}.pdf"), bytes }.into_response()));
+            }
+            (shown_nights, shown) = (Some(nights), Some(shown_report(locale, &comparison, nights)));
         }
-    };
-    let (locale, now) = (context.locale, context.hotel_now);
-    let name = format!("report-{}-{}", nights.from, nights.to);
-    let csv = |name: String, text: String| Csv { name, bytes: text.into() }.into_response();
-    let file = match fields.get("file") {
-        "days.csv" => {
-            Some(csv(format!("{name}-days.csv"), report::days_csv(&comparison.period.days, hotel.currency)))
-        }
-        "report.csv" => Some(csv(format!("{name}.csv"), report::tables_csv(&comparison, hotel.currency))),
-        "report.pdf" => {
-            let data_json = report::document(Locale::DEFAULT, &comparison, hotel, now).to_string();
-            let request = RenderDocument { template: pdf::REPORT.to_owned(), data_json };
-            let bytes = context.client().call(&context.as_ui().await?, request).await?;
-            Some(Pdf { name: format!("{name}.pdf"), bytes }.into_response())
-        }
-        _ => None,
-    };
-    if let Some(file) = file {
-        return Ok(context.with_session(file));
     }
-    let mut view = report::document(locale, &comparison, hotel, now);
-    let sums = [&comparison.period, &comparison.last_year].map(|report| Performance::sum(&report.days));
-    let figure = |name: &str, of: fn(Performance) -> Figure| {
-        (text!(locale, name), sums.map(|sum| of(sum).text(locale, hotel.currency)))
+    let link = |(name, nights): (&str, Nights)| PeriodLink {
+        name: text!(locale, name),
+        href: query(nights),
+        is_shown: Some(nights) == shown_nights,
     };
-    view["figures"] = json!([
-        figure("desk-occupancy", |sum| Figure::Permille(sum.occupancy_permille())),
-        figure("desk-adr", |sum| Figure::Amount(sum.adr())),
-        figure("desk-revpar", |sum| Figure::Amount(sum.revpar())),
-        figure("desk-room-revenue", |sum| Figure::Amount(sum.room_revenue)),
-    ]);
-    let chart = |title, of: fn(Performance) -> i64, figure: fn(i64) -> Figure| {
-        chart(locale, title, &comparison, hotel.currency, of, figure)
-    };
-    view["charts"] = json!([
-        chart("desk-occupancy", Performance::occupancy_permille, Figure::Permille),
-        chart("desk-room-revenue", |sum| sum.room_revenue, Figure::Amount),
-    ]);
-    view["periods"] = json!(periods.map(|(name, one)| (
-        text!(locale, name),
-        one.from.to_string(),
-        one.to.to_string(),
-        one == nights
-    )));
-    desk.page(&mut context, "desk/reports.html", Section::Reports, "desk-reports", view)
+    let page =
+        ReportsPage { form: form.view(), periods: periods.into_iter().map(link).collect(), report: shown };
+    let title = text!(locale, "desk-reports");
+    desk.show(&mut context, Section::Reports, &title, &page)
+}
+
+fn query(Nights { from, to }: Nights) -> String {
+    format!("?from={from}&to={to}")
 }
 
 /// The periods that are one click away. The first is the default.
@@ -92,41 +152,86 @@ fn periods(today: Date) -> [(&'static str, Nights); 4] {
     ]
 }
 
-/// Bars for the period, and a line for last year.
+fn shown_report(locale: Locale, comparison: &Comparison, nights: Nights) -> ShownReport {
+    let currency = comparison.books.currency;
+    let percent = |permille: i64| format!("{}\u{a0}%", language::number(locale, permille, 1));
+    let money = |amount: i64| format::money(locale, Money::new(amount, currency));
+    let whole_percent = |permille: i64| format!("{}\u{a0}%", permille / 10);
+    let whole_money = |amount: i64| format::money_rounded(locale, Money::new(amount, currency));
+    let sums = [&comparison.period, &comparison.last_year].map(|report| Performance::sum(&report.days));
+    let figure = |name: &str, [value, last_year]: [String; 2]| KeyFigure {
+        name: text!(locale, name),
+        value,
+        last_year,
+    };
+    let row = |(name, figures): report::Row| -> (String, Vec<String>) {
+        (name, figures.into_iter().map(|figure| figure.text(locale, currency)).collect())
+    };
+    let table = |Table { subject, title, headings, rows }| ShownTable {
+        subject: subject.as_str(),
+        title,
+        headings,
+        rows: rows.into_iter().map(row).collect(),
+    };
+    let occupancy = Performance::occupancy_permille;
+    ShownReport {
+        query: query(nights),
+        figures: vec![
+            figure("desk-occupancy", sums.map(occupancy).map(percent)),
+            figure("desk-adr", sums.map(Performance::adr).map(money)),
+            figure("desk-revpar", sums.map(Performance::revpar).map(money)),
+        ],
+        charts: vec![
+            chart(locale, "desk-occupancy", comparison, occupancy, &percent, &whole_percent),
+            chart(locale, "desk-room-revenue", comparison, |sum| sum.room_revenue, &money, &whole_money),
+        ],
+        tables: report::tables(locale, comparison).into_iter().map(table).collect(),
+    }
+}
+
+/// Bars for the period, and a line for last year. `exact` writes the value of a bar, and `whole` one on the axis.
 fn chart(
     locale: Locale,
     title: &str,
     comparison: &Comparison,
-    currency: Currency,
     of: fn(Performance) -> i64,
-    figure: fn(i64) -> Figure,
-) -> Value {
-    let (width, height, left) = PLOT;
-    let [now, before] = [&comparison.period, &comparison.last_year].map(|report| report::steps(&report.days));
+    exact: &dyn Fn(i64) -> String,
+    whole: &dyn Fn(i64) -> String,
+) -> Chart {
+    let ((width, height, left), by_month) = (PLOT, report::is_by_month(&comparison.period.days));
+    let [now, before] =
+        [&comparison.period, &comparison.last_year].map(|one| report::steps(&one.days, by_month));
     let highest = now.iter().chain(&before).map(|(_, sum)| of(*sum)).fold(1_000, i64::max);
     // A round number, whose half is one too.
     let unit = 10_i64.pow(highest.ilog10()) / 5;
     let top = highest.saturating_add(unit - 1) / unit * unit;
-    let (step, y) =
-        (width / now.len() as f64, |value: i64| (height - height * value.max(0) as f64 / top as f64).round());
-    let bar = |(index, (name, sum)): (usize, &(String, Performance))| {
-        let (x, value) = (left + step * index as f64, of(*sum));
-        json!({
-            "x": (x + step * 0.12).round(), "width": (step * 0.76).round(), "middle": (x + step / 2.0).round(), "y": y(value), "height": height - y(value),
-            "about": format!("{name}: {}", figure(value).text(locale, currency)),
-            "label": (index % now.len().div_ceil(8) == 0).then(|| &name[name.len().saturating_sub(if name.len() > 7 { 5 } else { 7 })..]),
-        })
+    let step = width / now.len() as f64;
+    let y = |value: i64| (height - height * value.max(0) as f64 / top as f64).round();
+    let label: fn(Locale, Date) -> String = if by_month { format::month } else { format::day_month };
+    let bar = |(index, &(date, sum)): (usize, &ReportDay)| {
+        let (x, value) = (left + step * index as f64, of(sum));
+        ChartBar {
+            x: (x + step * 0.12).round(),
+            y: y(value),
+            width: (step * 0.76).round(),
+            height: height - y(value),
+            middle: (x + step / 2.0).round(),
+            is_open: date >= comparison.books.open_day,
+            about: format!("{}: {}", report::step_name(locale, date, by_month), exact(value)),
+            label: index.is_multiple_of(now.len().div_ceil(LABELS_MAX)).then(|| label(locale, date)),
+        }
     };
-    let point = |(index, (_, sum)): (usize, &(String, Performance))| {
-        format!("{:.0},{}", left + step * (index as f64 + 0.5), y(of(*sum)))
+    let point = |(index, &(_, sum)): (usize, &ReportDay)| {
+        format!("{:.0},{}", left + step * (index as f64 + 0.5), y(of(sum)))
     };
-    let no_cents = format!("{}00", language::decimal_separator(locale));
-    let ticks = [0, top / 2, top]
-        .map(|value| (y(value), figure(value).text(locale, currency).replace(&no_cents, "")));
-    let has_history = before.iter().any(|(_, sum)| sum.rooms_sold > 0);
-    json!({
-        "title": text!(locale, title), "left": left, "right": left + width, "bottom": height, "bars": now.iter().enumerate().map(bar).collect::<Vec<_>>(),
-        "last_year": has_history.then(|| before.iter().take(now.len()).enumerate().map(point).collect::<Vec<_>>().join(" ")),
-        "ticks": ticks,
-    })
+    let line = || before.iter().take(now.len()).enumerate().map(point).collect::<Vec<_>>().join(" ");
+    Chart {
+        title: text!(locale, title),
+        left,
+        right: left + width,
+        bottom: height,
+        ticks: [0, top / 2, top].map(|value| (y(value), whole(value))).into(),
+        bars: now.iter().enumerate().map(bar).collect(),
+        last_year: before.iter().any(|(_, sum)| sum.rooms_sold > 0).then(line),
+    }
 }
