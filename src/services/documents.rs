@@ -77,6 +77,11 @@ impl ui::Documents for ReservationDocuments {
         })
     }
 
+    fn invoice_files(&self) -> Arc<dyn ui::InvoiceFiles> {
+        let (client, credentials) = (self.client.clone(), Arc::clone(&self.credentials));
+        Arc::new(reservations_api::InvoiceWriter { client, credentials })
+    }
+
     fn calendar<'a>(
         &'a self,
         call: &'a Call,

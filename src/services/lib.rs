@@ -141,6 +141,8 @@ mod purpose {
     pub const WEBHOOK_SECRETS: &str = "webhook-secret";
     /// The guest's name and address in the metadata of the bank's payments.
     pub const GUESTS_AT_BANK: &str = "guest-at-bank";
+    /// The keys and webhook secrets of hotels' own accounts at the bank.
+    pub const BANK_ACCOUNTS: &str = "bank-account";
     /// Names this store in the metadata of the bank's payments.
     pub const INSTALLATION: &str = "installation";
 }
@@ -286,6 +288,7 @@ pub fn site(
             api_url: if apis.bank.sandbox { String::new() } else { bank_url(apis).to_owned() },
             publishable_key: apis.publishable_key.clone(),
         },
+        key_vault: Arc::new(apis.bank_client()?),
         documents: Arc::new(ReservationDocuments {
             client: client.clone(),
             credentials: Arc::clone(credentials),
@@ -470,6 +473,7 @@ impl ApiDependencies {
     pub fn bank_client(&self) -> anyhow::Result<payments::Bank> {
         let bank = payments::Bank::new(self.bank.clone()).map_err(anyhow::Error::msg).context("the bank")?;
         let bank = bank.with_signals(self.bank_signals.clone());
+        let bank = bank.with_account_seal(self.key.stored_seal(purpose::BANK_ACCOUNTS));
         let name = self.key.fixed_mac(purpose::INSTALLATION).tag(&[]);
         Ok(bank.of_installation(&name, self.key.stored_seal(purpose::GUESTS_AT_BANK)))
     }

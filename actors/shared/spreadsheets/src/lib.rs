@@ -1,4 +1,4 @@
-//! Spreadsheets that hotels bring and take: the import and export of reservations, rooming lists, and reports. The REST API, the front desk and the command
+//! Spreadsheets that hotels bring and take: the import and export of reservations, rooming lists, reports and the journal. The REST API, the front desk and the command
 //! line share them.
 //!
 //! Invariant: a file with an error imports nothing.
@@ -9,6 +9,7 @@ pub mod bookings;
 pub mod export;
 mod formula;
 pub mod import;
+pub mod journal;
 pub mod register;
 pub mod report;
 pub mod rooming_list;

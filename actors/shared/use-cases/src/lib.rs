@@ -5,6 +5,7 @@
 
 pub mod accounts;
 pub mod booking;
+pub mod books;
 pub mod changes;
 pub mod confirmation;
 pub mod congestion;
@@ -12,3 +13,4 @@ pub mod find_booking;
 pub mod hotels;
 pub mod payments;
 pub mod photos;
+pub mod stripe_account;

@@ -1,0 +1,61 @@
+# The files of the journal.
+
+date = Datum
+entry = Buchungssatz
+kind = Art
+booking = Buchungsnummer
+account = Konto
+title = Kontobezeichnung
+number = Kontonummer
+rate = Steuersatz
+party = Firma oder Portal
+debit = Soll
+credit = Haben
+currency = Währung
+opening-balance = Anfangssaldo
+change = Veränderung
+closing-balance = Endsaldo
+
+kind-opening = Saldovortrag
+kind-charges = Leistungen
+kind-deposit-transfer = Umbuchung Anzahlung
+kind-payment = Zahlung
+kind-refund = Erstattung
+kind-dispute = Rückbuchung
+kind-commission = Provision
+kind-company-payment = Firmenzahlung
+kind-rounding = Rundung
+kind-cash-book = Kassenbuch
+
+account-revenue-rooms = Erlöse Logis
+account-revenue-meals = Erlöse Verpflegung
+account-revenue-extras = Zusatzleistung: { $name }
+account-revenue-other = Sonstige Erlöse
+account-revenue-fees = Gebühren
+account-revenue-service-charges = Servicegebühren
+account-tax-vat = Umsatzsteuer { $name }
+account-tax-sales = Verkaufssteuer: { $name }
+account-tax-tourist = Tourismusabgabe: { $name }
+account-deposits = Erhaltene Anzahlungen
+account-guests = Forderungen an Gäste
+account-companies = Forderungen an Firmen
+account-portals = Portale
+account-agents = Reisebüros
+account-commission = Provisionen
+account-cash = Kasse
+account-terminal = Kartenterminal
+account-bank = Bank
+account-card-clearing = Verrechnung Online-Zahlungen
+account-disputes = Rückbuchungen
+account-rounding = Rundungsdifferenzen
+account-opening = Saldenvorträge
+account-paid-outs = Barausgaben
+account-cash-in-transit = Geldtransit
+account-cash-differences = Kassendifferenzen
+
+unfit-fiscal-years = Ein DATEV-Stapel umfasst ein Wirtschaftsjahr, und dieses endet am { $last }. Wählen Sie einen Zeitraum bis dahin, oder laden Sie alle Dateien zusammen herunter.
+unfit-rows = Ein DATEV-Stapel hat höchstens { $max } Zeilen. Wählen Sie einen kürzeren Zeitraum, oder laden Sie alle Dateien zusammen herunter.
+unfit-no-closed-day = Ein DATEV-Stapel enthält nur abgeschlossene Tage, und dieser Zeitraum hat keinen. Wählen Sie einen anderen Zeitraum, oder warten Sie, bis sein erster Tag abgeschlossen ist.
+unfit-currency = DATEV nimmt Beträge mit zwei Nachkommastellen an, und { $currency } hat mehr. Verwenden Sie die CSV- oder die beancount-Datei.
+unfit-number = DATEV nimmt die Kontonummer { $number } nicht an: Sie muss aus höchstens { $digits } Ziffern bestehen. Ändern Sie sie in den Einstellungen.
+unfit-invoices = Ein Download enthält höchstens { $max } Rechnungen. Wählen Sie einen kürzeren Zeitraum.

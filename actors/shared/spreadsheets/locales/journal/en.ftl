@@ -1,0 +1,61 @@
+# The files of the journal.
+
+date = Date
+entry = Entry
+kind = Kind
+booking = Booking
+account = Account
+title = Account name
+number = Account number
+rate = Tax rate
+party = Company or portal
+debit = Debit
+credit = Credit
+currency = Currency
+opening-balance = Opening balance
+change = Change
+closing-balance = Closing balance
+
+kind-opening = Opening entry
+kind-charges = Charges
+kind-deposit-transfer = Deposit transfer
+kind-payment = Payment
+kind-refund = Refund
+kind-dispute = Dispute
+kind-commission = Commission
+kind-company-payment = Company payment
+kind-rounding = Rounding
+kind-cash-book = Cash book
+
+account-revenue-rooms = Room revenue
+account-revenue-meals = Meal revenue
+account-revenue-extras = Extra: { $name }
+account-revenue-other = Other revenue
+account-revenue-fees = Fees
+account-revenue-service-charges = Service charges
+account-tax-vat = VAT { $name }
+account-tax-sales = Sales tax: { $name }
+account-tax-tourist = Tourist tax: { $name }
+account-deposits = Deposits
+account-guests = Guests
+account-companies = Companies
+account-portals = Portals
+account-agents = Travel agents
+account-commission = Commission
+account-cash = Cash
+account-terminal = Card terminal
+account-bank = Bank
+account-card-clearing = Card clearing
+account-disputes = Disputes
+account-rounding = Rounding
+account-opening = Opening balances
+account-paid-outs = Cash expenses
+account-cash-in-transit = Cash in transit
+account-cash-differences = Cash differences
+
+unfit-fiscal-years = A DATEV batch has one fiscal year, and this one ends on { $last }. Choose a period that ends then, or download all files together.
+unfit-rows = A DATEV batch has at most { $max } rows. Choose a shorter period, or download all files together.
+unfit-no-closed-day = A DATEV batch has only closed days, and this period has none. Choose another period, or wait until its first day is closed.
+unfit-currency = DATEV takes amounts with two decimals, and { $currency } has more. Use the CSV or the beancount file.
+unfit-number = DATEV does not take the account number { $number }: it must consist of at most { $digits } digits. Change it in the settings.
+unfit-invoices = One download has at most { $max } invoices. Choose a shorter period.

@@ -1,0 +1,171 @@
+//! One ZIP archive for a period: the journal in each format, the trial balance, and the invoices and credit notes.
+
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::io;
+use std::sync::Arc;
+
+use contracts::reservations::{
+    BooksFilter, GetInvoice, Invoice, InvoiceDocument, InvoiceStatus, ListInvoices, Nights, Refusal,
+};
+use domain::Date;
+use futures::future::BoxFuture;
+use group::{Call, Client, Failure};
+use protocol::{Timestamp, codec};
+use spreadsheets::journal::{Batch, Unfit};
+
+use super::output::{self, Output};
+use super::source::{Pages, Source, failed};
+use super::zip::Zip;
+use super::{Download, Rejected, Wanted};
+
+/// Each has two files, and is kept in memory until its PDF is written.
+const INVOICES_MAX: u64 = 20_000;
+const PAGE_INVOICES: u32 = 100;
+/// A DATEV batch with more rows ends with its day, which leaves room for the rest of that day.
+const FULL_BATCH_ROWS: usize = Batch::ROWS_MAX * 4 / 5;
+
+/// Writes the files of invoices, which only `reservations` can.
+pub trait InvoiceFiles: Send + Sync {
+    /// Without an extension.
+    fn name(&self, invoice: &Invoice) -> String;
+    /// `None` for a document that has none.
+    fn xml(&self, invoice: &Invoice) -> Option<String>;
+    /// It needs no token of the user.
+    fn pdf<'a>(&'a self, document: &'a InvoiceDocument) -> BoxFuture<'a, io::Result<Vec<u8>>>;
+}
+
+/// The archive. The journal is that of the closed days, and the invoices are all that were issued in the period.
+///
+/// # Errors
+/// If the caller may not read the books, or the period has too many invoices.
+pub async fn archive(
+    client: &Client,
+    call: &Call,
+    wanted: Wanted,
+    invoices: Arc<dyn InvoiceFiles>,
+    with_pdfs: bool,
+) -> Result<Download, Rejected> {
+    let mut source = Source::open(client, call, wanted).await?;
+    let earlier = issued_until(&source, wanted.days.from.plus_days(-1)).await?;
+    if issued_until(&source, wanted.days.to).await?.saturating_sub(earlier) > INVOICES_MAX {
+        return Err(Rejected::Unfit(Unfit::Invoices(INVOICES_MAX)));
+    }
+    let name = source.files.name("books", "zip");
+    let (mut output, receiver) = Output::new(Some(Zip::new(source.files.books.open_day)));
+    let task = tokio::spawn(async move {
+        write_journal(&mut source, &mut output).await?;
+        match source.files.check_datev() {
+            Ok(()) => write_batches(&mut source, &mut output).await?,
+            Err(unfit) => output.file("DATEV.txt", unfit.words(wanted.locale).as_bytes()).await?,
+        }
+        write_invoices(&source, &mut output, wanted.days, &*invoices, with_pdfs).await?;
+        output.finish().await
+    });
+    Ok(Download { name, media_type: "application/zip", body: output::body(receiver, task) })
+}
+
+async fn write_journal(source: &mut Source, output: &mut Output) -> io::Result<()> {
+    output.begin(&source.files.name("journal", "csv"))?;
+    source.write_csv(output).await?;
+    output.begin(&source.files.name("journal", "beancount"))?;
+    source.write_beancount(output).await?;
+    let (opening, closing) = source.balances().await?;
+    let table = source.files.trial_balance(&opening, &closing);
+    output.file(&source.files.name("trial-balance", "csv"), &table).await
+}
+
+/// One DATEV batch for each fiscal year, or several if it has many rows.
+async fn write_batches(source: &mut Source, output: &mut Output) -> io::Result<()> {
+    let (Nights { mut from, to: last }, now) = (source.files.days, Timestamp::wall_clock());
+    loop {
+        let to = last.min(source.files.fiscal_year(from).to);
+        let (mut batch, mut pages) = (Batch::default(), Pages::of(Nights { from, to }));
+        while let Some(entries) = source.next(&mut pages).await.map_err(failed)? {
+            for entry in &entries {
+                if batch.rows > FULL_BATCH_ROWS && batch.last_day < Some(entry.date) {
+                    let days = Nights { from, to: entry.date.plus_days(-1) };
+                    let (name, bytes) = source.files.datev_file(std::mem::take(&mut batch), days, now);
+                    output.file(&name, &bytes).await?;
+                    from = entry.date;
+                }
+                source.files.add_to_batch(&mut batch, entry);
+            }
+        }
+        let (name, bytes) = source.files.datev_file(batch, Nights { from, to }, now);
+        output.file(&name, &bytes).await?;
+        if to == last {
+            return Ok(());
+        }
+        from = to.plus_days(1);
+    }
+}
+
+/// The PDFs come last, after all queries: they can take longer than the user's token lasts.
+async fn write_invoices(
+    source: &Source,
+    output: &mut Output,
+    days: Nights,
+    files: &dyn InvoiceFiles,
+    with_pdfs: bool,
+) -> io::Result<()> {
+    let path = |invoice: &Invoice, extension: &str| {
+        let is_apart = invoice.content.is_test && !source.files.books.is_test;
+        format!("{}invoices/{}.{extension}", if is_apart { "test-" } else { "" }, files.name(invoice))
+    };
+    let (mut kept, mut letterheads, mut before) = (Vec::new(), BTreeMap::new(), None);
+    loop {
+        let page = list(source, Some(days.from), days.to, before, PAGE_INVOICES).await.map_err(failed)?;
+        let Some(last) = page.last() else { break };
+        before = Some(last.invoice.content.sequence);
+        for status in &page {
+            let invoice = &status.invoice;
+            if let Some(xml) = files.xml(invoice) {
+                output.file(&path(invoice, "xml"), xml.as_bytes()).await?;
+            }
+            if with_pdfs {
+                if let Entry::Vacant(free) = letterheads.entry(invoice.content.letterhead) {
+                    let request = GetInvoice { invoice: invoice.content.id };
+                    free.insert(
+                        source.client.call(&source.call(), request).await.map_err(failed)?.letterhead,
+                    );
+                }
+                // Encoded, it takes a fraction of the memory.
+                kept.push(codec::encode(status));
+            }
+        }
+    }
+    while let Some(bytes) = kept.pop() {
+        let status: InvoiceStatus = codec::decode(&bytes).map_err(|_| io::ErrorKind::InvalidData)?;
+        let letterhead = letterheads.get(&status.invoice.content.letterhead).cloned().unwrap_or_default();
+        let document = InvoiceDocument { status, letterhead };
+        let pdf = files.pdf(&document).await?;
+        output.file(&path(&document.status.invoice, "pdf"), &pdf).await?;
+    }
+    Ok(())
+}
+
+/// The number of documents that the hotel has issued until the end of a day.
+async fn issued_until(source: &Source, date: Date) -> Result<u64, Failure<Refusal>> {
+    Ok(list(source, None, date, None, 1).await?.first().map_or(0, |last| last.invoice.content.sequence))
+}
+
+/// The newest first.
+async fn list(
+    source: &Source,
+    from: Option<Date>,
+    to: Date,
+    before: Option<u64>,
+    limit: u32,
+) -> Result<Vec<InvoiceStatus>, Failure<Refusal>> {
+    let filter = BooksFilter { from, to: Some(to), updated_since: None };
+    let request = ListInvoices {
+        hotel: source.hotel,
+        before,
+        only_open: false,
+        limit,
+        filter,
+        before_updated_at: None,
+    };
+    source.client.call(&source.call(), request).await
+}

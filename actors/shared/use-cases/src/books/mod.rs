@@ -1,0 +1,112 @@
+//! The files for the accountant: the journal of a period in each format, and one archive with all of them and the invoices.
+//!
+//! A file has the closed days of its period, which never change, so it is read page by page while it is sent. Everything that can be
+//! refused is checked before the first byte. A later failure ends the stream with an error, so that no part is taken for the whole.
+
+mod archive;
+mod output;
+mod source;
+mod zip;
+
+use std::io;
+
+use contracts::reservations::{Nights, Refusal};
+use domain::HotelId;
+use futures::StreamExt;
+use futures::stream::{self, BoxStream};
+use group::{Call, Client, Failure};
+use language::Locale;
+use protocol::Timestamp;
+use spreadsheets::journal::{Batch, Unfit};
+
+pub use self::archive::{InvoiceFiles, archive};
+use self::output::Output;
+use self::source::{Pages, Source};
+
+/// The books that a user asks for.
+#[derive(Debug, Clone, Copy)]
+pub struct Wanted {
+    pub hotel: HotelId,
+    pub days: Nights,
+    /// The language of tables.
+    pub locale: Locale,
+}
+
+/// A format of the journal.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Format {
+    Csv,
+    Beancount,
+    Datev,
+}
+
+/// A file that is written while it is read.
+pub struct Download {
+    /// Only ASCII letters, digits and `-_.`.
+    pub name: String,
+    pub media_type: &'static str,
+    pub body: BoxStream<'static, io::Result<Vec<u8>>>,
+}
+
+/// Why there is no file.
+#[derive(Debug)]
+pub enum Rejected {
+    /// The user can change the period or the settings: see [`Unfit::words`].
+    Unfit(Unfit),
+    Failed(Failure<Refusal>),
+}
+
+impl From<Failure<Refusal>> for Rejected {
+    fn from(failure: Failure<Refusal>) -> Self {
+        Self::Failed(failure)
+    }
+}
+
+/// The journal as one file.
+///
+/// # Errors
+/// If the caller may not read the books, or they do not fit one DATEV batch.
+pub async fn journal(
+    client: &Client,
+    call: &Call,
+    wanted: Wanted,
+    format: Format,
+) -> Result<Download, Rejected> {
+    let mut source = Source::open(client, call, wanted).await?;
+    let (extension, media_type) = match format {
+        Format::Csv => ("csv", "text/csv; charset=utf-8"),
+        Format::Beancount => ("beancount", "text/plain; charset=utf-8"),
+        Format::Datev => return datev(source).await,
+    };
+    let (name, (mut output, receiver)) = (source.files.name("journal", extension), Output::new(None));
+    let task = tokio::spawn(async move {
+        if format == Format::Csv {
+            source.write_csv(&mut output).await
+        } else {
+            source.write_beancount(&mut output).await
+        }
+    });
+    Ok(Download { name, media_type, body: output::body(receiver, task) })
+}
+
+/// The size of a batch is limited, and is known only at its end. So it is written before it is sent.
+async fn datev(mut source: Source) -> Result<Download, Rejected> {
+    source.files.check_datev().map_err(Rejected::Unfit)?;
+    let days = source.files.days;
+    let last = source.files.fiscal_year(days.from).to;
+    if days.to > last {
+        return Err(Rejected::Unfit(Unfit::FiscalYears(last)));
+    }
+    let (mut batch, mut pages) = (Batch::default(), Pages::of(days));
+    while let Some(entries) = source.next(&mut pages).await? {
+        for entry in &entries {
+            source.files.add_to_batch(&mut batch, entry);
+        }
+        if batch.rows > Batch::ROWS_MAX {
+            return Err(Rejected::Unfit(Unfit::Rows));
+        }
+    }
+    let (name, bytes) = source.files.datev_file(batch, days, Timestamp::wall_clock());
+    let parts: Vec<_> = bytes.chunks(output::PART_BYTES_MAX).map(|part| Ok(part.to_vec())).collect();
+    Ok(Download { name, media_type: "text/csv; charset=windows-1252", body: stream::iter(parts).boxed() })
+}

@@ -1,0 +1,105 @@
+//! Reads the books of a period in short queries, between which bookings go on.
+
+use std::io;
+use std::time::Duration;
+
+use contracts::reservations::{
+    GetBalances, GetJournal, GetManagedHotel, JournalEntry, JournalPosition, JournalPosting, ListCompanies,
+    Nights, Refusal,
+};
+use domain::{Date, HotelId};
+use group::{Call, Client, Failure};
+use spreadsheets::journal::Files;
+
+use super::Wanted;
+use super::output::Output;
+
+const PAGE_ENTRIES: u32 = 1_000;
+/// For each query. The download as a whole can take longer than the deadline of its request.
+const TIMEOUT: Duration = Duration::from_secs(20);
+
+pub(super) struct Source {
+    pub client: Client,
+    pub hotel: HotelId,
+    pub files: Files,
+    call: Call,
+}
+
+/// A place in the journal of a period.
+pub(super) struct Pages {
+    days: Nights,
+    after: Option<JournalPosition>,
+    is_done: bool,
+}
+
+impl Pages {
+    pub const fn of(days: Nights) -> Self {
+        Self { days, after: None, is_done: false }
+    }
+}
+
+impl Source {
+    pub async fn open(client: &Client, call: &Call, wanted: Wanted) -> Result<Self, Failure<Refusal>> {
+        let Wanted { hotel, days, locale } = wanted;
+        let first = GetJournal { hotel, days, with_open_day: false, after: None, limit: 1 };
+        let books = client.call(call, first).await?.books;
+        let settings = client.call(call, GetManagedHotel { hotel }).await?.hotel;
+        let companies = client.call(call, ListCompanies { hotel }).await?;
+        let names = companies.into_iter().map(|company| (company.id, company.details.name)).collect();
+        let files = Files::new(settings, books, days, names, locale);
+        Ok(Self { client: client.clone(), hotel, files, call: call.clone() })
+    }
+
+    /// The user's call, with a new deadline.
+    pub fn call(&self) -> Call {
+        Call { deadline: tokio::time::Instant::now() + TIMEOUT, ..self.call.clone() }
+    }
+
+    /// The next entries; `None` after the last.
+    pub async fn next(&self, pages: &mut Pages) -> Result<Option<Vec<JournalEntry>>, Failure<Refusal>> {
+        let Pages { days, after, is_done } = *pages;
+        if is_done {
+            return Ok(None);
+        }
+        let request =
+            GetJournal { hotel: self.hotel, days, with_open_day: false, after, limit: PAGE_ENTRIES };
+        let page = self.client.call(&self.call(), request).await?;
+        (pages.after, pages.is_done) = (page.next, page.next.is_none());
+        Ok(Some(page.items))
+    }
+
+    pub async fn write_csv(&mut self, output: &mut Output) -> io::Result<()> {
+        output.write(&self.files.csv_head()).await?;
+        let mut pages = Pages::of(self.files.days);
+        while let Some(entries) = self.next(&mut pages).await.map_err(failed)? {
+            output.write(&self.files.csv_rows(&entries)).await?;
+        }
+        Ok(())
+    }
+
+    pub async fn write_beancount(&mut self, output: &mut Output) -> io::Result<()> {
+        let (opening, closing) = self.balances().await?;
+        output.write(self.files.beancount_head(&opening).as_bytes()).await?;
+        let mut pages = Pages::of(self.files.days);
+        while let Some(entries) = self.next(&mut pages).await.map_err(failed)? {
+            output.write(self.files.beancount_entries(&entries).as_bytes()).await?;
+        }
+        output.write(self.files.beancount_end(&closing).as_bytes()).await
+    }
+
+    /// The trial balances before the first day and after the last.
+    pub async fn balances(&self) -> io::Result<(Vec<JournalPosting>, Vec<JournalPosting>)> {
+        let Nights { from, to } = self.files.days;
+        Ok((self.balances_after(from.plus_days(-1)).await?, self.balances_after(to).await?))
+    }
+
+    async fn balances_after(&self, date: Date) -> io::Result<Vec<JournalPosting>> {
+        let request = GetBalances { hotel: self.hotel, date, ledger: None, after: None, limit: 1 };
+        Ok(self.client.call(&self.call(), request).await.map_err(failed)?.accounts)
+    }
+}
+
+/// The failure of a query, once the download has begun.
+pub(super) fn failed(failure: Failure<Refusal>) -> io::Error {
+    io::Error::other(failure.to_string())
+}
