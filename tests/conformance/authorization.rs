@@ -48,6 +48,7 @@ const OPEN: &[&str] = &[
     "listJsonWebKeys",
     // Authenticated by the bank's signature.
     "receiveBankEvent",
+    "receiveAccountEvent",
     // Authorized by the secret link in a mail; without it the response is 404 or 401, see below.
     "getReservation",
     "getConfirmation",

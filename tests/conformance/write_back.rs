@@ -12,13 +12,15 @@ use crate::conformance::documents::documents;
 use crate::journeys::sign_in::register;
 
 /// Writes that do not change the resource that is read.
-const OTHER_WRITES: [&str; 3] = [
+const OTHER_WRITES: [&str; 4] = [
     // It delivers a portal's own record, in the portal's revisions.
     "putChannelReservation",
     // A review is written once.
     "reviewStay",
     // It has only a list, and no member for `CHANGED`. The tests of `reservations` write it back.
     "setRegistration",
+    // It takes secrets, which are never read.
+    "setStripeAccount",
 ];
 
 /// The member that is changed: the first of these that a resource has and its write accepts.

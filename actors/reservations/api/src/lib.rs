@@ -3,6 +3,8 @@
 //! It is a crate of its own because most of its code describes schemas, and need not be optimised like the state machine.
 
 mod blocks;
+mod books;
+mod cash_book;
 mod companies;
 mod front_desk;
 mod money;
@@ -35,6 +37,7 @@ use self::reservation::response::ReservationResponse;
 use reservations::documents::booking_links::BookingLinks;
 use reservations::documents::hotel_time;
 
+pub use books::InvoiceWriter;
 pub use offers::fast_path::{LIST_OFFERS, fast_path};
 pub use problems::ALL as PROBLEMS;
 pub use transfer::export::{IMPORT_BYTES_MAX, IMPORT_PATHS};
@@ -117,8 +120,13 @@ enum Tag {
     Invoices,
     /// Firms, travel agents and tour operators with their accounts, for staff
     Companies,
+    /// The cash in the drawer and the takings of a day, for staff
+    #[oai(rename = "Cash book")]
+    CashBook,
     /// Reports and the night audit, for staff
     Reports,
+    /// The journal, its balances, and the files for the accountant
+    Books,
     /// All data of a property, to keep or to move to another server
     Exports,
     /// Test clocks, for simulating the passage of time
@@ -174,6 +182,7 @@ pub fn api(
             companies::accounts::Api(shared.clone()),
             front_desk::guests::Api(shared.clone()),
             front_desk::notes::Api(shared.clone()),
+            cash_book::Api(shared.clone()),
         ),
         (
             transfer::external::Api(shared.clone()),
@@ -185,6 +194,8 @@ pub fn api(
             rooms::operations::Api(shared.clone()),
             rooms::tape_chart::Api(shared.clone()),
             blocks::Api(shared.clone()),
+            books::journal::Api(shared.clone()),
+            books::balances::Api(shared.clone()),
             reports::Api(shared.clone()),
         ),
         test_clocks::Api(shared),
@@ -287,6 +298,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::NoSuchFeed
         | Refusal::NoSuchGuest
         | Refusal::NoSuchBlock
+        | Refusal::Cash(contracts::reservations::CashRefusal::NoSuchEntry)
         | Refusal::NoSuchChange => of(&problem_types::NOT_FOUND),
         Refusal::Invalid(_)
         | Refusal::InvalidItem { .. }
@@ -296,6 +308,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::BeyondHorizon { .. }
         | Refusal::NothingChanges
         | Refusal::SameGuest
+        | Refusal::Cash(_)
         | Refusal::TooManyToMerge { .. }
         | Refusal::NotPayable(NotPayable::WrongAmount { .. } | NotPayable::BeyondBankLimits { .. }) => {
             of(&problem_types::UNPROCESSABLE)
@@ -303,7 +316,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         Refusal::SoldOut { night } => of(&problems::SOLD_OUT).with("night", &night.to_string()),
         Refusal::StopSell { night } => of(&problems::STOP_SELL).with("night", &night.to_string()),
         Refusal::RoomTaken { night } => of(&problems::ROOM_TAKEN).with("night", &night.to_string()),
-        Refusal::NothingToInvoice | Refusal::NoTaxNumber | Refusal::IsCreditNote => {
+        Refusal::NothingToInvoice | Refusal::InvoicesDisabled | Refusal::IsCreditNote => {
             of(&problems::NOT_INVOICEABLE)
         }
         Refusal::LineReferenceTaken { .. } => of(&problems::LINE_REFERENCE_TAKEN),

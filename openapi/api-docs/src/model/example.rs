@@ -55,6 +55,7 @@ pub(super) fn request(url: &str, (method, path): (&str, &str), operation: &Value
     match answer {
         "text/event-stream" => options.push("-N -H 'Accept: text/event-stream'".to_owned()),
         "application/pdf" => options.push(format!("-o {}", file_name(path, "pdf"))),
+        "application/zip" => options.push(format!("-o {}", file_name(path, "zip"))),
         "text/calendar" => options.push(format!("-o {}", file_name(path, "ics"))),
         _ => {}
     }

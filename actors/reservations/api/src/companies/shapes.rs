@@ -160,7 +160,7 @@ pub(super) struct CompanyCommission {
     to: edge::Date,
     /// The number of room nights.
     room_night_count: u32,
-    /// Their price without taxes, and before discounts on the folio.
+    /// Their price without meals and taxes, and after discounts.
     room_revenue: Balance,
     /// The sum of the commission of all reservations.
     commission: Balance,
@@ -175,11 +175,11 @@ struct ReservationCommission {
     reservation_id: String,
     /// The number of room nights.
     room_night_count: u32,
-    /// Their price without taxes.
+    /// Their price without meals and taxes, and after discounts.
     room_revenue: Balance,
     /// The rate that the reservation has stored.
     commission_percent: f64,
-    /// Rounded once.
+    /// Rounded so that the periods of a reservation add up to its commission in the journal.
     commission: Balance,
 }
 

@@ -378,7 +378,7 @@ fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<HistoryEntry> {
     // The copy of a line that has moved has the author of the first posting.
     let lines =
         reservation.folio.lines.into_iter().filter(|line| line.moved_from.is_none() || line.is_moved_away());
-    let lines = lines.filter(|line| line.by.is_some()).map(|line| HistoryEntry {
+    let lines = lines.filter(|line| line.by.is_some() && line.replaces.is_none()).map(|line| HistoryEntry {
         at: line.posted_at.into(),
         what: if line.is_moved_away() { "line_moved" } else { "line_posted" }.to_owned(),
         text: Some(guest_texts::folio_text(guest_texts::Locale::DEFAULT, &line.item, line.amount)),

@@ -100,6 +100,7 @@ mod tests {
                 }),
                 taxes: vec![Tax {
                     name: "VAT".into(),
+                    kind: domain::TaxKind::ServiceCharge.into(),
                     amount: 1_000,
                     included: false,
                     percent: optional.then_some(9.975),

@@ -1,0 +1,144 @@
+//! Operations on the balances of the books: the trial balance and the ledgers.
+
+use api_types::{Balance, scope};
+use contracts::reservations::{self, Balances, GetBalances, LedgerAccount};
+use domain::{Date, ReservationId};
+use edge::{ApiError, Cursor, Json, Limit, Page, SignedIn};
+use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
+
+use super::JournalPosting;
+use crate::{Shared, Tag};
+
+pub(crate) struct Api(pub Shared);
+
+/// The balances of all accounts at the end of a day. They add up to zero.
+#[derive(Debug, Object)]
+struct TrialBalance {
+    /// The requested day, or the open day if that is earlier.
+    date: edge::Date,
+    /// Whether that day is still open. Its balances can then change.
+    preview: bool,
+    /// The currency of the amounts (ISO 4217).
+    currency: String,
+    /// An account has one for each rate, company and portal. Balances of 0 are left out.
+    accounts: Vec<JournalPosting>,
+}
+
+/// The balance of a reservation, a company or a portal.
+#[derive(Debug, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct LedgerBalance {
+    /// In the ledgers `deposits` and `guests`.
+    reservation_id: Option<String>,
+    /// In the ledgers `companies` and `agents`.
+    company_id: Option<String>,
+    /// The present name of that company.
+    company_name: Option<String>,
+    /// In the ledger `portals`: the name of the portal.
+    portal: Option<String>,
+    /// Positive if it is owed to the property. A deposit is negative.
+    balance: Balance,
+    /// Its parts. A deposit has one for each rate of VAT.
+    accounts: Vec<JournalPosting>,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Books")]
+impl Api {
+    /// Get the trial balance
+    ///
+    /// The balances since the first day of the books. Those of `deposits` are the prepayments by their rate of VAT.
+    #[oai(path = "/properties/:hotel_id/trial-balance", method = "get", operation_id = "getTrialBalance")]
+    async fn trial_balance(
+        &self,
+        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The day at whose end the balances are taken; by default the open day so far
+        date: Parameter<Option<edge::Date>>,
+    ) -> Result<Json<TrialBalance>, ApiError> {
+        let (hotel, date, call) = (api_types::id_in_path(&hotel_id)?, day(date.0), caller.call());
+        let request = GetBalances { hotel, date, ledger: None, after: None, limit: 1 };
+        let Balances { books, accounts, .. } = self.0.call(&call, request).await?;
+        let settings = self.0.hotel(&call, hotel).await?.accounting;
+        Ok(Json(TrialBalance {
+            date: api_types::date(date.min(books.open_day)),
+            preview: date >= books.open_day,
+            currency: books.currency.to_string(),
+            accounts: JournalPosting::all(&accounts, &settings),
+        }))
+    }
+
+    /// List the balances of a ledger
+    ///
+    /// A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
+    #[oai(
+        path = "/properties/:hotel_id/ledgers/:ledger",
+        method = "get",
+        operation_id = "listLedgerBalances"
+    )]
+    async fn ledger(
+        &self,
+        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// `deposits`, `guests`, `companies`, `portals` or `agents`
+        ledger: Path<String>,
+        /// The day at whose end the balances are taken; by default the open day so far
+        date: Parameter<Option<edge::Date>>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<LedgerBalance>>, ApiError> {
+        let (hotel, date, call) = (api_types::id_in_path(&hotel_id)?, day(date.0), caller.call());
+        let (name, limit) = (ledger.0.as_str(), limit.0.get());
+        let ledger = match name {
+            "deposits" => Some(LedgerAccount::Deposits),
+            "guests" => Some(LedgerAccount::Guests),
+            "companies" | "portals" | "agents" => None,
+            _ => {
+                return Err(ApiError::not_found(
+                    "The ledgers are deposits, guests, companies, portals and agents.",
+                ));
+            }
+        };
+        // A position is the last reservation of a page, or else its last account.
+        let (cursors, list) = (self.0.cursors.of(&caller), ("listLedgerBalances", hotel, name, date));
+        let position = cursors.decode::<(Option<ReservationId>, Option<LedgerAccount>)>(&list, cursor.0)?;
+        let (after, after_account) = position.unwrap_or_default();
+        let request = GetBalances { hotel, date, ledger: ledger.clone(), after, limit: limit as u32 };
+        let found = self.0.call(&call, request).await?;
+        let settings = self.0.hotel(&call, hotel).await?.accounting;
+        let item = |reservation: Option<ReservationId>, parts: &[reservations::JournalPosting]| {
+            let accounts = JournalPosting::all(parts, &settings);
+            let (company_id, portal) = accounts
+                .first()
+                .map(|first| (first.company_id.clone(), first.portal.clone()))
+                .unwrap_or_default();
+            let company = found.companies.iter().find(|(id, _)| Some(id.to_string()) == company_id);
+            let sum = parts.iter().fold(0_i64, |sum, part| sum.wrapping_add(part.amount));
+            LedgerBalance {
+                reservation_id: reservation.map(|id| id.to_string()),
+                company_name: company.map(|(_, name)| name.clone()),
+                company_id,
+                portal,
+                balance: Balance::new(sum, found.books.currency),
+                accounts,
+            }
+        };
+        let (items, next) = if ledger.is_some() {
+            let items: Vec<_> = found.ledger.iter().map(|(id, parts)| item(Some(*id), parts)).collect();
+            (items, found.next.map(|last| (Some(last), None)))
+        } else {
+            let mut rest = found.accounts.clone();
+            rest.retain(|one| one.account_name() == name && Some(&one.account) > after_account.as_ref());
+            let next = (rest.len() > limit).then(|| (None, Some(rest[limit - 1].account.clone())));
+            (rest.chunks(1).take(limit).map(|parts| item(None, parts)).collect(), next)
+        };
+        Ok(Json(Page::new(items, next.map(|next| cursors.encode(&list, &next)))))
+    }
+}
+
+/// Any day after the open one stands for that.
+fn day(date: Option<edge::Date>) -> Date {
+    date.map_or(Date(i32::MAX), api_types::contract_date)
+}

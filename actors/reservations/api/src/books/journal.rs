@@ -1,0 +1,223 @@
+//! Operations on the journal and its closed days.
+
+use std::sync::Arc;
+
+use api_types::scope;
+use contracts::reservations::{DaySeal, GetJournal, ListClosedDays, Nights};
+use data_encoding::HEXLOWER;
+use domain::Date;
+use edge::{ApiError, Cursor, Json, Page, SignedIn};
+use language::Locale;
+use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Enum, Object, OpenApi};
+use spreadsheets::journal::entry_id;
+use use_cases::books::{self, Format, Wanted};
+
+use super::files::{Archive, JsonOrFile, api_error};
+use super::{InvoiceWriter, JournalPosting};
+use crate::{Shared, Tag};
+
+/// The entries of a page without a `limit`.
+const PAGE_ENTRIES: u32 = 1_000;
+/// The closed days that are listed without a `from`.
+const RECENT_DAYS: i32 = 31;
+
+pub(crate) struct Api(pub Shared);
+
+/// An entry of the journal. Its postings add up to zero.
+#[derive(Debug, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct JournalEntry {
+    /// It is the same in each response and file.
+    id: String,
+    /// The business day.
+    date: edge::Date,
+    /// The reason for it. The guide Books explains each.
+    kind: String,
+    /// The reservation that it comes from.
+    reservation_id: Option<String>,
+    /// The currency of its amounts (ISO 4217).
+    currency: String,
+    /// The debits, and then the credits.
+    postings: Vec<JournalPosting>,
+    /// Present and true if its day is still open. It can then change or vanish.
+    preview: Option<bool>,
+}
+
+/// A file format of the journal.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case", remote = "Format")]
+enum JournalFormat {
+    Csv,
+    Beancount,
+    Datev,
+}
+
+/// The state of a property's books.
+#[derive(Debug, Object)]
+struct Books {
+    /// The currency of all their amounts (ISO 4217).
+    currency: String,
+    /// The day on which they begin.
+    first_day: edge::Date,
+    /// The first day that is not closed.
+    open_day: edge::Date,
+    /// Whether the server's bank is one for tests. Going live then starts new books.
+    test: bool,
+    /// Those of the requested period, by date.
+    closed_days: Vec<ClosedDay>,
+}
+
+/// A day whose entries never change.
+#[derive(Debug, Object)]
+struct ClosedDay {
+    /// The business day.
+    date: edge::Date,
+    /// The number of its entries.
+    entry_count: u32,
+    /// SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+    hash: String,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Books")]
+impl Api {
+    /// List the entries of the journal
+    ///
+    /// Those of the closed days of a period, by date. They never change. With `format`, the response is one file with all of them
+    /// instead of a page. A DATEV batch has one fiscal year and 99,999 rows at most.
+    #[oai(path = "/properties/:hotel_id/journal", method = "get", operation_id = "listJournalEntries")]
+    #[allow(clippy::too_many_arguments)] // One argument for each parameter.
+    async fn list(
+        &self,
+        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The first day
+        from: Parameter<edge::Date>,
+        /// The last day, included
+        to: Parameter<edge::Date>,
+        /// Also the entries that the open day has so far. Not with `format`
+        #[oai(default)]
+        preview: Parameter<bool>,
+        /// The format of a file. SDKs read only pages; they get the files in the archive
+        format: Parameter<Option<JournalFormat>>,
+        /// The language of a CSV file: English or German
+        #[oai(name = "Accept-Language", validator(max_length = 8192))]
+        accept_language: Header<Option<String>>,
+        /// The maximum number of items of the page; 1,000 by default
+        #[oai(validator(minimum(value = "1"), maximum(value = "5000")))]
+        limit: Parameter<Option<u32>>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<JsonOrFile<Page<JournalEntry>>, ApiError> {
+        let (wanted, call) = (wanted(&hotel_id, from.0, to.0, accept_language.0.as_deref())?, caller.call());
+        if let Some(format) = format.0 {
+            if preview.0 {
+                return Err(ApiError::unprocessable("/preview", "files have only closed days"));
+            }
+            let file = books::journal(&self.0.client, &call, wanted, format.into()).await;
+            return file.map(JsonOrFile::File).map_err(api_error);
+        }
+        let Wanted { hotel, days, .. } = wanted;
+        let (cursors, list) = (self.0.cursors.of(&caller), ("listJournalEntries", hotel, days, preview.0));
+        let (after, limit) = (cursors.decode(&list, cursor.0)?, limit.0.unwrap_or(PAGE_ENTRIES));
+        let page =
+            self.0.call(&call, GetJournal { hotel, days, with_open_day: preview.0, after, limit }).await?;
+        let settings = self.0.hotel(&call, hotel).await?.accounting;
+        let items = page.items.iter().map(|entry| JournalEntry {
+            id: entry_id(hotel, entry),
+            date: api_types::date(entry.date),
+            kind: entry.kind().to_owned(),
+            reservation_id: entry.origin.reservation().map(|id| id.to_string()),
+            currency: page.books.currency.to_string(),
+            postings: JournalPosting::all(&entry.postings, &settings),
+            preview: (entry.date >= page.books.open_day).then_some(true),
+        });
+        Ok(JsonOrFile::Json(Page::new(items.collect(), page.next.map(|next| cursors.encode(&list, &next)))))
+    }
+
+    /// Get the state of the books
+    ///
+    /// The open day, and the closed days of a period of at most 732 days with their hashes. `auberge check` verifies these.
+    #[oai(path = "/properties/:hotel_id/books", method = "get", operation_id = "getBooks")]
+    async fn books(
+        &self,
+        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The first of the closed days; by default 30 days before `to`
+        from: Parameter<Option<edge::Date>>,
+        /// The last of the closed days; by default the last that is closed
+        to: Parameter<Option<edge::Date>>,
+    ) -> Result<Json<Books>, ApiError> {
+        let (hotel, call) = (api_types::id_in_path(&hotel_id)?, caller.call());
+        let from = from.0.map(api_types::contract_date);
+        let to = match to.0 {
+            Some(to) => api_types::contract_date(to),
+            None => {
+                let any = ListClosedDays { hotel, days: Nights { from: Date(0), to: Date(0) } };
+                let last = self.0.call(&call, any).await?.books.open_day.plus_days(-1);
+                last.max(from.unwrap_or(last))
+            }
+        };
+        let days = Nights { from: from.unwrap_or(to.plus_days(1 - RECENT_DAYS)), to };
+        let found = self.0.call(&call, ListClosedDays { hotel, days }).await?;
+        let day = |seal: &DaySeal| ClosedDay {
+            date: api_types::date(seal.date),
+            entry_count: seal.entries,
+            hash: HEXLOWER.encode(&seal.hash),
+        };
+        Ok(Json(Books {
+            currency: found.books.currency.to_string(),
+            first_day: api_types::date(found.books.first_day),
+            open_day: api_types::date(found.books.open_day),
+            test: found.books.is_test,
+            closed_days: found.items.iter().map(day).collect(),
+        }))
+    }
+
+    /// Get the books of a period as an archive
+    ///
+    /// A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the trial balance, and
+    /// the invoices and credit notes that were issued in the period, at most 20,000. It is sent while it is written; after a failure,
+    /// the connection ends early.
+    #[oai(path = "/properties/:hotel_id/books.zip", method = "get", operation_id = "getBooksArchive")]
+    async fn archive(
+        &self,
+        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The first day
+        from: Parameter<edge::Date>,
+        /// The last day, included
+        to: Parameter<edge::Date>,
+        /// Leaves out the PDFs of invoices, which take most of the time
+        #[oai(default)]
+        without_pdfs: Parameter<bool>,
+        /// The language of the CSV files: English or German
+        #[oai(name = "Accept-Language", validator(max_length = 8192))]
+        accept_language: Header<Option<String>>,
+    ) -> Result<Archive, ApiError> {
+        let wanted = wanted(&hotel_id, from.0, to.0, accept_language.0.as_deref())?;
+        let (client, call) = (&self.0.client, caller.call());
+        let invoices = InvoiceWriter { client: client.clone(), credentials: Arc::clone(&self.0.credentials) };
+        let archive = books::archive(client, &call, wanted, Arc::new(invoices), !without_pdfs.0).await;
+        archive.map(Archive).map_err(api_error)
+    }
+}
+
+fn wanted(
+    hotel: &str,
+    from: edge::Date,
+    to: edge::Date,
+    languages: Option<&str>,
+) -> Result<Wanted, ApiError> {
+    let days = Nights { from: api_types::contract_date(from), to: api_types::contract_date(to) };
+    if days.to < days.from {
+        return Err(ApiError::invalid("/to", "must not be before `from`"));
+    }
+    Ok(Wanted {
+        hotel: api_types::id_in_path(hotel)?,
+        days,
+        locale: Locale::accepted(languages.unwrap_or_default()),
+    })
+}

@@ -1,0 +1,52 @@
+//! The books: the journal, its closed days, balances, and the files for the accountant.
+
+pub(crate) mod balances;
+mod files;
+pub(crate) mod journal;
+
+use contracts::reservations::{self, LedgerAccount};
+use domain::{Accounting, Percent};
+use poem_openapi::Object;
+
+pub use self::files::InvoiceWriter;
+
+/// An amount on an account: one side of an entry, or a balance.
+#[derive(Debug, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct JournalPosting {
+    /// Such as `revenue:rooms`, `tax:vat:7`, `deposits`, `guests` or `cash`. The guide Books lists them.
+    account: String,
+    /// In minor units. Debits are positive, and credits negative.
+    amount: i64,
+    /// The rate of a tax. For revenue and deposits, that of their VAT.
+    tax_percent: Option<f64>,
+    /// With the accounts `companies` and `agents`.
+    company_id: Option<String>,
+    /// With the account `portals`: the name of the portal.
+    portal: Option<String>,
+    /// By the property's present `accounting`.
+    account_number: Option<String>,
+}
+
+impl JournalPosting {
+    fn new(posting: &reservations::JournalPosting, settings: &Accounting) -> Self {
+        let (company_id, portal) = match &posting.account {
+            LedgerAccount::Company(id) | LedgerAccount::Agent(id) => (Some(id.to_string()), None),
+            LedgerAccount::Portal(name) => (None, Some(name.clone())),
+            _ => (None, None),
+        };
+        let account = posting.account_name();
+        Self {
+            account_number: settings.number(&account, posting.rate),
+            account,
+            amount: posting.amount,
+            tax_percent: posting.rate.map(Percent::to_f64),
+            company_id,
+            portal,
+        }
+    }
+
+    fn all(postings: &[reservations::JournalPosting], settings: &Accounting) -> Vec<Self> {
+        postings.iter().map(|posting| Self::new(posting, settings)).collect()
+    }
+}
