@@ -1,0 +1,196 @@
+//! The trial balance and the ledgers at the end of a day.
+
+use contracts::reservations::{
+    Balances, BookingNumber, GetBalances, GetReservation, JournalPosting, LedgerAccount,
+};
+use contracts::scope;
+use domain::Date;
+use futures::future::join_all;
+use input::Input;
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::parts::{self, AmountRow, BooksTab, Rows};
+use crate::desk::frame::{Desk, Section};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+
+/// The bookings on a page of a ledger. Each is read for the name of its guest.
+const LISTED_MAX: u32 = 50;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Sheet {
+    TrialBalance,
+    Deposits,
+    Guests,
+    Companies,
+    Portals,
+}
+
+impl Sheet {
+    /// The sheet of a path, and the message that explains it.
+    fn named(name: &str) -> Option<(Self, &'static str)> {
+        Some(match name {
+            "trial-balance" => (Self::TrialBalance, "desk-books-trial-balance-hint"),
+            "deposits" => (Self::Deposits, "desk-books-deposits-hint"),
+            "guests" => (Self::Guests, "desk-books-guests-hint"),
+            "companies" => (Self::Companies, "desk-books-companies-hint"),
+            "portals" => (Self::Portals, "desk-books-portals-hint"),
+            _ => return None,
+        })
+    }
+
+    const fn includes(self, account: &LedgerAccount) -> bool {
+        matches!(
+            (self, account),
+            (Self::TrialBalance, _)
+                | (Self::Deposits, LedgerAccount::Deposits)
+                | (Self::Guests, LedgerAccount::Guests)
+                | (Self::Companies, LedgerAccount::Company(_))
+                | (Self::Portals, LedgerAccount::Portal(_) | LedgerAccount::Agent(_))
+        )
+    }
+}
+
+#[derive(Clone, Input)]
+struct Day {
+    date: Date,
+}
+
+#[derive(Serialize)]
+struct BalancesPage {
+    tabs: Vec<BooksTab>,
+    is_test: bool,
+    form: FormView,
+    hint: String,
+    /// `None` if the date is invalid.
+    sheet: Option<ShownSheet>,
+}
+
+template!(BalancesPage, "desk/books/balances.html");
+
+#[derive(Serialize)]
+struct ShownSheet {
+    date: String,
+    is_open: bool,
+    first_day: String,
+    rows: Vec<AmountRow>,
+    /// Those of all pages.
+    totals: Vec<AmountRow>,
+    /// The query of the next page.
+    next: Option<String>,
+}
+
+/// Without a date, today.
+#[handler]
+pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let name: String = context.param("sheet")?;
+    let (sheet, hint) = Sheet::named(&name).ok_or(PageError::NotFound)?;
+    let desk = Desk::of(&mut context, scope::BOOKS_READ).await?;
+    let (locale, today) = (context.locale, Day { date: desk.today });
+    let mut form = Form::showing(&context, today.clone());
+    let day = if fields.has("date") { form.read(&fields) } else { Some(today) };
+    let (mut shown, mut is_test, mut query) = (None, false, String::new());
+    if let Some(Day { date }) = day {
+        let ledger = [LedgerAccount::Deposits, LedgerAccount::Guests]
+            .into_iter()
+            .find(|account| sheet != Sheet::TrialBalance && sheet.includes(account));
+        let after = context.unseal(&fields, "after");
+        let request = GetBalances { hotel: desk.hotel.id, date, ledger, after, limit: LISTED_MAX };
+        let mut found = context.find(&desk.call, request).await?;
+        found.accounts.retain(|balance| sheet.includes(&balance.account));
+        let words = Rows { locale, hotel: &desk.hotel, books: found.books };
+        let rows = match sheet {
+            Sheet::TrialBalance => {
+                by_account(&found.accounts).iter().map(|one| words.of_account(one)).collect()
+            }
+            Sheet::Deposits | Sheet::Guests => of_bookings(&context, &desk, words, &found).await?,
+            Sheet::Companies | Sheet::Portals => of_parties(&desk, words, &found),
+        };
+        (is_test, query) = (found.books.is_test, format!("?date={date}"));
+        let sealed = found.next.map(|next| context.site.dependencies.sessions.seal(&next, None));
+        shown = Some(ShownSheet {
+            date: format::day(locale, date.min(found.books.open_day)),
+            is_open: date >= found.books.open_day,
+            first_day: format::day(locale, found.books.first_day),
+            rows,
+            totals: totals(sheet, words, &found.accounts),
+            next: sealed.map(|sealed| format!("{query}&after={sealed}")),
+        });
+    }
+    let (title, tabs) = parts::tabs(locale, &desk, &format!("/{name}"), &query);
+    let page = BalancesPage { tabs, is_test, form: form.view(), hint: text!(locale, hint), sheet: shown };
+    desk.show(&mut context, Section::Books, &title, &page)
+}
+
+fn sum<'a>(postings: impl Iterator<Item = &'a JournalPosting>) -> i64 {
+    postings.fold(0, |sum, posting| sum.wrapping_add(posting.amount))
+}
+
+/// All companies share one account, and so do all portals and all agents.
+fn by_account(balances: &[JournalPosting]) -> Vec<JournalPosting> {
+    let mut accounts: Vec<JournalPosting> = Vec::new();
+    for balance in balances {
+        let name = balance.account_name();
+        match accounts.last_mut().filter(|last| last.rate == balance.rate && last.account_name() == name) {
+            Some(last) => last.amount = last.amount.wrapping_add(balance.amount),
+            None => accounts.push(balance.clone()),
+        }
+    }
+    accounts.retain(|account| account.amount != 0);
+    accounts
+}
+
+async fn of_bookings(
+    context: &PageContext,
+    desk: &Desk,
+    words: Rows<'_>,
+    found: &Balances,
+) -> Result<Vec<AmountRow>, PageError> {
+    let mut reads = Vec::new();
+    for (id, _) in &found.ledger {
+        reads.push(context.attempt(&desk.call, GetReservation { reservation: *id }));
+    }
+    let (bookings, mut rows) = (join_all(reads).await, Vec::new());
+    for ((id, balances), booking) in found.ledger.iter().zip(bookings) {
+        // A restored journal can have bookings that were not imported.
+        let guest = booking?.ok().map(|booking| booking.guest.name);
+        let href = guest.is_some().then(|| desk.href(&format!("/bookings/{id}")));
+        let name = format!("{} {}", BookingNumber::from(*id), guest.unwrap_or_default());
+        rows.push(words.named(name, href, sum(balances.iter())));
+    }
+    Ok(rows)
+}
+
+fn of_parties(desk: &Desk, words: Rows<'_>, found: &Balances) -> Vec<AmountRow> {
+    let row = |balance: &JournalPosting| {
+        let href = match balance.account {
+            LedgerAccount::Company(id) | LedgerAccount::Agent(id) => {
+                Some(desk.href(&format!("/companies/{id}")))
+            }
+            _ => None,
+        };
+        words.named(
+            parts::party(&balance.account, &found.companies).unwrap_or_default(),
+            href,
+            balance.amount,
+        )
+    };
+    let mut rows: Vec<_> = found.accounts.iter().map(row).collect();
+    rows.sort_by_key(|row| row.name.to_lowercase());
+    rows
+}
+
+/// The sums of both columns of the trial balance. A ledger has the balances of its accounts, such as the deposits at each rate of VAT.
+fn totals(sheet: Sheet, words: Rows<'_>, balances: &[JournalPosting]) -> Vec<AmountRow> {
+    let (accounts, name) = (by_account(balances), text!(words.locale, "desk-total"));
+    if sheet == Sheet::TrialBalance {
+        let credits = sum(accounts.iter().filter(|account| account.amount < 0));
+        let debits = words.named(name, None, sum(accounts.iter().filter(|account| account.amount > 0)));
+        return vec![AmountRow { credit: words.money(credits.saturating_neg()), ..debits }];
+    }
+    let mut rows: Vec<_> = accounts.iter().map(|account| words.of_account(account)).collect();
+    if rows.len() != 1 {
+        rows.push(words.named(name, None, sum(accounts.iter())));
+    }
+    rows
+}

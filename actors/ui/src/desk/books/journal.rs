@@ -1,0 +1,147 @@
+//! The journal of a period, day by day.
+
+use std::collections::BTreeMap;
+
+use contracts::reservations::{
+    BookingNumber, DaySeal, GetJournal, JournalEntry, JournalPage, JournalPosition, JournalPosting,
+    ListClosedDays, ListCompanies, Nights, Origin,
+};
+use contracts::scope;
+use domain::{CompanyId, Date};
+use input::Input;
+use poem::{Response, handler};
+use serde::Serialize;
+use spreadsheets::journal::kind_title;
+
+use super::parts::{self, AmountRow, BooksTab, Rows};
+use crate::desk::frame::{Desk, Section};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+
+/// The entries on a page.
+const LISTED_MAX: u32 = 100;
+
+#[derive(Clone, Input)]
+struct Period {
+    from: Date,
+    to: Date,
+}
+
+#[derive(Serialize)]
+struct BooksJournalPage {
+    tabs: Vec<BooksTab>,
+    is_test: bool,
+    form: FormView,
+    days: Vec<JournalDay>,
+    /// Why there are no days.
+    empty: Option<String>,
+    /// The query of the next page.
+    next: Option<String>,
+}
+
+template!(BooksJournalPage, "desk/books/journal.html");
+
+#[derive(Serialize)]
+struct JournalDay {
+    date: String,
+    /// `None` while it is open.
+    hash: Option<String>,
+    entries: Vec<ShownEntry>,
+}
+
+#[derive(Serialize)]
+struct ShownEntry {
+    kind: String,
+    /// The text and the address of its record.
+    links: Vec<(String, String)>,
+    rows: Vec<AmountRow>,
+}
+
+/// Without a period, the last week.
+#[handler]
+pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::BOOKS_READ).await?;
+    let (hotel, locale) = (desk.hotel.id, context.locale);
+    let week = Period { from: desk.today.plus_days(-6), to: desk.today };
+    let mut form = Form::showing(&context, week.clone());
+    let period = if fields.has("from") { form.read(&fields) } else { Some(week) };
+    let (title, tabs) = parts::tabs(locale, &desk, "", "");
+    let (mut shown, mut is_test, mut empty, mut next) = (Vec::new(), false, None, None);
+    if let Some(Period { from, to }) = period {
+        let days = Nights { from, to };
+        let closed = context.client().call(&desk.call, ListClosedDays { hotel, days }).await;
+        if let Some(closed) = form.outcome(closed)? {
+            let after: Option<JournalPosition> = context.unseal(&fields, "after");
+            let request = GetJournal { hotel, days, with_open_day: true, after, limit: LISTED_MAX };
+            let (page, companies) = futures::join!(
+                context.find(&desk.call, request),
+                context.find(&desk.call, ListCompanies { hotel }),
+            );
+            let (page, companies) = (page?, companies?);
+            let names: Vec<_> = companies.into_iter().map(|one| (one.id, one.details.name)).collect();
+            let rows = Rows { locale, hotel: &desk.hotel, books: page.books };
+            // A day belongs on the page on which it begins, and on those that have its entries.
+            let begun = Nights {
+                from: after.map_or(from, |after| after.date.plus_days(1)),
+                to: page.next.map_or(to, |next| next.date),
+            };
+            for (date, entries) in by_day(&page, &closed.items, begun) {
+                let seal = closed.items.iter().find(|seal| seal.date == date);
+                shown.push(JournalDay {
+                    date: format::day(locale, date),
+                    hash: seal.map(|seal| data_encoding::HEXLOWER.encode(&seal.hash)),
+                    entries: entries.into_iter().map(|one| entry(&desk, rows, &names, one)).collect(),
+                });
+            }
+            let first = format::day(locale, page.books.first_day);
+            empty = shown.is_empty().then(|| text!(locale, "desk-books-no-days", first = first));
+            let sealed = page.next.map(|next| context.site.dependencies.sessions.seal(&next, None));
+            next = sealed.map(|sealed| format!("?from={from}&to={to}&after={sealed}"));
+            is_test = page.books.is_test;
+        }
+    }
+    let page = BooksJournalPage { tabs, is_test, form: form.view(), days: shown, empty, next };
+    desk.show(&mut context, Section::Books, &title, &page)
+}
+
+/// The entries by their date. A closed day and the open one are listed without any too, if they are in `begun`.
+fn by_day<'a>(
+    page: &'a JournalPage,
+    closed: &[DaySeal],
+    begun: Nights,
+) -> BTreeMap<Date, Vec<&'a JournalEntry>> {
+    let dates = closed.iter().map(|seal| seal.date).chain([page.books.open_day]);
+    let mut days: BTreeMap<Date, Vec<&JournalEntry>> =
+        dates.filter(|date| (begun.from..=begun.to).contains(date)).map(|date| (date, Vec::new())).collect();
+    for entry in &page.items {
+        days.entry(entry.date).or_default().push(entry);
+    }
+    days
+}
+
+fn entry(desk: &Desk, rows: Rows<'_>, companies: &[(CompanyId, String)], entry: &JournalEntry) -> ShownEntry {
+    let locale = rows.locale;
+    let link = match entry.origin {
+        Origin::Reservation(id) => {
+            let number = BookingNumber::from(id).to_string();
+            Some((
+                text!(locale, "desk-booking-with-number", booking_number = number),
+                format!("/bookings/{id}"),
+            ))
+        }
+        Origin::CompanyPayment(id, _) => Some((text!(locale, "desk-company"), format!("/companies/{id}"))),
+        Origin::Invoice(id) => Some((text!(locale, "desk-books-invoice"), format!("/invoices/{id}.pdf"))),
+        Origin::CashBook(_) => None,
+    };
+    let row = |posting: &JournalPosting| {
+        let mut row = rows.of_account(posting);
+        if let Some(party) = parts::party(&posting.account, companies) {
+            row.name = format!("{}: {party}", row.name);
+        }
+        row
+    };
+    ShownEntry {
+        kind: kind_title(locale, entry.kind()),
+        links: link.into_iter().map(|(name, path)| (name, desk.href(&path))).collect(),
+        rows: entry.postings.iter().map(row).collect(),
+    }
+}

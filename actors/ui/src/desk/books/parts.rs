@@ -1,0 +1,102 @@
+//! The parts that the pages of the books share: their tabs, and rows with a debit or a credit.
+
+use contracts::reservations::{BooksStatus, JournalPosting, LedgerAccount};
+use domain::{Hotel, Money};
+use serde::Serialize;
+use spreadsheets::journal::account_title;
+
+use crate::desk::frame::Desk;
+use crate::kit::{Locale, format, text};
+
+/// The path after `/books`, and the title.
+const TABS: [(&str, &str); 7] = [
+    ("", "desk-books-journal"),
+    ("/trial-balance", "desk-books-trial-balance"),
+    ("/deposits", "desk-books-deposits"),
+    ("/guests", "desk-books-guests"),
+    ("/companies", "desk-books-companies"),
+    ("/portals", "desk-books-portals"),
+    ("/accountant", "desk-books-accountant"),
+];
+
+#[derive(Serialize)]
+pub(super) struct BooksTab {
+    name: String,
+    href: String,
+    is_shown: bool,
+}
+
+/// The title of the page at `path`, and the tabs. Those of balances get the `query`, so that they keep their date.
+pub(super) fn tabs(locale: Locale, desk: &Desk, path: &str, query: &str) -> (String, Vec<BooksTab>) {
+    let tab = |(own, key): (&str, &str)| {
+        let query = if matches!(own, "" | "/accountant") { "" } else { query };
+        BooksTab {
+            name: text!(locale, key),
+            href: desk.href(&format!("/books{own}{query}")),
+            is_shown: own == path,
+        }
+    };
+    let all = Vec::from(TABS.map(tab));
+    (all.iter().find(|one| one.is_shown).map(|one| one.name.clone()).unwrap_or_default(), all)
+}
+
+/// A posting or a balance.
+#[derive(Serialize)]
+pub(super) struct AmountRow {
+    /// The number of its account.
+    pub number: Option<String>,
+    pub name: String,
+    pub href: Option<String>,
+    pub debit: String,
+    pub credit: String,
+}
+
+/// Words the rows of a hotel's books.
+#[derive(Clone, Copy)]
+pub(super) struct Rows<'a> {
+    pub locale: Locale,
+    pub hotel: &'a Hotel,
+    pub books: BooksStatus,
+}
+
+impl Rows<'_> {
+    pub fn money(self, amount: i64) -> String {
+        format::money(self.locale, Money::new(amount, self.books.currency))
+    }
+
+    /// Debits are positive.
+    pub fn named(self, name: String, href: Option<String>, amount: i64) -> AmountRow {
+        let shown = self.money(amount.saturating_abs());
+        let (debit, credit) = if amount < 0 { (String::new(), shown) } else { (shown, String::new()) };
+        AmountRow { number: None, name, href, debit, credit }
+    }
+
+    /// With the title and the number that its account has in the files for the accountant.
+    pub fn of_account(self, posting: &JournalPosting) -> AmountRow {
+        let account = posting.account_name();
+        let mut name = account_title(self.locale, self.hotel, &account);
+        // The title of a VAT has its rate already.
+        if let Some(rate) = posting.rate.filter(|_| !account.starts_with("tax:vat:")) {
+            let percent = language::percentage(self.locale, rate.to_f64());
+            name = if matches!(posting.account, LedgerAccount::Tax(_)) {
+                format!("{name} {percent}\u{a0}%")
+            } else {
+                text!(self.locale, "desk-books-with-vat", account = name, percent = percent)
+            };
+        }
+        let number = self.hotel.accounting.number(&account, posting.rate);
+        AmountRow { number, ..self.named(name, None, posting.amount) }
+    }
+}
+
+/// The name of the company, the agent or the portal of an account.
+pub(super) fn party(account: &LedgerAccount, companies: &[(domain::CompanyId, String)]) -> Option<String> {
+    match account {
+        LedgerAccount::Company(id) | LedgerAccount::Agent(id) => {
+            let known = companies.iter().find(|(known, _)| known == id);
+            Some(known.map_or_else(|| id.to_string(), |(_, name)| name.clone()))
+        }
+        LedgerAccount::Portal(name) => Some(name.clone()),
+        _ => None,
+    }
+}
