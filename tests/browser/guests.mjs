@@ -74,8 +74,8 @@ export async function guests(page, { desk, day, press, advance }) {
   await fill(page, { "Company or person": "Nordwind AG", "VAT ID": "DE123456789", "Days to pay": "14" });
   await shoot(page, "desk-invoice");
   await press(page, "Issue the invoice");
-  await notice(page, "Invoice F-000001 has been issued.");
-  await download(page, "F-000001", "#invoices");
+  await notice(page, /Invoice TEST-F-\d{6} has been issued\./);
+  await download(page, /^TEST-F-\d{6}$/, "#invoices");
   assert.equal(await page.getByLabel("Amount received").inputValue(), "12");
   await press(page, "Paid in cash");
   await press(page, /^Check out · 2 rooms$/);

@@ -52,7 +52,11 @@ export async function inn() {
     "room_types.1.name": "Doppelzimmer", "room_types.1.numbers": "3-8",
     "room_types.2.name": "Familienzimmer", "room_types.2.sleeps": "4", "room_types.2.numbers": "9, 10",
   });
-  await step("taxes", { "taxes.0.percent": "7" });
+  // The usual taxes of the country are only confirmed.
+  await arrive(page, /\/setup\/taxes$/);
+  const suggested = ["0-name", "0-percent", "1-percent", "1-applies_to"].map((field) => page.locator(`#f-taxes-${field}`).inputValue());
+  assert.deepEqual(await Promise.all(suggested), ["USt.", "7", "19", "other"]);
+  await step("taxes", {});
   const thursday = new Date(Date.now() + 60 * 86_400_000);
   thursday.setUTCDate(thursday.getUTCDate() + 4 - thursday.getUTCDay());
   const day = (days) => new Date(+thursday + days * 86_400_000).toISOString().slice(0, 10);

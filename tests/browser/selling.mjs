@@ -25,7 +25,7 @@ export async function manager(page, more = {}) {
   const plan = (name, amount) => ({ name, amount, cancellation: { free_until_hours: 24, penalty_percent: 100 } });
   const { id } = await api("POST", "/v1/properties", {
     reference: "lake", name: "Inn by the Lake", city: "Annecy", country: "FR", latitude: 45.899, longitude: 6.128, time_zone: "Europe/Paris",
-    currency: "EUR", taxes: [{ name: "VAT", percent: 10, included: true }],
+    currency: "EUR", taxes: [{ name: "VAT", percent: 10, included: true }, { id: "food", name: "VAT", percent: 5.5, included: true, applies_to: "other" }],
     room_types: [{ name: "Triple", sleeps: 3, rooms: 4, rate_plans: [plan("Flexible", 10000), plan("Early bird", 9000)] }], ...more,
   });
   const [email, password] = ["manager@lake.example", "the lake in the morning"];
@@ -68,7 +68,7 @@ async function setUp(page, hotel) {
   await page.goto(`${settings}/extras`);
   await save(page, {
     "extras.0.name": "Breakfast", "extras.0.amount": "12.50", "extras.0.per": "person_night",
-    "extras.0.tax.name": "VAT", "extras.0.tax.percent": "5.5", "extras.0.tax.included": true,
+    "extras.0.tax.id": "food",
     "extras.1.name": "Dog", "extras.1.amount": "30", "extras.1.per": "stay",
   });
   await notice(page, "Saved.");

@@ -35,6 +35,7 @@ pub use kit::dependencies::{Bank, Dependencies, Documents, File, Site};
 pub use kit::operator_texts::{Article, OperatorText, OperatorTexts};
 pub use service::{Effect, ForgetBooking, Ui, opened_bookings_are_bounded};
 pub use site::error_page;
+pub use use_cases::books::InvoiceFiles;
 
 use std::sync::Arc;
 

@@ -3,8 +3,8 @@
 use contracts::payments::StartPayment;
 use contracts::reservations::{
     AddRooms, AdmissionId, AdmitHold, AdvanceTestClock, Cancel, CheckIn, CheckOut, CreateTestClock,
-    GetHotelTime, GetOffers, GetReservation, Guest, GuestDetails, Hold, InvoiceAddress, ListTestClocks,
-    NoShow, Reservation, Status, VisitorAddress,
+    DetailsChange, GetHotelTime, GetOffers, GetReservation, Guest, GuestDetails, Hold, InvoiceAddress,
+    ListTestClocks, Modify, NoShow, Reservation, Status, VisitorAddress,
 };
 use domain::{Date, HotelId, ReservationId, StayDates, TimeOfDay};
 use protocol::{Principal, Timestamp, codec};
@@ -79,6 +79,16 @@ impl Gallery {
         self.as_administrator(NoShow { stay: Some(3), ..NoShow::all(reservation) }).await;
         self.as_administrator(CheckIn::all(reservation)).await;
         self.as_administrator(CheckOut { stay: Some(2), ..CheckOut::all(reservation) }).await
+    }
+
+    /// A guest has given no invoice address, and the day of the departure is closed.
+    pub async fn invoiced_stay(&self) -> Reservation {
+        let held = self.hold(hotel(6), 1).await;
+        let details = DetailsChange { invoice: Some(None), ..DetailsChange::default() };
+        self.as_partner(Modify { details, ..Modify::new(held.id) }).await;
+        self.pay(&held).await;
+        self.advance_hotel_clock(held.hotel, held.policy().guest_until.plus_secs(4 * DAY_SECS)).await;
+        self.reservation(held.id).await
     }
 
     /// The current state of a booking.

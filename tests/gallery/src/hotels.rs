@@ -108,7 +108,8 @@ fn profile(index: usize) -> Hotel {
         currency: currency.parse().expect("a currency code"),
         taxes: vec![
             TaxRule::new("VAT", domain::Percent::from_basis_points(1_000), true),
-            TaxRule::new("City tax", domain::Percent::from_basis_points(450), false),
+            TaxRule::new("City tax", domain::Percent::from_basis_points(450), false)
+                .of_kind(domain::TaxKind::Sales),
         ],
         email: None,
         photos: Vec::new(),
@@ -123,6 +124,7 @@ fn profile(index: usize) -> Hotel {
         phone: Some("+33 4 50 12 34 56".into()),
         vat_id: Some("FR12345678901".into()),
         tourist_taxes: vec![TouristTax {
+            id: String::new(),
             name: "City tax".into(),
             amount: 310,
             exempt_below_age: Some(18),

@@ -99,6 +99,11 @@ impl Gallery {
         self.call(&Principal::service("ui"), request).await
     }
 
+    /// Sends a request as the service `payments`, such as a report of the bank.
+    pub async fn as_payments<M: Variant>(&self, request: M) -> M::Reply {
+        self.call(&Principal::service("payments"), request).await
+    }
+
     /// Sends a request as the partner that makes the sample bookings.
     pub async fn as_partner<M: Variant>(&self, request: M) -> M::Reply {
         let scopes = [scope::RESERVATIONS_READ, scope::RESERVATIONS_WRITE, scope::PAYMENTS_WRITE];

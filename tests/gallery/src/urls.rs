@@ -45,7 +45,7 @@ impl Gallery {
             let path = format!("/desk/{}/bookings/{}{page}", party.hotel, party.id);
             list.push((format!("Desk, booking: {name} (sign in as staff first)"), path));
         }
-        for page in ["options", "deposits"] {
+        for page in ["options", "deposits", "cash"] {
             list.push((
                 format!("Desk, {page} (sign in as staff first)"),
                 format!("/desk/{}/{page}", party.hotel),
@@ -74,7 +74,16 @@ impl Gallery {
             ("bookings", "bookings"),
             ("guests", "guests"),
             ("search", "find?q=ada"),
+            ("reports", "reports"),
+            ("journal", "books"),
+            ("trial balance", "books/trial-balance"),
+            ("ledger of deposits", "books/deposits"),
+            ("ledger of guests", "books/guests"),
+            ("ledger of companies", "books/companies"),
+            ("ledger of portals", "books/portals"),
+            ("files for the accountant", "books/accountant"),
             ("new guest", "guests/new"),
+            ("Stripe account", "stripe"),
             ("guest", guest.as_str()),
             ("merging guests", format!("{guest}/merge").as_str()),
         ] {
@@ -108,6 +117,11 @@ impl Gallery {
                 list.push(("Paying for a hold".into(), format!("/bookings/{id}/pay?key={tag}&card=refused")));
             }
         }
+        let id = self.invoiced_stay().await.id;
+        list.push((
+            "Address for an invoice".into(),
+            format!("/bookings/{id}/invoice-address?key={}", self.tag(id).await),
+        ));
         list
     }
 }

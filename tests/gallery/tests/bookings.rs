@@ -115,7 +115,7 @@ async fn a_cancelled_booking_says_who_cancelled_and_has_credit_notes() {
     let id = site.book(Status::Cancelled).await;
     let (booking, key) = (format!("/bookings/{id}"), format!("?key={}", site.tag(id).await));
     let shown = browser.get(&format!("{booking}{key}")).await;
-    for text in ["Cancellation (PDF)", "Receipt (PDF)", "Credit note CN-000001 (PDF)"] {
+    for text in ["Cancellation (PDF)", "Receipt (PDF)", "Refund receipt CN-000001 (PDF)"] {
         assert!(shown.has(text), "{text}: {}", shown.body);
     }
     assert!(!shown.has("The hotel cancelled") && !shown.has("Cancelled by the hotel"));
@@ -125,7 +125,7 @@ async fn a_cancelled_booking_says_who_cancelled_and_has_credit_notes() {
         (StatusCode::OK, &"application/pdf".parse().unwrap())
     );
     assert!(
-        note.headers[header::CONTENT_DISPOSITION].to_str().unwrap().contains("credit-note-CN-000001.pdf")
+        note.headers[header::CONTENT_DISPOSITION].to_str().unwrap().contains("refund-receipt-CN-000001.pdf")
     );
     for wrong in ["CN-000002.pdf", "CN-000001", "%2e%2e.pdf"] {
         let seen = browser.get(&format!("{booking}/credit-notes/{wrong}")).await;

@@ -1,6 +1,6 @@
 //! The bill at the desk has a tab for each payer.
 
-use contracts::reservations::Payer;
+use contracts::reservations::{InvoiceForm, NewLine, Payer, PostLine};
 use gallery::STAFF_EMAIL;
 
 use crate::desk_booking::{open, submit};
@@ -26,6 +26,17 @@ async fn the_booker_pays_the_rooms_and_a_guest_the_minibar() {
     assert!(page.has("value=\"Minibar\"") && page.has("aria-invalid"), "{}", page.body);
     let page = submit(&mut browser, &page.body, "/post/charge", &[("stay", "2"), ("amount", "9")]).await;
     assert!(page.has("class=\"payers\"") && page.has("<bdi>Minibar</bdi>"), "{}", page.body);
+    let found = site.reservation(party.id).await;
+    let (minibar, before) = (found.folio.lines.len().to_string(), balance(Payer::Guest(2)).await);
+    let page = submit(
+        &mut browser,
+        &page.body,
+        "/post/discount?payer=guest-2",
+        &[("amount", "2"), ("lines", &minibar)],
+    )
+    .await;
+    assert!(page.has("Minibar, ") && page.has("name=\"lines\""), "{}", page.body);
+    assert_eq!(balance(Payer::Guest(2)).await, before - 200);
     let page = submit(&mut browser, &page.body, "/payments?payer=guest-2", &[("method", "cash")]).await;
     assert!(page.has("recorded as paid"), "{}", page.body);
     assert_eq!(balance(Payer::Guest(2)).await, 0);
@@ -51,6 +62,47 @@ async fn the_booker_pays_the_rooms_and_a_guest_the_minibar() {
     submit(&mut browser, &page.body, "/refunds?payer=guest-2", &[]).await;
     assert_eq!(balance(Payer::Guest(2)).await, 0);
 
+    // A refund names the first night, and a guest of the third room is exempt from the tourist tax.
+    let page = open(&mut browser, &booking).await;
+    let refused = submit(&mut browser, &page.body, "/refunds", &[("amount", "5"), ("lines", "999")]).await;
+    assert!(refused.has("of the folio is not a charge"), "{}", refused.body);
+    let page = open(&mut browser, &booking).await;
+    let page = submit(&mut browser, &page.body, "/refunds", &[("amount", "5"), ("lines", "1")]).await;
+    assert!(page.has("Only for certain charges"), "{}", page.body);
+    let typed = [("stay", "3"), ("reason", "Business trip")];
+    let page = submit(&mut browser, &page.body, "/post/waiver", &typed).await;
+    assert!(page.has("tourist tax waived for") && page.has("Business trip"), "{}", page.body);
+    let folio = site.reservation(party.id).await.folio;
+    assert_eq!(folio.rests()[&1], folio.lines[0].amount - 500);
+
     browser.language = "de";
     assert!(open(&mut browser, &booking).await.has("Wer zahlt"));
+}
+
+#[tokio::test]
+async fn a_simplified_invoice_gets_an_address_and_is_corrected() {
+    let site = Site::start().await;
+    let (stay, mut guest, mut desk) = (site.invoiced_stay().await, site.browser(), site.browser());
+    let page = open(&mut guest, &format!("/bookings/{}?key={}", stay.id, site.tag(stay.id).await)).await;
+    assert!(page.has("000001") && page.has("Invoice with your address"), "{}", page.body);
+    let page = open(&mut guest, &format!("/bookings/{}/invoice-address", stay.id)).await;
+    let address = [("name", "Nordwind AG"), ("address", "Kai 1, 20457 Hamburg")];
+    let page = submit(&mut guest, &page.body, "/invoice-address", &address).await;
+    assert!(page.has("will be here by tomorrow"), "{}", page.body);
+
+    let booking = format!("/desk/{}/bookings/{}", stay.hotel, stay.id);
+    sign_in(&mut desk, STAFF_EMAIL, &booking).await;
+    assert!(open(&mut desk, &booking).await.has("Replace with a full invoice"));
+    let page = open(&mut desk, &format!("{booking}/invoice")).await;
+    submit(&mut desk, &page.body, "/invoice", &[("city", "Hamburg"), ("country", "DE"), ("language", "de")])
+        .await;
+    let forms: Vec<_> = site.reservation(stay.id).await.valid_invoices().map(|one| one.form).collect();
+    assert_eq!(forms, [InvoiceForm::Written]);
+
+    site.as_administrator(PostLine::new(stay.id, NewLine::Discount { amount: 1_000, lines: Vec::new() }))
+        .await;
+    let page = open(&mut desk, &format!("/desk/{}/audit", stay.hotel)).await;
+    let page = submit(&mut desk, &page.body, "/correction", &[]).await;
+    assert!(page.has("value=\"Nordwind AG\""), "{}", page.body);
+    assert!(!site.reservation(stay.id).await.has_outdated_invoice());
 }

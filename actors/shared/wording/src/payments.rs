@@ -20,6 +20,8 @@ impl Coded for Refusal {
             Self::NotRefundable => Code::new("refused-not-refundable"),
             Self::MoreThanLeft { left: 0 } => Code::new("refused-all-refunded"),
             Self::MoreThanLeft { left: max } => code!(locale, "refused-refund-too-large", max),
+            Self::Disputed => Code::new("refused-payment-disputed"),
+            Self::NoDisputeToDecide => Code::new("refused-no-dispute-to-decide"),
             Self::NoReceipt => Code::new("refused-no-receipt"),
             Self::NoSuchCreditNote => Code::new("refused-no-such-credit-note"),
             Self::NoSuchRefund => Code::new("refused-no-such-refund"),
@@ -28,6 +30,11 @@ impl Coded for Refusal {
             Self::TooManyAttempts { limit } => code!(locale, "refused-too-many-payments", limit),
             Self::NoSuchFinding => Code::new("refused-no-such-finding"),
             Self::NothingToMail => Code::new("refused-nothing-to-mail"),
+            Self::NoBankAccount => Code::new("refused-no-stripe-account"),
+            Self::TooManyBankAccounts { limit } => code!(locale, "refused-too-many-stripe-accounts", limit),
+            Self::NoBank => Code::new("refused-server-without-bank"),
+            Self::BankUnreachable => Code::new("refused-stripe-unreachable"),
+            Self::KeyLacks { scope } => code!(locale, "refused-key-lacks", permission = scope.as_str()),
         }
     }
 
@@ -35,6 +42,7 @@ impl Coded for Refusal {
         Some(match self {
             Self::Invalid(why) => why.field(),
             Self::MoreThanLeft { .. } => "amount",
+            Self::KeyLacks { .. } => "secret_key",
             _ => return None,
         })
     }
@@ -53,6 +61,11 @@ impl Coded for InvalidField {
             }
             Self::TooManyRefunds { max } => code!(locale, "invalid-too-many-refunds", max),
             Self::Note { chars_max: max } => code!(locale, "invalid-note", max),
+            Self::SecretKey => Code::new("invalid-secret-key"),
+            Self::PublishableKey => Code::new("invalid-publishable-key"),
+            Self::WebhookSecret => Code::new("invalid-webhook-secret"),
+            Self::KeyMode { server_is_live: true } => Code::new("invalid-test-key"),
+            Self::KeyMode { server_is_live: false } => Code::new("invalid-live-key"),
         }
     }
 

@@ -1,7 +1,10 @@
 //! The codes of the refusals of `reservations`.
 
 use contracts::payments::NotPayable;
-use contracts::reservations::{CancelledBy, CurrencyUse, FeedError, InvalidField, Refusal, Restriction};
+use contracts::reservations::{
+    CASH_REASON_CHARS_MAX, CancelledBy, CashRefusal, CurrencyUse, FeedError, InvalidField, Refusal,
+    Restriction,
+};
 use domain::party::{PartyError, ROOMS_MAX};
 use domain::{Money, StayDates, StayError};
 use input::Code;
@@ -107,7 +110,7 @@ impl Coded for Refusal {
             Self::SameGuest => Code::new("refused-same-guest"),
             Self::TooManyToMerge { max } => code!(locale, "refused-too-many-to-merge", max),
             Self::NothingToInvoice => Code::new("refused-nothing-to-invoice"),
-            Self::NoTaxNumber => Code::new("refused-no-tax-number"),
+            Self::InvoicesDisabled => Code::new("refused-invoices-disabled"),
             Self::IsCreditNote => Code::new("refused-is-credit-note"),
             Self::ChargesPaused => Code::new("refused-charges-paused"),
             Self::NotAgreed { chargeable: amount } => code!(locale, "refused-not-agreed", amount),
@@ -121,8 +124,13 @@ impl Coded for Refusal {
             }
             Self::InLine { why, .. } => why.code(locale),
             Self::Company(why) => why.code(locale),
+            Self::NotPayable(NotPayable::CashTurnedOff) => CashRefusal::TurnedOff.code(locale),
+            Self::Cash(why) => why.code(locale),
             Self::CurrencyInUse { currency, used: CurrencyUse::Accounts } => {
                 code!(locale, "refused-currency-in-accounts", currency)
+            }
+            Self::CurrencyInUse { currency, used: CurrencyUse::Books } => {
+                code!(locale, "refused-currency-in-books", currency)
             }
         }
     }
@@ -144,6 +152,8 @@ impl Coded for Refusal {
             Self::NothingChanges => "offer",
             Self::SameGuest | Self::TooManyToMerge { .. } => "duplicate_id",
             Self::Company(why) => why.field()?,
+            Self::Cash(CashRefusal::Amount) => "amount",
+            Self::Cash(CashRefusal::Reason) => "reason",
             Self::TestClockIsLater { .. } => "now",
             Self::CurrencyInUse { .. } => "currency",
             _ => return None,
@@ -152,6 +162,19 @@ impl Coded for Refusal {
 
     fn is_stale(&self) -> bool {
         matches!(self, Self::Changed)
+    }
+}
+
+impl Coded for CashRefusal {
+    fn code(&self, locale: Locale) -> Code {
+        match self {
+            Self::TurnedOff => Code::new("refused-cash-turned-off"),
+            Self::NotByHand => Code::new("refused-cash-not-by-hand"),
+            Self::Amount => Code::new("invalid-cash-amount"),
+            Self::Reason => code!(locale, "invalid-cash-reason", max = CASH_REASON_CHARS_MAX as u32),
+            Self::NotEnough { balance: amount } => code!(locale, "refused-not-enough-cash", amount),
+            Self::NoSuchEntry => Code::new("refused-no-such-cash-entry"),
+        }
     }
 }
 
@@ -207,6 +230,9 @@ impl Coded for InvalidField {
             Self::LineNotMovable { number } => code!(locale, "invalid-line-not-movable", number),
             Self::LineInvoiced { number } => code!(locale, "invalid-line-invoiced", number),
             Self::DiscountLine { number } => code!(locale, "invalid-discount-line", number),
+            Self::NothingToWaive => Code::new("invalid-nothing-to-waive"),
+            Self::WaiverStay => Code::new("invalid-waiver-stay"),
+            Self::WaiverReason { chars_max: max } => code!(locale, "invalid-waiver-reason", max),
             Self::UnknownPayer => Code::new("invalid-unknown-payer"),
             Self::PayerIsCompany => Code::new("invalid-payer-is-company"),
             Self::ReturnUrl => Code::new("invalid-return-url"),
@@ -274,6 +300,8 @@ impl Coded for InvalidField {
             Self::ExternalDetails { charges_max: max } => code!(locale, "invalid-external-details", max),
             Self::RecordChanged => Code::new("invalid-record-changed"),
             Self::RecordOutOfOrder => Code::new("invalid-record-out-of-order"),
+            Self::BooksInUse => Code::new("invalid-books-in-use"),
+            Self::BooksOutOfDate => Code::new("invalid-books-out-of-date"),
             Self::RecordConflict => Code::new("invalid-record-conflict"),
             Self::InvoiceChanged => Code::new("invalid-invoice-changed"),
             Self::InvoiceOutOfOrder => Code::new("invalid-invoice-out-of-order"),

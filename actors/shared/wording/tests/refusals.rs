@@ -62,7 +62,7 @@ fn of_guests() -> Vec<Refusal> {
 #[test]
 fn guests_are_told_why_in_their_language() {
     for locale in Language::ALL.map(Locale::from) {
-        let general = for_guests(locale, &Refusal::NoTaxNumber);
+        let general = for_guests(locale, &Refusal::InvoicesDisabled);
         for refusal in of_guests() {
             let text = for_guests(locale, &refusal);
             assert!(text != general && !text.contains('{'), "{refusal:?}: {text}");
@@ -75,8 +75,8 @@ fn guests_are_told_why_in_their_language() {
 #[test]
 fn a_refusal_for_staff_is_not_shown_in_english_on_a_page_in_another_language() {
     let french = Locale::from(Language::French);
-    assert_eq!(for_guests(Locale::DEFAULT, &Refusal::NoTaxNumber), "This is no longer possible.");
-    assert_eq!(Refusal::NoTaxNumber.words(french), for_guests(french, &Refusal::NoTaxNumber));
+    assert_eq!(for_guests(Locale::DEFAULT, &Refusal::InvoicesDisabled), "This is no longer possible.");
+    assert_eq!(Refusal::InvoicesDisabled.words(french), for_guests(french, &Refusal::InvoicesDisabled));
 }
 
 #[test]

@@ -71,6 +71,7 @@ booking-confirmation-file = تأكيد الحجز (PDF)
 booking-cancellation-file = تأكيد الإلغاء (PDF)
 booking-calendar-file = ملف التقويم
 booking-receipt-file = الإيصال (PDF)
+booking-refund-receipt-file = إيصال استرداد { $number } (PDF)
 booking-credit-note-file = إشعار دائن { $number } (PDF)
 booking-cancellation = الإلغاء
 booking-cancel = إلغاء الحجز
@@ -130,6 +131,9 @@ staff-reference = مرجع صاحب الحجز:
 staff-link-text = لدى النزيل رابط خاص في بريده يفتح هذا الحجز دون تسجيل الدخول.
 staff-link-send = إرسال رابط جديد إلى النزيل
 
+booking-invoice-address = فاتورة بعنوانك
+booking-invoice-address-send = طلب الفاتورة
+booking-invoice-address-saved = شكرًا لك. ستتوفر الفاتورة بهذا العنوان هنا بحلول الغد.
 booking-invoice-file = الفاتورة { $number }
 event-registered = تم تسجيل الوصول عبر الإنترنت
 register-heading = تسجيل الوصول عبر الإنترنت

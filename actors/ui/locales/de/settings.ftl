@@ -41,6 +41,10 @@ settings-field-day-end-time = Geschäftstag endet um
 settings-field-day-end-time-hint = Bis dahin können Sie die vergangene Nacht noch verkaufen und Anreisen, Abreisen und Nichtanreisen des Tages zurücknehmen.
 settings-field-card-incidentals-max = Nebenkosten auf hinterlegter Karte
 settings-field-card-incidentals-max-hint = So viel kann das Personal ab der Anreise höchstens pro Aufenthalt abbuchen. Leer: der Preis einer Nacht.
+settings-field-cash-payments = Barzahlungen
+settings-field-cash-payments-hint = Dies ist keine zertifizierte Kasse. Schalten Sie Barzahlungen aus, wo das Gesetz eine verlangt, etwa in Deutschland (TSE) und Österreich (RKSV).
+settings-choice-cash-payments-on = Im Kassenbuch erfassen
+settings-choice-cash-payments-off = Ausgeschaltet
 
 ## The place
 
@@ -198,8 +202,12 @@ settings-field-compulsory = Verpflichtend für jedes Zimmer
 settings-field-compulsory-hint = Etwa die Endreinigung. Sie ist in jedem Gesamtpreis enthalten und lässt sich nicht abwählen. Bestehende Buchungen erhalten sie nicht.
 settings-field-room-type-names = Verpflichtend nur in diesen Kategorien
 settings-field-max-quantity = Höchstzahl pro Buchung
-settings-field-tax-name = Steuer
-settings-field-tax-percent = Steuer in %
+settings-field-tax-id = Steuer
+settings-field-tax-id-hint = Weitere Sätze legen Sie unter „Steuern“ an.
+settings-no-tax = Keine Steuer
+settings-tax-rate = { $name } { $percent } %
+settings-tax-included = { $tax }, enthalten
+settings-tax-added = { $tax }, zuzüglich
 settings-field-included = Im Preis enthalten
 settings-promotions = Aktionscodes
 settings-promotions-intro = Tragen Sie einen Prozentsatz oder einen Betrag ein. Gäste geben den Code auf Ihrer Seite ein oder folgen einem Link, der auf ?promo_code=CODE endet.
@@ -224,7 +232,17 @@ settings-field-applies-to = Für
 settings-choice-applies-to-all = Zimmer und Verpflegung
 settings-choice-applies-to-room = Nur das Zimmer
 settings-choice-applies-to-meals = Nur die Verpflegung
-settings-field-tourist-tax = Ist eine Kurtaxe
+settings-choice-applies-to-other = Nur sonstige Leistungen
+settings-field-taxes-kind = Art
+settings-choice-taxes-kind-vat = Umsatzsteuer
+settings-choice-taxes-kind-sales = Andere Steuer auf den Preis
+settings-choice-taxes-kind-service-charge = Servicegebühr
+settings-choice-taxes-kind-tourist = Kurtaxe oder Bettensteuer
+settings-field-taxes-hint = Zusatzleistungen und gebuchte Posten wählen eine davon. Eine Zusatzleistung folgt dem Satz ihrer Steuer, unabhängig von deren Daten.
+settings-taxes-suggested = Diese Steuern sind Vorschläge für Ihr Land und noch nicht gespeichert. Prüfen Sie sie, ergänzen Sie örtliche Abgaben, und speichern Sie.
+settings-tax-in-use = „{ $extra }“ hat eine Steuer, die Sie entfernt oder zur Kurtaxe gemacht haben. Wählen Sie dafür zuerst unter „Zusatzleistungen“ eine andere.
+settings-field-vat-on-fees = Storno- und No-Show-Gebühren enthalten Umsatzsteuer
+settings-field-vat-on-fees-hint = Auch Gebühren für Änderungen und vorzeitige Abreisen. Der Betrag bleibt gleich, und schon gebuchte Gebühren ändern sich nicht.
 settings-field-tourist-taxes = Kurtaxen pro Person und Nacht
 settings-field-tourist-taxes-amount = Betrag
 settings-field-exempt-below-age = Befreit, wenn jünger als
@@ -247,6 +265,26 @@ settings-field-payment-days = Zahlungsziel für Firmen, in Tagen
 settings-field-payment-days-hint = Für Empfänger mit USt-IdNr. Privatgäste zahlen sofort.
 settings-field-footer = Pflichtangaben
 settings-field-footer-hint = Etwa Ihr Eintrag im Handelsregister.
+settings-field-disabled = Keine Rechnungen ausstellen
+settings-field-disabled-hint = Für Orte, an denen das Gesetz ein zertifiziertes System verlangt. Sonst erhält jeder Gast eine Rechnung, wenn der Abreisetag abgeschlossen wird.
+
+## Account numbers
+
+settings-accounting = Kontonummern
+settings-accounting-intro = Die Dateien für Ihre Steuerberatung verwenden diese Nummern, auch für vergangene Tage. Fragen Sie dort danach. Kein Buchungssatz ändert sich dadurch.
+settings-field-chart = Kontenrahmen
+settings-field-chart-hint = Ohne Kontenrahmen haben nur die CSV- und DATEV-Dateien Standardnummern, die des SKR 03.
+settings-no-chart = Nur eigene Nummern
+settings-field-account-digits = Sachkontenlänge
+settings-field-consultant-number = Beraternummer bei DATEV
+settings-field-client-number = Mandantennummer bei DATEV
+settings-field-fiscal-year-month = Erster Monat des Wirtschaftsjahres
+settings-field-accounts = Konten
+settings-field-accounts-hint = Tragen Sie nur abweichende Nummern ein. Kreuzen Sie „Automatik“ an, wenn DATEV auf dem Konto selbst Umsatzsteuer errechnet; bei den üblichen Erlöskonten ist das nicht nötig.
+settings-account = Konto
+settings-standard-number = Standard
+settings-own-number = Ihre Nummer
+settings-automatic = Automatik
 
 ## The website
 

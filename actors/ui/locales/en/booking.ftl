@@ -72,6 +72,7 @@ booking-confirmation-file = Confirmation (PDF)
 booking-cancellation-file = Cancellation (PDF)
 booking-calendar-file = Calendar file
 booking-receipt-file = Receipt (PDF)
+booking-refund-receipt-file = Refund receipt { $number } (PDF)
 booking-credit-note-file = Credit note { $number } (PDF)
 booking-cancellation = Cancellation
 booking-cancel = Cancel the booking
@@ -132,6 +133,9 @@ staff-reference = Booker’s reference:
 staff-link-text = The guest has a private link by email, which opens this booking without signing in.
 staff-link-send = Send the guest a new link
 
+booking-invoice-address = Invoice with your address
+booking-invoice-address-send = Request the invoice
+booking-invoice-address-saved = Thank you. The invoice with this address will be here by tomorrow.
 booking-invoice-file = Invoice { $number }
 event-registered = Checked in online
 register-heading = Online check-in

@@ -41,6 +41,10 @@ settings-field-day-end-time = Business day ends at
 settings-field-day-end-time-hint = Until then you can sell the past night to walk-ins, and undo the day’s check-ins, check-outs and no-shows.
 settings-field-card-incidentals-max = Incidentals on a saved card
 settings-field-card-incidentals-max-hint = The most that staff can charge for each stay, from check-in on. Empty: the price of one night.
+settings-field-cash-payments = Cash payments
+settings-field-cash-payments-hint = This is not a certified cash register. Turn cash off where the law requires one, as in Germany and Austria.
+settings-choice-cash-payments-on = Recorded in the cash book
+settings-choice-cash-payments-off = Turned off
 
 ## The place
 
@@ -198,8 +202,12 @@ settings-field-compulsory = Compulsory for each room
 settings-field-compulsory-hint = Such as final cleaning. It is in every total, and guests cannot remove it. Existing bookings do not get it.
 settings-field-room-type-names = Compulsory only in these room types
 settings-field-max-quantity = Maximum per booking
-settings-field-tax-name = Tax
-settings-field-tax-percent = Tax in %
+settings-field-tax-id = Tax
+settings-field-tax-id-hint = Add further rates under Taxes.
+settings-no-tax = No tax
+settings-tax-rate = { $name } { $percent } %
+settings-tax-included = { $tax }, included
+settings-tax-added = { $tax }, added
 settings-field-included = Included in the price
 settings-promotions = Promotion codes
 settings-promotions-intro = Enter a percentage or an amount. Guests type the code on your page, or follow a link that ends with ?promo_code=CODE.
@@ -224,7 +232,17 @@ settings-field-applies-to = For
 settings-choice-applies-to-all = Room and meals
 settings-choice-applies-to-room = The room only
 settings-choice-applies-to-meals = The meals only
-settings-field-tourist-tax = It is a tourist tax
+settings-choice-applies-to-other = Other charges only
+settings-field-taxes-kind = Kind
+settings-choice-taxes-kind-vat = VAT or GST
+settings-choice-taxes-kind-sales = Sales or occupancy tax
+settings-choice-taxes-kind-service-charge = Service charge
+settings-choice-taxes-kind-tourist = Tourist tax
+settings-field-taxes-hint = Extras and posted charges choose one of these. An extra follows the rate of its tax, whatever its dates are.
+settings-taxes-suggested = These taxes are suggestions for your country, and are not saved yet. Check them, add any local taxes, and save them.
+settings-tax-in-use = “{ $extra }” has a tax that you have removed or made a tourist tax. Choose another one for it under Extras first.
+settings-field-vat-on-fees = Cancellation and no-show fees contain VAT
+settings-field-vat-on-fees-hint = Also fees for changes and early departures. The amount is the same either way, and fees that are posted already do not change.
 settings-field-tourist-taxes = Tourist taxes per person and night
 settings-field-tourist-taxes-amount = Amount
 settings-field-exempt-below-age = Exempt under the age of
@@ -247,6 +265,26 @@ settings-field-payment-days = Days to pay for companies
 settings-field-payment-days-hint = For buyers with a VAT ID. Private guests pay at once.
 settings-field-footer = Legal notices
 settings-field-footer-hint = Such as your entry in the trade register.
+settings-field-disabled = Issue no invoices
+settings-field-disabled-hint = For places where the law requires a certified system. Otherwise each guest gets an invoice when the day of departure closes.
+
+## Account numbers
+
+settings-accounting = Account numbers
+settings-accounting-intro = The files for your accountant use these numbers, also for past days. Ask your accountant for them. No entry changes with them.
+settings-field-chart = Chart of accounts
+settings-field-chart-hint = Without one, only the CSV and DATEV files have standard numbers, those of SKR 03.
+settings-no-chart = Only my own numbers
+settings-field-account-digits = Length of account numbers
+settings-field-consultant-number = Consultant number at DATEV
+settings-field-client-number = Client number at DATEV
+settings-field-fiscal-year-month = First month of the fiscal year
+settings-field-accounts = Accounts
+settings-field-accounts-hint = Enter a number only where yours differs. Tick “Automatic” if DATEV adds VAT on that account by itself; the usual revenue accounts need no tick.
+settings-account = Account
+settings-standard-number = Standard
+settings-own-number = Your number
+settings-automatic = Automatic
 
 ## The website
 

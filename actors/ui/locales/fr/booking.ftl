@@ -71,6 +71,7 @@ booking-confirmation-file = Confirmation (PDF)
 booking-cancellation-file = Annulation (PDF)
 booking-calendar-file = Fichier de calendrier
 booking-receipt-file = Reçu (PDF)
+booking-refund-receipt-file = Reçu de remboursement { $number } (PDF)
 booking-credit-note-file = Avoir { $number } (PDF)
 booking-cancellation = Annulation
 booking-cancel = Annuler la réservation
@@ -130,6 +131,9 @@ staff-reference = Référence du partenaire :
 staff-link-text = Le client a reçu par e-mail un lien personnel qui ouvre cette réservation sans connexion.
 staff-link-send = Envoyer un nouveau lien au client
 
+booking-invoice-address = Facture avec votre adresse
+booking-invoice-address-send = Demander la facture
+booking-invoice-address-saved = Merci. La facture avec cette adresse sera disponible ici d’ici demain.
 booking-invoice-file = Facture { $number }
 event-registered = Enregistrement en ligne effectué
 register-heading = Enregistrement en ligne

@@ -71,6 +71,7 @@ booking-confirmation-file = Confirmação (PDF)
 booking-cancellation-file = Cancelamento (PDF)
 booking-calendar-file = Arquivo de calendário
 booking-receipt-file = Recibo (PDF)
+booking-refund-receipt-file = Recibo de reembolso { $number } (PDF)
 booking-credit-note-file = Nota de crédito { $number } (PDF)
 booking-cancellation = Cancelamento
 booking-cancel = Cancelar a reserva
@@ -130,6 +131,9 @@ staff-reference = Referência de quem reservou:
 staff-link-text = O hóspede tem no e-mail um link pessoal que abre esta reserva sem login.
 staff-link-send = Enviar um novo link ao hóspede
 
+booking-invoice-address = Fatura com o seu endereço
+booking-invoice-address-send = Pedir a fatura
+booking-invoice-address-saved = Obrigado. A fatura com este endereço estará aqui até amanhã.
 booking-invoice-file = Fatura { $number }
 event-registered = Check-in on-line feito
 register-heading = Check-in on-line

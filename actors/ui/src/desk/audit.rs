@@ -10,7 +10,8 @@ use super::frame::{Desk, Section};
 use crate::kit::{PageContext, PageError, format, template, text};
 
 /// The kinds of tasks, with their titles and the decisions to take.
-const KINDS: [(AuditTask, &str, &str); 8] = [
+const KINDS: [(AuditTask, &str, &str); 10] = [
+    (AuditTask::Dispute, "desk-disputes", "desk-disputes-hint"),
     (AuditTask::CancelledAtPortal, "desk-cancelled-at-portal", "desk-cancelled-at-portal-hint"),
     (AuditTask::OverdueArrival, "desk-overdue-arrivals", "desk-audit-arrivals-hint"),
     (AuditTask::OverdueDeparture, "desk-overdue-departures", "desk-audit-departures-hint"),
@@ -19,6 +20,7 @@ const KINDS: [(AuditTask, &str, &str); 8] = [
     (AuditTask::OverdueDeposit, "desk-overdue-deposits", "desk-overdue-deposits-hint"),
     (AuditTask::OpenBalance, "desk-open-balances", "desk-open-balances-hint"),
     (AuditTask::OwedToGuest, "desk-owed-to-guests", "desk-owed-to-guests-hint"),
+    (AuditTask::OutdatedInvoice, "desk-outdated-invoices", "desk-outdated-invoices-hint"),
 ];
 
 #[derive(Serialize)]

@@ -121,15 +121,31 @@ impl Lists<'_> {
         rows
     }
 
-    /// A list of overdue deposits has the deposit and its date in place of `due` and the stay's end.
-    fn with_booking(&self, row: StayRow, stay: &ListedStay, due: i64, task: Option<AuditTask>) -> StayRow {
+    /// A list of overdue deposits has the deposit and its date in place of `due` and the stay's end, and one of disputes their state.
+    fn with_booking(
+        &self,
+        mut row: StayRow,
+        stay: &ListedStay,
+        due: i64,
+        task: Option<AuditTask>,
+    ) -> StayRow {
         let (locale, booking) = (self.context.locale, &stay.booking);
+        if task == Some(AuditTask::OutdatedInvoice) {
+            let (href, label) = (format!("{}/correction", row.href), text!(locale, "desk-correct-invoice"));
+            row.buttons =
+                vec![RowButton { href, label, kind: "", action: "", stay: None, who: row.name.clone() }];
+        }
         let (due, until) = match booking.deposit.filter(|_| task == Some(AuditTask::OverdueDeposit)) {
             Some((sum, date)) => {
                 (sum, text!(locale, "desk-deposit-due-by", date = format::day(locale, date)))
             }
             None => (due, row.until.clone()),
         };
+        let dispute = booking.dispute.filter(|_| task == Some(AuditTask::Dispute));
+        let until = dispute.map_or(until, |state| {
+            let (sum, zone) = (format::money(locale, state.amount), &self.desk.hotel.time_zone);
+            format!("{sum} · {}", super::disputes::describe(self.context, state, zone))
+        });
         StayRow {
             booker: (row.name != booking.guest_name).then(|| booking.guest_name.clone()),
             requests: booking.requests.clone(),

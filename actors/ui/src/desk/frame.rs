@@ -49,6 +49,7 @@ pub(super) enum Section {
     Register,
     Housekeeping,
     Reports,
+    Books,
     Rates,
     Hotel,
     Reviews,
@@ -170,10 +171,12 @@ impl Desk {
             section,
             others: self.others.iter().map(|(id, name)| (id.to_string(), name.as_str())).collect(),
             active: self.hotel.active,
+            cash: self.hotel.takes_cash(),
             bookings: may(scope::DESK_WRITE),
             rates: may(scope::RATES_WRITE),
             housekeeping: may(scope::ROOMS_WRITE),
             reports: may(scope::REPORTS_READ),
+            books: may(scope::BOOKS_READ),
             manager: may(scope::HOTEL_WRITE),
         };
         context.form_page(template, title, Framed { desk, view })
@@ -198,10 +201,13 @@ struct DeskFrame<'a> {
     /// The id and the name of each.
     others: Vec<(String, &'a str)>,
     active: bool,
+    /// Whether the hotel takes cash.
+    cash: bool,
     bookings: bool,
     rates: bool,
     housekeeping: bool,
     reports: bool,
+    books: bool,
     manager: bool,
 }
 

@@ -8,11 +8,14 @@ mod audit;
 mod blocks;
 mod booking;
 mod bookings;
+mod books;
+mod cash;
 mod chart;
 mod companies;
 mod create;
 mod day_rows;
 mod deadlines;
+mod disputes;
 mod feeds;
 mod find;
 mod frame;
@@ -32,6 +35,7 @@ pub(crate) mod rooms;
 mod settings;
 mod staff;
 mod start;
+mod stripe;
 mod today;
 mod words;
 
@@ -86,6 +90,8 @@ pub(crate) fn add_to(routes: Route) -> Route {
         )
         .at("/desk/:hotel/housekeeping", get(housekeeping::show).post(housekeeping::set_condition))
         .at("/desk/:hotel/register", get(register::show))
+        .at("/desk/:hotel/cash", get(cash::show).post(cash::show))
+        .at("/desk/:hotel/cash/reverse", post(cash::reverse))
         .at("/desk/:hotel/audit", get(audit::show))
         .at("/desk/:hotel/options", get(deadlines::options))
         .at("/desk/:hotel/deposits", get(deadlines::deposits))
@@ -96,6 +102,9 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/blocks/:block/release", post(blocks::release))
         .at("/desk/:hotel/blocks/:block/rooming-list", post(blocks::rooming_list::send))
         .at("/desk/:hotel/reports", get(reports::show))
+        .at("/desk/:hotel/books", get(books::journal::show))
+        .at("/desk/:hotel/books/accountant", get(books::accountant::show))
+        .at("/desk/:hotel/books/:sheet", get(books::balances::show))
         .at("/desk/:hotel/import", get(import::show).post(import::upload))
         .at("/desk/:hotel/new", get(new::show).post(new::show))
         .at("/desk/:hotel/new/guests", post(new::returning::suggest))
@@ -107,6 +116,8 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/reviews", get(reviews::show).post(reviews::show))
         .at("/desk/:hotel/photos", get(photos::show).post(photos::add))
         .at("/desk/:hotel/photos/change", get(photos::show).post(photos::show))
+        .at("/desk/:hotel/stripe", get(stripe::show).post(stripe::show))
+        .at("/desk/:hotel/stripe/remove", post(stripe::remove))
         .at("/desk/:hotel/privacy", get(privacy::show).post(privacy::show))
         .at("/desk/:hotel/staff", get(staff::show).post(staff::show))
         .at("/desk/:hotel/staff/remove", post(staff::remove))
@@ -126,6 +137,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
             get(booking::invoice::show).post(booking::invoice::show),
         )
         .at("/desk/:hotel/bookings/:reservation/credit-note", post(booking::invoice::cancel))
+        .at("/desk/:hotel/bookings/:reservation/correction", post(booking::invoice::correct))
         .at("/desk/:hotel/bookings/:reservation/card", get(booking::card::show).post(booking::card::show))
         .at(
             "/desk/:hotel/bookings/:reservation/registration",

@@ -21,12 +21,14 @@ use crate::parts::rooms::StayNumber;
 const NIGHTS: i32 = 7;
 
 /// The tasks of the night audit that today's page lists too.
-const TASKS: [AuditTask; 5] = [
+const TASKS: [AuditTask; 7] = [
+    AuditTask::Dispute,
     AuditTask::OverdueDeposit,
     AuditTask::PaymentRequested,
     AuditTask::OverdueArrival,
     AuditTask::OverdueDeparture,
     AuditTask::OwedToGuest,
+    AuditTask::OutdatedInvoice,
 ];
 
 #[derive(Serialize)]
@@ -39,6 +41,7 @@ struct TodayPage {
     /// The number of entries of the night audit.
     decisions: usize,
     has_stale_feed: bool,
+    has_failing_stripe: bool,
     /// The first such night.
     overbooked: Option<String>,
     sums: [Sum; 3],
@@ -98,7 +101,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         lists.push(DayList::NoShows);
         tasks.extend(TASKS);
     }
-    let (doors, day, free, acted) = futures::join!(
+    let (bank, doors, day, free, acted) = futures::join!(
+        use_cases::stripe_account::of_page(context.client(), &desk.call, desk.hotel.id),
         desk.rooms(&context),
         context.client().call(&desk.call, GetDay { hotel: desk.hotel.id, date, lists, tasks }),
         free_rooms(&context, &desk, date),
@@ -121,6 +125,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         done,
         decisions: audit.tasks.len() + audit.overbookings.len() + audit.stale_feeds.len(),
         has_stale_feed: !audit.stale_feeds.is_empty(),
+        has_failing_stripe: bank.is_failing,
         overbooked: audit.overbookings.first().map(|first| format::day(locale, first.night)),
         sums,
         lists,
@@ -177,6 +182,7 @@ fn sections(lists: &Lists<'_>, day: &Day, date: Date) -> ([Sum; 3], Vec<StayList
     ];
     let or_else = |list: StayList, empty: &str| StayList { empty: Some(text!(locale, empty)), ..list };
     let mut all = vec![
+        tasks("disputes", AuditTask::Dispute, "desk-disputes", "desk-disputes-hint"),
         tasks(
             "payment-requested",
             AuditTask::PaymentRequested,
@@ -190,6 +196,12 @@ fn sections(lists: &Lists<'_>, day: &Day, date: Date) -> ([Sum; 3], Vec<StayList
         or_else(lists.of_stays("departures", "desk-departures", departures), "desk-no-departures-on-day"),
         or_else(lists.of_stays("in-house", "desk-staying-on", staying), "desk-no-stayovers"),
         tasks("owed", AuditTask::OwedToGuest, "desk-owed-to-guests", "desk-owed-to-guests-hint"),
+        tasks(
+            "outdated",
+            AuditTask::OutdatedInvoice,
+            "desk-outdated-invoices",
+            "desk-outdated-invoices-hint",
+        ),
         lists.of_stays("no-shows", "desk-no-shows-recorded-today", stays(DayList::NoShows).collect()),
     ];
     all.retain(|list| !list.rows.is_empty() || list.empty.is_some());

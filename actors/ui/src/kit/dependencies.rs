@@ -52,6 +52,8 @@ pub struct Dependencies {
     pub public_url: String,
     /// The bank's settings for browsers.
     pub bank: Bank,
+    /// Tries and seals the keys of hotels' own Stripe accounts.
+    pub key_vault: Arc<dyn use_cases::stripe_account::KeyVault>,
     /// Creates documents.
     pub documents: Arc<dyn Documents>,
     /// Limits failed sign-ins and requests for mails; shared with the APIs.
@@ -108,6 +110,8 @@ pub trait Documents: Send + Sync + 'static {
         call: &'a Call,
         invoice: domain::InvoiceId,
     ) -> BoxFuture<'a, Result<Option<File>, group::Unavailable>>;
+    /// The writer of the invoices in the [archive](use_cases::books::archive) for the accountant.
+    fn invoice_files(&self) -> Arc<dyn use_cases::books::InvoiceFiles>;
     /// The stay as a calendar file, or `None` if the caller has no such reservation.
     fn calendar<'a>(
         &'a self,

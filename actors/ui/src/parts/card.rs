@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use contracts::payments::{self, CancelPayment, ListReservationPayments, Payment, StartPayment};
 use contracts::reservations::{Awaited, Reservation, StayChange};
-use domain::{Money, ReservationId};
+use domain::{HotelId, Money, ReservationId};
 use group::{Call, Failure};
 use serde::Serialize;
 use use_cases::payments::{CardFailure, pay_by_card};
+use use_cases::stripe_account;
 
 use crate::kit::dependencies::Bank;
 use crate::kit::form::{Choice, redirect_with_failure};
@@ -40,9 +41,16 @@ pub(crate) struct CardFields {
     cards: Vec<Choice>,
 }
 
-pub(crate) fn form(locale: Locale, bank: &Bank) -> CardFields {
+/// The card goes to the account that the hotel's payments go to.
+pub(crate) async fn form(context: &PageContext, hotel: HotelId) -> CardFields {
+    let (locale, mut bank) = (context.locale, context.site.dependencies.bank.clone());
+    let absent = bank.mode == payments::BankMode::None;
+    if !absent {
+        let own = stripe_account::of_page(context.client(), &context.anonymous(), hotel).await;
+        bank.publishable_key = own.publishable_key.unwrap_or(bank.publishable_key);
+    }
     let cards = TEST_CARDS.map(|(token, name, key)| Choice::new(token, text!(locale, key, card = name)));
-    CardFields { bank: bank.clone(), absent: bank.mode == payments::BankMode::None, cards: cards.into() }
+    CardFields { bank, absent, cards: cards.into() }
 }
 
 /// The token in a form. A card number is refused.

@@ -128,10 +128,10 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let failure = latest.and_then(|payment| payment.failure).filter(|_| fields.has("failed"));
     let form = expected::view(&context, &fields, failure.as_ref().map(|failure| &*failure.code));
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
+    let bank = card::form(&context, booking.hotel).await;
     let (stay, amount) =
         (StaySummary::booked(booking, &hotel, locale, context.hotel_now), money(locale, due));
-    let (balance, bank) =
-        (card(&context, booking, opened.visitor), card::form(locale, &context.site.dependencies.bank));
+    let balance = card(&context, booking, opened.visitor);
     let title = text!(locale, "pay-amount", amount = &amount);
     context.show_form(&title, &BalancePage { href, form, expected, stay, balance, amount, bank })
 }

@@ -42,6 +42,7 @@ struct BookingPage<'a> {
     qr_key: Option<String>,
     cancellation_terms: Option<String>,
     visitor: Visitor,
+    can_add_address: bool,
     can_register: bool,
     is_registered: bool,
     was_confirmed: bool,
@@ -131,6 +132,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         qr_key: link.map(|link| context.site.tag(link)),
         cancellation_terms: cancellation_terms(&context, booking, &hotel),
         visitor,
+        can_add_address: super::invoice_address::is_open(booking) && !is_staff,
         can_register: check_in::is_open(booking) && !is_staff,
         is_registered: booking.unregistered_stay().is_none(),
         was_confirmed: booking.was_confirmed(),
@@ -387,7 +389,7 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query:
         payments.iter().flat_map(|payment| &payment.credit_notes).map(|note| &note.number).collect();
     credit_notes.sort();
     for number in credit_notes {
-        let label = text!(locale, "booking-credit-note-file", number = number);
+        let label = text!(locale, "booking-refund-receipt-file", number = number);
         files.push(file(&format!("credit-notes/{number}.pdf"), "sum", label));
     }
     for invoiced in

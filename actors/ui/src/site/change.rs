@@ -96,7 +96,7 @@ pub(super) fn stay_to_pay(
     if change.penalty > 0 {
         let fee = guest_texts::folio_text(
             locale,
-            &domain::Adjustment::Fee(change.fee_kind()).into(),
+            &contracts::reservations::FolioItem::Fee(change.fee_kind()),
             change.penalty,
         );
         lines.push(line(fee, price(change.penalty)));

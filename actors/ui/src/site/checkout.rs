@@ -98,9 +98,11 @@ impl<'a> Checkout<'a> {
     }
 
     /// Shows the form again with its errors.
-    fn retry(&self, context: &mut PageContext, form: Form<GuestForm>) -> Result<Response, PageError> {
-        let again = form.redirect(context, &address(self.sealed, self.earlier.count()));
-        again.map_or_else(|| page(context, self, form), Ok)
+    async fn retry(&self, context: &mut PageContext, form: Form<GuestForm>) -> Result<Response, PageError> {
+        if let Some(again) = form.redirect(context, &address(self.sealed, self.earlier.count())) {
+            return Ok(again);
+        }
+        page(context, self, form).await
     }
 }
 
@@ -128,7 +130,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         form.fill("/name", account.name);
         form.fill("/email", account.email);
     }
-    page(&mut context, &checkout, form)
+    page(&mut context, &checkout, form).await
 }
 
 /// Holds the rooms, and takes the step that confirms them.
@@ -166,10 +168,10 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
         let total = crate::kit::format::amount(locale, quote.total, quote.currency);
         form.clear_errors();
         form.fail(text!(locale, "extras-changed", total = total), text!(locale, "extras-changed-text"));
-        return Checkout { sealed: &sealed, quote, ..checkout }.retry(&mut context, form);
+        return Checkout { sealed: &sealed, quote, ..checkout }.retry(&mut context, form).await;
     }
     if !form.is_valid() {
-        return checkout.retry(&mut context, form);
+        return checkout.retry(&mut context, form).await;
     }
     let keyed = context.as_visitor().await?.with_key("ui book", &context.session.form_subject(), &once);
     let visitor = context.address.hashed(&context.site.dependencies.addresses);
@@ -189,7 +191,7 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
         }
         Err(NotHeld::Failed(failure)) => return Err(failure.into()),
     }
-    checkout.retry(&mut context, form)
+    checkout.retry(&mut context, form).await
 }
 
 /// Starts the payment of a hold, or confirms one that needs none, and redirects to the result.
@@ -247,12 +249,13 @@ async fn back_to_hotel(
     }))
 }
 
-fn page(
+async fn page(
     context: &mut PageContext,
     checkout: &Checkout<'_>,
     mut form: Form<GuestForm>,
 ) -> Result<Response, PageError> {
     let Checkout { sealed, quote, hotel, earlier, .. } = checkout;
+    let bank = card::form(context, quote.hotel).await;
     let (profile, locale, now) = (&hotel.profile, context.locale, context.hotel_now);
     form.offer("/arrival", details::arrival_choices(locale, profile.times.check_in));
     let mut form = form.view();
@@ -278,7 +281,7 @@ fn page(
         savings: savings(locale, quote),
         extras: hotel.translated_extras(extras),
         payment: Schedule::of_offer(quote).form(&profile.name, locale, now),
-        bank: card::form(locale, &context.site.dependencies.bank),
+        bank,
         hold: countdown(locale, "hold-price", quote.expires_at, now, "hold-price-expired"),
     };
     context.show_form(&text!(locale, "checkout-title"), &view)

@@ -44,7 +44,7 @@ pub(super) async fn receipt(mut context: PageContext, fields: Fields) -> Result<
     Ok(inline_pdf(File { name: format!("receipt-{}.pdf", receipt.number), bytes }))
 }
 
-/// A credit note of one of the booking's payments.
+/// A refund receipt of one of the booking's payments.
 #[handler]
 pub(super) async fn credit_note(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let number: String = context.file_param("document", ".pdf")?;
@@ -57,7 +57,7 @@ pub(super) async fn credit_note(mut context: PageContext, fields: Fields) -> Res
     let request = GetCreditNote { payment, number: number.clone() };
     let note = client.call(&opened.call, request).await?;
     let bytes = rendered(&context, &opened, pdf::CREDIT_NOTE, &note.data_json).await?;
-    Ok(inline_pdf(File { name: format!("credit-note-{number}.pdf"), bytes }))
+    Ok(inline_pdf(File { name: format!("refund-receipt-{number}.pdf"), bytes }))
 }
 
 /// An invoice of the booking, or the credit note that cancels one.

@@ -372,7 +372,7 @@ fn tax_policy(locale: Locale, tax: &TaxRule, today: Date) -> String {
     let parts = [
         Some(text!(locale, key, tax = &tax.name, percent = language::percentage(locale, tax.rate.to_f64()))),
         match tax.applies_to {
-            PricePart::All => None,
+            PricePart::All | PricePart::Other => None,
             PricePart::Room => Some(text!(locale, "policy-tax-room")),
             PricePart::Meals => Some(text!(locale, "policy-tax-meals")),
         },
@@ -387,7 +387,7 @@ fn tax_policy(locale: Locale, tax: &TaxRule, today: Date) -> String {
 fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<Policy> {
     let profile = &hotel.profile;
     let today = format::today_in(now, &profile.time_zone);
-    let current = profile.taxes.iter().filter(|tax| tax.valid_until.is_none_or(|last| last >= today));
+    let current = profile.night_taxes().filter(|tax| tax.valid_until.is_none_or(|last| last >= today));
     let taxes = current.map(|tax| tax_policy(locale, tax, today));
     let per_person = profile.tourist_taxes.iter().map(|tax| party::policy(locale, tax, profile.currency));
     let taxes: Vec<_> = taxes.chain(per_person).collect();

@@ -29,6 +29,7 @@ mod hotel;
 mod hotel_map;
 mod hotel_reviews;
 mod invitation;
+mod invoice_address;
 mod links;
 mod lookup;
 mod passkeys;
@@ -99,6 +100,7 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/bookings/:reservation/confirmation.pdf", get(files::confirmation))
         .at("/bookings/:reservation/receipt.pdf", get(files::receipt))
         .at("/bookings/:reservation/invoices/:document", get(files::invoice))
+        .at("/bookings/:reservation/invoice-address", get(invoice_address::page).post(invoice_address::page))
         .at("/bookings/:reservation/check-in", get(check_in::page).post(check_in::page))
         .at("/bookings/:reservation/credit-notes/:document", get(files::credit_note))
         .at("/bookings/:reservation/calendar.ics", get(files::calendar))

@@ -69,6 +69,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let failed = latest.filter(|payment| change.is_none() || is_of_change(reservation, payment));
     let failure = failed.and_then(|payment| payment.failure);
     let hotel = lookup::hotel(&mut context, reservation.hotel).await?;
+    let bank = card::form(&context, reservation.hotel).await;
     let (due, now) = (due.amount, context.hotel_now);
     let (stay, schedule) = match change {
         Some(change) => (
@@ -101,7 +102,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         is_change: change.is_some(),
         is_hosted: opened.hosted_at.is_some(),
         back: opened.hosted_at.as_ref().and_then(|_| hosted::way_back(reservation)),
-        bank: card::form(locale, &context.site.dependencies.bank),
+        bank,
         hold: countdown::of_booking(&context, reservation, "hold-room-expired-unpaid"),
     };
     context.show_form(&text!(locale, if due.amount == 0 { "pay-card-title" } else { "pay-title" }), &view)

@@ -34,4 +34,4 @@ permission-imports-write = Buchungen und Rechnungen importieren
 permission-privacy-write = Personenbezogene Daten von Gästen löschen
 permission-staff-read = Das Personal Ihrer Hotels sehen
 permission-staff-write = Personal einladen und entfernen sowie Rollen ändern
-permission-bank-details-write = Die Bankverbindung auf Ihren Rechnungen ändern
+permission-bank-details-write = Die Bankverbindung auf Ihren Rechnungen und das Stripe-Konto für Kartenzahlungen ändern

@@ -17,6 +17,20 @@ null = Darf nicht leer sein
 unknown-member = Dieses Feld ist unbekannt
 unknown-members = Ein Feld ist unbekannt
 
+unknown-scope = Bitte nur bekannte Scopes angeben, durch Leerzeichen getrennt
+not-a-hotel-id = Bitte die Kennung eines Hotels angeben, oder * für alle Hotels
+all-hotels-and-others = Bitte * nur allein angeben: Es steht für alle Hotels
+redirect-length = Bitte 1 bis { $max } Zeichen angeben
+redirect-characters = Bitte eine URI ohne Fragment angeben
+redirect-host = Bitte eine Adresse mit Host und ohne Benutzerangaben angeben
+redirect-not-https = Bitte https verwenden, außer bei einer Loopback-Adresse
+redirect-scheme = Bitte https oder ein eigenes Schema wie com.example.app verwenden
+url-not-absolute = Bitte eine vollständige Adresse angeben, etwa https://example.com/path
+url-not-https = Bitte eine Adresse angeben, die mit https:// beginnt
+url-with-credentials = Bitte eine Adresse ohne Benutzernamen und Passwort angeben
+url-with-fragment = Bitte eine Adresse ohne Fragment angeben
+url-not-public = Bitte eine öffentliche Adresse angeben, keine private oder lokale
+
 rooming-list-headings = Die erste Zeile braucht Überschriften, etwa Name, E-Mail, Anreise, Abreise und Zimmertyp.
 rooming-list-values = Die Zeile hat mehr Werte als Überschriften. Setzen Sie einen Wert mit Komma in Anführungszeichen.
 rooming-list-name = Der Name fehlt oder ist zu lang.

@@ -19,6 +19,20 @@ null = must not be null: omit it to leave it unchanged
 unknown-member = not a known field
 unknown-members = a member is not a known field
 
+unknown-scope = must contain only known scopes, separated by spaces
+not-a-hotel-id = must be the id of a hotel, or `*` for all hotels
+all-hotels-and-others = must be the only entry: `*` means all hotels
+redirect-length = must have 1 to { $max } characters
+redirect-characters = must be a URI without a fragment
+redirect-host = must contain a host and no user information
+redirect-not-https = must use https, unless it is a loopback address
+redirect-scheme = must use https or a private-use scheme such as com.example.app
+url-not-absolute = must be an absolute URL, such as https://example.com/path
+url-not-https = must begin with https://
+url-with-credentials = must not contain a user name or a password
+url-with-fragment = must not contain a fragment
+url-not-public = must not be a private or local address
+
 rooming-list-headings = The first line needs headings, such as Name, Email, Arrival, Departure and Room type.
 rooming-list-values = There are more values than headings. Put a value with a comma in quotation marks.
 rooming-list-name = The name is missing or too long.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::payments::ListReservationPayments;
 use contracts::reservations::{
-    Company, FolioItem, FolioLine, GetCompany, Nights, Payer, Reservation, RoomStatus,
+    Company, DiscountKind, FolioItem, FolioLine, GetCompany, Nights, Payer, Reservation, RoomStatus,
 };
 use input::{Input, List, Text};
 use poem::Response;
@@ -14,11 +14,17 @@ use super::history::{self, Names};
 use super::{Opened, invoice, money, postings};
 use crate::desk::frame::Desk;
 use crate::desk::words;
-use crate::kit::form::FormState;
+use crate::kit::form::{Choice, FormState};
 use crate::kit::{Form, PageContext, PageError, format, text};
 
 /// The [values](Row::value) of the rows that are ticked.
 pub(super) type Ticked = List<Text<1, 10_000>, 1, 4_000>;
+
+/// The same where none has to be.
+pub(super) type MayBeTicked = List<Text<1, 10_000>, 0, 4_000>;
+
+/// The most charges that a form offers one by one. Beyond that, it offers the nights of each room together.
+const CHOICES_MAX: usize = 30;
 
 /// The tab that the address of the page, or of one of its forms, selects.
 #[derive(Clone, Input)]
@@ -105,9 +111,13 @@ pub(super) struct Row {
     room: Option<String>,
     text: String,
     dates: String,
+    /// Of a discount: the charges that it reduces.
+    reduces: Option<String>,
     by: Option<String>,
     amount: String,
     is_charge: bool,
+    /// It moves only with its charges.
+    is_discount: bool,
     is_invoiced: bool,
     is_moved: bool,
     can_reverse: bool,
@@ -218,6 +228,41 @@ impl<'a> Bill<'a> {
         groups.values().map(|lines| self.row(lines)).collect()
     }
 
+    /// The payer's charges that a discount or a refund can name.
+    pub fn reducible(&self) -> Vec<Choice> {
+        let folio = &self.reservation.folio;
+        let lines = folio.rests().into_iter().filter(|(_, rest)| *rest > 0);
+        let lines = lines.filter_map(|(number, _)| Some((number, folio.line(number)?)));
+        let lines: Vec<_> = lines.filter(|(_, line)| line.payer == self.tab.payer).collect();
+        let collapses = lines.len() > CHOICES_MAX;
+        let choice = |Row { value, room, text, dates, amount, .. }: Row| {
+            Choice::new(value, room.into_iter().chain([text, dates, amount]).collect::<Vec<_>>().join(", "))
+        };
+        self.rows(lines, collapses).into_iter().map(choice).collect()
+    }
+
+    fn reduced_by(&self, discount: &FolioLine) -> Option<String> {
+        let (locale, mut nights, mut others) = (self.context.locale, 0_u32, BTreeSet::new());
+        for line in discount.reduces.iter().filter_map(|share| self.reservation.folio.line(share.line)) {
+            if matches!(line.item, FolioItem::RoomNight { .. }) {
+                nights += 1;
+            } else {
+                others.insert(guest_texts::folio_text(locale, &line.item, line.amount));
+            }
+        }
+        let nights = (nights > 0).then(|| text!(locale, "nights", nights = nights));
+        let charges = nights.into_iter().chain(others).collect::<Vec<_>>().join(", ");
+        match &discount.discount {
+            DiscountKind::Waiver { reason } => {
+                let persons = discount.reduces.iter().map(|share| share.persons.unsigned_abs()).max();
+                let persons = persons.unwrap_or(0) as u32;
+                Some(text!(locale, "desk-bill-waived", charges = charges, persons = persons, reason = reason))
+            }
+            _ if charges.is_empty() => None,
+            _ => Some(text!(locale, "desk-bill-reduces", charges = charges)),
+        }
+    }
+
     fn row(&self, lines: &[(u32, &FolioLine)]) -> Row {
         let (locale, reservation, (number, first)) = (self.context.locale, self.reservation, lines[0]);
         let dates = || lines.iter().map(|(_, line)| line.date);
@@ -254,6 +299,8 @@ impl<'a> Bill<'a> {
             by: first.by.as_ref().and_then(|by| self.names.get(by)).cloned(),
             amount: self.price(lines.iter().map(|(_, line)| line.amount).sum()),
             is_charge: first.item.is_charge(),
+            is_discount: !first.reduces.is_empty(),
+            reduces: self.reduced_by(first),
             is_invoiced: reservation.invoice_of_line(number).is_some(),
             is_moved: first.is_moved_away(),
             can_reverse: first.by.is_some() && first.item.is_charge() && !first.item.is_of_stay(),

@@ -62,6 +62,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
             Err(why) => context.redirect_with(&format!("{href}/card"), "failed", why),
         });
     }
+    let bank = card::form(&context, reservation.hotel).await;
     let page = CardPage {
         href,
         guest: &reservation.guest.name,
@@ -71,7 +72,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
             && reservation.needs_card()
             && due != reservation.total(),
         form: Form::<CardEntry>::new(&context).view(),
-        bank: card::form(context.locale, &context.site.dependencies.bank),
+        bank,
     };
     let title = text!(context.locale, "desk-card-payment");
     desk.show(&mut context, Section::Other, &title, &page)

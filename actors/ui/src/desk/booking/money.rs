@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use contracts::payments::{
-    AwaitPayment, HotelMethod, Payment, PaymentStatus, RecordPayment, Refund, RefundStatus, RequestRefund,
-    SettleRefund,
+    AwaitPayment, Dispute, HotelMethod, Payment, PaymentStatus, RecordPayment, Refund, RefundReason,
+    RefundStatus, RequestRefund, SettleRefund,
 };
 use contracts::reservations::{GetPayable, GetReservation, Payer, Reservation};
 use domain::{InvoiceId, Money, PaymentId, RefundId};
@@ -12,10 +12,10 @@ use group::Call;
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
-use use_cases::payments::check_payable;
+use use_cases::payments::{RefundFailure, check_payable};
 
 use super::Opened;
-use super::bill::{Bill, Tab};
+use super::bill::{Bill, MayBeTicked, Tab, numbers};
 use crate::desk::outcome::redirect;
 use crate::kit::form::FormState;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
@@ -45,13 +45,17 @@ struct NewRefund {
     reason: String,
     #[input(default)]
     is_correction: bool,
+    #[input(MayBeTicked, default)]
+    lines: Vec<String>,
 }
 
 #[derive(Clone, Input)]
 struct Payout {
     payment: PaymentId,
     refund: RefundId,
-    #[input(Text<1, 200>)]
+    #[input(Text<0, 20>, default)]
+    method: String,
+    #[input(Text<0, 200>, default)]
     note: String,
 }
 
@@ -79,6 +83,9 @@ struct PaymentRow {
     receipt: Option<String>,
     credit_notes: Vec<String>,
     refunds: Vec<RefundRow>,
+    disputes: Vec<DisputeRow>,
+    /// The method that a payout has by default.
+    payout_method: &'static str,
     is_at_hotel: bool,
     /// The amount that can be refunded, and the form for it.
     left: String,
@@ -92,6 +99,15 @@ struct RefundRow {
     status: String,
     how: Option<String>,
     is_to_pay_out: bool,
+}
+
+#[derive(Serialize)]
+struct DisputeRow {
+    amount: String,
+    status: String,
+    /// The bank's id, and its code for the claim.
+    reference: String,
+    is_open: bool,
 }
 
 pub(super) fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> MoneyView {
@@ -143,12 +159,20 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
         PaymentStatus::Refunded => ("desk-refunded", ""),
     };
     let method_name = |method: HotelMethod| text!(locale, &format!("desk-method-{}", method.as_str()));
+    let received = reservation.payments.iter().find(|received| received.id == payment.id);
+    let disputes = received.map(|received| received.refunds.disputes).unwrap_or_default();
+    let (id, amount) = (payment.id.to_string(), payment.amount.map_or(0, |amount| amount.amount));
+    let refunds = payment.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
+    let left = amount - refunds.map(|refund| refund.amount.amount).sum::<i64>() - disputes.lost;
     let refund_row = |refund: &Refund| {
-        let is_to_pay_out = refund.status == RefundStatus::Failed && refund.retried_as.is_none();
+        let is_unpaid = refund.status == RefundStatus::Failed && refund.retried_as.is_none();
+        let is_to_pay_out = is_unpaid && !disputes.blocks_refunds && (left > 0 || disputes.lost == 0);
         let word = match refund.status {
+            RefundStatus::Succeeded if refund.reason == RefundReason::AtBank => "desk-refund-done-at-bank",
             RefundStatus::Pending => "desk-refund-pending",
             RefundStatus::Succeeded => "desk-refund-done",
             RefundStatus::Failed if is_to_pay_out => "desk-payout-due",
+            RefundStatus::Failed if is_unpaid => "desk-refund-disputed",
             RefundStatus::Failed => "desk-replaced-by-another-refund",
         };
         let how =
@@ -156,9 +180,12 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
         let (id, amount) = (refund.id.to_string(), format::money(locale, refund.amount));
         RefundRow { id, amount, status: text!(locale, word), how, is_to_pay_out }
     };
-    let (id, amount) = (payment.id.to_string(), payment.amount.map_or(0, |amount| amount.amount));
-    let refunds = payment.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
-    let left = amount - refunds.map(|refund| refund.amount.amount).sum::<i64>();
+    let dispute_row = |dispute: &Dispute| DisputeRow {
+        amount: format::money(locale, dispute.state.amount),
+        status: crate::desk::disputes::describe(context, dispute.state, &reservation.time_zone),
+        reference: format!("{} · {}", dispute.reference, dispute.reason),
+        is_open: dispute.state.status.is_open(),
+    };
     let is_paid = matches!(payment.status, PaymentStatus::Succeeded | PaymentStatus::PartiallyRefunded);
     let owed = Some(reservation.totals_of(bill.tab.payer).overpaid).filter(|owed| (1..left).contains(owed));
     let new = NewRefund {
@@ -166,13 +193,15 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
         amount: owed.unwrap_or(left),
         reason: String::new(),
         is_correction: false,
+        lines: Vec::new(),
     };
     let mut form = Form::<NewRefund>::showing(context, new);
+    form.offer("/lines", bill.reducible());
     bill.tab.restore(context, &id, &mut form);
     let method = payment.hotel_method.map(method_name).or_else(|| payment.method.clone());
     let at = payment.succeeded_at.unwrap_or(payment.created_at);
     PaymentRow {
-        refund: (is_paid && left > 0).then(|| form.view_for(&id)),
+        refund: (is_paid && left > 0 && !disputes.blocks_refunds).then(|| form.view_for(&id)),
         id,
         amount: bill.price(amount),
         method: method.unwrap_or_else(|| text!(locale, "desk-card")),
@@ -182,6 +211,8 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
         receipt: payment.receipt_number.clone(),
         credit_notes: payment.credit_notes.iter().map(|note| note.number.clone()).collect(),
         refunds: payment.refunds.iter().map(refund_row).collect(),
+        disputes: payment.disputes.iter().map(dispute_row).collect(),
+        payout_method: payment.hotel_method.unwrap_or(HotelMethod::BankTransfer).as_str(),
         is_at_hotel: payment.hotel_method.is_some(),
         left: bill.price(left),
     }
@@ -219,6 +250,10 @@ async fn record(
             "/amount",
             text!(locale, "desk-amount-step-invalid", step = format::amount(locale, step, found.currency)),
         );
+        return Ok(None);
+    }
+    if method == HotelMethod::Cash.as_str() && !desk.hotel.takes_cash() {
+        form.reject("/amount", text!(locale, "refused-cash-turned-off"));
         return Ok(None);
     }
     // The booker can pay for the other guests too.
@@ -274,9 +309,20 @@ pub(in crate::desk) async fn give_refund(
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
     let (tab, locale, mut form) = (Tab::of(&context)?, context.locale, Form::<NewRefund>::new(&context));
-    if let Some(NewRefund { payment, amount, reason, is_correction }) = form.submitted(&context, &fields)? {
-        let request = RequestRefund { payment, amount: Some(amount), reason, is_correction, expect: None };
-        if form.send(&context, &opened.desk.call, request).await?.is_some() {
+    if let Some(NewRefund { payment, amount, reason, is_correction, lines }) =
+        form.submitted(&context, &fields)?
+    {
+        // A correction is no discount.
+        let lines = if is_correction { Vec::new() } else { numbers(&lines) };
+        let request =
+            RequestRefund { payment, amount: Some(amount), reason, is_correction, lines, expect: None };
+        let call = form.keyed(&context, &opened.desk.call);
+        let started = match use_cases::payments::refund(context.client(), &call, request).await {
+            Ok(refund) => Some(refund),
+            Err(RefundFailure::Reservations(failure)) => super::outcome(&context, &mut form, Err(failure))?,
+            Err(RefundFailure::Payments(failure)) => form.outcome(Err(failure))?,
+        };
+        if started.is_some() {
             let amount = format::amount(locale, amount, opened.reservation.currency);
             let done = text!(locale, "desk-amount-refunded", amount = amount);
             return Ok(context.redirect_with(&opened.tab_href(tab.payer), "", done));
@@ -289,9 +335,18 @@ pub(in crate::desk) async fn give_refund(
 #[handler]
 pub(in crate::desk) async fn settle(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (Payout { payment, refund, note }, tab) = (Form::of_button(&context, &fields)?, Tab::of(&context)?);
-    let settled =
-        context.client().call(&opened.desk.call, SettleRefund { payment, refund, note, expect: None }).await;
+    let Payout { payment, refund, method, mut note } = Form::of_button(&context, &fields)?;
+    let (tab, method) = (Tab::of(&context)?, HotelMethod::named(&method));
+    if let Some(method) = method.filter(|_| note.trim().is_empty()) {
+        note = text!(context.locale, &format!("desk-method-{}", method.as_str()));
+    }
+    let checked =
+        use_cases::payments::check_payout(context.client(), &opened.desk.call, payment, method).await;
+    if let Err(failure) = checked {
+        return redirect(&mut context, Err(failure), &opened.tab_href(tab.payer));
+    }
+    let request = SettleRefund { payment, refund, note, method, expect: None };
+    let settled = context.client().call(&opened.desk.call, request).await;
     let done = settled.map(|()| text!(context.locale, "desk-payout-recorded"));
     redirect(&mut context, done, &opened.tab_href(tab.payer))
 }

@@ -1,15 +1,17 @@
 //! Staff changes a bill: posts and reverses lines, moves them, and sets the payers of new ones.
 
+use std::collections::BTreeSet;
+
 use contracts::reservations::{
-    DESCRIPTION_CHARS_MAX, FolioItem, MoveLines, NewLine, PaidBy, Payer, PostLine, Reservation, ReverseLine,
-    Routing, SetRouting, StayStatus,
+    DESCRIPTION_CHARS_MAX, MoveLines, NewLine, PaidBy, Payer, PostLine, Reservation, ReverseLine, Routing,
+    SetRouting, StayStatus, WAIVER_REASON_CHARS_MAX,
 };
 use domain::{ExtraId, Percent};
 use input::{Input, Int, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::bill::{self, Bill, Tab, Ticked};
+use super::bill::{self, Bill, MayBeTicked, Tab, Ticked};
 use super::money::PositiveAmount;
 use super::{Opened, StayNumber};
 use crate::desk::outcome::redirect;
@@ -24,7 +26,7 @@ struct NewCharge {
     description: String,
     #[input(PositiveAmount)]
     amount: i64,
-    tax: Percent,
+    tax: Option<Percent>,
 }
 
 #[derive(Clone, Input)]
@@ -42,6 +44,18 @@ struct NewDiscount {
     stay: Option<u16>,
     #[input(PositiveAmount)]
     amount: i64,
+    #[input(MayBeTicked, default)]
+    lines: Vec<String>,
+}
+
+#[derive(Clone, Input)]
+struct NewWaiver {
+    #[input(Option<StayNumber>)]
+    stay: Option<u16>,
+    #[input(Int<1, 1_000>, default = 1)]
+    persons: u32,
+    #[input(Text<1, WAIVER_REASON_CHARS_MAX>)]
+    reason: String,
 }
 
 #[derive(Clone, Input)]
@@ -70,6 +84,7 @@ pub(super) struct Forms {
     charge: Option<FormView>,
     extra: Option<FormView>,
     discount: Option<FormView>,
+    waiver: Option<FormView>,
     has_rooms: bool,
     /// The payers to whom lines can move.
     targets: Vec<Choice>,
@@ -85,9 +100,7 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
         std::iter::once(Choice::new("", text!(locale, "desk-bill-whole-booking"))).chain(rooms).collect();
     let (mut charge, mut extra, mut discount) =
         (Form::<NewCharge>::new(context), Form::<NewExtra>::new(context), Form::<NewDiscount>::new(context));
-    let of_extras = hotel.extras.iter().filter_map(|extra| Some(extra.tax.as_ref()?.rate));
-    let rate = of_extras.chain(hotel.taxes.iter().map(|tax| tax.rate)).max_by_key(|rate| rate.millionths());
-    charge.fill("/tax", rate.unwrap_or_default().to_f64().to_string());
+    offer_taxes(&mut charge, context, hotel);
     let price = |minor| format::amount(locale, minor, hotel.currency);
     extra.offer(
         "/extra",
@@ -111,15 +124,48 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
     for path in ["/rooms", "/others"] {
         routing.offer(path, paid_by.iter().cloned().chain(companies.clone()));
     }
-    let can_discount = is_open && folio.sum(FolioItem::is_in_total) > folio.discount();
+    let charges = bill.reducible();
+    let can_discount = !charges.is_empty();
+    discount.offer("/lines", charges);
     Forms {
         charge: is_open.then(|| charge.view_for("charge")),
         extra: (is_open && !hotel.extras.is_empty()).then(|| extra.view_for("extra")),
         discount: can_discount.then(|| discount.view_for("discount")),
+        waiver: waiver(bill),
         has_rooms: reservation.stays.len() > 1,
         targets: targets.filter(|choice| choice.value != tab.payer.to_string()).collect(),
         routing: routing.view_for("routing"),
     }
+}
+
+/// Offers the hotel's taxes by their rates, by which the command finds them. The highest rate for other charges is chosen at first.
+fn offer_taxes(form: &mut FormState, context: &PageContext, hotel: &domain::Hotel) {
+    let (locale, today) = (context.locale, format::today_in(context.now, &hotel.time_zone));
+    let current = hotel.taxes.iter().filter(|tax| tax.is_valid(today) && tax.rate.millionths() > 0);
+    let mut taxes: Vec<_> = current.filter_map(|tax| hotel.tax_of_charge(tax.rate)).collect();
+    taxes.sort_by_key(|tax| (tax.is_for_nights(), tax.kind, std::cmp::Reverse(tax.rate)));
+    taxes.dedup();
+    let label = crate::parts::hotel::taxes::label;
+    let mut choices: Vec<_> =
+        taxes.into_iter().map(|tax| Choice::new(tax.rate.to_f64(), label(locale, tax))).collect();
+    choices.push(Choice::new("", text!(locale, "settings-no-tax")));
+    form.fill("/tax", choices[0].value.clone());
+    form.offer("/tax", choices);
+}
+
+/// The form that exempts guests from tourist tax, if a room owes any.
+fn waiver(bill: &Bill<'_>) -> Option<FormView> {
+    let folio = &bill.reservation.folio;
+    let owed =
+        folio.rests().into_iter().filter(|(_, rest)| *rest > 0).filter_map(|(number, _)| folio.line(number));
+    let taxed = owed.filter(|line| line.taxes.iter().any(|tax| tax.is_tourist_tax()));
+    let stays: BTreeSet<u16> = taxed.filter_map(|line| line.stay).collect();
+    let first = bill.tab.payer.stay().filter(|own| stays.contains(own)).or(stays.first().copied())?;
+    let mut form = Form::<NewWaiver>::new(bill.context);
+    form.offer("/stay", stays.into_iter().map(|stay| Choice::new(stay, bill.name_of(Payer::Guest(stay)))));
+    form.fill("/stay", first.to_string());
+    bill.tab.restore(bill.context, "waiver", &mut form);
+    Some(form.view_for("waiver"))
 }
 
 /// A line from the booker's tab follows the routing. On another tab it is that payer's.
@@ -135,11 +181,12 @@ pub(in crate::desk) async fn post_line(
         Form::<NewExtra>::new(&context),
         Form::<NewDiscount>::new(&context),
     );
+    let mut waiver = Form::<NewWaiver>::new(&context);
     let (new, form): (_, &mut FormState) = match kind.as_str() {
         "charge" => {
             let new =
                 charge.submitted(&context, &fields)?.map(|NewCharge { stay, description, amount, tax }| {
-                    (stay, NewLine::Charge { description, amount, tax })
+                    (stay, NewLine::Charge { description, amount, tax: tax.unwrap_or_default() })
                 });
             (new, &mut *charge)
         }
@@ -152,8 +199,21 @@ pub(in crate::desk) async fn post_line(
         }
         "discount" => {
             let new = discount.submitted(&context, &fields)?;
-            let line = |amount| NewLine::Discount { amount, lines: Vec::new() };
-            (new.map(|new| (new.stay, line(new.amount))), &mut *discount)
+            // Ticked charges go before the room.
+            let new = new.map(|NewDiscount { stay, amount, lines }| {
+                (
+                    stay.filter(|_| lines.is_empty()),
+                    NewLine::Discount { amount, lines: bill::numbers(&lines) },
+                )
+            });
+            (new, &mut *discount)
+        }
+        "waiver" => {
+            let new = waiver.submitted(&context, &fields)?;
+            (
+                new.map(|NewWaiver { stay, persons, reason }| (stay, NewLine::TaxWaiver { persons, reason })),
+                &mut *waiver,
+            )
         }
         _ => return Err(PageError::NotFound),
     };

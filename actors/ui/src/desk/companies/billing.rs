@@ -140,7 +140,9 @@ async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Re
         let key = format!("desk-method-{}", method.as_str());
         Choice::new(method.as_str(), text!(locale, &key))
     };
-    form.offer("/method", HotelMethod::ALL.map(method));
+    let offered =
+        HotelMethod::ALL.into_iter().filter(|one| desk.hotel.takes_cash() || *one != HotelMethod::Cash);
+    form.offer("/method", offered.map(method));
     form.fill("/method", HotelMethod::BankTransfer.as_str());
     let invoices = account.open_items.iter().filter_map(|entry| Some((entry.document()?, entry.open())));
     let choices = invoices

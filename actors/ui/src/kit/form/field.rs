@@ -34,7 +34,7 @@ pub(crate) struct FormFailure {
 pub(crate) struct Field {
     pub name: String,
     pub id: String,
-    /// `input`, `textarea`, `checkbox`, `select`, `checkboxes`, `hours`, `cells`, `group` or `rows`.
+    /// `input`, `textarea`, `checkbox`, `select`, `checkboxes`, `hours`, `cells`, `group`, `rows` or `hidden`.
     pub control: &'static str,
     /// The attribute `type`.
     pub kind: &'static str,
@@ -144,7 +144,13 @@ impl Builder<'_> {
             ..Field::default()
         };
         for member in members {
-            let field = self.field(&member.shape, &format!("{path}/{}", member.name), &draft[member.name]);
+            let (path, draft) = (format!("{path}/{}", member.name), &draft[member.name]);
+            let field = if self.form.hidden.iter().any(|hidden| names(hidden).eq(names(&path))) {
+                let value = draft.as_str().unwrap_or_default().to_owned();
+                Field { control: "hidden", name: path[1..].replace('/', "."), value, ..Field::default() }
+            } else {
+                self.field(&member.shape, &path, draft)
+            };
             let required = member.presence == Presence::Required;
             let mut field = Field { required, ..field };
             let has_empty = field.choices.iter().any(|choice| choice.value.is_empty());

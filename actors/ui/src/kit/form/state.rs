@@ -25,6 +25,8 @@ pub(crate) struct FormState {
     pub(super) shown: Shown,
     /// By path, without the numbers of rows.
     pub(super) choices: BTreeMap<String, Vec<Choice>>,
+    /// The paths of the fields that are not shown, without the numbers of rows.
+    pub(super) hidden: &'static [&'static str],
     /// The start of the keys of its labels.
     pub(super) scope: String,
     /// The value of the button `refresh`. That of a list has its id.
@@ -58,6 +60,7 @@ impl FormState {
             units,
             shown,
             choices: BTreeMap::new(),
+            hidden: &[],
             scope: String::new(),
             refresh: String::new(),
             once: String::new(),
@@ -83,6 +86,11 @@ impl FormState {
     /// Makes a field a list to choose from, or a list of texts a set of check boxes. `path` has no numbers of rows.
     pub fn offer(&mut self, path: &str, choices: impl IntoIterator<Item = Choice>) {
         self.choices.insert(path.to_owned(), choices.into_iter().collect());
+    }
+
+    /// These fields are sent back as they are, and their errors are shown with their parents. The paths have no numbers of rows.
+    pub fn hide(&mut self, paths: &'static [&'static str]) {
+        self.hidden = paths;
     }
 
     /// Replaces the text of a field.
