@@ -120,16 +120,22 @@ const importMs = await medianMs(1, async () => {
 figure(`import of ${bookings.length} bookings for ${DOORS.length} rooms`, importMs / 1000, "s", 120);
 figure("peak memory of the server, with the demo hotels", readFileSync(`/proc/${SERVER_PID}/status`, "utf8").match(/VmHWM:\s*(\d+)/)[1] / 1000, "MB", 500);
 
-// The events of the import would take processor time from the steps.
-for (let tries = 0; (await api("GET", "/v1/cluster/groups")).items.some((group) => group.outbox); tries++) {
-  assert(tries < 1_800, "the events of the import are not delivered after three minutes");
-  await pause();
-}
+await untilDelivered();
 await signIn();
 if (wants("guests")) await searches();
 if (wants("today")) await todayPage();
 if (wants("reports")) await reports();
 if (wants("chart")) await tapeChart();
+// Last, because it advances the hotel's clock.
+if (wants("books")) await books();
+
+// Events and mails would take processor time from the steps.
+async function untilDelivered() {
+  for (let tries = 0; (await api("GET", "/v1/cluster/groups")).items.some((group) => group.outbox); tries++) {
+    assert(tries < 1_800, "the events are not delivered after three minutes");
+    await pause();
+  }
+}
 
 async function signIn() {
   const [email, password] = ["desk@staff.example", "front desk at night"], outbox = join(WORK, "data/outbox");
@@ -193,12 +199,49 @@ async function reports() {
   figure("months whose room nights and revenue equal a recount", Object.keys(counted).length, "");
 
   const year = years.at(-2) ?? years[0], report = () => api("GET", `${property}/reports/summary?from=${year}-01-01&to=${year}-12-31`);
-  figure("a year's report against the year before", await medianMs(5, report), "ms", 1000);
+  figure("a year's report against the year before", await medianMs(11, report), "ms", 150);
+  const day = () => api("GET", `${property}/reports/summary?from=${year}-12-01&to=${year}-12-01`);
+  figure("a day's report", await medianMs(21, day), "ms", 20);
+  figure("a hold during a year's reports, p99", await holdMsDuring(report), "ms");
+}
+
+// Repeats `action` while holds arrive for five seconds, and returns their p99.
+async function holdMsDuring(action) {
   let holds;
   promisify(execFile)(PROGRAM, ["load", "--json", "--mix", "hold", "--admin", admin, "--url", server, "--per-second", "200", "--seconds", "5"])
     .then(({ stdout }) => { holds = JSON.parse(stdout); });
-  while (!holds) await report();
-  figure("a hold during such reports, p99", holds.latency_ms.p99, "ms");
+  while (!holds) await action();
+  return holds.latency_ms.p99;
+}
+
+// The month begins today, so it has the opening entries of the import. Imported stays get no automatic invoices, so the desk writes them.
+async function books() {
+  const [from, to] = [date(today), date(today + 30)], period = `from=${from}&to=${to}`;
+  await api("PATCH", property, { vat_id: "PT501964843", address: "Rua Augusta 1", postcode: "1100-048" });
+  const buyer = { name: "Acme", address: "Avenida da Liberdade 10", postcode: "1250-144", city: "Lisbon", country: "PT" };
+  let invoices = 0;
+  for (let day = today; day <= today + 30; day++) {
+    const { items } = await api("GET", `${property}/departures?date=${date(day)}`);
+    await Promise.all(items.map((stay) => api("POST", `/v1/reservations/${stay.reservation_id}/invoices`, { buyer })));
+    invoices += items.length;
+  }
+  await api("POST", "/v1/test-clocks", { hotel_id: hotel.id });
+  figure("the close of 31 days", await medianMs(1, async () => {
+    await api("POST", `/v1/test-clocks/${hotel.id}/advance`, { now: `${date(today + 31)}T12:00:00Z` });
+    for (let tries = 0; (await api("GET", `${property}/books`)).open_day <= to; tries++) {
+      assert(tries < 1_800, "the month is not closed after three minutes");
+      await pause();
+    }
+  }), "ms");
+  await untilDelivered();
+  figure("a closed day's report", await medianMs(21, () => api("GET", `${property}/reports/summary?from=${to}&to=${to}`)), "ms", 20);
+  const download = async () => {
+    const answer = await fetch(`${server}${property}/books.zip?${period}&without_pdfs=true`, { headers: { Authorization: `Bearer ${access_token}` } });
+    const archive = Buffer.from(await answer.arrayBuffer());
+    assert(answer.ok && archive.includes(".beancount") && archive.includes(".xml"), `books.zip: ${answer.status}`);
+  };
+  figure(`a month's books.zip with ${invoices} invoices, without PDFs`, await medianMs(3, download), "ms", 5000);
+  figure("a hold during such downloads, p99", await holdMsDuring(download), "ms");
 }
 
 async function tapeChart() {

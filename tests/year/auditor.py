@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from books import Books
 from business import Blocks, Commission, CompanyAccounts
 from comparisons import BankStatement, Comparison, DayLists, Facts, Folios, Inventory, Invoices, NightAudit
 from feed import EventFeed
@@ -15,6 +16,7 @@ from waiting import attempts
 class Auditor:
     def __init__(self, site: Installation, patience: float) -> None:
         self._site, self._patience = site, patience
+        self.books = Books()
         self._comparisons = [
             BankStatement(),
             Folios(),
@@ -30,6 +32,7 @@ class Auditor:
             TodayPage(),
             Inventory(),
             EventFeed(),
+            self.books,
         ]
         self._reported: set[tuple[str, str]] = set()
         self.unproven = {comparison.name for comparison in self._comparisons}

@@ -91,7 +91,10 @@ class Commission(Comparison):
             if company and company in chosen and one.status in ("checked_in", "checked_out"):
                 net = [price - one.vat[night] for night, price in one.prices.items() if first <= night < ledger.today]
                 if net:
-                    commission = hotel.share(sum(net), company.commission_percent)
+                    # The months of a stay add up to its commission, which is rounded once.
+                    earlier = sum(price - one.vat[night] for night, price in one.prices.items() if night < first)
+                    percent = company.commission_percent
+                    commission = hotel.share(earlier + sum(net), percent) - hotel.share(earlier, percent)
                     facts[reference, f"nights, revenue and commission of {company}"] = (len(net), sum(net), commission)
                     sums[company.name, "total"] += commission
         return facts | dict(sums)

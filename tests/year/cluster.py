@@ -1,4 +1,4 @@
-"""`auberge serve --nodes N` in a folder of its own, and the operator's commands."""
+"""`auberge serve --nodes N`, or for one node a plain `auberge serve`, in a folder of its own, and the operator's commands."""
 
 import contextlib
 import json
@@ -20,7 +20,8 @@ class Cluster:
     def __init__(self, binary: Path, folder: Path, nodes: int) -> None:
         self.binary, self.folder, self.data = binary, folder, folder / "data"
         self.nodes = [f"n{number + 1}" for number in range(nodes)]
-        self.ports = _free_ports(nodes)
+        *self.ports, self._bank_port = _free_ports(nodes + 1)
+        self._settings = self.data / "nodes.toml" if nodes > 1 else folder / "bank.log"
         self.url = f"http://127.0.0.1:{self.ports[0]}"
         self.killed: str | None = None
         self._environment = os.environ | {"AUBERGE_BACKUPS__TARGET": str(folder / "backups")}
@@ -29,12 +30,20 @@ class Cluster:
     def start(self) -> str:
         """Returns the banner."""
         address = self.url.removeprefix("http://")
-        log = self._spawn("serve", "--no-demo", "--nodes", len(self.nodes), "--data", self.data, "--http", address)
-        wait_for(
-            "the cluster to start", lambda: "to restart:" in log.read_text() or self._processes[0].poll() is not None
-        )
-        if self._processes[0].poll() is not None:
-            raise Failure(f"the cluster does not start: {log.read_text()}")
+        serve = ("serve", "--no-demo", "--data", self.data, "--http", address)
+        if len(self.nodes) > 1:
+            return self._start("to restart:", *serve, "--nodes", len(self.nodes))
+        # A single server does not tell the keys of its bank. This command does, and leaves them in the bank's store.
+        self.data.mkdir(mode=0o700)
+        self._start("webhook_secret", "bank", "--data", self.data, "--address", f"127.0.0.1:{self._bank_port}")
+        self.stop()
+        return self._start("Auberge is ready", *serve)
+
+    def _start(self, ready: str, *arguments: object) -> str:
+        log, process = self._spawn(*arguments), self._processes[-1]
+        wait_for(f"{arguments[0]} to start", lambda: ready in log.read_text() or process.poll() is not None)
+        if process.poll() is not None:
+            raise Failure(f"{arguments[0]} does not start: {log.read_text()}")
         return log.read_text()
 
     def stop(self) -> None:
@@ -45,8 +54,8 @@ class Cluster:
         self._processes.clear()
 
     def setting(self, name: str) -> str:
-        """One of the settings that `serve` has written for its nodes."""
-        return str(re.findall(rf'^{name} = "(.*)"$', (self.data / "nodes.toml").read_text(), re.MULTILINE)[0])
+        """One of the settings with which the nodes reach the bank."""
+        return str(re.findall(rf'^{name} = "(.*)"$', self._settings.read_text(), re.MULTILINE)[0])
 
     def command(self, *arguments: object) -> subprocess.CompletedProcess[str]:
         """Runs an operator's command against a node that is up."""

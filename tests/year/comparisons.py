@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import replace
 from datetime import date
 
-from auberge.models import HotelStay
+from auberge.models import HotelStay, Invoice
 
 import hotel
 from installation import Installation
@@ -36,6 +36,11 @@ def is_live(account: Account) -> bool:
     return account.status not in ("held", "expired", "cancelled", "no_show")
 
 
+def is_written(invoice: Invoice) -> bool:
+    """By the desk, for a guest. The credit note for a simplified invoice that the desk replaces has an author, but no buyer."""
+    return bool(invoice.by and invoice.buyer and not invoice.company_id)
+
+
 LISTS_OF_ROOMS: dict[str, Callable[[Account, date], bool]] = {
     "arrival": lambda one, today: is_live(one) and one.stay.check_in == today,
     "departure": lambda one, today: is_live(one) and one.departure == today,
@@ -51,6 +56,7 @@ LISTS_OF_BOOKINGS: dict[str, Callable[[Account, date], bool]] = {
     "payment requested": lambda one, _: one.is_payment_requested,
     "open balance": lambda one, _: one.status not in ("held", "confirmed", "checked_in") and one.balance > 0,
     "owed to guest": lambda one, _: one.balance < 0,
+    "dispute": lambda one, _: one.disputed > 0,
 }
 
 
@@ -124,14 +130,14 @@ class NightAudit(Comparison):
 
     def expected(self, ledger: Ledger) -> Facts:
         overdue = ("overdue arrival", "overdue departure", "overdue deposit")
-        names = (*overdue, "payment requested", "open balance", "owed to guest")
+        names = (*overdue, "payment requested", "open balance", "owed to guest", "dispute")
         tasks: Facts = {(one.booking.reference, name): True for name in names for one in listed(ledger, name)}
         return tasks | {("the hotel", "business date"): ledger.today}
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         audit = site.desk.properties.get_night_audit(site.id)
-        # The ledger does not assign rooms.
-        tasks = [task for task in audit.tasks if task.kind != "no_room"]
+        # The ledger does not assign rooms, and does not know the lines of an invoice.
+        tasks = [task for task in audit.tasks if task.kind not in ("no_room", "outdated_invoice")]
         facts: Facts = {(site.reference(task.reservation_id), task.kind.replace("_", " ")): True for task in tasks}
         return facts | {("the hotel", "business date"): audit.date, ("the hotel", "overbooked"): audit.overbookings}
 
@@ -188,6 +194,8 @@ class Folios(Comparison):
             sums = dict(charges) | {
                 "of the company": one.company_charges(),
                 "payment": -one.paid_by_card - one.paid_at_desk,
+                "discount": -one.discounts,
+                "chargeback": one.charged_back,
                 "paid_elsewhere": -one.paid_elsewhere,
                 "balance": one.balance,
                 "due on account": one.on_account,
@@ -228,7 +236,7 @@ class Invoices(Comparison):
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         def read(reference: str) -> object:
             issued = site.accountant.reservations.list_invoices(site.ids[reference])
-            invoices = sorted((one for one in issued if not one.company_id), key=lambda one: one.issued_on)
+            invoices = sorted((one for one in issued if is_written(one)), key=lambda one: one.issued_on)
             return tuple((one.total.amount, (one.due_on - one.issued_on).days) for one in invoices)
 
         references = [account.booking.reference for account in self._chosen(ledger)]

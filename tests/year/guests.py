@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from comparisons import Comparison, Facts
+from comparisons import Comparison, Facts, is_written
 from installation import Installation
 from ledger import Account, Ledger
 from rows import DAY
@@ -61,7 +61,7 @@ class ErasedGuests(Comparison):
             guest = site.desk.reservations.get(site.ids[reference]).guest
             facts[reference, "name and address"] = (guest.name, guest.email)
             invoices = site.accountant.reservations.list_invoices(site.ids[reference])
-            buyers = [invoice.buyer and invoice.buyer.name for invoice in invoices if not invoice.company_id]
+            buyers = [invoice.buyer and invoice.buyer.name for invoice in invoices if is_written(invoice)]
             facts[reference, "buyers of the invoices"] = buyers
             for text in (one.booking.name, one.booking.email, reference):
                 found = site.desk.properties.list_guests(site.id, q=text, limit=100)

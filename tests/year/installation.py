@@ -19,6 +19,7 @@ from browser import Browser
 from cluster import Cluster
 from hotel import Stay, Terms
 from parties import Company, Group
+from plain_client import PlainClient
 from steps import Booking
 from waiting import STUCK_SECS, Failure, attempts
 
@@ -62,6 +63,8 @@ class Installation:
         self.till = self._of_hotel("Till", "folio:write")
         self.revenue_manager = self._of_hotel("Revenue manager", "rates:read")
         self.accountant = self._of_hotel("Accountant", "books:read")
+        self.books = self._plain("Auditor", "books:read")
+        self.cashier = self._plain("Cashier", "billing:write")
         self.channel_manager = self._of_hotel("Channel manager", "channel:write")
         self.follower = self._of_hotel("Follower of the feed", "reservations:read payments:read")
         by_name = {room_type.name: room_type for room_type in created.room_types}
@@ -129,6 +132,10 @@ class Installation:
 
     def _of_hotel(self, name: str, scope: str) -> Auberge:
         return self._client("--name", name, "--scope", scope, "--hotel", self.id)
+
+    def _plain(self, name: str, scope: str) -> PlainClient:
+        client = self.cluster.json("client", "create", "--name", name, "--scope", scope, "--hotel", self.id)
+        return PlainClient(self.cluster.url, self._balancer, client, self.id)
 
     def _client(self, *arguments: str) -> Auberge:
         client = self.cluster.json("client", "create", *arguments)

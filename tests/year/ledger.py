@@ -32,11 +32,17 @@ class Account:
     unpaid_deposit: int = 0
     card_charges: int = 0
     card_refunds: int = 0
-    paid_at_desk: int = 0
+    discounts: int = 0
+    """On the nights."""
+    disputed: int = 0
+    """The bank keeps it until its decision."""
+    charged_back: int = 0
+    desk_payments: tuple[tuple[str, int], ...] = ()
+    """The method and the amount of each."""
     paid_elsewhere: int = 0
     is_payment_requested: bool = False
     invoices: tuple[tuple[int, int], ...] = ()
-    """The total and the days to pay of each."""
+    """The total and the days to pay of each that the desk has written, and of their credit notes."""
     on_account: int = 0
     revision: int = 0
     """Counts the changes of this account."""
@@ -72,13 +78,21 @@ class Account:
     @property
     def charges(self) -> int:
         """Of all payers."""
-        return sum(one.rooms + one.extras + one.tourist_tax + one.fees + one.incidentals for one in self.each_room)
+        each = (one.rooms + one.extras + one.tourist_tax + one.fees + one.incidentals for one in self.each_room)
+        return sum(each) - self.discounts
+
+    def until(self, day: date) -> "Account":
+        """Without the later nights, and so without their extras and taxes."""
+        prices = {night: price for night, price in self.prices.items() if night <= day}
+        if not self.second and len(prices) == len(self.prices):
+            return self
+        return replace(self, prices=prices, second=self.second and self.second.until(day))
 
     def company_charges(self, until: date = date.max) -> int:
         """`until` is today or later, so it leaves out only nights, with their extras and taxes."""
         if self.booking.company_pays == "nothing":
             return 0
-        past = replace(self, prices={night: price for night, price in self.prices.items() if night <= until})
+        past = self.until(until)
         return past.charges if self.booking.company_pays == "all" else past.rooms + self.fees + self.moved_to_company
 
     @property
@@ -86,8 +100,12 @@ class Account:
         return self.card_charges - self.card_refunds
 
     @property
+    def paid_at_desk(self) -> int:
+        return sum(amount for _, amount in self.desk_payments)
+
+    @property
     def paid(self) -> int:
-        return self.paid_by_card + self.paid_at_desk + self.paid_elsewhere
+        return self.paid_by_card + self.paid_at_desk + self.paid_elsewhere - self.charged_back
 
     @property
     def balance(self) -> int:
@@ -124,7 +142,7 @@ class Account:
             case steps.AcceptOption():
                 self.status, self.timer = "confirmed", None
             case steps.PayDeposit():
-                self.paid_at_desk += self.unpaid_deposit
+                self.desk_payments += (("bank_transfer", self.unpaid_deposit),)
                 self.unpaid_deposit = 0
             case steps.Change(stay):
                 self._set_stay(stay, now)
@@ -171,9 +189,19 @@ class Account:
                 self._invoice(payment_days or 0)
             case steps.Pay("saved_card"):
                 self.card_charges += max(self.balance, 0)
-            case steps.Pay():
-                self.paid_at_desk += max(self.balance, 0)
+            case steps.Pay(method):
+                self.desk_payments += ((method, max(self.balance, 0)),)
                 self.on_account = 0
+            case steps.Refund(amount):
+                self.discounts += amount
+                self.card_refunds += amount
+            case steps.CorrectInvoice() if self.invoices:
+                self.invoices += ((self.invoices[-1][0], 0), (self.charges, 0))
+            case steps.Dispute(amount):
+                self.disputed = amount
+            case steps.DecideDispute(is_won):
+                self.charged_back += 0 if is_won else self.disputed
+                self.disputed = 0
 
     def _book(self, stay: Stay, now: datetime) -> None:
         self._set_stay(stay, now)
@@ -273,6 +301,8 @@ class Ledger:
     rooms: dict[str, int]
     """The number of rooms of each type."""
     groups: list[Group]
+    first_day: date = date.max
+    """That of the import."""
     today: date = date.min
     accounts: dict[str, Account] = field(default_factory=dict)
     """By reference. An account is replaced, and never changed."""
@@ -282,8 +312,11 @@ class Ledger:
     """Of the companies that had a booking by the last closing."""
     billed: set[Company] = field(default_factory=set)
     """The companies that have got an invoice or paid today."""
+    cash_missing: int = 0
+    """The sum of the differences of all counts."""
 
     def begin(self, day: date) -> None:
+        self.first_day = min(self.first_day, day)
         self.today, self.changed, self.billed = day, set(), set()
 
     def enter(self, booking: Booking, step: Step, now: datetime) -> Entry:
@@ -306,6 +339,14 @@ class Ledger:
                 bills.append(bill)
         self.billed = {bill.company for bill in bills}
         return bills
+
+    def count_cash(self) -> int:
+        """Returns the cash in the drawer, of which a coin is missing on some days."""
+        payments = (payment for account in self.accounts.values() for payment in account.desk_payments)
+        taken = sum(amount for method, amount in payments if method == "cash")
+        if self.today.day % 3 == 0:
+            self.cash_missing = min(self.cash_missing + 50, taken)
+        return taken - self.cash_missing
 
     def charges_of_companies(self, until: date) -> Counter[Company]:
         sums: Counter[Company] = Counter()

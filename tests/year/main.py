@@ -15,6 +15,7 @@ from pathlib import Path
 from auberge import AubergeError
 
 import faults
+import final_audit
 import stories
 from cluster import Cluster
 from installation import Installation
@@ -55,9 +56,9 @@ def parse() -> argparse.Namespace:
     add(
         "--nodes",
         type=int,
-        choices=range(2, 10),
+        choices=range(1, 10),
         metavar="N",
-        help="(default: 3; with --faults 4, so that a replica can move)",
+        help="1 is a plain `auberge serve` (default: 3; with --faults 4, so that a replica can move)",
     )
     add(
         "--patience",
@@ -67,7 +68,10 @@ def parse() -> argparse.Namespace:
         help="how long a difference must last (default: %(default)s)",
     )
     add("--keep-going", action="store_true", help="go on after a day with differences")
-    return parser.parse_args()
+    options = parser.parse_args()
+    if options.faults and options.nodes == 1:
+        parser.error("--faults needs several nodes")
+    return options
 
 
 def main() -> int:
@@ -135,6 +139,9 @@ def run(play: Play, selection: Selection, written: list[stories.Story], options:
             print(f"{day}: {play.counts.total()} steps, {count} differences, {time.monotonic() - began:.0f} s")
 
     print(f"{play.counts.total()} steps: {listing(play.counts)}")
+    for difference in final_audit.differences(play.site, play.ledger, play.auditor.books):
+        print(f"the final audit: {difference}")
+        count += 1
     check = play.site.cluster.command("check")
     print(f"auberge check: {(check.stdout + check.stderr).strip()}")
     for name in sorted(play.auditor.unproven):

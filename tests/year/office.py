@@ -1,4 +1,4 @@
-"""The requests that concern no single booking: companies, blocks, rooming lists, and the closing of a month."""
+"""The requests that concern no single booking: companies, blocks, rooming lists, the cash count, and the closing of a month."""
 
 from collections import defaultdict
 
@@ -78,6 +78,10 @@ def send_bill(site: Installation, bill: Bill) -> None:
         invoices = [site.invoices[bill.company, day] for day in bill.settles]
         transfer = models.CompanyPaymentCreate(amount=hotel.euros(bill.transfer), invoice_ids=invoices)
         api.create_company_payment(site.id, company, transfer)
+
+
+def count_cash(site: Installation, counted: int) -> None:
+    site.cashier.post("cash-book/entries", {"kind": "count", "amount": {"amount": counted, "currency": "EUR"}})
 
 
 def _send_list(site: Installation, group: Group, accounts: list[Account]) -> None:

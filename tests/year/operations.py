@@ -7,6 +7,7 @@ from auberge import ProblemCode, ProblemError, models
 
 import steps
 from channels import CHANNELS, Desk
+from comparisons import is_written
 from hotel import euros
 from installation import Installation
 from ledger import Account, Entry
@@ -75,6 +76,19 @@ def send(site: Installation, entry: Entry) -> None:
                 desk.charge_saved_card(id_, models.SavedCardCharge(amount=euros(after.balance)))
         case steps.Erase():
             _erase(site, booking)
+        case steps.Refund() as refund:
+            _refund(site, id_, refund)
+        case steps.CorrectInvoice() if after.invoices != before.invoices:
+            site.desk.invoices.cancel(next(one.id for one in desk.list_invoices(id_) if is_written(one)))
+            desk.create_invoice(id_, models.InvoiceCreate(buyer=models.Buyer(name=booking.name, **ADDRESS)))
+        case steps.Dispute(amount):
+            payment_id, charge = site.bank.largest_charge(id_)
+            site.bank.dispute(charge, amount)
+            _wait_for_dispute(site, payment_id, "needs_response")
+        case steps.DecideDispute(is_won):
+            payment_id, charge = site.bank.largest_charge(id_)
+            site.bank.decide(charge, is_won)
+            _wait_for_dispute(site, payment_id, "won" if is_won else "lost")
         case steps.Pay("saved_card") if payment.amount:
             wait_for("the end of the reconciliation", lambda: _charge(site, id_, payment))
         case steps.Pay(method) if payment.amount:
@@ -130,6 +144,30 @@ def _erase(site: Installation, booking: steps.Booking) -> None:
         raise Failure(f"before the erasure, the search for {booking.email} finds {found}")
     site.erased[booking.reference] = found[0].id
     site.owner.privacy.erase_personal_data(models.PrivacyRequest(guest_id=found[0].id))
+
+
+def _refund(site: Installation, id_: str, refund: steps.Refund) -> None:
+    payment_id, charge = site.bank.largest_charge(id_)
+    desk = site.desk.reservations
+    if refund.at_bank:
+        site.bank.refund(charge, refund.amount)
+    else:
+        lines = desk.get_folio(id_).lines
+        reversed_ = {line.reverses for line in lines}
+        nights = (one for one in lines if one.kind == "room_night" and not one.reverses and one.number not in reversed_)
+        night = min(nights, key=lambda line: line.date)
+        request = {"amount": euros(refund.amount), "reason": "The noise", "lines": [night.number]}
+        site.desk.payments.create_refund(payment_id, models.RefundCreate.model_validate(request))
+    wait_for("the refund on the folio", lambda: any(one.kind == "discount" for one in desk.get_folio(id_).lines))
+
+
+def _wait_for_dispute(site: Installation, payment_id: str, status: str) -> None:
+    """The node that gets the bank's webhooks may be killed in the evening."""
+
+    def statuses() -> list[str]:
+        return [one["status"] for one in site.books.get(f"/v1/payments/{payment_id}").json()["disputes"]]
+
+    wait_for(f"a dispute with the status {status}", lambda: statuses() == [status])
 
 
 def _charge(site: Installation, id_: str, amount: models.Money) -> bool:

@@ -41,7 +41,8 @@ class Shift:
     """Before the steps."""
     releases: list[Group]
     bills: list[Bill]
-    """Both after the steps."""
+    cash: int | None = None
+    """As it is counted. These three are after the steps."""
 
     @property
     def entries(self) -> list[Entry]:
@@ -82,7 +83,8 @@ class Script:
         if now.time() == MORNING:
             return Shift(now, timers, entries, [group for group in self.groups if group.booked_on == day], [], [])
         releases = [group for group in self.groups if group.is_released and group.last_day == day]
-        return Shift(now, timers, entries, [], releases, ledger.close() if day in self._closings else [])
+        bills = ledger.close() if day in self._closings else []
+        return Shift(now, timers, entries, [], releases, bills, ledger.count_cash())
 
     def card_entries(self) -> dict[date, list[Entry]]:
         """A dry run: the entries of each day that charge or refund a card."""
@@ -121,6 +123,8 @@ class Play:
         self._end(evening)
         if backup:
             differences += self._restore(backup, [morning, evening] if fault == "lose the day" else [evening])
+        if fault == "lose the day":
+            self.auditor.books.forget(day - DAY)
         differences += self.auditor.compare(self.ledger)
         cluster.restart_killed()
         self.counts.update(type(entry.step).__name__ for entry in morning.steps + evening.steps)
@@ -137,6 +141,8 @@ class Play:
         for group in shift.releases:
             office.release_block(self.site, group)
         list(self.site.pool.map(lambda bill: office.send_bill(self.site, bill), shift.bills))
+        if shift.cash is not None:
+            office.count_cash(self.site, shift.cash)
 
     def _work(self, shift: Shift, fault: Callable[[], str] | None) -> list[str]:
         self.site.advance(shift.now)

@@ -41,6 +41,8 @@ def repeat(site: Installation, entries: list[Entry], patience: float) -> None:
         match entry.step:
             case None | steps.Pay("saved_card") | steps.Overcharge():
                 continue
+            case steps.Refund() | steps.Dispute() | steps.DecideDispute():
+                continue
             case steps.Cancel() if booking.card and not is_lost:
                 _wait_for_cancellation(site, entry.after, patience)
             case steps.Change() if booking.card and not is_lost:

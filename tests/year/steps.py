@@ -152,6 +152,31 @@ class Erase:
 
 
 @dataclass(frozen=True)
+class Refund:
+    """Goodwill, to the card. The desk names the line of the first night; a refund in the bank's dashboard names none."""
+
+    amount: int
+    at_bank: bool
+
+
+@dataclass(frozen=True)
+class CorrectInvoice:
+    """If the desk has written an invoice, it cancels that and writes another."""
+
+
+@dataclass(frozen=True)
+class Dispute:
+    """The cardholder claims a part of a payment."""
+
+    amount: int
+
+
+@dataclass(frozen=True)
+class DecideDispute:
+    is_won: bool
+
+
+@dataclass(frozen=True)
 class InSecondRoom:
     """`Book` adds the room. It arrives after the first one and leaves before it, so the booking keeps the status of that."""
 
@@ -178,5 +203,9 @@ Step = (
     | Pay
     | Overcharge
     | Erase
+    | Refund
+    | CorrectInvoice
+    | Dispute
+    | DecideDispute
     | InSecondRoom
 )

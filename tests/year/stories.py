@@ -18,6 +18,8 @@ CHANGES_MAX = 3
 DINNER_PRICE = 2400
 BANQUET_PRICE = 150_000
 COMPANY_PAYMENT_DAYS = 14
+GOODWILL = 750
+DISPUTED = 1100
 
 Timed = tuple[datetime, Step]
 
@@ -83,6 +85,7 @@ def _story(row: Row, group: Group | None, seed: int, opening: date) -> Story:
         story += (timed for timed in visit if timed[0].date() >= opening)
         story.sort(key=lambda timed: timed[0])
         story += _erasure(booking, stay, story, random)
+        story = _with_aftermath(booking, stay, story, random)
     owes_fee = booking.channel == "desk" and row.status == "No-Show" and booking.company_pays == "nothing"
     if booking.card == steps.DECLINED_LATER or owes_fee:
         story.append((story[-1][0] + 3 * DAY, steps.WaiveFees()))
@@ -178,6 +181,29 @@ def _erasure(booking: Booking, stay: Stay, story: list[Timed], random: Random) -
     if booking.name in steps.REGULARS or left_on < stay.check_out or random.random() >= 0.06:
         return []
     return [(_at(story[-1][0].date() + DAY, MORNING), steps.Erase())]
+
+
+def _with_aftermath(booking: Booking, stay: Stay, story: list[Timed], random: Random) -> list[Timed]:
+    """Money that moves after the departure, when the days of the stay are closed."""
+    left_at, last = story[-1]
+    is_invoiced_early = any(isinstance(step, steps.Invoice) and now < left_at for now, step in story)
+    if not isinstance(last, steps.Pay) or left_at.date() < stay.check_out or is_invoiced_early:
+        return story
+    if last.method != "saved_card" and (not booking.card or booking.terms is FLEXIBLE):
+        if booking.company_pays == "nothing" and random.random() < 0.05:
+            return [*story[:-1], (left_at + random.choice([2, 20, 45]) * DAY, steps.Pay("bank_transfer"))]
+        return story
+    # A refund would lower an agent's commission.
+    kinds = ["won", "lost"] + ([] if booking.company else ["refund", "refund", "at the bank"])
+    kind, later = random.choice(kinds), left_at + random.choice([1, 1, 1, 12]) * DAY
+    if random.random() < (0.8 if booking.company else 0.3):
+        return story
+    if kind not in ("won", "lost"):
+        refund = steps.Refund(GOODWILL, at_bank=kind == "at the bank")
+        return [*story, (later, refund), (later + DAY, steps.CorrectInvoice())]
+    decided_at = later + random.choice([1, 1, 25]) * DAY
+    story = [*story, (later, steps.Dispute(DISPUTED)), (decided_at, steps.DecideDispute(is_won=kind == "won"))]
+    return story if kind == "won" else [*story, (decided_at + 2 * DAY, steps.Pay("bank_transfer"))]
 
 
 def _status_before(opening: date, row: Row, stay: Stay, cancelled_on: date | None) -> str:

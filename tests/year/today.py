@@ -10,6 +10,7 @@ from rows import DAY
 
 # The ids of the page's sections, and the ledger's lists.
 SECTIONS = {
+    "disputes": "dispute",
     "payment-requested": "payment requested",
     "deposits": "overdue deposit",
     "overdue": "overdue arrival",
@@ -58,6 +59,9 @@ class TodayPage(Comparison):
             if link.attributes["href"].startswith("#"):
                 facts["the hotel", link.attributes["href"]] = int(link.text.split()[0])
         for section in page.find("section"):
+            # The ledger does not know the lines of an invoice.
+            if section.attributes.get("id") == "outdated":
+                continue
             # This list shows only its first rows. The night audit has all.
             if section.attributes.get("id") == "owed":
                 facts["the hotel", "guests who are owed money"] = int(section.having("span", "class", "count")[0].text)

@@ -23,6 +23,7 @@ use crate::Violation;
 use crate::outside::bank;
 use crate::outside::effects::succeeded;
 use crate::workload::blocks::blocks_and_options_end_in_time;
+use crate::workload::books::posted_discounts;
 use crate::workload::changes::{payments_agree_with_changed_stays, was_changed};
 use crate::workload::companies::companies_owe_their_charges_less_payments;
 use crate::workload::fixtures::{PLACES, hotel_id};
@@ -235,7 +236,7 @@ fn promised(payment: &Payment) -> i64 {
 
 /// By the records of payments, the hotel keeps no more than the charges on the folio. It has all of them, unless something has made
 /// a part due again, and its discounts are refunds by staff. Of a folio with several payers it keeps beyond their charges only the
-/// money that a move has left to staff.
+/// money that a move has left to staff. The [posted discounts](posted_discounts) of a folio are left to staff as well.
 ///
 /// # Errors
 /// The first reservation for which this does not hold.
@@ -262,13 +263,14 @@ pub fn the_hotel_keeps_the_charges(world: &mut World) -> Result<(), Violation> {
             || was_changed(&reservation)
             || was_undone.contains(&true)
             || refunds().any(|refund| refund.reason == RefundReason::Correction);
-        let is_settled = totals.due_for_stay == 0
-            && -reservation.folio.sum(contracts::reservations::FolioItem::is_discount) <= goodwill;
+        let posted = posted_discounts(&reservation);
+        let is_settled =
+            totals.due_for_stay == 0 && -reservation.folio.sum(FolioItem::is_discount) <= goodwill + posted;
         let is_right = if has_other_payers(&reservation) {
             // An undo can take a charge from a payer who has paid it.
-            totals.refundable == 0 || was_undone.contains(&true) || world.recovered
+            totals.refundable <= posted || was_undone.contains(&true) || world.recovered
         } else {
-            kept <= totals.charges && (is_settled || may_be_due)
+            kept <= totals.charges + posted && (is_settled || may_be_due)
         };
         if kept != totals.paid || !is_right {
             return Err(format!(

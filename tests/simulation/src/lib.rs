@@ -9,6 +9,7 @@
 //! Deliberately absent: sled and fjall (see the store's power-loss test), TCP and TLS, HTTP, the issuing of tokens, and the content of
 //! documents and mails.
 
+mod closed_days;
 mod cluster;
 mod extremes;
 mod invariants;

@@ -64,6 +64,7 @@ impl World {
                 reason: String::new(),
                 is_correction: false,
                 expect: None,
+                lines: Vec::new(),
             };
             let refunded = self.call::<Payments, _>(&administrator(), request)?;
             refunded.map_err(|refused| {
@@ -90,6 +91,7 @@ impl World {
                     reason: String::new(),
                     is_correction: false,
                     expect: None,
+                    lines: Vec::new(),
                 };
                 self.call::<Payments, _>(&administrator(), request)?
                     .map_err(|refused| refused.to_string())?;
@@ -163,6 +165,7 @@ impl World {
     /// Clients do not repeat commands, and do not use ids, of which the recovered groups know nothing.
     fn forget_what_is_lost(&mut self) -> Result<(), Violation> {
         self.repeats.clear();
+        self.seals.clear();
         self.known.before_actions.clear();
         let mut reservations = std::mem::take(&mut self.known.reservations);
         let mut kept = Vec::new();

@@ -70,7 +70,8 @@ pub(crate) fn play(world: &mut World, steps: usize) -> Result<(), Violation> {
     world.open_for_business()?;
     world.take_steps(0..steps)?;
     world.finish()?;
-    invariants::check_when_idle(world)
+    invariants::check_when_idle(world)?;
+    world.act_at_bank()
 }
 
 impl World {
@@ -130,9 +131,11 @@ impl World {
                 self.count();
                 Ok(())
             }
-            143..146 => self.check_count(),
+            143..146 => self.check_count().and_then(|()| self.check_closed_days()),
             146..149 => self.deal_with_company(),
             149..152 => self.manage_block(),
+            152..154 => self.keep_cash_book(),
+            154..159 => self.lower_bill(),
             _ => self.perform_some().and_then(|_| self.cluster.tick()),
         }
     }
@@ -164,7 +167,7 @@ impl World {
     }
 
     /// Checks the invariants of each group that has changed, and that nothing is parked and no payment is charged twice.
-    fn check(&mut self) -> Result<(), Violation> {
+    pub(crate) fn check(&mut self) -> Result<(), Violation> {
         for (group, replicas) in self.cluster.replicas() {
             let Some((node, status)) = replicas.iter().max_by_key(|(_, status)| status.applied) else {
                 continue;
@@ -193,6 +196,7 @@ impl World {
         trace::note("everything heals");
         (self.is_calm, self.is_healed, self.bank.connection().is_healed) = (true, true, true);
         self.calm_down()?;
+        self.check_closed_days()?;
         self.remove_feeds()?;
         let (end, mut stride) = (machine::now().plus_secs(AFTERMATH_SECS), 60);
         loop {
@@ -206,12 +210,13 @@ impl World {
         }
         self.calm_down()?;
         self.check()?;
+        self.check_closed_days()?;
         self.check_count()?;
         self.check_replicas()
     }
 
     /// Performs all effects until every outbox is empty and no timer is due. Returns when the next one is.
-    fn settle(&mut self) -> Result<Option<Timestamp>, Violation> {
+    pub(crate) fn settle(&mut self) -> Result<Option<Timestamp>, Violation> {
         let until = machine::elapsed() + SETTLE_MAX_MILLIS;
         loop {
             while self.perform_some()? {}

@@ -10,6 +10,7 @@ use protocol::{Contract, Principal, ReplyMessage, RequestMessage, Timestamp, Var
 use replica::Limits;
 use token::MacKey;
 
+use crate::closed_days::Seals;
 use crate::cluster::{Archive, Cluster, Disk, Program};
 use crate::outside::bank::Bank;
 use crate::rng::Rng;
@@ -58,6 +59,7 @@ pub struct World {
     pub repeats: Vec<(Timestamp, Again)>,
     /// The last entry of each group at which its invariants were checked.
     pub checked: BTreeMap<String, u64>,
+    pub seals: Seals,
     /// An earlier copy of a node's disk.
     pub disk_copy: Option<(usize, Disk)>,
     /// Whether steps begin no faults and no operations.
@@ -107,6 +109,7 @@ impl World {
             counted: Counted::default(),
             repeats: Vec::new(),
             checked: BTreeMap::new(),
+            seals: Seals::new(),
             disk_copy: None,
             is_calm: false,
             is_healed: false,

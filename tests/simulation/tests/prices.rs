@@ -41,6 +41,7 @@ fn any_hotel(rng: &mut Rng) -> Hotel {
     let rooms = [room("Double", 2), room("Family", 4)];
     let mut tax = |name: &str| json!({"name": name, "percent": rng.between(0, 2_500) as f64 / 100.0, "included": rng.chance(50)});
     let (mut taxes, extra_taxes) = ([tax("VAT"), tax("Service")], [tax("VAT"), tax("VAT")]);
+    taxes[1]["kind"] = json!("service_charge");
     taxes[1]["base"] = json!(rng.pick(&["price", "net", "compound"]));
     taxes[0]["applies_to"] = json!(rng.pick(&["all", "room"]));
     let mut line = json!({"reference": "inn", "name": "Inn", "city": "Munich", "country": "DE", "latitude": 48.14, "longitude": 11.58,
@@ -91,17 +92,10 @@ fn cheapest_in_search(search: &Bench<Search>, request: &GetOffers) -> Option<i64
     Some(search.call(&Principal::anonymous(), sought).unwrap().hotels.first()?.offer.as_ref()?.total)
 }
 
-/// The totals of a reservation on its stays, its folio, its receipt and its confirmation, each added up from its lines.
+/// The totals of a reservation on its stays, its folio, its payment, and the lines of its confirmation.
 fn totals(bench: &Bench<Reservations>, hotel: &Hotel, booked: &Reservation) -> [i64; 4] {
     let payable = GetPayable { reservation: booked.id, amount: None, at_hotel: false, payer: None };
     let receipt = bench.call(&Principal::service("payments"), payable).unwrap();
-    let added = receipt.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
-    let on_receipt = receipt
-        .nights
-        .iter()
-        .map(|night| night.1)
-        .chain(receipt.extras.iter().map(|extra| extra.2))
-        .chain(added);
     let links =
         BookingLinks { public_url: String::new(), key: ClusterKey::random().mac("link"), sandbox: true };
     let data = reservations::documents::data(&links, booked, hotel, "", bench.now());
@@ -109,7 +103,7 @@ fn totals(bench: &Bench<Reservations>, hotel: &Hotel, booked: &Reservation) -> [
     let on_confirmation = lines
         .filter(|line| line["included"] != Value::Bool(true))
         .map(|line| line["amount"].as_i64().unwrap());
-    [booked.booked_total(), booked.folio.balance(), on_receipt.sum(), on_confirmation.sum()]
+    [booked.booked_total(), booked.folio.balance(), receipt.amount.amount, on_confirmation.sum()]
 }
 
 #[test]

@@ -51,7 +51,7 @@ pub struct Intent {
 pub struct Refund {
     /// The bank's id.
     pub id: String,
-    /// From the metadata.
+    /// From the metadata; 0 for a refund in the dashboard.
     pub refund: RefundId,
     pub amount: i64,
     pub status: RefundStatus,
@@ -145,6 +145,22 @@ impl Bank {
         self.sandbox.decide_refund(&refund.id, succeeds);
     }
 
+    /// A request by staff in the dashboard, or by a cardholder. Returns the object or the error.
+    pub fn act(&self, path: &str, form: &[(&str, String)]) -> Value {
+        trace::note(format_args!("at the bank: {path} {form:?}"));
+        machine::with_skew(0, || self.sandbox.request(true, path, form, None)).1
+    }
+
+    /// The amount of an intent that disputes have taken and not given back.
+    pub fn withdrawn(&self, intent: &Intent) -> i64 {
+        let form = [("payment_intent", intent.id.clone())];
+        let list = self.sandbox.request(false, "/v1/disputes", &form, None).1;
+        let disputes = list["data"].as_array().into_iter().flatten();
+        let moved =
+            disputes.flat_map(|dispute| dispute["balance_transactions"].as_array().into_iter().flatten());
+        -moved.filter_map(|transaction| transaction["amount"].as_i64()).sum::<i64>()
+    }
+
     /// Sends an event about an intent that payments did not create.
     pub fn tell_of_others(&self, rng: &mut Rng) {
         let (event, kind) = (format!("evt_{}", rng.next()), "payment_intent.succeeded".to_owned());
@@ -159,7 +175,16 @@ impl Bank {
 
     /// A random event that is not delivered yet. It may stay so, and come again.
     pub fn some_event(&self, rng: &mut Rng) -> Option<BankEvent> {
-        let read = |body: &Value| payments::read_event(body.to_string().as_bytes()).expect("an event");
+        let read = |body: &Value| {
+            let mut event = payments::read_event(body.to_string().as_bytes()).expect("an event");
+            // As the API does for disputes, and for refunds in the dashboard.
+            if event.payment.is_none() {
+                let intent =
+                    self.intents().into_iter().find(|intent| Some(&intent.id) == event.intent.as_ref());
+                event.payment = intent.map(|intent| intent.payment);
+            }
+            event
+        };
         let events = &mut self.connection().events;
         events.extend(self.sandbox.take_events().iter().map(read));
         let at = (!events.is_empty()).then(|| rng.below(events.len()))?;
@@ -207,7 +232,7 @@ impl Bank {
 fn refund(refund: &Value) -> Refund {
     Refund {
         id: text(&refund["id"]).to_owned(),
-        refund: text(&refund["metadata"]["refund"]).parse().expect("a refund"),
+        refund: text(&refund["metadata"]["refund"]).parse().unwrap_or(RefundId(0)),
         amount: refund["amount"].as_i64().unwrap_or(0),
         status: match text(&refund["status"]) {
             "succeeded" => RefundStatus::Succeeded,

@@ -100,6 +100,9 @@ impl World {
             | Effect::Refund { .. }
             | Effect::RefundAll { .. }
             | Effect::LeaveMark { .. }
+            | Effect::FindRefunds { .. }
+            | Effect::FindDisputes { .. }
+            | Effect::ReconcileAccount { .. }
             | Effect::Reconcile { .. } => Outcome::Done,
             Effect::MailReceipt { payment } => {
                 let found = self.payment(payment)?;
@@ -130,6 +133,13 @@ impl World {
     fn desk_mail(&mut self, id: &str, effect: reservations::Effect) -> Result<Outcome, Violation> {
         let (reservation, occasion, to) = match effect {
             reservations::Effect::Mail { reservation, occasion, to } => (reservation, occasion, to),
+            reservations::Effect::MailInvoice { invoice } => {
+                return Ok(self.mail(
+                    id,
+                    format!("invoice.{invoice}@auberge.example"),
+                    format!("invoice {invoice}"),
+                ));
+            }
             reservations::Effect::FetchFeed { hotel, feed } => {
                 return self.fetch_feed(hotel, feed).map(|()| Outcome::Done);
             }
@@ -151,6 +161,8 @@ impl World {
         let word = match (occasion, to) {
             (Occasion::RegistrationInvited, _) => "register".to_owned(),
             (Occasion::Overbooked { version }, _) => format!("overbooked-{version}"),
+            (Occasion::Dispute { version, .. }, _) => format!("dispute-{version}"),
+            (Occasion::RefundAtBank { refund, .. }, _) => format!("bank-refund-{refund}"),
             (Occasion::Offered { version }, _) => format!("offer-{version}"),
             (Occasion::LinkReplaced { number }, _) => format!("link-{number}"),
             (Occasion::StayChanged { number }, Recipient::Guest) => format!("changed-{number}"),

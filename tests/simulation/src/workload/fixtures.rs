@@ -120,7 +120,7 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
         currency: currency.parse().unwrap_or(Currency::EUR),
         taxes: vec![
             TaxRule::new("VAT", Percent::from_basis_points(700), true),
-            TaxRule::new("City tax", Percent::from_basis_points(500), false),
+            TaxRule::new("City tax", Percent::from_basis_points(500), false).of_kind(domain::TaxKind::Sales),
         ],
         email: Some("desk@hotel.example".into()),
         photos: Vec::new(),
@@ -131,6 +131,7 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
         phone: None,
         vat_id: Some("DE123456789".into()),
         tourist_taxes: vec![TouristTax {
+            id: String::new(),
             name: "Spa tax".into(),
             amount: 300,
             exempt_below_age: None,
@@ -158,7 +159,7 @@ fn extras(hotel: HotelId) -> Vec<Extra> {
         quantity_max: None,
         is_compulsory: false,
         room_type_names: Vec::new(),
-        tax: Some(ExtraTax { name: "VAT".into(), rate: Percent::from_basis_points(1_900), included }),
+        tax: Some(ExtraTax::new("VAT", Percent::from_basis_points(1_900), included)),
     };
     let cleaning = Extra {
         is_compulsory: true,

@@ -143,7 +143,8 @@ impl World {
         let Some(hotel) = found.hotel else { return Ok(()) };
         let open = found.refunds.iter().find(|refund| is_unpaid(refund));
         let Some(refund) = open.map(|refund| refund.id) else { return Ok(()) };
-        let request = SettleRefund { payment, refund, note: "in cash".to_owned(), expect: None };
+        let request =
+            SettleRefund { payment, refund, note: "in cash".to_owned(), method: None, expect: None };
         self.call::<Payments, _>(&receptionist(hotel), request).map(|_| ())
     }
 

@@ -277,6 +277,7 @@ impl World {
             reason: "the noise".into(),
             is_correction: self.rng.chance(15),
             expect: None,
+            lines: Vec::new(),
         };
         self.call::<Payments, _>(&administrator(), request).map(|_| ())
     }

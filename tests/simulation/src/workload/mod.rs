@@ -2,9 +2,11 @@
 
 pub mod accounts;
 pub mod blocks;
+pub mod books;
 pub mod changes;
 pub mod companies;
 pub mod counting;
+mod disputes;
 pub mod fixtures;
 pub mod front_desk;
 mod guest_records;

@@ -1,0 +1,67 @@
+//! Random steps with the cash book, discounts, waivers of tourist tax, and refunds that name lines.
+
+use contracts::payments::RequestRefund;
+use contracts::reservations::{
+    CashKind, FolioItem, NewLine, PostLine, RecordCash, Reservation, ReverseCashEntry,
+};
+use payments::Payments;
+use reservations::Reservations;
+
+use crate::Violation;
+use crate::workload::fixtures::{administrator, hotel_id};
+use crate::world::World;
+
+impl World {
+    /// Staff moves or counts cash, and now and then reverses this entry or an earlier one.
+    pub fn keep_cash_book(&mut self) -> Result<(), Violation> {
+        let Some(hotel) = self.some_place().map(hotel_id) else { return Ok(()) };
+        let kind = CashKind::BY_HAND[self.rng.below(CashKind::BY_HAND.len())];
+        let amount = self.rng.between(1, 200) * 100;
+        let request = RecordCash { hotel, kind, amount, reason: Some("Flowers".to_owned()) };
+        let recorded = self.call::<Reservations, _>(&administrator(), request)?;
+        let Some(last) = recorded.ok().filter(|_| self.rng.chance(40)) else { return Ok(()) };
+        let entry = self.rng.between(1, i64::from(last.number)) as u32;
+        self.call::<Reservations, _>(&administrator(), ReverseCashEntry { hotel, entry }).map(|_| ())
+    }
+
+    /// Staff lowers a bill: by a discount, by a waiver, or by the refund of a part of one night.
+    pub fn lower_bill(&mut self) -> Result<(), Violation> {
+        let Some(found) = self.some_confirmed()? else { return Ok(()) };
+        let amount = self.rng.between(1, 20) * 100;
+        let stay = found.stays[self.rng.below(found.stays.len())].number;
+        let (line, stay) = match self.rng.below(3) {
+            0 => return self.refund_night(&found, amount),
+            1 => (NewLine::TaxWaiver { persons: 1, reason: "On business".to_owned() }, Some(stay)),
+            _ => {
+                let lines = found.folio.rests().into_keys().filter(|_| self.rng.chance(30)).collect();
+                (NewLine::Discount { amount, lines }, None)
+            }
+        };
+        let request = PostLine { stay, ..PostLine::new(found.id, line) };
+        self.call::<Reservations, _>(&administrator(), request).map(|_| ())
+    }
+
+    fn refund_night(&mut self, found: &Reservation, amount: i64) -> Result<(), Violation> {
+        let Some(paid) = found.accepted_payments().next() else { return Ok(()) };
+        let nights =
+            found.folio.standing().filter(|(_, line)| matches!(line.item, FolioItem::RoomNight { .. }));
+        let nights: Vec<u32> = nights.map(|(number, _)| number).collect();
+        let lines = Vec::from_iter(self.rng.pick(&nights).copied());
+        let Ok(amount) = found.refund_for(paid.payer, &lines, Some(amount)) else { return Ok(()) };
+        let request = RequestRefund {
+            payment: paid.id,
+            amount: Some(amount),
+            reason: "the noise".into(),
+            is_correction: false,
+            expect: None,
+            lines,
+        };
+        self.call::<Payments, _>(&administrator(), request).map(|_| ())
+    }
+}
+
+/// The sum of the discounts and waivers that staff has posted. Money that was paid for them is not refunded by itself.
+pub fn posted_discounts(reservation: &Reservation) -> i64 {
+    let lines = reservation.folio.lines.iter().filter(|line| line.item.is_discount() && line.by.is_some());
+    lines.filter(|line| line.reverses.is_none() && line.replaces.is_none()).map(|line| -line.amount).sum()
+}
