@@ -21,7 +21,8 @@ async fn the_introduction_books_a_room() {
     let server = TestServer::plan().demo().open().await;
     // The later guides use the variables of the introduction.
     let mut script = "set -euo pipefail\n".to_owned();
-    for guide in ["introduction", "authentication", "lists", "destinations", "changelog", "own-site", "tills"]
+    for guide in
+        ["introduction", "authentication", "lists", "destinations", "changelog", "own-site", "tills", "books"]
     {
         script.push_str(&commands(&server, guide).await);
     }
@@ -44,6 +45,7 @@ async fn the_introduction_books_a_room() {
         "check-4711",
         "-4200",
         "check-4712 to Grace Hopper",
+        " entries.\n",
     ] {
         assert!(text.contains(part), "{part} is missing in {text}");
     }

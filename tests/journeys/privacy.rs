@@ -190,7 +190,8 @@ async fn managers_erase_the_bookings_of_their_hotels_and_invoices_stay() {
 
     let erased = manager.post("/v1/privacy/erasures", &request).await.expect(200).json();
     assert_eq!((&erased["account"], &erased["reservation_count"]), (&json!(false), &json!(1)));
-    let year: i32 = day(0)[..4].parse().unwrap();
+    // The invoice is issued in the night after the departure.
+    let year: i32 = day(4)[..4].parse().unwrap();
     assert_eq!(erased["kept"][0]["reservation_id"], invoiced["id"]);
     assert_eq!(erased["kept"][0]["until"], format!("{}-12-31", year + 10));
     server.kill();

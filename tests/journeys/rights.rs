@@ -164,7 +164,8 @@ async fn an_omitted_role_grants_nothing() {
 async fn a_template_that_fails_with_a_booking_gives_way_to_the_built_in_one() {
     let server = TestServer::open().await;
     let partner = server.booker().await;
-    let source = json!({"source": "# {{ lines[1].amount }}"});
+    // Only the sample has this field.
+    let source = json!({"source": "# {{ booking.url }}"});
     server.admin().await.put("/v1/templates/receipt", &source).await.expect(200);
     let offer = partner.offer(&server.hotel_id("river").await, &Stay::from_day(30, 1), "Flexible").await;
     let paid = partner.pay(&partner.hold(&offer, "ann@guest.example").await, "pm_card_visa").await;

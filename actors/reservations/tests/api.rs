@@ -12,7 +12,7 @@ const STAY: &str = "check_in=2026-12-24&check_out=2026-12-26";
 fn line() -> Value {
     json!({"reference": "grand", "name": "Grand Hotel", "city": "München", "country": "DE", "address": "Am Fluss 1",
         "latitude": 48.1, "longitude": 11.6, "time_zone": "Europe/Berlin", "stars": 4, "description": "By the river.",
-        "amenities": ["wifi"], "currency": "EUR", "taxes": [{"name": "City tax", "percent": 5, "included": false}],
+        "amenities": ["wifi"], "currency": "EUR", "taxes": [{"name": "City tax", "kind": "sales", "percent": 5, "included": false}],
         "email": "desk@grand.example", "room_types": [{"name": "Double", "sleeps": 2, "rooms": 2, "rate_plans": [
             {"name": "Flexible", "amount": 10000, "cancellation": {"free_until_hours": 24, "penalty_percent": 80}},
             {"name": "Saver", "amount": 9000, "cancellation": {"free_until_hours": null, "penalty_percent": 100}}]}]})
@@ -98,7 +98,7 @@ async fn an_offer_becomes_a_reservation() {
     );
     assert_eq!(
         offer["taxes"],
-        json!([{"name": "City tax", "amount": 1000, "included": false, "percent": 5.0, "taxable_amount": 20000}])
+        json!([{"name": "City tax", "kind": "sales", "amount": 1000, "included": false, "percent": 5.0, "taxable_amount": 20000}])
     );
     assert_eq!(offer["total"], json!({"amount": 21000, "currency": "EUR"}));
     assert_eq!(

@@ -105,6 +105,7 @@ fn a_new_tax_rate_applies_only_to_the_nights_that_a_change_touches() {
 #[test]
 fn a_guest_who_joins_owes_tourist_tax_from_that_night_on() {
     let tax = TouristTax {
+        id: String::new(),
         name: "City tax".into(),
         amount: 300,
         exempt_below_age: None,
@@ -138,9 +139,7 @@ fn rooms_that_are_given_up_cost_the_fee_although_nights_are_added() {
     let payable = bench
         .call(&ann, GetPayable { reservation: held.id, amount: None, at_hotel: false, payer: None })
         .unwrap();
-    let rooms = payable.nights.iter().map(|(_, price)| price).sum::<i64>();
-    let added = payable.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount).sum::<i64>();
-    assert_eq!(rooms + payable.adjustments[0].1 + added, 16_800);
+    assert_eq!(payable.amount.amount, 16_800);
     pay_change(&bench, held.id, &longer, 7);
     assert_eq!(read(&bench, &ann, held.id).unwrap().dates(), nights(DAY, 4));
     check(&bench);

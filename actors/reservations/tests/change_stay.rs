@@ -139,7 +139,6 @@ fn a_hold_takes_the_new_stay_and_total() {
         reservation: held.id,
         amount: money(21_000),
         reason: RefundReason::TooLate,
-        credit: None,
     };
     assert_eq!(bench.sent::<Payments>(), [refund.into()]);
     pay(&bench, &reservation, 8);
@@ -188,7 +187,6 @@ fn a_cheaper_stay_is_refunded_in_full_while_cancellation_is_free() {
         reservation: paid.id,
         amount: money(31_500),
         reason: RefundReason::Cancelled,
-        credit: None,
     };
     assert_eq!(sent_except_marks(&bench), [all.into()]);
     assert_eq!((cancelled.penalty(), cancelled.refund().unwrap().amount), (0, 31_500));
@@ -211,10 +209,6 @@ fn a_dearer_stay_waits_for_its_payment_and_both_stays_are_held() {
         .call(&ann, GetPayable { reservation: paid.id, amount: None, at_hotel: false, payer: None })
         .unwrap();
     assert_eq!(payable.amount, money(10_500));
-    assert_eq!(
-        payable.nights,
-        [(date(DAY), -10_000), (date("2026-12-26"), 10_000), (date("2026-12-27"), 10_000)]
-    );
     open_payment(&bench, paid.id, 70);
     let quoted = bench.sent::<Payments>();
     let answers: Vec<_> = quoted
@@ -251,7 +245,6 @@ fn a_dearer_stay_waits_for_its_payment_and_both_stays_are_held() {
             reservation: paid.id,
             amount: money(amount),
             reason,
-            credit: None,
         })
     };
     assert_eq!(sent_except_marks(&bench), [refund(72, 10_500), refund(paid.id.0, 21_000)]);
@@ -289,13 +282,8 @@ fn a_change_that_is_not_paid_ends_and_the_old_stay_stands() {
         payer: None,
     };
     bench.call(&payments(), late).unwrap();
-    let refund = RefundPayment {
-        payment: PaymentId(70),
-        reservation: paid.id,
-        amount,
-        reason: RefundReason::TooLate,
-        credit: None,
-    };
+    let refund =
+        RefundPayment { payment: PaymentId(70), reservation: paid.id, amount, reason: RefundReason::TooLate };
     assert_eq!(bench.sent::<Payments>(), [refund.into()]);
     assert_eq!(read(&bench, &ann, paid.id).unwrap().folio, paid.folio);
     check(&bench);
@@ -377,7 +365,6 @@ fn after_free_cancellation_the_dates_are_fixed_and_what_is_given_up_costs_the_fe
         reservation: paid.id,
         amount: money(2_100 + 4_200),
         reason: RefundReason::Cancelled,
-        credit: None,
     };
     assert_eq!(sent_except_marks(&bench), [refund.into()]);
     check(&bench);
@@ -456,7 +443,6 @@ fn a_refund_by_staff_counts_towards_that_of_a_change() {
         reservation: paid.id,
         amount: money(31_500),
         reason: RefundReason::Cancelled,
-        credit: None,
     };
     assert_eq!(sent_except_marks(&bench), [all.into()]);
 }
@@ -499,7 +485,6 @@ fn a_payment_of_a_hold_that_became_free_is_refunded() {
         reservation: held.id,
         amount: held.total(),
         reason: RefundReason::TooLate,
-        credit: None,
     };
     assert_eq!(bench.sent::<Payments>(), [refund.into()]);
     assert!(!read(&bench, &ann, held.id).unwrap().was_paid());
@@ -522,11 +507,6 @@ fn what_a_change_by_the_hotel_costs_is_paid_there() {
         panic!("{quoted:?}")
     };
     assert_eq!(payable.amount, money(21_000));
-    assert_eq!(
-        payable.nights,
-        [(date("2026-12-26"), 10_000), (date("2026-12-27"), 10_000)],
-        "the added nights"
-    );
     bench
         .call(
             &payments(),

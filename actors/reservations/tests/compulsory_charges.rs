@@ -37,7 +37,7 @@ fn charge(name: &str, amount: i64, per: ExtraUnit) -> Extra {
 
 /// Cleaning costs 50 in doubles. Linen costs 10.05 for each person, plus 10 %.
 fn with_charges() -> Hotel {
-    let tax = ExtraTax { name: "VAT".into(), rate: Percent::from_basis_points(1_000), included: false };
+    let tax = ExtraTax::new("VAT", Percent::from_basis_points(1_000), false);
     let extras = vec![
         Extra { room_type_names: vec!["Double".into()], ..charge("Cleaning", 5_000, ExtraUnit::Stay) },
         Extra { tax: Some(tax), ..charge("Linen", 1_005, ExtraUnit::Person) },

@@ -45,7 +45,7 @@ fn portal(id: &str, revision: u64) -> Source {
     Source::Channel { name: "portal".into(), id: id.into(), revision, commission: 1_500 }
 }
 
-fn record(bench: &ReservationBench, one: ExternalReservation) -> Recorded {
+pub fn record(bench: &ReservationBench, one: ExternalReservation) -> Recorded {
     let recorded = bench
         .call(
             &staff(hotel().id),
@@ -152,7 +152,7 @@ proptest! {
     fn a_report_equals_a_recount(rows in prop::collection::vec((0..50, 1..5, 1..20_000_i64, any::<bool>(), any::<bool>()), 1..15)) {
         let (bench, clerk) = (open(), staff(hotel().id));
         let nights = Nights { from: date("2026-10-01"), to: date("2026-10-31") };
-        let (mut sold, mut gross, mut open, mut cash, mut arrivals) = (0, 0, 0, 0, 0);
+        let (mut sold, mut gross, mut cash, mut arrivals) = (0, 0, 0, 0);
         for (id, (day, length, price, has_stayed, pays_cash)) in rows.into_iter().enumerate() {
             let from = date("2026-09-20").plus_days(day);
             let (dates, total) = (StayDates::new(from, from.plus_days(length)).unwrap(), price * i64::from(length));
@@ -164,21 +164,22 @@ proptest! {
             if pays_cash {
                 let (payment, amount) = (PaymentId(id as u128 + 1), Money::new(total, hotel().currency));
                 bench.call(&payments(), PaymentSucceeded { reservation, payment, amount, method: Some(HotelMethod::Cash), by: None,  invoice: None, payer: None }).unwrap();
-            }
-            if nights.contains(dates.check_out()) {
-                *(if pays_cash { &mut cash } else { &mut open }) += total;
+                cash += total;
             }
             let within = dates.nights().filter(|night| nights.contains(*night)).count() as i64;
             (sold, gross, arrivals) = (sold + within, gross + within * price, arrivals + i64::from(nights.contains(from)));
         }
         let report = bench.call(&clerk, GetReport { hotel: hotel().id, nights }).unwrap().period;
         let sum = Performance::sum(&report.days);
-        prop_assert_eq!((sum.rooms_available, sum.rooms_sold, report.open_balance), (93, sold, open));
+        prop_assert_eq!((sum.rooms_available, sum.rooms_sold, report.payments.len()), (93, sold, 0));
         // The stays at the period's two ends round their nights differently.
-        let taxes: i64 = report.taxes.iter().map(|tax| tax.amount).sum();
+        let taxes: i64 = report.taxes.iter().map(|tax| tax.amount).chain(report.tourist_taxes.iter().map(|tax| tax.amount)).sum();
         prop_assert!((sum.room_revenue + taxes - gross).abs() <= sold, "{} + {taxes} of {gross}", sum.room_revenue);
-        prop_assert_eq!(report.sources.iter().map(|source| source.room_revenue).sum::<i64>(), sum.room_revenue);
-        let received = report.payments.iter().filter(|sums| sums.method == PaymentKind::AtHotel(HotelMethod::Cash));
+        prop_assert_eq!(report.sources.iter().map(|source| source.sums.room_revenue).sum::<i64>(), sum.room_revenue);
+        // Money counts on the day on which it is taken.
+        let nights = Nights { from: date("2026-11-23"), to: date("2026-11-23") };
+        let today = bench.call(&clerk, GetReport { hotel: hotel().id, nights }).unwrap().period;
+        let received = today.payments.iter().filter(|sums| sums.method == PaymentKind::AtHotel(HotelMethod::Cash));
         prop_assert_eq!(received.map(|sums| sums.received).sum::<i64>(), cash);
         prop_assert_eq!(report.countries.first().map_or((0, 0), |poland| (poland.guest_nights, poland.arrivals)), (sold, arrivals));
     }

@@ -5,7 +5,7 @@ use contracts::reservations::{
     BookForGuest, ChangeStatus, ChangeStay, CheckIn, CheckOut, DeskAction, DeskPayment, FeeKind, FolioItem,
     GetPayable, InvalidField, NoShow, PreviewCheckOut, Refusal, Reservation, Undo,
 };
-use domain::{Hotel, Money, Percent, TaxDue, TaxRule, TouristTax};
+use domain::{Hotel, Money, Percent, TaxDue, TaxKind, TaxRule, TouristTax};
 use proptest::prelude::*;
 
 use crate::change_stay::{change, change_to, check, offer, pay_change};
@@ -21,6 +21,7 @@ fn money(amount: i64) -> Money {
 /// Doubles for 100 with 7 % included, and 3 for each guest and night at the hotel.
 fn spa() -> Hotel {
     let tax = TouristTax {
+        id: String::new(),
         name: "Spa tax".into(),
         amount: 300,
         exempt_below_age: None,
@@ -52,7 +53,7 @@ fn payable(
     )
 }
 
-fn unpaid(bench: &ReservationBench, length: i32) -> Reservation {
+pub fn unpaid(bench: &ReservationBench, length: i32) -> Reservation {
     let (quote, payment) = (quote(bench, nights(DAY, length), 1), DeskPayment::AtHotel);
     let request = BookForGuest {
         quote,
@@ -124,8 +125,7 @@ fn the_tax_at_the_hotel_is_paid_there_and_has_a_receipt() {
         "a repeated card payment"
     );
     let receipt = payable(&bench, &paid, None, true).unwrap();
-    let taxes: Vec<_> = receipt.taxes.iter().map(|tax| (tax.name.as_str(), tax.amount)).collect();
-    assert_eq!((receipt.amount, receipt.nights.len(), taxes), (money(1_800), 0, vec![("Spa tax", 1_800)]));
+    assert_eq!((receipt.amount, receipt.remaining), (money(1_800), 0));
     pay_sum(&bench, &paid, 2, money(1_800));
     assert_eq!(now(&bench, &paid).totals().balance, 0);
     // Each part of a refund goes back the way it came.
@@ -139,19 +139,18 @@ fn the_tax_at_the_hotel_is_paid_there_and_has_a_receipt() {
 }
 
 #[test]
-fn part_payments_pay_the_oldest_charges_and_never_exceed_the_balance() {
+fn part_payments_never_exceed_the_balance() {
     let bench = open_with(spa());
     let booked = unpaid(&bench, 3);
     let first = payable(&bench, &booked, Some(15_000), true).unwrap();
-    assert_eq!(first.nights, [(date(DAY), 10_000), (date("2026-12-25"), 5_000)]);
+    assert_eq!((first.amount, first.remaining), (money(15_000), 15_000));
     pay_sum(&bench, &booked, 1, money(15_000));
     for wrong in [0, -1, 16_801] {
         let why = NotPayable::WrongAmount { due: money(16_800), in_full: false };
         assert_eq!(payable(&bench, &booked, Some(wrong), true), Err(Refusal::NotPayable(why)));
     }
     let rest = payable(&bench, &booked, None, true).unwrap();
-    assert_eq!(rest.nights, [(date("2026-12-25"), 5_000), (date("2026-12-26"), 10_000)]);
-    assert_eq!(rest.taxes.iter().map(|tax| tax.amount).collect::<Vec<_>>(), [327 + 654, 1_800]);
+    assert_eq!((rest.amount, rest.remaining), (money(16_800), 0));
     bench.sent::<Payments>();
     pay_sum(&bench, &booked, 2, money(16_801));
     assert_eq!(refunds_ordered(&bench), [(2, 16_801, RefundReason::TooLate)]);
@@ -161,7 +160,7 @@ fn part_payments_pay_the_oldest_charges_and_never_exceed_the_balance() {
 }
 
 #[test]
-fn a_change_reverses_only_the_nights_that_it_touches_and_its_credit_note_has_their_taxes() {
+fn a_change_reverses_only_the_nights_that_it_touches() {
     let (bench, desk) = (open(), staff(hotel().id));
     let stays = check_in(&bench, &confirmed(&bench, &user("ann"), nights(DAY, 4)));
     bench.set_now(at("2026-12-27T09:00:00Z"));
@@ -172,8 +171,7 @@ fn a_change_reverses_only_the_nights_that_it_touches_and_its_credit_note_has_the
     let [payments::Command::RefundPayment(order)] = &bench.sent::<Payments>()[..] else {
         panic!("one refund")
     };
-    let (amount, taxes) = order.credit.clone().unwrap();
-    assert_eq!((amount, taxes.iter().map(|tax| tax.amount).collect::<Vec<_>>()), (3_150, vec![196, 150]));
+    assert_eq!(order.amount.amount, 3_150);
     assert_eq!(moved.totals().balance, -3_150, "owed until the money is on its way");
     report_refunds(&bench, &stays, stays.id.0, RefundSums { pending: 3_150, ..RefundSums::default() });
     assert_eq!(now(&bench, &stays).totals().balance, 0);
@@ -241,8 +239,7 @@ fn a_cheaper_room_at_the_old_price_is_refunded_like_the_old_room() {
     let back = change_to(&bench, &ann, &booked, double, None).unwrap().change;
     assert_eq!(back.payable, 10_500);
     let receipt = payable(&bench, &booked, None, false).unwrap();
-    let added = receipt.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
-    assert_eq!(added.sum::<i64>(), 500);
+    assert_eq!(receipt.amount, money(10_500));
     check(&bench);
 
     let (bench, booked) = in_a_single_at_the_old_price();
@@ -285,7 +282,7 @@ fn adding_a_night_and_giving_it_up_leaves_a_kept_price_as_it_was() {
 }
 
 #[test]
-fn a_credit_note_charges_the_tourist_tax_that_is_kept_from_its_refund() {
+fn an_unpaid_tourist_tax_is_kept_from_a_refund() {
     let (bench, desk) = (open_with(spa()), staff(hotel().id));
     let stays = check_in(&bench, &confirmed(&bench, &user("ann"), nights(DAY, 4)));
     bench.set_now(at("2026-12-26T09:00:00Z"));
@@ -305,15 +302,14 @@ fn a_credit_note_charges_the_tourist_tax_that_is_kept_from_its_refund() {
     let [payments::Command::RefundPayment(order)] = &bench.sent::<Payments>()[..] else {
         panic!("one refund")
     };
-    let (amount, taxes) = order.credit.clone().unwrap();
-    assert_eq!((amount, taxes.iter().map(|tax| tax.amount).collect::<Vec<_>>()), (8_800, vec![654, -1_200]));
+    assert_eq!(order.amount.amount, 8_800);
 }
 
 #[test]
 fn a_tax_on_another_charge_follows_that_charge_night_by_night() {
     let rule = |name, points| TaxRule::new(name, Percent::from_basis_points(points), false);
     let taxes = vec![
-        TaxRule { valid_until: Some(date(DAY)), ..rule("Service", 1_000) },
+        TaxRule { valid_until: Some(date(DAY)), ..rule("Service", 1_000).of_kind(TaxKind::ServiceCharge) },
         TaxRule { base: domain::TaxBase::Compound, ..rule("GST", 900) },
     ];
     let booked = unpaid(&open_with(Hotel { taxes, ..hotel() }), 2);
@@ -328,19 +324,6 @@ fn a_fee_keeps_its_share_of_the_taxes() {
     let folio = cancel(&bench, &ann, paid.id).unwrap().folio;
     let kept: Vec<_> = folio.taxes(FolioItem::is_charge).iter().map(|tax| tax.amount).collect();
     assert_eq!(kept, [1_046, 800], "80 % of 13.08 and 10.00");
-}
-
-#[test]
-fn the_receipts_of_part_payments_add_up_to_the_taxes_of_the_folio() {
-    let bench = open_with(spa());
-    let booked = unpaid(&bench, 1);
-    let mut vat = 0;
-    for (number, amount) in (1..).zip([1_000; 10]) {
-        let taxes = payable(&bench, &booked, Some(amount), true).unwrap().taxes;
-        vat += taxes.iter().map(|tax| tax.base).sum::<i64>();
-        pay_sum(&bench, &booked, number, money(amount));
-    }
-    assert_eq!(vat, booked.parts[0].taxes[0].base);
 }
 
 /// Four paid nights of 100, which staff has extended to six at the old price. The deadline has passed.
@@ -523,7 +506,7 @@ proptest! {
         steps in proptest::collection::vec((1..6_i32, 1..3_u32), 1..6),
     ) {
         let mut hotel = spa();
-        hotel.taxes.push(TaxRule::new("Service", Percent::from_basis_points(rate), false));
+        hotel.taxes.push(TaxRule::new("Service", Percent::from_basis_points(rate), false).of_kind(TaxKind::ServiceCharge));
         hotel.room_types[0].rate_plans[0].amount = price;
         let (bench, ann) = (open_with(hotel), user("ann"));
         let paid = confirmed(&bench, &ann, nights(DAY, 3));

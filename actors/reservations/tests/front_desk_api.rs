@@ -154,6 +154,31 @@ async fn a_check_in_at_the_wrong_time_says_when_it_is_possible() {
     assert_eq!(late.json["until"], json!(format!("{} 11:00", first.plus_days(1))));
 }
 
+#[tokio::test]
+async fn a_simplified_invoice_is_mailed_and_has_no_xml() {
+    let (api, clerk) = (opened().await, staff(hotel()));
+    paid(&api, 1).await;
+    api.services.advance_secs(3 * 86_400);
+    api.services.settle().await;
+    let (_, mail) = api.mails().into_iter().find(|(name, _)| name.contains("invoice")).unwrap();
+    for part in ["ada@guest.example", "text/html", "application/pdf", "is attached", "Do you need an invoice"]
+    {
+        assert!(mail.contains(part), "{part}: {mail}");
+    }
+    let listed = api.get(&clerk, &format!("/v1/properties/{}/invoices", hotel())).await;
+    let invoice = &listed.json["items"][0];
+    assert_eq!(
+        (&invoice["simplified"], &invoice["has_xml"]),
+        (&json!(true), &json!(false)),
+        "{}",
+        listed.text
+    );
+    for (kind, status) in [("pdf", 200), ("xml", 404)] {
+        let path = format!("/v1/invoices/{}/invoice.{kind}", invoice["id"].as_str().unwrap());
+        assert_eq!(api.get(&clerk, &path).await.status, status, "{kind}");
+    }
+}
+
 /// Adds a room for the doubles, and returns its path.
 async fn add_room(api: &TestApi, number: &str) -> String {
     let room = json!({"number": number, "room_type_id": offers(api, 5, 1).await[0]["room_type_id"]});
@@ -259,4 +284,22 @@ async fn a_guest_pays_the_minibar() {
         .await;
     let copy = moved.json["lines"].as_array().unwrap().last().unwrap();
     assert_eq!((&copy["moved_from"], &copy["payer"]), (&line["number"], &booker));
+
+    let lines = format!("{folio}/lines");
+    let discount = api.post(&clerk, &lines, json!({"discount": 400, "lines": [copy["number"]]})).await.json;
+    assert_eq!(discount["reduces"], json!([{"number": copy["number"], "amount": -400}]));
+    for (body, status, pointer) in [
+        (json!({"discount": 1, "description": "Noise"}), 400, "/description"),
+        (json!({"discount": 100_000_000}), 422, "/discount"),
+    ] {
+        let refused = api.post(&clerk, &lines, body).await;
+        assert_eq!((refused.status, &refused.json["errors"][0]["pointer"]), (status, &json!(pointer)));
+    }
+    for (waiver, status) in [
+        (json!({"exempt_persons": 1}), 400),
+        (json!({"exempt_persons": 1, "reason": "Work", "discount": 1}), 400),
+        (json!({"exempt_persons": 9, "reason": "Work"}), 422),
+    ] {
+        assert_eq!(api.post(&clerk, &lines, waiver).await.status, status);
+    }
 }

@@ -41,6 +41,8 @@ fn a_day_use_has_no_night_and_frees_its_room_at_check_out() {
         .call(&clerk(), GetReport { hotel: booked.hotel, nights: Nights { from: day, to: day } })
         .unwrap()
         .period;
-    assert_eq!((report.days[0].1.rooms_sold, report.days[0].1.room_revenue), (0, 0));
+    // It is room revenue, but no room is sold for the night.
+    let net: i64 = left.folio.lines.iter().map(contracts::reservations::FolioLine::net).sum();
+    assert_eq!((report.days[0].1.rooms_sold, report.days[0].1.room_revenue), (0, net));
     assert_eq!(bench.violations(), [] as [String; 0]);
 }

@@ -79,6 +79,7 @@ fn a_charge_that_the_reconciliation_has_found_is_not_made_again() {
         cancelled: false,
         changed_at: bench.now(),
         version: 1,
+        named: Vec::new(),
     };
     bench.call(&payments(), ReconcilePayment { payment }).unwrap();
     catch_up(&bench);

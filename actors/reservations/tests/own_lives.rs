@@ -34,6 +34,7 @@ fn party() -> (ReservationBench, Reservation) {
         tax: None,
     }];
     hotel.tourist_taxes = vec![TouristTax {
+        id: String::new(),
         name: "City tax".into(),
         amount: 200,
         exempt_below_age: Some(12),

@@ -110,10 +110,7 @@ fn the_couple_pays_the_rooms_and_each_guest_their_minibar() {
     assert_eq!(balances(&bench, &booked), [0, 900, 500]);
 
     let receipt = payable(&bench, &booked, None, FIRST).unwrap();
-    assert_eq!(
-        (receipt.amount.amount, receipt.rooms, receipt.nights.len(), receipt.extras.len()),
-        (900, 1, 0, 1)
-    );
+    assert_eq!((receipt.amount.amount, receipt.rooms), (900, 1));
     let wrong = NotPayable::WrongAmount { due: receipt.amount, in_full: false };
     assert_eq!(payable(&bench, &booked, Some(1_000), FIRST), Err(Refusal::NotPayable(wrong)));
     assert_eq!(payable(&bench, &booked, None, Payer::Booker), Err(Refusal::NotPayable(NotPayable::Paid)));
@@ -212,12 +209,13 @@ fn a_discount_names_nights_of_one_payer() {
     let moved = bench.call(&clerk(), move_to(&booked, &nights_of(&booked, 2), SECOND)).unwrap();
     let (night, of_booker, reversed) =
         (nights_of(&moved, 2)[0], nights_of(&moved, 1)[0], nights_of(&booked, 2)[0]);
-    let drinks = bench.call(&clerk(), minibar(&booked, 2, 900)).unwrap().number;
+    bench.call(&clerk(), minibar(&booked, 2, 900)).unwrap();
+    let paid = booked.folio.lines.len() as u32;
     let discount = |amount, lines: &[u32]| {
         bench.call(&clerk(), PostLine::new(booked.id, NewLine::Discount { amount, lines: lines.to_vec() }))
     };
     for (lines, number) in
-        [(vec![of_booker, night], night), (vec![reversed], reversed), (vec![drinks], drinks), (vec![0], 0)]
+        [(vec![of_booker, night], night), (vec![reversed], reversed), (vec![paid], paid), (vec![0], 0)]
     {
         assert_eq!(discount(500, &lines), Err(Refusal::Invalid(InvalidField::DiscountLine { number })));
     }

@@ -22,7 +22,7 @@ fn mails(id: domain::ReservationId, occasion: Occasion) -> [Effect; 2] {
 
 fn refund(id: domain::ReservationId, payment: u128, amount: i64, reason: RefundReason) -> payments::Command {
     let amount = Money::new(amount, hotel().currency);
-    RefundPayment { payment: PaymentId(payment), reservation: id, amount, reason, credit: None }.into()
+    RefundPayment { payment: PaymentId(payment), reservation: id, amount, reason }.into()
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn a_paid_hold_is_confirmed_and_mailed_once() {
         panic!("{quoted:?}")
     };
     assert_eq!(payable.amount, held.total());
-    assert_eq!(payable.nights, [(date("2026-12-24"), 10_000), (date("2026-12-25"), 10_000)]);
+    assert_eq!((payable.check_in, payable.check_out), (date(DAY), date("2026-12-26")));
     assert_eq!(
         (payable.rooms, payable.room_name.as_str(), payable.plan_name.as_str()),
         (1, "Double", "Flexible")
@@ -171,6 +171,9 @@ fn refund_changed(
         amount,
         status,
         sums: RefundSums { refunded, pending, failed, ..RefundSums::default() },
+        lines: Vec::new(),
+        by: None,
+        is_at_bank: false,
     };
     bench.call(&payments(), changed).unwrap();
     read(bench, &payments(), id).unwrap()

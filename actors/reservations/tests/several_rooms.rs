@@ -170,6 +170,7 @@ pub fn one_room_is_cancelled_on_its_own_terms() {
 #[test]
 fn one_of_equal_rooms_takes_its_own_guests_taxes_and_extras_with_it() {
     let tax = TouristTax {
+        id: String::new(),
         name: "Spa tax".into(),
         amount: 300,
         exempt_below_age: Some(16),

@@ -53,9 +53,8 @@ pub(crate) fn carry_out(
     set_state(turn, &mut reservation, State::Cancelled { by: Some(by), refund: 0 });
     record(&mut reservation, now, TimelineEvent::Cancelled);
     if was_confirmed {
-        let since = reservation.folio.lines.len();
         Posting::at(turn, &reservation, now).void_stay(&mut reservation, FeeKind::Cancellation, penalty);
-        let refund = refund_overpayment(turn, &mut reservation, since);
+        let refund = refund_overpayment(turn, &mut reservation);
         reservation.state = State::Cancelled { by: Some(by), refund };
         collect::restart(turn, &mut reservation);
         mail(turn, reservation.id, Occasion::Cancelled);

@@ -1,8 +1,10 @@
 //! The invariants that one reservation has on its own. They also decide whether an import is accepted.
 
+use std::collections::BTreeMap;
+
 use contracts::reservations::{
-    BookedPart, FolioItem, FolioLine, ReceivedPayment, Reservation, State, Status, Stay, StayState,
-    TimelineEvent,
+    BookedPart, FolioItem, FolioLine, ReceivedPayment, Reduction, Reservation, State, Status, Stay,
+    StayState, TimelineEvent,
 };
 
 use crate::folio::Posting;
@@ -19,6 +21,7 @@ pub(crate) fn violated(found: &Reservation) -> Option<&'static str> {
         a_change_waits_for_a_limited_time,
         the_timeline_is_ordered,
         links_are_numbered_from_one,
+        discounts_take_back_the_taxes_of_their_charges,
         moves_change_only_the_payer
     )
 }
@@ -49,7 +52,7 @@ fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> bool {
     let mut lines: Vec<_> =
         lines.map(|(_, line)| (line.stay, line.date, crate::folio::nights::price(line))).collect();
     lines.sort_unstable();
-    let extras = Posting { now: found.updated_at, today: found.departure() }.owed_extra_lines(found);
+    let extras = Posting::on(found.updated_at, found.departure()).owed_extra_lines(found);
     let has_extras =
         extras.iter().map(|line| line.amount).sum::<i64>() == found.folio.sum(FolioItem::is_extra);
     let has_nights = has_extras && nights.eq(lines);
@@ -78,7 +81,10 @@ fn the_folio_has_the_accepted_payments(found: &Reservation) -> bool {
         let sum = |item: FolioItem| found.folio.sum(|posted| *posted == item);
         let posted = (-sum(FolioItem::Payment(payment.id)), sum(FolioItem::Refund(payment.id)));
         let expected = if payment.is_accepted { (payment.captured, payment.refunds.sent()) } else { (0, 0) };
-        posted == expected && payment.promised <= payment.captured
+        let lost = if payment.is_accepted { payment.refunds.disputes.lost } else { 0 };
+        posted == expected
+            && sum(FolioItem::Chargeback(payment.id)) == lost
+            && payment.promised <= payment.captured
     };
     let was_free = found.as_quote().due_now() == 0 || found.changes.number > 0;
     let may_be_unpaid = !found.was_confirmed() || was_free || found.had_credit || found.deposit.is_some();
@@ -116,9 +122,43 @@ fn moves_change_only_the_payer(found: &Reservation) -> bool {
                 == (&line.item, line.date, line.stay, line.amount, line.moved_from)
                 && copy.payer != line.payer
         };
-        let is_money = matches!(line.item, FolioItem::Payment(_) | FolioItem::Refund(_));
+        let is_money =
+            matches!(line.item, FolioItem::Payment(_) | FolioItem::Refund(_) | FolioItem::Chargeback(_));
         (!line.is_moved_away() || lines.get(index + 1).is_some_and(is_copy))
             && !(is_money && line.payer.company().is_some())
     };
     lines.iter().enumerate().all(is_right)
+}
+
+/// A discount has the taxes of its reductions, and its reversal their opposite. While it stands, so do its charges. None is reduced below 0,
+/// and one that is reduced in full has no tax left.
+fn discounts_take_back_the_taxes_of_their_charges(found: &Reservation) -> bool {
+    let folio = &found.folio;
+    if folio.lines.iter().all(|line| line.reduces.is_empty()) {
+        return true;
+    }
+    let adds_up = |line: &FolioLine| match line.reverses.and_then(|number| folio.line(number)) {
+        Some(reversed) => reversed.reduces.iter().map(Reduction::reversed).eq(line.reduces.iter().cloned()),
+        None if line.reduces.is_empty() => true,
+        None => {
+            // The part that has found no charge has no taxes.
+            let mut rest = folio.parts_of(line).into_iter().filter(|(_, reduction)| reduction.is_none());
+            line.item.is_charge()
+                && line.reduces.iter().all(|reduction| reduction.amount < 0)
+                && rest.all(|(part, _)| part.amount < 0 && part.taxes.is_empty())
+        }
+    };
+    let (rests, mut taxes) = (folio.rests(), BTreeMap::<(u32, usize), (i64, i64)>::new());
+    for reduction in folio.standing().flat_map(|(_, line)| &line.reduces) {
+        let Some(reduced) = folio.line(reduction.line).filter(|_| rests.contains_key(&reduction.line)) else {
+            return false;
+        };
+        for (index, (tax, (amount, base))) in reduced.taxes.iter().zip(&reduction.taxes).enumerate() {
+            let left = taxes.entry((reduction.line, index)).or_insert((tax.amount, tax.base));
+            *left = (left.0 + amount, left.1 + base);
+        }
+    }
+    folio.lines.iter().all(adds_up)
+        && rests.values().all(|rest| *rest >= 0)
+        && taxes.iter().all(|((number, _), left)| rests[number] > 0 || *left == (0, 0))
 }

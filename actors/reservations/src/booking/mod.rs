@@ -155,24 +155,27 @@ fn write(
     now: Timestamp,
 ) -> Reservation {
     guests::link::update(turn, before, &mut after, now, &mut other_events);
-    write_linked(turn, before, after, other_events, now)
+    write_linked(turn, before, after, other_events, now, false)
 }
 
-/// [`write()`], for a reservation that has the records of its guests.
+/// [`write()`], for a reservation that has the records of its guests. `is_moved`: it comes from another server.
 fn write_linked(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
     mut after: Reservation,
     other_events: Vec<Change>,
     now: Timestamp,
+    is_moved: bool,
 ) -> Reservation {
     guest::register::entries::follow(turn, before, &mut after);
     changes::announce(turn, before, &mut after, other_events, now);
+    crate::books::update(turn, before, &after, is_moved);
     lists::filtered::update_index(turn, before, &after);
     lists::stay_index::update(turn, before, &after);
     sale::promotions::count(turn, before, &after);
     lists::deadlines::update(turn, before, &after);
     lists::audit_indices::update(turn, before, &after);
+    lists::invoice_indices::update(turn, before, &after);
     crate::companies::index::update(turn, before, &after);
     let stored = assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today);
     guest::privacy_index::update(turn, before, &stored);

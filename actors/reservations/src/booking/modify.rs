@@ -2,7 +2,7 @@
 //! was sent to the old address stops working. That address is told so.
 
 use contracts::reservations::{
-    BookingLink, InvalidField, Modify, Refusal, Reservation, Status, TimelineEvent,
+    BookingLink, DetailsChange, InvalidField, Modify, Refusal, Reservation, Status, TimelineEvent,
 };
 use group::Turn;
 
@@ -18,7 +18,13 @@ const EMAIL_CHANGES_MAX: u32 = 3;
 pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Result<Reservation, Refusal> {
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
     require_guest(&reservation)?;
+    let adds_address =
+        reservation.details.invoice.is_none() && matches!(request.details.invoice, Some(Some(_)));
+    let details = DetailsChange { invoice: request.details.invoice.clone(), ..DetailsChange::default() };
+    let only_address = Modify { details, expect: request.expect, ..Modify::new(request.reservation) };
     match reservation.status() {
+        // It turns a simplified invoice into a full one.
+        _ if adds_address && reservation.was_confirmed() && request == only_address => {}
         Status::Held | Status::Confirmed | Status::CheckedIn => {}
         status @ (Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow) => {
             return Err(Refusal::WrongStatus { status });
@@ -35,7 +41,7 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
     let details = request.details.apply(reservation.details.clone());
     details.check().map_err(Refusal::Invalid)?;
     let has_receipt = reservation.open_payment.is_some() || reservation.was_paid();
-    if details.invoice != reservation.details.invoice && has_receipt {
+    if details.invoice != reservation.details.invoice && has_receipt && !adds_address {
         return Err(Refusal::Invalid(InvalidField::InvoiceFixed));
     }
     let is_stay = |number| reservation.stays.iter().any(|stay| stay.number == number);

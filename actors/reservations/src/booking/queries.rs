@@ -101,7 +101,7 @@ pub(crate) fn preview_cancel_room(
         &found,
         &hotel,
         request,
-        Posting { now, today },
+        Posting::on(now, today),
     )
 }
 

@@ -89,10 +89,10 @@ impl Dues {
         let is_deposit = reservation.parts.iter().all(|part| part.payment.due == PaymentDue::Deposit)
             && reservation.accepted_payments().count() == 1;
         let paid =
-            totals.charges - folio.sum_of(Payer::Booker, FolioItem::is_due_at_hotel) - totals.due_for_stay;
+            totals.charges - folio.net_of(Payer::Booker, FolioItem::is_due_at_hotel) - totals.due_for_stay;
         let sums = [
             (text!(locale, "fees"), folio.sum_of(Payer::Booker, |item| matches!(item, FolioItem::Fee(_)))),
-            (text!(locale, "folio-discount"), -folio.discount()),
+            (text!(locale, "folio-discount"), -folio.discount_on_stay()),
             (if is_deposit { text!(locale, "deposit-paid") } else { text!(locale, "paid") }, paid),
             (
                 if is_option { text!(locale, "due-on-acceptance") } else { text!(locale, "due-now") },

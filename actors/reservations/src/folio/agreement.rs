@@ -31,7 +31,10 @@ pub(crate) fn difference(found: Option<&Reservation>, payment: &CapturedPayment)
     if known.is_accepted && reservation.status() == Status::Confirmed && payment.cancelled {
         return Some(Difference::CancelAgain);
     }
-    if payment.captured.amount - payment.left() < known.promised {
+    // A refund that waits for a dispute is ordered again when the reservation learns of the decision.
+    let (before, now) = (known.refunds.disputes, payment.refunds.disputes);
+    let waits = before.blocks_refunds || now.blocks_refunds || now.lost < before.lost;
+    if !waits && payment.captured.amount - payment.left() < known.promised {
         return Some(Difference::RefundDue(known.promised));
     }
     (known.refunds != payment.refunds).then_some(Difference::Update)

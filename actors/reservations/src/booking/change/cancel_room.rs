@@ -69,7 +69,7 @@ pub(crate) fn terms(
     reservation: &Reservation,
     hotel: &Hotel,
     request: &CancelRoom,
-    Posting { now, today }: Posting,
+    Posting { now, today, .. }: Posting,
 ) -> Result<StayChange, Refusal> {
     let stay =
         reservation.stays.iter().find(|stay| stay.number == request.stay).ok_or(Refusal::NoSuchStay)?;

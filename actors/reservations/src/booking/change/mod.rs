@@ -88,8 +88,8 @@ pub(crate) fn change_stay(
     }
     pick_up::check_change(turn, &reservation, &change.quote, (&before, &after), today)?;
     check_stay_count(&reservation, &change.quote)?;
-    unpaid::check_change(turn, &reservation, &change, Posting { now, today })?;
-    super::dues::company::check_change(turn, &reservation, &change, Posting { now, today })?;
+    unpaid::check_change(turn, &reservation, &change, Posting::on(now, today))?;
+    super::dues::company::check_change(turn, &reservation, &change, Posting::on(now, today))?;
     super::sale::promotions::require_uses(turn, &change.quote, Some(&reservation))?;
     // No writes above this line, no refusals below it.
     taken::exchange(turn, &reservation, &before, &after, now);
@@ -219,12 +219,12 @@ fn take_effect(
         |reservation: &Reservation| (reservation.hotel, reservation.dates().check_in(), reservation.id);
     turn.remove(&BY_HOTEL, &place(reservation));
     let ends_earlier = change.quote.stay.check_out() < reservation.dates().check_out();
-    let (posting, since) = (Posting::at(turn, reservation, now), reservation.folio.lines.len());
+    let posting = Posting::at(turn, reservation, now);
     posting.change(reservation, &change);
     if let Some(payment) = change.payment {
         posting.payment(reservation, payment, change.payable, None);
     }
-    let refund = refund_overpayment(turn, reservation, since);
+    let refund = refund_overpayment(turn, reservation);
     super::dues::mandate::stay_changed(turn, reservation);
     turn.put(&BY_HOTEL, &place(reservation), &());
     super::guest::register::schedule(turn, reservation);

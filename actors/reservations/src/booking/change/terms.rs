@@ -6,8 +6,8 @@
 //! fee. [`fees`] has its amount.
 
 use contracts::reservations::{
-    BookedDiscounts, CancelledBy, ChangeStatus, InvalidField, Owner, PaymentSchedule, Policy, PreviewChange,
-    Quote, Refusal, Reservation, Status, StayChange,
+    BookedDiscounts, CancelledBy, ChangeStatus, FolioItem, InvalidField, Owner, PaymentSchedule, Policy,
+    PreviewChange, Quote, Refusal, Reservation, Status, StayChange,
 };
 use domain::{Hotel, Penalty};
 use protocol::Timestamp;
@@ -110,17 +110,16 @@ pub(super) fn settle(
     now: Timestamp,
 ) -> StayChange {
     let old = reservation.as_quote();
-    let (saved, increment) = (old.fee_base() - quote.fee_base() - fee, old.currency.rounding_increment());
-    let discount_used = reservation.folio.discount_lapsing(saved, old.fee_base(), increment);
-    let change = StayChange { penalty: fee, discount_used, ..preview(old.total, quote) };
+    let mut change = StayChange { penalty: fee, ..preview(old.total, quote) };
     let mut changed = reservation.clone();
-    Posting { now, today: old.stay.check_in() }.change(&mut changed, &change);
+    Posting::on(now, old.stay.check_in()).change(&mut changed, &change);
+    change.discount_used = reservation.folio.discount_on_stay() - changed.folio.discount_on_stay();
     // The booker is not asked for the nights that a company or another guest pays.
     let of_others = |of: &Reservation| {
         let lines = of.folio.lines.iter().filter(|line| line.payer != contracts::reservations::Payer::Booker);
         lines
-            .filter(|line| line.item.is_charge() && !line.item.is_due_at_hotel())
-            .map(|line| line.amount)
+            .filter(|line| line.item.is_charge())
+            .map(|line| line.amount - of.folio.amount_for(line, FolioItem::is_due_at_hotel))
             .sum::<i64>()
     };
     let difference = change.difference() - (of_others(&changed) - of_others(reservation));

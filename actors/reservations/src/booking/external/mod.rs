@@ -61,7 +61,11 @@ pub(crate) fn record_all(
     let recorder = Recorder {
         hotel: &hotel,
         rooms: rooms.into_iter().map(|(_, room)| room).collect(),
-        posting: Posting { now, today: hotel.times.business_date(&zone, now) },
+        posting: Posting {
+            now,
+            today: hotel.times.business_date(&zone, now),
+            vat_on_fees: hotel.vat_on_fees,
+        },
         server_date: hotel.times.business_date(&zone, turn.now()),
     };
     Ok(request
@@ -143,7 +147,7 @@ impl Recorder<'_> {
         external: ExternalReservation,
         priced: Priced,
     ) -> Recorded {
-        let Posting { now, today } = self.posting;
+        let Posting { now, today, .. } = self.posting;
         let key = key(self.hotel.id, &external.source);
         let own = || Some(turn.scan(&BY_NUMBER, &own_number(&external.source)?, 1).first()?.0.1);
         let known = turn.get(&BY_EXTERNAL_ID, &key).or_else(own).and_then(|id| find(turn, id));
@@ -231,7 +235,7 @@ impl Recorder<'_> {
         list_for_owner(turn, &reservation);
         list_for_staff(turn, &reservation);
         // The money of a past stay belongs into the reports of its time.
-        let posting = Posting { now, today: self.posting.today.min(dates.check_out()) };
+        let posting = Posting { today: self.posting.today.min(dates.check_out()), ..self.posting };
         let (mut paid, fee) = (external.paid, if details.charges.is_none() { external.paid } else { 0 });
         match external.status {
             ExternalStatus::Confirmed => posting.open(&mut reservation),
@@ -269,6 +273,7 @@ impl Recorder<'_> {
         for charge in &priced.charges {
             let by = author(turn).filter(|_| charge.item.is_incidental());
             posting.charge(&mut reservation.folio, charge.clone(), by);
+            Posting::link_discount(&mut reservation);
         }
         posting.paid_elsewhere(&mut reservation.folio, paid);
         reservation
@@ -283,7 +288,7 @@ impl Recorder<'_> {
         external: ExternalReservation,
         quote: &Quote,
     ) {
-        let (posting, since) = (self.posting, reservation.folio.lines.len());
+        let posting = self.posting;
         reservation.source = external.source;
         if reservation.erased_at.is_some()
             || folio::is_full(reservation)
@@ -304,7 +309,7 @@ impl Recorder<'_> {
                 posting.paid_elsewhere(&mut reservation.folio, 0);
                 reservation.state = State::Cancelled { by: Some(CancelledBy::Partner), refund: 0 };
                 collect::restart(turn, reservation);
-                let refund = refund_overpayment(turn, reservation, since);
+                let refund = refund_overpayment(turn, reservation);
                 reservation.state = State::Cancelled { by: Some(CancelledBy::Partner), refund };
                 record(reservation, posting.now, TimelineEvent::Cancelled);
             }
@@ -333,7 +338,7 @@ impl Recorder<'_> {
                     if is_changed { TimelineEvent::StayChanged } else { TimelineEvent::Changed },
                 );
                 posting.paid_elsewhere(&mut reservation.folio, external.paid);
-                refund_overpayment(turn, reservation, since);
+                refund_overpayment(turn, reservation);
                 list_for_staff(turn, reservation);
                 reservation.guest = external.guest;
                 reservation.details.country = external.country.or(reservation.details.country.take());
@@ -345,7 +350,7 @@ impl Recorder<'_> {
 
     /// Cancels the portal's stays beside those that the desk has added.
     fn cancel_rooms(&self, turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
-        let (posting, since) = (self.posting, reservation.folio.lines.len());
+        let posting = self.posting;
         let stays: Vec<_> = reservation.stays.iter().filter(|stay| stay.is_external).cloned().collect();
         if !stays.is_empty() {
             let Some(quote) = revised::cancelled(reservation, self.hotel, posting.today) else {
@@ -361,7 +366,7 @@ impl Recorder<'_> {
             reservation.cancelled_stays.push(stay);
         }
         posting.paid_elsewhere(&mut reservation.folio, 0);
-        refund_overpayment(turn, reservation, since);
+        refund_overpayment(turn, reservation);
     }
 }
 

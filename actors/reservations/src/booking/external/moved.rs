@@ -66,6 +66,6 @@ pub(crate) fn insert(
     collect::update_balance(turn, None, &reservation);
     let mut events = Vec::new();
     guests::import::keep_links(turn, &mut reservation, now, &mut events);
-    write_linked(turn, None, reservation, events, now);
+    write_linked(turn, None, reservation, events, now, true);
     Ok(())
 }

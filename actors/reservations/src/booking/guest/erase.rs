@@ -3,8 +3,8 @@
 use contracts::payments::ErasePayer;
 use contracts::privacy::{AddressHash, Retention};
 use contracts::reservations::{
-    Collection, EraseGuest, ErasureCause, ErasureObstacle, FolioLine, Owner, Payer, RefundStatus, Refusal,
-    Reply, Reservation, Status, Stay, StayStatus,
+    Collection, EraseGuest, ErasureCause, ErasureObstacle, FolioLine, InvoiceForm, Invoiced, Owner, Payer,
+    RefundStatus, Refusal, Reply, Reservation, Status, Stay, StayStatus,
 };
 use contracts::search::EraseReview;
 use domain::{Date, GuestId};
@@ -147,6 +147,7 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
             if extent == Extent::Everything {
                 anonymise_invoices(turn, &mut reservation);
             }
+            anonymise_simplified(turn, &mut reservation, |_| true);
             // The retention of reservations does not shorten that of the register.
             if !matches!(request.cause, ErasureCause::Retention(_)) {
                 register::entries::erase(turn, &reservation, None);
@@ -193,6 +194,9 @@ fn erase_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
             line.erase();
         }
     }
+    anonymise_simplified(turn, reservation, |line| {
+        line.is_for(&rooms) || line.payer.stay().is_some_and(|stay| rooms.contains(&stay))
+    });
     let keeps_documents = reservation.has_buyer_on_receipts();
     for stay in rooms {
         turn.emit(
@@ -224,13 +228,29 @@ fn anonymise_invoices(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
             crate::companies::ledger::anonymise(turn, document.id);
         }
     }
-    for invoiced in &mut reservation.invoices {
-        invoiced.is_anonymised = true;
-        for document in std::iter::once(&invoiced.invoice).chain(&invoiced.credit_note) {
-            if let Some(mut invoice) = turn.get(&INVOICES, &document.id) {
-                invoice.erase();
-                turn.put(&INVOICES, &document.id, &invoice);
-            }
+    reservation.invoices.iter_mut().for_each(|invoiced| anonymise_documents(turn, invoiced));
+}
+
+/// A simplified invoice has no buyer, so its texts are not kept for one. Only those with a `wanted` line are anonymised.
+fn anonymise_simplified(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    wanted: impl Fn(&FolioLine) -> bool,
+) {
+    let Reservation { invoices, folio, .. } = reservation;
+    for invoiced in invoices.iter_mut().filter(|one| one.form == InvoiceForm::Simplified) {
+        if invoiced.lines.iter().filter_map(|number| folio.line(*number)).any(&wanted) {
+            anonymise_documents(turn, invoiced);
+        }
+    }
+}
+
+fn anonymise_documents(turn: &mut Turn<'_, Reservations>, invoiced: &mut Invoiced) {
+    invoiced.is_anonymised = true;
+    for document in invoiced.documents() {
+        if let Some(mut invoice) = turn.get(&INVOICES, &document.id) {
+            invoice.erase();
+            turn.put(&INVOICES, &document.id, &invoice);
         }
     }
 }
@@ -290,6 +310,7 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
         | Reply::Feed(_)
         | Reply::RoomingList(_)
         | Reply::AccountEntry(_)
+        | Reply::CashEntry(_)
         | Reply::Kept(_)
         | Reply::Imported(_)
         | Reply::ManagedHotel(_)

@@ -6,6 +6,7 @@ pub(crate) mod deadlines;
 pub(crate) mod filtered;
 pub(crate) mod folio_lines;
 pub(crate) mod invariants;
+pub(crate) mod invoice_indices;
 pub(crate) mod lookup;
 pub(crate) mod of_guest;
 pub(crate) mod pages;

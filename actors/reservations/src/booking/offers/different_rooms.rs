@@ -47,7 +47,7 @@ pub(super) fn cheapest(
         |index, party| Some(offer(index, party)?.quote.total),
     )?;
     let hotel = sale.shop.hotel;
-    let added_taxes = hotel.taxes.iter().filter(|tax| !tax.included).count();
+    let added_taxes = hotel.night_taxes().filter(|tax| !tax.included).count();
     if !combination::is_offered(&found, equal, added_taxes, hotel.currency) {
         return None;
     }

@@ -51,13 +51,18 @@ pub(crate) fn timer_secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Op
         }
         Timer::ForgetRefusals(_) => i64::from(DELAY_SECS_MAX) + FORGET_SECS,
         // The end of the day, in the hotel's time zone.
-        Timer::CancelTestBookings(_) | Timer::CloseDemoHotels(_) | Timer::Reindex(_) => 1,
+        Timer::CancelTestBookings(_)
+        | Timer::CloseDemoHotels(_)
+        | Timer::CreditInvoices(_)
+        | Timer::Reindex(_)
+        | Timer::FollowBank(_) => 1,
         Timer::SendRefund(_) => DAY_SECS_MAX,
         Timer::TestClock(_) => DAY_SECS_MAX.max(hold_secs_max(&turn.get(&SETTINGS, &0).unwrap_or_default())),
         Timer::ExpireRegister(_) => DAY_SECS_MAX,
         Timer::FetchFeed(..) => contracts::reservations::FEED_INTERVAL_SECS,
         // The dates of the stay decide, not the time at which the timer was set.
         Timer::CutOffBlock(_)
+        | Timer::CloseDay(_)
         | Timer::ExpireOption(_)
         | Timer::InviteToRegister(_)
         | Timer::InviteToReview(_)

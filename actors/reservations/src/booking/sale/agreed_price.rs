@@ -30,13 +30,13 @@ pub(in crate::booking) fn of_day_use(
 ) -> Result<ExternalCharge, InvalidField> {
     *quote = quote.clone().with_extras(Vec::new());
     let mut hotel = hotel.clone();
-    hotel.taxes.retain(|tax| !tax.is_tourist_tax);
+    hotel.taxes.retain(|tax| tax.kind != domain::TaxKind::Tourist);
     for part in quote.parts_mut() {
         (part.taxes, part.taxes_at_hotel) = (Vec::new(), Vec::new());
     }
     let taxes = of_booking(quote.clone(), price, &hotel)?.taxes;
     *quote = of_booking(quote.clone(), 0, &hotel)?;
-    let item = FolioItem::Incidental { name: "Day use".to_owned(), quantity: 1 };
+    let item = FolioItem::Incidental { name: crate::folio::DAY_USE.to_owned(), quantity: 1 };
     Ok(ExternalCharge { date: quote.stay.check_in(), item, amount: price, taxes })
 }
 
@@ -69,7 +69,7 @@ pub(in crate::booking) fn set_total(
     };
     // The highest price of the nights that leaves room for the taxes which are added.
     let (mut low, mut high) = (0, rest / increment);
-    if hotel.taxes.iter().all(|tax| tax.included) {
+    if hotel.night_taxes().all(|tax| tax.included) {
         low = high;
     }
     while low < high {

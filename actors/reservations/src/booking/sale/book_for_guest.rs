@@ -1,7 +1,7 @@
 //! Staff book for a guest. Such a booking belongs to the hotel, so that it does not depend on who made it. It is confirmed at once,
 //! unless it is an option or waits for a card.
 
-use contracts::payments::{NotPayable, PaidAtBooking, RecordPayment};
+use contracts::payments::{HotelMethod, NotPayable, PaidAtBooking, RecordPayment};
 use contracts::reservations::{
     BookForGuest, DeskPayment, Guest, Hold, InvalidField, Note, Owner, Quote, Refusal, RequestReason,
     Reservation, Room, Stay, TimelineEvent,
@@ -44,6 +44,11 @@ pub(crate) fn book_for_guest(
     } = request;
     access::require(turn.caller(), quote.hotel, scope::DESK_WRITE)?;
     override_reason.as_deref().map_or(Ok(()), check_reason)?;
+    if matches!(payment, DeskPayment::Taken { method: HotelMethod::Cash, .. })
+        && turn.get(&HOTELS, &quote.hotel).is_some_and(|row| !row.hotel.takes_cash())
+    {
+        return Err(Refusal::NotPayable(NotPayable::CashTurnedOff));
+    }
     let picked =
         guest_id.map(|id| guests::find(turn, quote.hotel, id).ok_or(Refusal::NoSuchGuest)).transpose()?;
     details.country = details.country.take().or_else(|| picked.as_ref()?.details.country.clone());

@@ -24,7 +24,7 @@ use crate::{Reservations, clock};
 /// Allowed from the beginning of the check-in date to the hotel's time of check-out on the check-out date. So the guests of a night
 /// can also be checked in after midnight.
 pub(crate) fn check_in(turn: &mut Turn<'_, Reservations>, request: CheckIn) -> Result<Reservation, Refusal> {
-    let (mut reservation, Hours { now, zone, times }) =
+    let (mut reservation, Hours { now, zone, times, .. }) =
         find_for_desk(turn, request.reservation, request.expect)?;
     let stays = choose(&reservation, request.stay, |stay| {
         let from = LocalTime { date: stay.check_in(), time: TimeOfDay::MIDNIGHT };
@@ -40,7 +40,7 @@ pub(crate) fn check_in(turn: &mut Turn<'_, Reservations>, request: CheckIn) -> R
 /// Allowed from the hotel's time of check-in on, without an end: a night audit may be late. Incurs the cancellation fee at that
 /// time, and releases the rooms. The rest is refunded, or an unpaid fee collected, when the hotel's day ends, because until then the no-show can be undone.
 pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Result<Reservation, Refusal> {
-    let (mut reservation, Hours { now, zone, times }) =
+    let (mut reservation, Hours { now, zone, times, .. }) =
         find_for_desk(turn, request.reservation, request.expect)?;
     let stays = choose(&reservation, request.stay, |stay| {
         let from = LocalTime { date: stay.check_in(), time: times.check_in };
@@ -107,11 +107,11 @@ pub(crate) fn send_refund(turn: &mut Turn<'_, Reservations>, id: ReservationId) 
     // They may have been undone, and recorded again with a timer of their own.
     let now = clock::now(turn, reservation.hotel);
     let settlements = reservation.stays.iter_mut().filter_map(|stay| stay.state.settlement_mut());
-    let due = settlements.filter_map(|settlement| {
-        settlement.refund_due_at.take_if(|at| *at <= now).map(|_| settlement.lines_before)
-    });
-    let Some(since) = due.min() else { return };
-    refund_overpayment(turn, &mut reservation, since as usize);
+    let due = settlements.filter_map(|settlement| settlement.refund_due_at.take_if(|at| *at <= now)).count();
+    if due == 0 {
+        return;
+    }
+    refund_overpayment(turn, &mut reservation);
     save(turn, reservation, now);
 }
 

@@ -17,6 +17,7 @@ pub(crate) struct Hours {
     pub now: Timestamp,
     pub zone: TimeZone,
     pub times: HotelTimes,
+    pub vat_on_fees: bool,
 }
 
 /// The reservation and the time at its hotel, for the desk. For guests the reservation does not exist.
@@ -34,6 +35,7 @@ pub(super) fn find_for_desk(
         now: clock::now(turn, reservation.hotel),
         zone: zone::in_turn(turn, &facts.time_zone),
         times: facts.times,
+        vat_on_fees: facts.vat_on_fees,
     };
     Ok((reservation, hours))
 }

@@ -46,6 +46,7 @@ pub(crate) fn preview(
         now: clock::now_in(view, found.hotel),
         zone: zone::named(&facts.time_zone),
         times: facts.times,
+        vat_on_fees: facts.vat_on_fees,
     };
     checked_out(found, request, &hours)
 }
@@ -57,7 +58,7 @@ fn checked_out(
     request: &CheckOut,
     hours: &Hours,
 ) -> Result<Reservation, Refusal> {
-    let Hours { now, ref zone, times } = *hours;
+    let Hours { now, ref zone, times, vat_on_fees } = *hours;
     let (today, date) = (times.business_date(zone, now), zone::today(zone, now));
     let takes_expected = request.stay.is_some() || reservation.status() == Status::Confirmed;
     let stays = choose(&reservation, request.stay, |stay| {
@@ -94,7 +95,8 @@ fn checked_out(
     record_each(&mut reservation, &stays, now, TimelineEvent::CheckedOut);
     if !early.is_empty() {
         let lines_before = reservation.folio.lines.len();
-        Posting { now, today }.shorten(&mut reservation, FeeKind::EarlyDeparture, fee);
+        let posting = Posting { now, today, vat_on_fees };
+        posting.shorten(&mut reservation, FeeKind::EarlyDeparture, fee);
         settle(&mut reservation, &early, lines_before, times.end_of_day(zone, now));
         if !reservation.is_day_use {
             record_each(&mut reservation, &early, now, TimelineEvent::DepartedEarly);

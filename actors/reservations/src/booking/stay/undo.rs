@@ -23,7 +23,7 @@ use crate::rooms::assignment;
 const TIMELINE_MAX: usize = 200;
 
 pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<Reservation, Refusal> {
-    let (mut reservation, Hours { now, zone, times }) =
+    let (mut reservation, Hours { now, zone, times, .. }) =
         find_for_desk(turn, request.reservation, request.expect)?;
     require_guest(&reservation)?;
     let (done, undone, required, before) = match request.action {
@@ -81,7 +81,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     taken::exchange(turn, &reservation, &Rooms::default(), &wanted, now);
     each(&mut reservation, &stays).for_each(|stay| stay.state = before);
     for (settlement, stays) in settlements.into_values() {
-        Posting { now, today }.restore(&mut reservation, &stays, settlement);
+        Posting::on(now, today).restore(&mut reservation, &stays, settlement);
     }
     record_each(&mut reservation, &stays, now, undone);
     if request.action == DeskAction::NoShow {

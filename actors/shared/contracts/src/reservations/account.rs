@@ -383,10 +383,10 @@ pub struct BookingCommission {
     /// The days of arrival and departure.
     pub stay: (Date, Date),
     pub room_nights: u32,
-    /// Without taxes, and before discounts on the folio.
+    /// Without meals and taxes, and after the discounts on these nights.
     pub room_revenue: i64,
     pub percent: Percent,
-    /// Rounded once.
+    /// Rounded so that the periods of a reservation add up to its commission in the journal.
     pub amount: i64,
 }
 

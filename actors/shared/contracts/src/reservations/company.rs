@@ -51,7 +51,7 @@ pub struct CompanyDetails {
     /// The VAT id with its country prefix, or another tax number.
     #[input(Option<VatId>)]
     pub vat_id: Option<String>,
-    /// The address of its accounts department. Nothing is mailed to it automatically.
+    /// The address of its accounts department. Its invoices and credit notes are mailed to it.
     #[input(Option<Email>)]
     pub email: Option<String>,
     /// The language of its invoices (ISO 639-1); by default the property's.

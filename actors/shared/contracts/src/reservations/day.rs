@@ -65,6 +65,8 @@ pub struct BookingSummary {
     pub due_from_booker: i64,
     /// The unpaid deposit, and its due date.
     pub deposit: Option<(i64, Date)>,
+    /// [`Reservation::open_dispute`].
+    pub dispute: Option<crate::payments::DisputeState>,
 }
 
 impl std::fmt::Debug for Occupant {
@@ -126,6 +128,7 @@ impl ListedStay {
                 owed: of.owed_to_guest(),
                 due_from_booker: of.due_from(Payer::Booker),
                 deposit: of.deposit_due_on().map(|date| (of.deposit_due(), date)),
+                dispute: of.open_dispute(),
             },
         }
     }

@@ -88,7 +88,7 @@ impl GuestDetails {
 pub struct DetailsChange {
     pub language: Option<String>,
     pub arrival: Option<Option<TimeOfDay>>,
-    /// Refused while a payment is open and after one has succeeded: receipts are never changed.
+    /// Once a payment has started, an address can only be added. That is also possible after the stay.
     pub invoice: Option<Option<InvoiceAddress>>,
     pub country: Option<Option<String>>,
 }

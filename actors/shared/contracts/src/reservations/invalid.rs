@@ -168,8 +168,16 @@ pub enum InvalidField {
     RecordOutOfOrder,
     /// It is another hotel's, or its id or code is in use.
     RecordConflict,
-    /// It is no standing night or extra, or is of another payer or stay than the discount.
+    /// It is no standing charge, or is of another payer or stay than the discount or the refund.
     DiscountLine { number: u32 },
+    /// The stay has fewer guests, or no tourist tax that so many of them still owe.
+    NothingToWaive,
+    WaiverStay,
+    WaiverReason { chars_max: u32 },
+    /// The books of an export cannot replace those of a hotel that has postings.
+    BooksInUse,
+    /// The open day of an export is more than a year ago, or is still to come.
+    BooksOutOfDate,
 }
 
 impl InvalidField {
@@ -200,6 +208,9 @@ impl InvalidField {
             Self::NameTaken => "name",
             Self::ReferenceTaken | Self::LineReference { .. } => "reference",
             Self::FreeExtra => "extra_id",
+            Self::NothingToWaive => "exempt_persons",
+            Self::WaiverStay => "stay_id",
+            Self::WaiverReason { .. } => "reason",
             Self::LineNotMovable { .. } | Self::LineInvoiced { .. } | Self::DiscountLine { .. } => "lines",
             Self::UnknownPayer | Self::PayerIsCompany => "payer",
             Self::ReturnUrl => "return_url",
@@ -265,7 +276,11 @@ impl InvalidField {
             Self::NoOrganiser => "company_pays",
             Self::RoomingLines { .. } => "csv",
             Self::RoomTooSmall => "guests",
-            Self::RecordChanged | Self::RecordOutOfOrder | Self::RecordConflict => "original",
+            Self::RecordChanged
+            | Self::RecordOutOfOrder
+            | Self::RecordConflict
+            | Self::BooksInUse
+            | Self::BooksOutOfDate => "original",
         }
     }
 }

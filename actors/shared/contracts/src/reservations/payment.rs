@@ -18,6 +18,8 @@ pub struct OpenPayment {
     pub amount: Option<Money>,
     pub at_hotel: bool,
     pub payer: Option<Payer>,
+    /// Whether staff takes it in cash, which a hotel can turn off.
+    pub is_cash: bool,
 }
 
 /// The money was received.
@@ -56,7 +58,7 @@ pub struct PaymentAccepted {
     pub payment: PaymentId,
 }
 
-/// A refund was started, succeeded or failed. A refund that succeeded can fail days later, so the sums are absolute.
+/// A refund was started, succeeded or failed, or a dispute has changed. A refund that succeeded can fail days later, so the sums are absolute.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
 pub struct RefundChanged {
@@ -68,6 +70,12 @@ pub struct RefundChanged {
     pub status: RefundStatus,
     /// All refunds of the payment.
     pub sums: RefundSums,
+    /// See [`crate::payments::RequestRefund::lines`].
+    pub lines: Vec<u32>,
+    /// For a refund at the hotel: the user or client that has paid it out.
+    pub by: Option<String>,
+    /// Whether it was made in the bank's dashboard.
+    pub is_at_bank: bool,
 }
 
 /// Reads the amount that would be due, for callers who may see the reservation.

@@ -179,7 +179,10 @@ impl Reservation {
     /// Whether it has documents with a buyer's address. Tax law has them kept unchanged.
     pub fn has_invoice(&self) -> bool {
         self.has_buyer_on_receipts()
-            || self.invoices.iter().any(|invoiced| !invoiced.is_anonymised)
+            || self
+                .invoices
+                .iter()
+                .any(|one| !one.is_anonymised && one.form != super::InvoiceForm::Simplified)
             || self.company_invoices.iter().any(|invoiced| !invoiced.is_anonymised)
     }
 
@@ -220,5 +223,4 @@ protocol::without_text!(
     super::StayState,
     super::TimelineEvent,
     super::UnpaidLimit,
-    super::VatAmount,
 );

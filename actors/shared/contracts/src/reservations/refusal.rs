@@ -116,7 +116,8 @@ pub enum Refusal {
     NoSuchInvoice,
     NoSuchFeed,
     NothingToInvoice,
-    NoTaxNumber,
+    /// See [`domain::Invoicing::disabled`].
+    InvoicesDisabled,
     IsCreditNote,
     ChargesPaused,
     /// See [`Reservation::chargeable`](super::Reservation::chargeable).
@@ -143,6 +144,7 @@ pub enum Refusal {
     BelowPickUp { room_type: RoomTypeId, name: String, night: Date, picked_up: u32 },
     /// A line of a rooming list is refused; `index` counts from 0.
     InLine { index: u32, why: Box<Refusal> },
+    Cash(super::CashRefusal),
 }
 
 /// Why a currency is in use.
@@ -159,4 +161,6 @@ pub enum CurrencyUse {
     },
     /// A company has open items, or charges that are on no invoice.
     Accounts,
+    /// Closed days have entries, and the bank is not one for tests.
+    Books,
 }

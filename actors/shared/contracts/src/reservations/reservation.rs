@@ -107,6 +107,8 @@ pub struct Reservation {
     pub source: Source,
     /// In the order of their issue.
     pub invoices: Vec<Invoiced>,
+    /// Whether only staff issues its documents: it ended on another server, or while its hotel's invoices were turned off.
+    pub is_invoiced_by_staff: bool,
     /// Whether the guest was invited to check in online.
     pub invited_to_register: bool,
     /// The guests leave on the day of their arrival. The price is an incidental, and the stays have one night without a price, which
@@ -200,6 +202,7 @@ impl Reservation {
             option_until: None,
             has_own_policy: false,
             invoices: Vec::new(),
+            is_invoiced_by_staff: false,
             invited_to_register: false,
             is_day_use: false,
             test_bank: None,
@@ -392,11 +395,11 @@ impl Reservation {
     /// The refund of a cancellation with this fee, in minor units. Fees of earlier changes and incidentals stay.
     pub fn refund_with(&self, fee: i64) -> i64 {
         let (folio, totals) = (&self.folio, self.totals());
-        let incidentals = self.paid_for_due_at_hotel().min(folio.sum_of_guests(FolioItem::is_incidental));
+        let incidentals = self.paid_for_due_at_hotel().min(folio.net_of_guests(FolioItem::is_incidental));
         // A company that pays all nights pays their fee too.
         let is_of_company = folio.sum_of_guests(FolioItem::is_in_room_price) == 0
             && folio.sum(FolioItem::is_in_room_price) > 0;
-        let fees = folio.sum_of_guests(|item| matches!(item, FolioItem::Fee(_)))
+        let fees = folio.net_of_guests(|item| matches!(item, FolioItem::Fee(_)))
             + if is_of_company { 0 } else { fee };
         let withheld = totals.overpaid - totals.refundable;
         (totals.paid - withheld - incidentals - fees.max(folio.paid_elsewhere())).max(0)
