@@ -1672,7 +1672,7 @@ func (group *InvoicesAPI) GetDocument(ctx context.Context, invoiceID string, opt
 
 // GetXml: Get an invoice as XML.
 //
-// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
+// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice. It is not found unless the invoice `has_xml`.
 //
 // Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
 // `books:read` or `exports:read` or `hotel:manage`.
@@ -1686,14 +1686,29 @@ func (group *InvoicesAPI) GetXml(ctx context.Context, invoiceID string, options 
 // PaymentSettingsAPI has the operations of this group.
 type PaymentSettingsAPI struct{ client *Client }
 
+// GetPaymentSettingsParams are the parameters of PaymentSettings.Get.
+type GetPaymentSettingsParams struct {
+	// The hotel that is paid, which may have a Stripe account of its own. Without it, the key is the server's.
+	HotelID string
+}
+
+func (params *GetPaymentSettingsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "hotel_id", params.HotelID)
+	}
+	return query
+}
+
 // Get: Get the settings for a card form.
 //
-// It needs no token, because the server's own pages show the same key to every visitor. The operator can change
-// the key, so read it when you show the form.
-func (group *PaymentSettingsAPI) Get(ctx context.Context, options ...Option) (*PaymentSettings, error) {
+// It needs no token, because the server's own pages show the same key to every visitor. The operator or the
+// hotel can change the key, so read it when you show the form.
+func (group *PaymentSettingsAPI) Get(ctx context.Context, params *GetPaymentSettingsParams, options ...Option) (*PaymentSettings, error) {
 	return send[PaymentSettings](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/payment-settings"),
+		query:  params.query(),
 	}, options)
 }
 
@@ -1747,13 +1762,31 @@ func (group *PaymentsAPI) Create(ctx context.Context, body *PaymentCreate, optio
 // CreateRefund: Refund a payment.
 //
 // For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a
-// `correction`. Cancellations and changes are refunded automatically.
+// `correction`. With `lines` it reduces these charges, and nothing is refunded if one is not a standing charge
+// or the amount exceeds them. Cancellations and changes are refunded automatically.
 //
 // Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
 func (group *PaymentsAPI) CreateRefund(ctx context.Context, paymentID string, body *RefundCreate, options ...Option) (*Refund, error) {
 	return send[Refund](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/payments/{payment_id}/refunds", paymentID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// DecideDispute: Decide an imported dispute.
+//
+// For staff of the hotel and administrators. The bank does not report to this server about a payment that was
+// imported, so record its decision here. It is for the most urgent open dispute, or else for the latest: one
+// that was lost can still be won. The books, the folio and the refunds that have waited then follow as after a
+// report of the bank.
+//
+// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+func (group *PaymentsAPI) DecideDispute(ctx context.Context, paymentID string, body *DisputeDecision, options ...Option) (*Payment, error) {
+	return send[Payment](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/payments/{payment_id}/decide-dispute", paymentID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -1772,7 +1805,7 @@ func (group *PaymentsAPI) Get(ctx context.Context, paymentID string, options ...
 	}, options)
 }
 
-// GetCreditNote: Get a credit note as PDF.
+// GetCreditNote: Get a refund receipt as PDF.
 //
 // The document that the guest got with the mail about the refund.
 //
@@ -1787,7 +1820,8 @@ func (group *PaymentsAPI) GetCreditNote(ctx context.Context, paymentID string, n
 
 // GetReceipt: Get the receipt as PDF.
 //
-// A payment has a receipt once it has succeeded. Refunds do not change it: they get credit notes.
+// A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts
+// state no tax: invoices do.
 //
 // Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
 // `books:read` or `hotel:manage`.
@@ -1806,7 +1840,8 @@ type ListPaymentsParams struct {
 	HotelID string
 	// Only with this status
 	Status PaymentStatus
-	// Only payments on which staff has to act, see `attention`: a refund failed, or the bank captured a wrong amount
+	// Only payments on which staff has to act, see `attention`: a refund failed, the bank captured a wrong amount,
+	// or a dispute needs a response
 	NeedsAttention *bool
 	// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
 	UpdatedSince time.Time
@@ -1879,10 +1914,10 @@ func (params *ListCreditNotesParams) query() url.Values {
 	return query
 }
 
-// ListCreditNotes: List the credit notes of a payment.
+// ListCreditNotes: List the refund receipts of a payment.
 //
-// A refund that succeeds gets a credit note with a number of its own; the receipt is never changed. If the bank
-// returns the money of a refund later, another credit note `reverses` the first one.
+// A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank
+// returns the money of a refund later, another refund receipt `reverses` the first one.
 //
 // Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
 // `books:read` or `hotel:manage`.
@@ -2053,6 +2088,21 @@ func (group *PropertiesAPI) CreateBlock(ctx context.Context, hotelID string, bod
 	return send[Block](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/properties/{hotel_id}/blocks", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateCashEntry: Add an entry to the cash book.
+//
+// It counts on the present business day, and goes into the journal without its reason. A `count` enters its
+// difference, so that the balance is the cash that was counted. 422 if more would leave the drawer than it has.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateCashEntry(ctx context.Context, hotelID string, body *CashEntryCreate, options ...Option) (*CashEntry, error) {
+	return send[CashEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/cash-book/entries", hotelID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -2412,9 +2462,9 @@ func (params *ExportRecordsParams) query() url.Values {
 
 // ExportRecords: Export records.
 //
-// Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this
-// order and in the form that an import takes over. A page can be short and still have a next one. The first page
-// needs a recent sign-in, and is in the security log.
+// The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and
+// of the cash book, in this order and in the form that an import takes over. A page can be short and still have
+// a next one. The first page needs a recent sign-in, and is in the security log.
 //
 // Scope: `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) ExportRecords(ctx context.Context, hotelID string, params *ExportRecordsParams, options ...Option) (*OriginalRecordPage, error) {
@@ -2518,6 +2568,74 @@ func (group *PropertiesAPI) GetBlock(ctx context.Context, hotelID string, blockI
 	}, options)
 }
 
+// GetBooksParams are the parameters of Properties.GetBooks.
+type GetBooksParams struct {
+	// The first of the closed days; by default 30 days before `to`
+	From string
+	// The last of the closed days; by default the last that is closed
+	To string
+}
+
+func (params *GetBooksParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetBooks: Get the state of the books.
+//
+// The open day, and the closed days of a period of at most 732 days with their hashes. `auberge check` verifies
+// these.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetBooks(ctx context.Context, hotelID string, params *GetBooksParams, options ...Option) (*Books, error) {
+	return send[Books](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/books", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetBooksArchiveParams are the parameters of Properties.GetBooksArchive.
+type GetBooksArchiveParams struct {
+	// The first day
+	// Required.
+	From string
+	// The last day, included
+	// Required.
+	To string
+	// Leaves out the PDFs of invoices, which take most of the time
+	WithoutPdfs *bool
+}
+
+func (params *GetBooksArchiveParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "without_pdfs", params.WithoutPdfs)
+	}
+	return query
+}
+
+// GetBooksArchive: Get the books of a period as an archive.
+//
+// A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the
+// trial balance, and the invoices and credit notes that were issued in the period, at most 20,000. It is sent
+// while it is written; after a failure, the connection ends early.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetBooksArchive(ctx context.Context, hotelID string, params *GetBooksArchiveParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/books.zip", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
 // GetCalendarParams are the parameters of Properties.GetCalendar.
 type GetCalendarParams struct {
 	// The first night
@@ -2580,6 +2698,45 @@ func (group *PropertiesAPI) GetCalendars(ctx context.Context, hotelID string, pa
 		method: http.MethodGet,
 		path:   expand("/v1/properties/{hotel_id}/calendar", hotelID),
 		query:  params.query(),
+	}, options)
+}
+
+// GetCashDayParams are the parameters of Properties.GetCashDay.
+type GetCashDayParams struct {
+	// The business date; by default the present one
+	Date string
+}
+
+func (params *GetCashDayParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+	}
+	return query
+}
+
+// GetCashDay: Get a day of the cash book.
+//
+// The cash in the drawer, the takings by method, and the cash that each person has handled.
+//
+// Scope: `billing:write` or `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetCashDay(ctx context.Context, hotelID string, params *GetCashDayParams, options ...Option) (*CashDay, error) {
+	return send[CashDay](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/cash-book", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetCashEntry: Get an entry of the cash book.
+//
+// With the number of its reversal, if it has one.
+//
+// Scope: `billing:write` or `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetCashEntry(ctx context.Context, hotelID string, entryNumber int64, options ...Option) (*CashEntry, error) {
+	return send[CashEntry](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/cash-book/entries/{entry_number}", hotelID, entryNumber),
 	}, options)
 }
 
@@ -2760,7 +2917,8 @@ func (params *GetPerformanceReportParams) query() url.Values {
 
 // GetPerformanceReport: Get occupancy and revenue by day.
 //
-// At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
+// At most 732 days, past or future, on one page. With `Accept: text/csv` it is a table whose amounts have
+// decimals. Its headings are names such as `rooms_sold`, unless `Accept-Language` names a language.
 //
 // Scope: `reports:read` or `books:read` or `hotel:manage`.
 func (group *PropertiesAPI) GetPerformanceReport(ctx context.Context, hotelID string, params *GetPerformanceReportParams, options ...Option) (*PerformanceDayPage, error) {
@@ -2911,6 +3069,18 @@ func (group *PropertiesAPI) GetStaff(ctx context.Context, hotelID string, option
 	}, options)
 }
 
+// GetStripeAccount: Get a hotel's Stripe account.
+//
+// With the address of its webhook and the state of its reconciliation. Secrets are never returned.
+//
+// Scope: `bank_details:write`.
+func (group *PropertiesAPI) GetStripeAccount(ctx context.Context, hotelID string, options ...Option) (*StripeAccounts, error) {
+	return send[StripeAccounts](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/stripe-account", hotelID),
+	}, options)
+}
+
 // GetSummaryReportParams are the parameters of Properties.GetSummaryReport.
 type GetSummaryReportParams struct {
 	// The first night
@@ -2919,6 +3089,8 @@ type GetSummaryReportParams struct {
 	// The last night, included
 	// Required.
 	To string
+	// The table of the CSV file. The default is `overview`
+	Table ReportTable
 }
 
 func (params *GetSummaryReportParams) query() url.Values {
@@ -2926,15 +3098,16 @@ func (params *GetSummaryReportParams) query() url.Values {
 	if params != nil {
 		set(query, "from", params.From)
 		set(query, "to", params.To)
+		set(query, "table", params.Table)
 	}
 	return query
 }
 
 // GetSummaryReport: Get the sums of a period.
 //
-// Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A
-// night counts on its date. Any other line of a folio counts on the business date of its posting, or on the
-// check-out date if it was posted later.
+// Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against
+// last year. A night counts on its date. Any other line of a folio, and any correction of a closed day, counts
+// on the business date of its posting. With `Accept: text/csv` it is the one table that `table` names.
 //
 // Scope: `reports:read` or `books:read` or `hotel:manage`.
 func (group *PropertiesAPI) GetSummaryReport(ctx context.Context, hotelID string, params *GetSummaryReportParams, options ...Option) (*ReportSummary, error) {
@@ -2978,6 +3151,33 @@ func (group *PropertiesAPI) GetTapeChart(ctx context.Context, hotelID string, pa
 	}, options)
 }
 
+// GetTrialBalanceParams are the parameters of Properties.GetTrialBalance.
+type GetTrialBalanceParams struct {
+	// The day at whose end the balances are taken; by default the open day so far
+	Date string
+}
+
+func (params *GetTrialBalanceParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+	}
+	return query
+}
+
+// GetTrialBalance: Get the trial balance.
+//
+// The balances since the first day of the books. Those of `deposits` are the prepayments by their rate of VAT.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetTrialBalance(ctx context.Context, hotelID string, params *GetTrialBalanceParams, options ...Option) (*TrialBalance, error) {
+	return send[TrialBalance](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/trial-balance", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
 // ImportAll: Import properties.
 //
 // Creates or updates the property with the `reference` of each item, at most 200 or 1 MiB. The response has one
@@ -3014,6 +3214,9 @@ func (group *PropertiesAPI) ImportInvoiceRecords(ctx context.Context, hotelID st
 // For managers of the same property on another server, after its rooms. The entries of accounts come after the
 // invoices. Records keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The
 // body can have 16 MiB.
+//
+// A property that has postings refuses the records of the kind `books`. Without them, the past of each record is
+// an opening entry.
 //
 // Scope: `imports:write` or `hotel:manage`.
 func (group *PropertiesAPI) ImportRecords(ctx context.Context, hotelID string, body *OriginalRecords, options ...Option) (*OriginalRecordsResult, error) {
@@ -3407,6 +3610,57 @@ func (group *PropertiesAPI) ListCalendarFeedsAll(ctx context.Context, hotelID st
 			return nil, err
 		}
 		return &page[CalendarFeed]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListCashEntriesParams are the parameters of Properties.ListCashEntries.
+type ListCashEntriesParams struct {
+	// The business date; by default the present one
+	Date string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListCashEntriesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListCashEntries: List the entries of the cash book.
+//
+// Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
+//
+// Scope: `billing:write` or `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListCashEntries(ctx context.Context, hotelID string, params *ListCashEntriesParams, options ...Option) (*CashEntryPage, error) {
+	return send[CashEntryPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/cash-book/entries", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListCashEntriesAll returns what ListCashEntries returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListCashEntriesAll(ctx context.Context, hotelID string, params *ListCashEntriesParams, options ...Option) *Iterator[CashEntry] {
+	var next ListCashEntriesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[CashEntry]{next: func(cursor string) (*page[CashEntry], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListCashEntries(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[CashEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -3935,6 +4189,120 @@ func (group *PropertiesAPI) ListInvoicesAll(ctx context.Context, hotelID string,
 			return nil, err
 		}
 		return &page[Invoice]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListJournalEntriesParams are the parameters of Properties.ListJournalEntries.
+type ListJournalEntriesParams struct {
+	// The first day
+	// Required.
+	From string
+	// The last day, included
+	// Required.
+	To string
+	// Also the entries that the open day has so far. Not with `format`
+	Preview *bool
+	// The format of a file. SDKs read only pages; they get the files in the archive
+	Format JournalFormat
+	// The maximum number of items of the page; 1,000 by default
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListJournalEntriesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "preview", params.Preview)
+		set(query, "format", params.Format)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListJournalEntries: List the entries of the journal.
+//
+// Those of the closed days of a period, by date. They never change. With `format`, the response is one file with
+// all of them instead of a page. A DATEV batch has one fiscal year and 99,999 rows at most.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListJournalEntries(ctx context.Context, hotelID string, params *ListJournalEntriesParams, options ...Option) (*JournalEntryPage, error) {
+	return send[JournalEntryPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/journal", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListJournalEntriesAll returns what ListJournalEntries returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListJournalEntriesAll(ctx context.Context, hotelID string, params *ListJournalEntriesParams, options ...Option) *Iterator[JournalEntry] {
+	var next ListJournalEntriesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[JournalEntry]{next: func(cursor string) (*page[JournalEntry], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListJournalEntries(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[JournalEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListLedgerBalancesParams are the parameters of Properties.ListLedgerBalances.
+type ListLedgerBalancesParams struct {
+	// The day at whose end the balances are taken; by default the open day so far
+	Date string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListLedgerBalancesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListLedgerBalances: List the balances of a ledger.
+//
+// A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListLedgerBalances(ctx context.Context, hotelID string, ledger string, params *ListLedgerBalancesParams, options ...Option) (*LedgerBalancePage, error) {
+	return send[LedgerBalancePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/ledgers/{ledger}", hotelID, ledger),
+		query:  params.query(),
+	}, options)
+}
+
+// ListLedgerBalancesAll returns what ListLedgerBalances returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListLedgerBalancesAll(ctx context.Context, hotelID string, ledger string, params *ListLedgerBalancesParams, options ...Option) *Iterator[LedgerBalance] {
+	var next ListLedgerBalancesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[LedgerBalance]{next: func(cursor string) (*page[LedgerBalance], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListLedgerBalances(ctx, hotelID, ledger, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[LedgerBalance]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -4605,6 +4973,19 @@ func (group *PropertiesAPI) RemoveStaffMember(ctx context.Context, hotelID strin
 	}, options)
 }
 
+// RemoveStripeAccount: Remove a hotel's Stripe account.
+//
+// New card payments go to the server's account again. The keys are kept for the refunds and saved cards of
+// earlier payments.
+//
+// Scope: `bank_details:write`.
+func (group *PropertiesAPI) RemoveStripeAccount(ctx context.Context, hotelID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/properties/{hotel_id}/stripe-account", hotelID),
+	}, options)
+}
+
 // ReplaceRoomCalendarLink: Replace the address of a room's calendar feed.
 //
 // The earlier address stops working.
@@ -4614,6 +4995,20 @@ func (group *PropertiesAPI) ReplaceRoomCalendarLink(ctx context.Context, hotelID
 	return send[RoomCalendarLink](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link", hotelID, roomID),
+		keyed:  true,
+	}, options)
+}
+
+// ReverseCashEntry: Reverse an entry of the cash book.
+//
+// For one that staff has made by mistake. Returns the reversal, which counts on the present business day.
+// Repeating it changes nothing. A payment or a refund is corrected on its reservation or company.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PropertiesAPI) ReverseCashEntry(ctx context.Context, hotelID string, entryNumber int64, options ...Option) (*CashEntry, error) {
+	return send[CashEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/cash-book/entries/{entry_number}/reverse", hotelID, entryNumber),
 		keyed:  true,
 	}, options)
 }
@@ -4682,6 +5077,21 @@ func (group *PropertiesAPI) SetRoomCondition(ctx context.Context, hotelID string
 	return send[Room](ctx, group.client, call{
 		method: http.MethodPut,
 		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/condition", hotelID, roomID),
+		body:   optional(body),
+	}, options)
+}
+
+// SetStripeAccount: Set a hotel's Stripe account.
+//
+// New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe,
+// and must be of the server's mode. New keys of the same account replace the old ones. Then add an endpoint at
+// Stripe with the `webhook_url` of the response, and send its `webhook_secret` alone.
+//
+// Scope: `bank_details:write`.
+func (group *PropertiesAPI) SetStripeAccount(ctx context.Context, hotelID string, body *StripeAccountUpdate, options ...Option) (*StripeAccounts, error) {
+	return send[StripeAccounts](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/properties/{hotel_id}/stripe-account", hotelID),
 		body:   optional(body),
 	}, options)
 }
@@ -5119,9 +5529,9 @@ func (group *ReservationsAPI) Create(ctx context.Context, body *ReservationCreat
 //
 // A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's
 // `total`. With `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can
-// one that is `confirmed` or `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`.
-// A `reference` that you have used with other content gets 409 `line-reference-taken`. `If-Match` and `ETag`
-// have the version of the reservation.
+// one that is `confirmed` or `checked_out`. Any other gets 409 `wrong-status`. A discount or a waiver needs
+// `refunds:write`. A `reference` that you have used with other content gets 409 `line-reference-taken`.
+// `If-Match` and `ETag` have the version of the reservation.
 //
 // Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
 func (group *ReservationsAPI) CreateFolioLine(ctx context.Context, reservationID string, body *FolioLineCreate, options ...Option) (*FolioLine, error) {
@@ -5136,8 +5546,9 @@ func (group *ReservationsAPI) CreateFolioLine(ctx context.Context, reservationID
 // CreateInvoice: Issue an invoice.
 //
 // It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the
-// guest nor charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. The property needs a
-// `vat_id`.
+// guest nor charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. It replaces the
+// `simplified` invoices of these charges, which get credit notes, and is mailed to its payer. Without a `vat_id`
+// of the property it is a plain bill.
 //
 // Scope: `billing:write` or `hotel:manage`.
 func (group *ReservationsAPI) CreateInvoice(ctx context.Context, reservationID string, body *InvoiceCreate, options ...Option) (*Invoice, error) {
@@ -5444,10 +5855,10 @@ func (group *ReservationsAPI) ListInvoicesAll(ctx context.Context, reservationID
 
 // MoveFolioLines: Move charges to another payer.
 //
-// Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. A
-// payer who has paid for the charges is then owed that money: it is refunded only when staff refunds the
-// payment. 409 `not-payable` while a payment is open. Repeating it changes nothing. `If-Match` and `ETag` have
-// the version of the reservation.
+// Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move.
+// Discounts go with their charges. A payer who has paid for the charges is then owed that money: it is refunded
+// only when staff refunds the payment. 409 `not-payable` while a payment is open. Repeating it changes nothing.
+// `If-Match` and `ETag` have the version of the reservation.
 //
 // Scope: `billing:write` or `hotel:manage`.
 func (group *ReservationsAPI) MoveFolioLines(ctx context.Context, reservationID string, body *FolioLinesMove, options ...Option) (*Folio, error) {

@@ -4,6 +4,36 @@ package auberge
 
 import "time"
 
+// The number of an account of the journal.
+type AccountNumber struct {
+	// Its name in the journal, such as `revenue:rooms`.
+	Account string `json:"account"`
+	// Whether DATEV would add VAT to its postings (Automatikkonto). The usual ones of the chart are known without
+	// this.
+	Automatic *bool `json:"automatic,omitempty"`
+	// DATEV takes only digits.
+	Number string `json:"number"`
+	// Only for the postings with this rate. Absent: for those whose rate has no number of its own.
+	TaxPercent *float64 `json:"tax_percent,omitempty"`
+}
+
+// The settings of the files for the accountant. They change no entry.
+type Accounting struct {
+	// The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
+	AccountDigits *int32 `json:"account_digits,omitempty"`
+	// The property's own numbers.
+	AccountNumbers []AccountNumber `json:"account_numbers,omitempty"`
+	// The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in
+	// CSV files and DATEV batches, which then use SKR 03.
+	Chart ChartOfAccounts `json:"chart,omitempty"`
+	// The number of the property at the tax adviser (Mandantennummer).
+	ClientNumber *int32 `json:"client_number,omitempty"`
+	// The number of the tax adviser at DATEV (Beraternummer).
+	ConsultantNumber *int32 `json:"consultant_number,omitempty"`
+	// The month with which the fiscal year begins; 1 is January.
+	FiscalYearMonth *int32 `json:"fiscal_year_month,omitempty"`
+}
+
 // An entry of the audit log.
 type AuditRecord struct {
 	// Time
@@ -307,6 +337,20 @@ const (
 	BookingDateTypeBooking BookingDateType = "booking"
 )
 
+// The state of a property's books.
+type Books struct {
+	// Those of the requested period, by date.
+	ClosedDays []ClosedDay `json:"closed_days"`
+	// The currency of all their amounts (ISO 4217).
+	Currency string `json:"currency"`
+	// The day on which they begin.
+	FirstDay string `json:"first_day"`
+	// The first day that is not closed.
+	OpenDay string `json:"open_day"`
+	// Whether the server's bank is one for tests. Going live then starts new books.
+	Test bool `json:"test"`
+}
+
 // The company or person that an invoice is addressed to.
 type Buyer struct {
 	// Street and number.
@@ -508,6 +552,120 @@ const (
 	CancelledByPartner CancelledBy = "partner"
 )
 
+// The sums of a business day.
+type CashDay struct {
+	// The cash that each person has handled. A reversal counts for the person whose entry it reverses.
+	Cashiers []CashDayPerson `json:"cashiers"`
+	// The cash in the drawer after the day's last entry so far.
+	ClosingBalance Balance `json:"closing_balance"`
+	// The business date.
+	Date string `json:"date"`
+	// The cash in the drawer before the day's first entry.
+	OpeningBalance Balance `json:"opening_balance"`
+	// The payments and refunds by each method that has any.
+	Takings []CashDayMethod `json:"takings"`
+}
+
+// The takings of a day by one method.
+type CashDayMethod struct {
+	// The method, as in reports.
+	PaidBy string `json:"paid_by"`
+	// The payments, in minor units.
+	ReceivedAmount int64 `json:"received_amount"`
+	// The refunds, in minor units.
+	RefundedAmount int64 `json:"refunded_amount"`
+}
+
+// The cash that one person has handled on a day.
+type CashDayPerson struct {
+	// The user or client, if that is known.
+	By string `json:"by,omitempty"`
+	// The differences of counts, in minor units; negative if cash was short.
+	DifferenceAmount int64 `json:"difference_amount"`
+	// The payouts, in minor units.
+	PayoutAmount int64 `json:"payout_amount"`
+	// The payments, in minor units.
+	ReceivedAmount int64 `json:"received_amount"`
+	// The refunds, in minor units.
+	RefundedAmount int64 `json:"refunded_amount"`
+}
+
+// An entry of the cash book.
+type CashEntry struct {
+	// In minor units; negative if cash has left the drawer. For a `count` it is the difference.
+	Amount int64 `json:"amount"`
+	// When it was made.
+	At time.Time `json:"at"`
+	// The cash in the drawer after it. For a `count` it is the cash that was counted.
+	Balance Balance `json:"balance"`
+	// The user or client that has handled the cash, if that is known.
+	By string `json:"by,omitempty"`
+	// The company of a payment or a refund.
+	CompanyID string `json:"company_id,omitempty"`
+	// The business date.
+	Date string `json:"date"`
+	// For a `count`: the cash that the drawer should have had, in minor units.
+	ExpectedAmount *int64 `json:"expected_amount,omitempty"`
+	// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe
+	// or the bank, and a `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a
+	// company.
+	Kind CashEntryKind `json:"kind"`
+	// From 1, without gaps.
+	Number int64 `json:"number"`
+	// The text that staff has given.
+	Reason string `json:"reason,omitempty"`
+	// The reservation of a payment or a refund.
+	ReservationID string `json:"reservation_id,omitempty"`
+	// The `number` of its reversal.
+	ReversedBy *int64 `json:"reversed_by,omitempty"`
+	// The `number` of the entry that it reverses.
+	Reverses *int64 `json:"reverses,omitempty"`
+}
+
+// An entry that staff makes.
+type CashEntryCreate struct {
+	// In the currency of the property. For a `count`, all cash in the drawer.
+	Amount Money `json:"amount"`
+	// `cash_in`, `cash_out`, `payout` or `count`.
+	Kind CashEntryKind `json:"kind"`
+	// Required for a `payout`. An erasure keeps it, so it must not name a guest.
+	Reason string `json:"reason,omitempty"`
+}
+
+// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe
+// or the bank, and a `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a
+// company.
+type CashEntryKind string
+
+const (
+	CashEntryKindCashIn   CashEntryKind = "cash_in"
+	CashEntryKindCashOut  CashEntryKind = "cash_out"
+	CashEntryKindPayout   CashEntryKind = "payout"
+	CashEntryKindCount    CashEntryKind = "count"
+	CashEntryKindReversal CashEntryKind = "reversal"
+	CashEntryKindPayment  CashEntryKind = "payment"
+	CashEntryKindRefund   CashEntryKind = "refund"
+)
+
+// One page of a list.
+type CashEntryPage struct {
+	// The items of this page.
+	Items []CashEntry `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Whether a property records payments in cash: `on` or `off`.
+type CashPayments string
+
+const (
+	CashPaymentsOn  CashPayments = "on"
+	CashPaymentsOff CashPayments = "off"
+)
+
 // A reservation as a portal has it.
 type ChannelReservation struct {
 	// The portal's commission, for reports.
@@ -549,6 +707,14 @@ type ChannelStay struct {
 	// The price of all nights, with all taxes other than those that are paid at the hotel.
 	Total Money `json:"total"`
 }
+
+// A standard chart of accounts of DATEV.
+type ChartOfAccounts string
+
+const (
+	ChartOfAccountsSkr03 ChartOfAccounts = "skr03"
+	ChartOfAccountsSkr04 ChartOfAccounts = "skr04"
+)
 
 // The cheapest offer of a hotel.
 type CheapestOffer struct {
@@ -665,6 +831,16 @@ type CityMatchPage struct {
 	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
 	// again later, from the first page.
 	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// A day whose entries never change.
+type ClosedDay struct {
+	// The business day.
+	Date string `json:"date"`
+	// The number of its entries.
+	EntryCount int64 `json:"entry_count"`
+	// SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+	Hash string `json:"hash"`
 }
 
 // The state of the whole cluster.
@@ -939,7 +1115,7 @@ type Company struct {
 	CommissionPercent float64 `json:"commission_percent"`
 	// ISO 3166-1 alpha-2.
 	Country string `json:"country"`
-	// The address of its accounts department. Nothing is mailed to it automatically.
+	// The address of its accounts department. Its invoices and credit notes are mailed to it.
 	Email string `json:"email,omitempty"`
 	// The property.
 	HotelID string `json:"hotel_id"`
@@ -1001,7 +1177,7 @@ type CompanyCommission struct {
 	Reservations []ReservationCommission `json:"reservations"`
 	// The number of room nights.
 	RoomNightCount int64 `json:"room_night_count"`
-	// Their price without taxes, and before discounts on the folio.
+	// Their price without meals and taxes, and after discounts.
 	RoomRevenue Balance `json:"room_revenue"`
 	// The last night, included.
 	To string `json:"to"`
@@ -1022,7 +1198,7 @@ type CompanyCreate struct {
 	CommissionPercent *float64 `json:"commission_percent,omitempty"`
 	// ISO 3166-1 alpha-2.
 	Country string `json:"country"`
-	// The address of its accounts department. Nothing is mailed to it automatically.
+	// The address of its accounts department. Its invoices and credit notes are mailed to it.
 	Email string `json:"email,omitempty"`
 	// The kind of its business.
 	Kind CompanyKind `json:"kind,omitempty"`
@@ -1188,7 +1364,7 @@ type CompanyUpdate struct {
 	CommissionPercent *float64 `json:"commission_percent,omitempty"`
 	// ISO 3166-1 alpha-2.
 	Country *string `json:"country,omitempty"`
-	// The address of its accounts department. Nothing is mailed to it automatically.
+	// The address of its accounts department. Its invoices and credit notes are mailed to it.
 	Email *Nullable[string] `json:"email,omitempty"`
 	// The kind of its business.
 	Kind *CompanyKind `json:"kind,omitempty"`
@@ -1232,7 +1408,7 @@ type ContactDetails struct {
 	Postcode string `json:"postcode,omitempty"`
 }
 
-// A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
+// A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
 type CreditNote struct {
 	// The amount of the refund.
 	Amount Money `json:"amount"`
@@ -1243,7 +1419,7 @@ type CreditNote struct {
 	Number string `json:"number"`
 	// The refund that it documents.
 	RefundID string `json:"refund_id"`
-	// The credit note that this one reverses, because the bank returned the money of the refund.
+	// The refund receipt that this one reverses, because the bank returned the money of the refund.
 	Reverses string `json:"reverses,omitempty"`
 }
 
@@ -1383,6 +1559,52 @@ type DestinationPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
+// A cardholder's claim against a payment. While one that is no inquiry is open, the payment cannot be refunded.
+type Dispute struct {
+	// The disputed amount.
+	Amount Money `json:"amount"`
+	// The id by which the bank's dashboard lists it. An import replaces it by `imported_1`, …
+	BankReference string `json:"bank_reference"`
+	// When it was opened.
+	CreatedAt time.Time `json:"created_at"`
+	// Whether the bank has taken the amount from the hotel's balance.
+	FundsWithdrawn bool `json:"funds_withdrawn"`
+	// Whether the cardholder's bank only asks for information. An inquiry moves no money, and can become a
+	// chargeback.
+	Inquiry bool `json:"inquiry"`
+	// The bank's code for the claim: `fraudulent`, `product_not_received`, `duplicate`, …
+	Reason string `json:"reason"`
+	// The deadline for evidence, while the status is `needs_response`.
+	ResponseDueAt *time.Time `json:"response_due_at,omitempty"`
+	// The status of a dispute.
+	Status DisputeStatus `json:"status"`
+}
+
+// The bank's decision of a dispute of an imported payment.
+type DisputeDecision struct {
+	// As the bank's dashboard shows it.
+	Outcome DisputeOutcome `json:"outcome"`
+}
+
+// How the bank has decided a dispute.
+type DisputeOutcome string
+
+const (
+	DisputeOutcomeWon  DisputeOutcome = "won"
+	DisputeOutcomeLost DisputeOutcome = "lost"
+)
+
+// The status of a dispute.
+type DisputeStatus string
+
+const (
+	DisputeStatusNeedsResponse DisputeStatus = "needs_response"
+	DisputeStatusUnderReview   DisputeStatus = "under_review"
+	DisputeStatusWon           DisputeStatus = "won"
+	DisputeStatusLost          DisputeStatus = "lost"
+	DisputeStatusClosed        DisputeStatus = "closed"
+)
+
 // A document to render.
 type DocumentCreate struct {
 	// The data of the template; at most 256 KiB. Amounts are `{"amount": minor units, "currency": "EUR"}`.
@@ -1496,8 +1718,12 @@ type EventObject struct {
 	Currency string `json:"currency,omitempty"`
 	// The last day on which a block keeps its rooms.
 	CutOff string `json:"cut_off,omitempty"`
+	// The date of a `business_day`.
+	Date string `json:"date,omitempty"`
 	// The date by which an invoice is to be paid.
 	DueOn string `json:"due_on,omitempty"`
+	// The number of its entries in the journal.
+	EntryCount *int64 `json:"entry_count,omitempty"`
 	// The number of a `company_payment` in the company's account.
 	EntryNumber *int64 `json:"entry_number,omitempty"`
 	// Why a payment failed: the `code` of its `failure`.
@@ -1506,11 +1732,14 @@ type EventObject struct {
 	FolioLines []int32 `json:"folio_lines,omitempty"`
 	// The number of guests of a reservation.
 	Guests *int32 `json:"guests,omitempty"`
+	// SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+	Hash string `json:"hash,omitempty"`
 	// When the hold of a reservation ends; only while held.
 	HoldExpiresAt *time.Time `json:"hold_expires_at,omitempty"`
 	// The hotel.
 	HotelID string `json:"hotel_id,omitempty"`
-	// The id of the resource; absent for `folio`, `company_payment`, `availability`, `rates` and `feed`.
+	// The id of the resource; absent for `folio`, `company_payment`, `business_day`, `availability`, `rates` and
+	// `feed`.
 	ID string `json:"id,omitempty"`
 	// The invoice that a payment was recorded for.
 	InvoiceID string `json:"invoice_id,omitempty"`
@@ -1534,7 +1763,8 @@ type EventObject struct {
 	// The number of an invoice or a room.
 	Number string `json:"number,omitempty"`
 	// The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`,
-	// `availability`, `rates`, `hotel`, `user`, `company`, `company_payment`, `webhook_endpoint` or `feed`.
+	// `availability`, `rates`, `hotel`, `user`, `company`, `company_payment`, `business_day`, `webhook_endpoint` or
+	// `feed`.
 	Object string `json:"object"`
 	// The part of an invoice that is still to be paid.
 	Open *Money `json:"open,omitempty"`
@@ -1786,7 +2016,7 @@ type Extra struct {
 	Per ExtraUnit `json:"per"`
 	// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
 	RoomTypeNames []string `json:"room_type_names,omitempty"`
-	// Its tax. The hotel's taxes on rooms do not apply.
+	// Its only tax: one of the property's `taxes`, whose changes it follows.
 	Tax *ExtraTax `json:"tax,omitempty"`
 }
 
@@ -1814,7 +2044,7 @@ type ExtraCreate struct {
 	Per ExtraUnit `json:"per"`
 	// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
 	RoomTypeNames []string `json:"room_type_names,omitempty"`
-	// Its tax. The hotel's taxes on rooms do not apply.
+	// Its only tax: one of the property's `taxes`, whose changes it follows.
 	Tax *ExtraTax `json:"tax,omitempty"`
 }
 
@@ -1829,14 +2059,19 @@ type ExtraPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// The tax on an extra.
+// The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then
+// added to them, unless they have it. Responses have all members.
 type ExtraTax struct {
+	// The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+	ID string `json:"id,omitempty"`
 	// Whether the price includes it.
 	Included *bool `json:"included,omitempty"`
-	// The name on receipts.
-	Name string `json:"name"`
-	// Percent, with at most four decimals.
-	Percent float64 `json:"percent"`
+	// Its kind, which cannot be `tourist`. Absent: `vat`.
+	Kind TaxKind `json:"kind,omitempty"`
+	// The name that guests see. Required, unless there is only an `id`.
+	Name string `json:"name,omitempty"`
+	// Percent, with at most four decimals. Required, unless there is only an `id`.
+	Percent *float64 `json:"percent,omitempty"`
 }
 
 // The unit that the price of an extra is for.
@@ -1864,7 +2099,7 @@ type ExtraUpdate struct {
 	Per *ExtraUnit `json:"per,omitempty"`
 	// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
 	RoomTypeNames *[]string `json:"room_type_names,omitempty"`
-	// Its tax. The hotel's taxes on rooms do not apply.
+	// Its only tax: one of the property's `taxes`, whose changes it follows.
 	Tax *Nullable[ExtraTax] `json:"tax,omitempty"`
 }
 
@@ -1990,7 +2225,7 @@ type FolioLine struct {
 	// The valid invoice that it is on.
 	InvoiceID string `json:"invoice_id,omitempty"`
 	// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A
-	// portal or a former system has collected `paid_elsewhere`.
+	// portal or a former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
 	Kind FolioLineKind `json:"kind"`
 	// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
 	// line.
@@ -2003,12 +2238,20 @@ type FolioLine struct {
 	PaidAtHotel *bool `json:"paid_at_hotel,omitempty"`
 	// Who pays the charge, or for whom the payment or refund is.
 	Payer Payer `json:"payer"`
-	// The payment, of a payment or a refund.
+	// The payment, of a payment, a refund or a chargeback.
 	PaymentID string `json:"payment_id,omitempty"`
 	// When it was posted.
 	PostedAt time.Time `json:"posted_at"`
+	// Of a waiver of tourist tax: why the guests are exempt. Only for staff, and not in the list of a property's
+	// lines.
+	Reason string `json:"reason,omitempty"`
+	// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
+	Reduces []FolioReduction `json:"reduces,omitempty"`
 	// The reference with which it was posted.
 	Reference string `json:"reference,omitempty"`
+	// Of the reversal and the new line by which a discount has followed a change of its charges: the number of its
+	// first line.
+	Replaces *int32 `json:"replaces,omitempty"`
 	// The reservation. Only in the list of a property's lines.
 	ReservationID string `json:"reservation_id,omitempty"`
 	// The number of the line that this one reverses.
@@ -2019,31 +2262,39 @@ type FolioLine struct {
 	Taxes []FolioTax `json:"taxes"`
 }
 
-// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a
-// `discount`.
+// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a
+// `discount`; or a waiver of tourist tax with `exempt_persons` and `reason`.
 type FolioLineCreate struct {
 	// With its tax, in minor units.
 	Amount *int64 `json:"amount,omitempty"`
 	// The text on the folio and on receipts.
 	Description string `json:"description,omitempty"`
-	// An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance
-	// becomes negative until staff refunds it.
+	// An amount to take off the stay, in minor units. It is spread over the nights with their taxes and percentage
+	// tourist taxes, and over other charges only if these do not suffice. If it was paid, the balance becomes
+	// negative until staff refunds it.
 	Discount *int64 `json:"discount,omitempty"`
+	// So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the
+	// stay has now: post it again after an extension. Each payer of the taxes gets a `discount` line, and the
+	// response is the first.
+	ExemptPersons *int32 `json:"exempt_persons,omitempty"`
 	// One of the property's extras, at its present price and with its tax.
 	ExtraID string `json:"extra_id,omitempty"`
-	// With `discount`: the numbers of nights and extras of one payer. It is then at most their sum, lowers only
-	// their taxes, and goes to their payer.
+	// With `discount`: the numbers of standing charges of one payer. It is then at most their rest, lowers only
+	// these lines, goes to their payer, and lapses only with them.
 	Lines []int64 `json:"lines,omitempty"`
 	// By default that of the folio's `routing`. Naming one needs `billing:write`.
 	Payer *Payer `json:"payer,omitempty"`
 	// How many of the extra; 1 by default.
 	Quantity *int32 `json:"quantity,omitempty"`
+	// With `exempt_persons`: why they are exempt. Only staff reads it, and it is erased with the guest.
+	Reason string `json:"reason,omitempty"`
 	// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
 	// is posted, and the response is the first line: also after its reversal, and after the guest has left.
 	Reference string `json:"reference,omitempty"`
 	// The stay that it is for. By default the only one, or else the whole booking.
 	StayID string `json:"stay_id,omitempty"`
-	// The rate of the tax in `amount`; 0 for none.
+	// The rate of the tax in `amount`; 0 for none. It is the property's VAT or sales tax with this rate. Any other
+	// rate is a VAT, or a sales tax if the property has sales taxes and no VAT.
 	TaxPercent *float64 `json:"tax_percent,omitempty"`
 }
 
@@ -2060,6 +2311,7 @@ const (
 	FolioLineKindRefund        FolioLineKind = "refund"
 	FolioLineKindIncidental    FolioLineKind = "incidental"
 	FolioLineKindPaidElsewhere FolioLineKind = "paid_elsewhere"
+	FolioLineKindChargeback    FolioLineKind = "chargeback"
 )
 
 // One page of a list.
@@ -2090,6 +2342,14 @@ type FolioPayer struct {
 	Payer Payer `json:"payer"`
 }
 
+// The share of one charge in a discount.
+type FolioReduction struct {
+	// In minor units, with its taxes and with the sign of the discount.
+	Amount int64 `json:"amount"`
+	// The number of the charge's line.
+	Number int32 `json:"number"`
+}
+
 // The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges
 // without a stay.
 type FolioRouting struct {
@@ -2114,6 +2374,8 @@ type FolioRoutingCreate struct {
 type FolioTax struct {
 	// In minor units, with the sign of the line.
 	Amount int64 `json:"amount"`
+	// The kind of a tax.
+	Kind TaxKind `json:"kind"`
 	// The name, as shown to guests.
 	Name string `json:"name"`
 	// The rate. Absent for a tax with an amount for each person.
@@ -2408,7 +2670,7 @@ type Hotel struct {
 	RoomTypes []RoomType `json:"room_types"`
 	// The number of stars, from 0 (unrated) to 5.
 	Stars int32 `json:"stars"`
-	// The mandatory taxes and fees.
+	// The mandatory taxes and fees on nights.
 	Taxes []TaxRule `json:"taxes"`
 	// The time zone (IANA name) of all dates and deadlines of this hotel.
 	TimeZone string `json:"time_zone"`
@@ -2664,10 +2926,10 @@ type InvitationCreate struct {
 
 // An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
 type Invoice struct {
-	// Absent once its retention period is over.
+	// Absent if it is `simplified`, and once its retention period is over.
 	Buyer *Buyer `json:"buyer,omitempty"`
-	// The user or client that issued it.
-	By string `json:"by"`
+	// The user or client that issued it; absent if it was issued automatically.
+	By string `json:"by,omitempty"`
 	// Of a credit note: the invoice that it cancels.
 	CancelsID string `json:"cancels_id,omitempty"`
 	// The company whose account it is on.
@@ -2678,6 +2940,8 @@ type Invoice struct {
 	DueOn string `json:"due_on"`
 	// The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
 	FolioLines []int64 `json:"folio_lines"`
+	// Whether it is available as XML: it is not `simplified`, and the property had a `vat_id`.
+	HasXml bool `json:"has_xml"`
 	// SHA-256 of its content with `previous_hash`, in hexadecimal.
 	Hash string `json:"hash"`
 	// `inv_…`
@@ -2691,7 +2955,8 @@ type Invoice struct {
 	Kind InvoiceKind `json:"kind"`
 	// Equal charges share a line.
 	Lines []InvoiceLine `json:"lines"`
-	// Consecutive for each property, with its prefix. After a restore, a new series begins.
+	// Consecutive for each property, with its prefix. After a restore, a new series begins. Tests have a series of
+	// their own, which begins with `TEST-`.
 	Number string `json:"number"`
 	// The part that is still to be paid.
 	Open Money `json:"open"`
@@ -2699,12 +2964,17 @@ type Invoice struct {
 	Paid Money `json:"paid"`
 	// The payer of its charges.
 	Payer Payer `json:"payer"`
+	// The payments that make up `paid`, by date.
+	Payments []InvoicePayment `json:"payments"`
 	// The `hash` of the property's previous document; zeros for the first.
 	PreviousHash string `json:"previous_hash"`
 	// The reservation; absent on the invoice of a company.
 	ReservationID string `json:"reservation_id,omitempty"`
-	// The difference between `total` and the net amounts with their VAT.
+	// The part of `total` that is too small to be charged, such as 5 fils. Otherwise the net amounts and the VAT add
+	// up to `total`.
 	Rounding Balance `json:"rounding"`
+	// Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
+	Simplified bool `json:"simplified"`
 	// The sum of its charges on the folio.
 	Total Money `json:"total"`
 	// When it was issued or imported, or last changed.
@@ -2713,7 +2983,7 @@ type Invoice struct {
 	Vat []InvoiceVat `json:"vat"`
 }
 
-// Who receives the invoice. Receipts and credit notes show it.
+// Who receives the invoice. Receipts show it too.
 type InvoiceAddress struct {
 	// Street, city and country, on one line or several.
 	Address string `json:"address"`
@@ -2763,6 +3033,12 @@ type InvoiceLine struct {
 	Quantity int32 `json:"quantity"`
 	// The reservation, on the invoice of a company.
 	ReservationID string `json:"reservation_id,omitempty"`
+	// With `tax_name`: `sales`, `service_charge` or `tourist`.
+	TaxKind string `json:"tax_kind,omitempty"`
+	// If the line is a service charge or a tax other than VAT: its name.
+	TaxName string `json:"tax_name,omitempty"`
+	// With `tax_name`: its rate. Absent for a tax with an amount for each person and night.
+	TaxPercent *float64 `json:"tax_percent,omitempty"`
 	// The date of the last charge.
 	To string `json:"to"`
 }
@@ -2776,6 +3052,16 @@ type InvoicePage struct {
 	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
 	// again later, from the first page.
 	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// A payment, or the part of one, that an invoice settles.
+type InvoicePayment struct {
+	// In minor units, less its refunds.
+	Amount int64 `json:"amount"`
+	// The date of its posting.
+	Date string `json:"date"`
+	// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
+	PaidBy string `json:"paid_by"`
 }
 
 // An invoice or a credit note in an export.
@@ -2811,12 +3097,17 @@ type InvoiceVat struct {
 	NetAmount int64 `json:"net_amount"`
 	// The rate; absent for amounts that are not subject to VAT.
 	Percent *float64 `json:"percent,omitempty"`
+	// The property's name for it; absent without a rate.
+	TaxName string `json:"tax_name,omitempty"`
 }
 
 // The seller's details and terms on invoices. The address and the VAT id are the hotel's.
 type Invoicing struct {
 	// The bank of that account.
 	Bic string `json:"bic,omitempty"`
+	// Whether no invoices are issued, automatically or by staff: for places where the law requires a certified
+	// system.
+	Disabled *bool `json:"disabled,omitempty"`
 	// The number of the first invoice, to continue the series of an earlier system; 1 by default.
 	FirstNumber *int32 `json:"first_number,omitempty"`
 	// Legal notices, such as the entry in the trade register.
@@ -2827,8 +3118,63 @@ type Invoicing struct {
 	LegalName string `json:"legal_name,omitempty"`
 	// The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
 	PaymentDays *int32 `json:"payment_days,omitempty"`
-	// The start of each number; `INV-` by default. Numbers go on when it changes.
+	// The start of each number; `INV-` by default. Numbers go on when it changes. Those of tests have `TEST-` before
+	// it.
 	Prefix string `json:"prefix,omitempty"`
+}
+
+// An entry of the journal. Its postings add up to zero.
+type JournalEntry struct {
+	// The currency of its amounts (ISO 4217).
+	Currency string `json:"currency"`
+	// The business day.
+	Date string `json:"date"`
+	// It is the same in each response and file.
+	ID string `json:"id"`
+	// The reason for it. The guide Books explains each.
+	Kind string `json:"kind"`
+	// The debits, and then the credits.
+	Postings []JournalPosting `json:"postings"`
+	// Present and true if its day is still open. It can then change or vanish.
+	Preview *bool `json:"preview,omitempty"`
+	// The reservation that it comes from.
+	ReservationID string `json:"reservation_id,omitempty"`
+}
+
+// One page of a list.
+type JournalEntryPage struct {
+	// The items of this page.
+	Items []JournalEntry `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// A file format of the journal.
+type JournalFormat string
+
+const (
+	JournalFormatCsv       JournalFormat = "csv"
+	JournalFormatBeancount JournalFormat = "beancount"
+	JournalFormatDatev     JournalFormat = "datev"
+)
+
+// An amount on an account: one side of an entry, or a balance.
+type JournalPosting struct {
+	// Such as `revenue:rooms`, `tax:vat:7`, `deposits`, `guests` or `cash`. The guide Books lists them.
+	Account string `json:"account"`
+	// By the property's present `accounting`.
+	AccountNumber string `json:"account_number,omitempty"`
+	// In minor units. Debits are positive, and credits negative.
+	Amount int64 `json:"amount"`
+	// With the accounts `companies` and `agents`.
+	CompanyID string `json:"company_id,omitempty"`
+	// With the account `portals`: the name of the portal.
+	Portal string `json:"portal,omitempty"`
+	// The rate of a tax. For revenue and deposits, that of their VAT.
+	TaxPercent *float64 `json:"tax_percent,omitempty"`
 }
 
 // Where a key is in its life.
@@ -2839,6 +3185,33 @@ const (
 	KeyStateActive    KeyState = "active"
 	KeyStateRetired   KeyState = "retired"
 )
+
+// The balance of a reservation, a company or a portal.
+type LedgerBalance struct {
+	// Its parts. A deposit has one for each rate of VAT.
+	Accounts []JournalPosting `json:"accounts"`
+	// Positive if it is owed to the property. A deposit is negative.
+	Balance Balance `json:"balance"`
+	// In the ledgers `companies` and `agents`.
+	CompanyID string `json:"company_id,omitempty"`
+	// The present name of that company.
+	CompanyName string `json:"company_name,omitempty"`
+	// In the ledger `portals`: the name of the portal.
+	Portal string `json:"portal,omitempty"`
+	// In the ledgers `deposits` and `guests`.
+	ReservationID string `json:"reservation_id,omitempty"`
+}
+
+// One page of a list.
+type LedgerBalancePage struct {
+	// The items of this page.
+	Items []LedgerBalance `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
 
 // A group without a majority.
 type LostGroup struct {
@@ -2944,6 +3317,8 @@ const (
 	NightAuditTaskKindCancelledAtPortal NightAuditTaskKind = "cancelled_at_portal"
 	NightAuditTaskKindOwedToGuest       NightAuditTaskKind = "owed_to_guest"
 	NightAuditTaskKindOverdueDeposit    NightAuditTaskKind = "overdue_deposit"
+	NightAuditTaskKindDispute           NightAuditTaskKind = "dispute"
+	NightAuditTaskKindOutdatedInvoice   NightAuditTaskKind = "outdated_invoice"
 )
 
 // A price of a rate plan.
@@ -3289,11 +3664,13 @@ type OriginalRecord struct {
 type OriginalRecordKind string
 
 const (
+	OriginalRecordKindBooks        OriginalRecordKind = "books"
 	OriginalRecordKindCompany      OriginalRecordKind = "company"
 	OriginalRecordKindGuest        OriginalRecordKind = "guest"
 	OriginalRecordKindBlock        OriginalRecordKind = "block"
 	OriginalRecordKindReservation  OriginalRecordKind = "reservation"
 	OriginalRecordKindAccountEntry OriginalRecordKind = "account_entry"
+	OriginalRecordKindCashEntry    OriginalRecordKind = "cash_entry"
 )
 
 // One page of a list.
@@ -3462,8 +3839,10 @@ type Payment struct {
 	BankReference string `json:"bank_reference,omitempty"`
 	// When it was created.
 	CreatedAt time.Time `json:"created_at"`
-	// The credit notes of the refunds, in the order of their numbers.
+	// The receipts of the refunds, in the order of their numbers.
 	CreditNotes []CreditNote `json:"credit_notes"`
+	// The chargebacks and inquiries of the cardholder, the oldest first.
+	Disputes []Dispute `json:"disputes"`
 	// Why it failed.
 	Failure *PaymentFailure `json:"failure,omitempty"`
 	// The hotel; absent until the amount is known.
@@ -3492,6 +3871,9 @@ type Payment struct {
 	ReservationID string `json:"reservation_id"`
 	// The status of a payment.
 	Status PaymentStatus `json:"status"`
+	// The hotel's own Stripe account that has it, `acct_…`. Absent for the server's account, and for payments at the
+	// hotel.
+	StripeAccountID string `json:"stripe_account_id,omitempty"`
 	// When it succeeded.
 	SucceededAt *time.Time `json:"succeeded_at,omitempty"`
 	// Whether no real money moves; absent until the bank has an intent.
@@ -3506,6 +3888,7 @@ type PaymentAttention string
 const (
 	PaymentAttentionRefundFailed PaymentAttention = "refund_failed"
 	PaymentAttentionBankMismatch PaymentAttention = "bank_mismatch"
+	PaymentAttentionDisputed     PaymentAttention = "disputed"
 )
 
 // A payment to start.
@@ -3639,26 +4022,43 @@ const (
 	PaymentStatusRefunded          PaymentStatus = "refunded"
 )
 
-// The figures of a date. Revenue is without taxes.
+// The figures of a date. Revenue is without taxes, and after discounts.
 type PerformanceDay struct {
-	// The average daily rate: `room_revenue` for each room sold.
+	// The average daily rate: `room_revenue` for each room sold, without `unpriced_rooms`.
 	Adr Balance `json:"adr"`
+	// Whether the night audit has closed the day. Only an import of stays on this date can then change its figures.
+	Closed bool `json:"closed"`
 	// The date on which the night begins.
 	Date string `json:"date"`
+	// Fees, such as for cancellations and no-shows.
+	FeeRevenue Balance `json:"fee_revenue"`
+	// One for each person and night.
+	GuestNights int64 `json:"guest_nights"`
+	// The meals in the price of nights.
+	MealRevenue Balance `json:"meal_revenue"`
 	// `rooms_sold` in percent of `rooms_available`.
 	OccupancyPercent float64 `json:"occupancy_percent"`
-	// Extras, incidentals and fees, less discounts.
+	// Extras and incidentals.
 	OtherRevenue Balance `json:"other_revenue"`
-	// The rooms that were booked in the last 7 days, less those that were cancelled.
+	// The rooms that were booked in the last 7 days, less those that were cancelled. For a closed day, these are the
+	// days before its end.
 	PickUp int64 `json:"pick_up"`
 	// `room_revenue` for each available room.
 	Revpar Balance `json:"revpar"`
-	// The price of these rooms.
+	// Nights without their meals, and day use.
 	RoomRevenue Balance `json:"room_revenue"`
 	// The inventory, without rooms that are out of order.
 	RoomsAvailable int64 `json:"rooms_available"`
-	// Without holds, cancellations and no-shows.
+	// The rooms that are out of order.
+	RoomsClosed int64 `json:"rooms_closed"`
+	// Without holds, cancellations, no-shows and day use.
 	RoomsSold int64 `json:"rooms_sold"`
+	// An amount of money that can be negative.
+	ServiceCharges Balance `json:"service_charges"`
+	// Rooms, meals, other revenue, fees and service charges.
+	TotalRevenue Balance `json:"total_revenue"`
+	// The rooms sold whose price is unknown or 0.
+	UnpricedRooms int64 `json:"unpriced_rooms"`
 }
 
 // One page of a list.
@@ -3713,6 +4113,7 @@ const (
 	PricePartAll   PricePart = "all"
 	PricePartRoom  PricePart = "room"
 	PricePartMeals PricePart = "meals"
+	PricePartOther PricePart = "other"
 )
 
 // The result of an erasure.
@@ -3858,6 +4259,7 @@ const (
 	ProblemCodeOverstayed              ProblemCode = "overstayed"
 	ProblemCodeOwnClient               ProblemCode = "own-client"
 	ProblemCodeOwnRole                 ProblemCode = "own-role"
+	ProblemCodePaymentDisputed         ProblemCode = "payment-disputed"
 	ProblemCodePaymentOpen             ProblemCode = "payment-open"
 	ProblemCodePaymentRequired         ProblemCode = "payment-required"
 	ProblemCodePlacementRule           ProblemCode = "placement-rule"
@@ -3957,6 +4359,8 @@ type PromotionUpdate struct {
 
 // A property.
 type Property struct {
+	// The numbers of the journal's accounts, and the details for DATEV.
+	Accounting Accounting `json:"accounting"`
 	// Whether the hotel can be booked.
 	Active bool `json:"active"`
 	// Street and number, as far as known.
@@ -3968,6 +4372,8 @@ type Property struct {
 	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
 	// nights.
 	CardIncidentalsMax *int64 `json:"card_incidentals_max,omitempty"`
+	// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
+	CashPayments CashPayments `json:"cash_payments"`
 	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
 	// recorded from it on.
 	CheckInTime string `json:"check_in_time"`
@@ -4026,7 +4432,8 @@ type Property struct {
 	Seasons []Season `json:"seasons"`
 	// 0 (none) to 5.
 	Stars int32 `json:"stars"`
-	// Mandatory taxes and fees.
+	// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+	// tax of an extra is added if the list lacks it.
 	Taxes []TaxRule `json:"taxes"`
 	// IANA name. All local dates and deadlines of the hotel are in this time zone.
 	TimeZone string `json:"time_zone"`
@@ -4039,8 +4446,11 @@ type Property struct {
 	Translations []Translation `json:"translations"`
 	// When it was last changed.
 	UpdatedAt time.Time `json:"updated_at"`
-	// The VAT id, or another tax number, for receipts.
+	// The VAT id, or another tax number, for invoices and receipts.
 	VatID string `json:"vat_id,omitempty"`
+	// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+	// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
+	VatOnFees bool `json:"vat_on_fees"`
 	// Values of the location that do not fit the coordinates. Omitted if there are none.
 	Warnings []PropertyWarning `json:"warnings,omitempty"`
 }
@@ -4053,6 +4463,9 @@ type PropertyCalendarUpdate struct {
 
 // A property, with the members of an import line.
 type PropertyCreate struct {
+	// The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored
+	// value.
+	Accounting *Accounting `json:"accounting,omitempty"`
 	// Whether the hotel can be booked.
 	Active *bool `json:"active,omitempty"`
 	// Street and number, as far as known.
@@ -4064,6 +4477,9 @@ type PropertyCreate struct {
 	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
 	// nights. An import that lacks it keeps the stored value.
 	CardIncidentalsMax *int64 `json:"card_incidentals_max,omitempty"`
+	// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register. An
+	// import that lacks it keeps the stored value.
+	CashPayments CashPayments `json:"cash_payments,omitempty"`
 	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
 	// recorded from it on. An import that lacks it keeps the stored value.
 	CheckInTime string `json:"check_in_time,omitempty"`
@@ -4125,7 +4541,8 @@ type PropertyCreate struct {
 	Seasons []Season `json:"seasons,omitempty"`
 	// 0 (none) to 5.
 	Stars *int32 `json:"stars,omitempty"`
-	// Mandatory taxes and fees.
+	// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+	// tax of an extra is added if the list lacks it.
 	Taxes []TaxRule `json:"taxes,omitempty"`
 	// IANA name. All local dates and deadlines of the hotel are in this time zone.
 	TimeZone string `json:"time_zone"`
@@ -4138,8 +4555,12 @@ type PropertyCreate struct {
 	// Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the
 	// stored value.
 	Translations []Translation `json:"translations,omitempty"`
-	// The VAT id, or another tax number, for receipts. An import that lacks it keeps the stored value.
+	// The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
 	VatID string `json:"vat_id,omitempty"`
+	// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+	// they replace. Their amount is the same without it. It applies to the fees that are posted from then on. An
+	// import that lacks it keeps the stored value.
+	VatOnFees *bool `json:"vat_on_fees,omitempty"`
 }
 
 // One page of a list.
@@ -4233,7 +4654,8 @@ type PropertyRatePlan struct {
 	ID string `json:"id"`
 	// The most days from booking to arrival.
 	MaxAdvanceDays *int32 `json:"max_advance_days,omitempty"`
-	// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+	// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+	// on it.
 	MealAmount *int64 `json:"meal_amount,omitempty"`
 	// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
@@ -4285,7 +4707,8 @@ type PropertyRatePlanCreate struct {
 	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
 	// The most days from booking to arrival. An import that lacks it keeps the stored value.
 	MaxAdvanceDays *int32 `json:"max_advance_days,omitempty"`
-	// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+	// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+	// on it.
 	MealAmount *int64 `json:"meal_amount,omitempty"`
 	// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
@@ -4350,7 +4773,8 @@ type PropertyRatePlanUpdate struct {
 	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
 	// The most days from booking to arrival.
 	MaxAdvanceDays *Nullable[int32] `json:"max_advance_days,omitempty"`
-	// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+	// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+	// on it.
 	MealAmount *int64 `json:"meal_amount,omitempty"`
 	// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
 	MealPlan *Nullable[MealPlan] `json:"meal_plan,omitempty"`
@@ -4493,6 +4917,8 @@ type PropertyRoomTypeUpdate struct {
 
 // Changes. Absent members are unchanged.
 type PropertyUpdate struct {
+	// The numbers of the journal's accounts, and the details for DATEV.
+	Accounting *Nullable[Accounting] `json:"accounting,omitempty"`
 	// Whether the hotel can be booked.
 	Active *bool `json:"active,omitempty"`
 	// Street and number, as far as known.
@@ -4504,6 +4930,8 @@ type PropertyUpdate struct {
 	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
 	// nights.
 	CardIncidentalsMax *Nullable[int64] `json:"card_incidentals_max,omitempty"`
+	// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
+	CashPayments *CashPayments `json:"cash_payments,omitempty"`
 	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
 	// recorded from it on.
 	CheckInTime *string `json:"check_in_time,omitempty"`
@@ -4552,7 +4980,8 @@ type PropertyUpdate struct {
 	Seasons *[]Season `json:"seasons,omitempty"`
 	// 0 (none) to 5.
 	Stars *int32 `json:"stars,omitempty"`
-	// Mandatory taxes and fees.
+	// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+	// tax of an extra is added if the list lacks it.
 	Taxes *[]TaxRule `json:"taxes,omitempty"`
 	// IANA name. All local dates and deadlines of the hotel are in this time zone.
 	TimeZone *string `json:"time_zone,omitempty"`
@@ -4563,8 +4992,11 @@ type PropertyUpdate struct {
 	TransferDays *Nullable[int32] `json:"transfer_days,omitempty"`
 	// Its texts in other languages, with at most 100,000 characters together.
 	Translations *[]Translation `json:"translations,omitempty"`
-	// The VAT id, or another tax number, for receipts.
+	// The VAT id, or another tax number, for invoices and receipts.
 	VatID *Nullable[string] `json:"vat_id,omitempty"`
+	// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+	// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
+	VatOnFees *bool `json:"vat_on_fees,omitempty"`
 }
 
 // A value that was accepted, but is probably wrong.
@@ -4769,7 +5201,8 @@ type Refund struct {
 	ID string `json:"id"`
 	// The payment.
 	PaymentID string `json:"payment_id"`
-	// `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, or the text entered by staff.
+	// `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, `at_bank` for one made in the bank's dashboard, or
+	// the text entered by staff.
 	Reason string `json:"reason"`
 	// The refund that replaces this one, which failed.
 	RetryID string `json:"retry_id,omitempty"`
@@ -4777,6 +5210,8 @@ type Refund struct {
 	SettledAt *time.Time `json:"settled_at,omitempty"`
 	// How staff paid the guest, because the bank could not.
 	SettledOtherwise string `json:"settled_otherwise,omitempty"`
+	// The `method` with which it was settled.
+	SettledWith PaymentMethodCode `json:"settled_with,omitempty"`
 	// The status of a refund.
 	Status RefundStatus `json:"status"`
 }
@@ -4788,12 +5223,18 @@ type RefundCreate struct {
 	// If true, the amount is due again, and `reason` is not used: the payment was recorded by mistake, or the guest
 	// pays in another way. Otherwise the folio gets a discount of this amount.
 	Correction *bool `json:"correction,omitempty"`
+	// The numbers of the folio's charges that it is for. The discount then takes back exactly their taxes, and
+	// `amount` is by default all that is left of them. Without them, the discount is spread over the nights.
+	Lines []int64 `json:"lines,omitempty"`
 	// The reason, which the guest reads.
 	Reason string `json:"reason,omitempty"`
 }
 
 // How a guest was paid in another way.
 type RefundSettle struct {
+	// The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or
+	// else `bank_transfer`.
+	Method PaymentMethodCode `json:"method,omitempty"`
 	// For example `Bank transfer of 24 November`.
 	Note string `json:"note"`
 }
@@ -5019,37 +5460,77 @@ type ReportPayments struct {
 	RefundedAmount int64 `json:"refunded_amount"`
 }
 
-// The sums of a period. Revenue is without taxes.
+// The sums of a period. Revenue is without taxes, and after discounts.
 type ReportPeriod struct {
+	// The average daily rate: `room_revenue` for each room sold, without `unpriced_rooms`.
+	Adr Balance `json:"adr"`
 	// By country of residence, the most nights first.
 	Countries []ReportCountry `json:"countries"`
-	// The amount that is still due for stays that ended in the period.
-	OpenBalance Balance `json:"open_balance"`
-	// Extras, incidentals and fees, less discounts.
+	// Fees, such as for cancellations and no-shows.
+	FeeRevenue Balance `json:"fee_revenue"`
+	// One for each person and night.
+	GuestNights int64 `json:"guest_nights"`
+	// The meals in the price of nights.
+	MealRevenue Balance `json:"meal_revenue"`
+	// `rooms_sold` in percent of `rooms_available`.
+	OccupancyPercent float64 `json:"occupancy_percent"`
+	// Extras and incidentals.
 	OtherRevenue Balance `json:"other_revenue"`
 	// By method.
 	Payments []ReportPayments `json:"payments"`
-	// The price of these rooms.
+	// `room_revenue` for each available room.
+	Revpar Balance `json:"revpar"`
+	// Nights without their meals, and day use.
 	RoomRevenue Balance `json:"room_revenue"`
+	// By room type, the highest revenue first.
+	RoomTypes []ReportRoomType `json:"room_types"`
 	// The inventory, without rooms that are out of order.
 	RoomsAvailable int64 `json:"rooms_available"`
-	// Without holds, cancellations and no-shows.
+	// The rooms that are out of order.
+	RoomsClosed int64 `json:"rooms_closed"`
+	// Without holds, cancellations, no-shows and day use.
 	RoomsSold int64 `json:"rooms_sold"`
+	// An amount of money that can be negative.
+	ServiceCharges Balance `json:"service_charges"`
 	// By source, the highest revenue first.
 	Sources []ReportSource `json:"sources"`
-	// By tax and rate.
+	// By kind and rate, without tourist taxes.
 	Taxes []ReportTax `json:"taxes"`
+	// Rooms, meals, other revenue, fees and service charges.
+	TotalRevenue Balance `json:"total_revenue"`
 	// The tourist taxes of the nights.
-	TouristTaxes []ReportTax `json:"tourist_taxes"`
-	// The revenue that has no tax.
+	TouristTaxes []ReportTouristTax `json:"tourist_taxes"`
+	// The rooms sold whose price is unknown or 0.
+	UnpricedRooms int64 `json:"unpriced_rooms"`
+	// The revenue that is not subject to VAT.
 	UntaxedRevenue Balance `json:"untaxed_revenue"`
+}
+
+// The room nights of one room type.
+type ReportRoomType struct {
+	// The average daily rate.
+	Adr Balance `json:"adr"`
+	// One for each person and night.
+	GuestNights int64 `json:"guest_nights"`
+	// Their price, without meals.
+	RoomRevenue Balance `json:"room_revenue"`
+	// The name under which they were booked.
+	RoomTypeName string `json:"room_type_name"`
+	// The inventory, without rooms that are out of order.
+	RoomsAvailable int64 `json:"rooms_available"`
+	// The number of room nights.
+	RoomsSold int64 `json:"rooms_sold"`
 }
 
 // The room nights of one source.
 type ReportSource struct {
-	// The commission for the reservations that begin in the period.
+	// The average daily rate.
+	Adr Balance `json:"adr"`
+	// That of a portal counts on the day of arrival, and that of an agent on the day of departure.
 	Commission Balance `json:"commission"`
-	// Their price.
+	// One for each person and night.
+	GuestNights int64 `json:"guest_nights"`
+	// Their price, without meals.
 	RoomRevenue Balance `json:"room_revenue"`
 	// The number of room nights.
 	RoomsSold int64 `json:"rooms_sold"`
@@ -5067,16 +5548,49 @@ type ReportSummary struct {
 	Period ReportPeriod `json:"period"`
 }
 
+// A table of a report.
+type ReportTable string
+
+const (
+	ReportTableOverview     ReportTable = "overview"
+	ReportTableRoomTypes    ReportTable = "room_types"
+	ReportTableSources      ReportTable = "sources"
+	ReportTableTaxes        ReportTable = "taxes"
+	ReportTableTouristTaxes ReportTable = "tourist_taxes"
+	ReportTablePayments     ReportTable = "payments"
+	ReportTableCountries    ReportTable = "countries"
+	ReportTableDays         ReportTable = "days"
+)
+
 // The sum of a tax at one rate. Refunds can make it negative.
 type ReportTax struct {
 	// The tax, in minor units.
 	Amount int64 `json:"amount"`
-	// The name of the tax.
+	// The kind of tax. Service charges are revenue.
+	Kind string `json:"kind"`
+	// The name that most of its charges have.
 	Name string `json:"name"`
-	// The rate. Absent for a tax with an amount for each person.
+	// The rate.
 	Percent *float64 `json:"percent,omitempty"`
-	// The revenue on which it is due, in minor units.
+	// The amount on which it is due, in minor units.
 	TaxableAmount int64 `json:"taxable_amount"`
+}
+
+// The sum of a tourist tax. Its nights are those of persons. Corrections of closed days can make any figure
+// negative.
+type ReportTouristTax struct {
+	// The tax, in minor units.
+	Amount int64 `json:"amount"`
+	// All other nights: of children, beyond the most that are taxed, and those that are waived.
+	ExemptNights int64 `json:"exempt_nights"`
+	// The name that most of its charges have.
+	Name string `json:"name"`
+	// The amount on which it is due, in minor units. 0 unless it is a percentage.
+	TaxableAmount int64 `json:"taxable_amount"`
+	// The nights for which it is owed.
+	TaxableNights int64 `json:"taxable_nights"`
+	// The exempt nights for which staff has waived it.
+	WaivedNights int64 `json:"waived_nights"`
 }
 
 // A reservation.
@@ -5223,7 +5737,7 @@ type ReservationCheckOut struct {
 
 // The room nights of one reservation in a period.
 type ReservationCommission struct {
-	// Rounded once.
+	// Rounded so that the periods of a reservation add up to its commission in the journal.
 	Commission Balance `json:"commission"`
 	// The rate that the reservation has stored.
 	CommissionPercent float64 `json:"commission_percent"`
@@ -5231,7 +5745,7 @@ type ReservationCommission struct {
 	ReservationID string `json:"reservation_id"`
 	// The number of room nights.
 	RoomNightCount int64 `json:"room_night_count"`
-	// Their price without taxes.
+	// Their price without meals and taxes, and after discounts.
 	RoomRevenue Balance `json:"room_revenue"`
 }
 
@@ -5503,8 +6017,8 @@ type ReservationUpdate struct {
 	ArrivalTime *Nullable[string] `json:"arrival_time,omitempty"`
 	// Changes to the guest's details.
 	Guest *GuestUpdate `json:"guest,omitempty"`
-	// Who receives the invoice; null removes it. It cannot be changed once a payment has started, because receipts
-	// are never changed.
+	// Who receives the invoice; null removes it. Once a payment has started it can only be added: alone, that is
+	// possible after the stay too, and a simplified invoice is then replaced when the day closes.
 	InvoiceAddress *Nullable[InvoiceAddress] `json:"invoice_address,omitempty"`
 	// Special requests; null removes them.
 	Requests *Nullable[string] `json:"requests,omitempty"`
@@ -6141,6 +6655,47 @@ type StayUpdate struct {
 	ID string `json:"id"`
 }
 
+// A Stripe account of a hotel.
+type StripeAccount struct {
+	// When it was replaced or removed.
+	EndedAt *time.Time `json:"ended_at,omitempty"`
+	// Whether the signing secret of that endpoint was entered. Until then, its events are refused.
+	HasWebhookSecret bool `json:"has_webhook_secret"`
+	// Stripe's id of the account.
+	ID string `json:"id"`
+	// Why the last comparison failed, if it did. After a 401, the account needs new keys.
+	Problem string `json:"problem,omitempty"`
+	// The key for card forms.
+	PublishableKey string `json:"publishable_key"`
+	// When its payments were last compared with Stripe.
+	ReconciledAt *time.Time `json:"reconciled_at,omitempty"`
+	// The address of the endpoint to add at Stripe.
+	WebhookURL string `json:"webhook_url"`
+}
+
+// The keys of a Stripe account, its webhook secret, or both.
+type StripeAccountUpdate struct {
+	// Whether the keys are only for the account's earlier payments. New payments then go where they went before.
+	OnlyEarlierPayments *bool `json:"only_earlier_payments,omitempty"`
+	// The publishable key of the same account.
+	PublishableKey *string `json:"publishable_key,omitempty"`
+	// The secret or a restricted key, in the server's mode. Without both keys, those of the current account stay.
+	SecretKey *string `json:"secret_key,omitempty"`
+	// The signing secret of the endpoint at the account's `webhook_url`. Without it, the stored one stays.
+	WebhookSecret *string `json:"webhook_secret,omitempty"`
+}
+
+// The Stripe accounts of a hotel, without their secrets.
+type StripeAccounts struct {
+	// The account that new payments go to. Absent if they go to the server's.
+	CurrentAccount *StripeAccount `json:"current_account,omitempty"`
+	// Those that were replaced or removed, the latest first. They still refund their payments and charge their saved
+	// cards.
+	EarlierAccounts []StripeAccount `json:"earlier_accounts"`
+	// The events that the endpoint of each account should send.
+	WebhookEvents []string `json:"webhook_events"`
+}
+
 // The rooms of a property, and their stays.
 type TapeChart struct {
 	// By their first night.
@@ -6179,6 +6734,8 @@ type Tax struct {
 	Amount int64 `json:"amount"`
 	// Whether the amounts of the nights include this tax.
 	Included bool `json:"included"`
+	// The kind of a tax.
+	Kind TaxKind `json:"kind"`
 	// The name, as shown to guests.
 	Name string `json:"name"`
 	// The rate. Absent for a tax with an amount for each person.
@@ -6204,21 +6761,36 @@ const (
 	TaxBaseCompound TaxBase = "compound"
 )
 
+// The kind of a tax.
+type TaxKind string
+
+const (
+	TaxKindVat           TaxKind = "vat"
+	TaxKindSales         TaxKind = "sales"
+	TaxKindServiceCharge TaxKind = "service_charge"
+	TaxKindTourist       TaxKind = "tourist"
+)
+
 // A tax or service charge that is a percentage of the price.
 type TaxRule struct {
-	// The part of the price on which it is due. Absent: `all`.
+	// The part of the price on which it is due. Absent: `all`. With `other` it is due on no night: it is for extras
+	// and posted charges.
 	AppliesTo PricePart `json:"applies_to,omitempty"`
 	// The amount on which it is due. Absent: `price`.
 	Base TaxBase `json:"base,omitempty"`
+	// Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a
+	// new name or rate. Absent: that of the stored tax with the same name or rate, or else one that is made of the
+	// name.
+	ID string `json:"id,omitempty"`
 	// Whether prices already include it.
 	Included *bool `json:"included,omitempty"`
-	// The name on receipts. Taxes of the same name must be for different nights, or for different parts of the
+	// Its kind. Absent: `vat`. Each part of a night has at most one VAT.
+	Kind TaxKind `json:"kind,omitempty"`
+	// The name that guests see. Taxes of the same name must be for different nights, or for different parts of the
 	// price.
 	Name string `json:"name"`
 	// Percent, with at most four decimals.
 	Percent float64 `json:"percent"`
-	// Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
-	TouristTax *bool `json:"tourist_tax,omitempty"`
 	// The first night for which it is due.
 	ValidFrom string `json:"valid_from,omitempty"`
 	// The last night for which it is due.
@@ -6321,6 +6893,9 @@ type TouristTax struct {
 	Due TouristTaxDue `json:"due"`
 	// Children below this age are exempt.
 	ExemptBelowAge *int32 `json:"exempt_below_age,omitempty"`
+	// Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a
+	// new name. Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
+	ID string `json:"id,omitempty"`
 	// The tax is due for this number of nights of a stay at most.
 	MaxNights *int32 `json:"max_nights,omitempty"`
 	// The name, as shown to guests.
@@ -6344,6 +6919,18 @@ type Translation struct {
 	Original string `json:"original"`
 	// The translated text.
 	Text string `json:"text"`
+}
+
+// The balances of all accounts at the end of a day. They add up to zero.
+type TrialBalance struct {
+	// An account has one for each rate, company and portal. Balances of 0 are left out.
+	Accounts []JournalPosting `json:"accounts"`
+	// The currency of the amounts (ISO 4217).
+	Currency string `json:"currency"`
+	// The requested day, or the open day if that is earlier.
+	Date string `json:"date"`
+	// Whether that day is still open. Its balances can then change.
+	Preview bool `json:"preview"`
 }
 
 // The charges of a reservation that are on no invoice.

@@ -4,6 +4,48 @@ use serde::{Deserialize, Serialize};
 
 use crate::models;
 
+/// The number of an account of the journal.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct AccountNumber {
+    /// Its name in the journal, such as `revenue:rooms`.
+    #[serde(rename = "account")]
+    pub account: String,
+    /// Whether DATEV would add VAT to its postings (Automatikkonto). The usual ones of the chart are known without
+    /// this.
+    #[serde(rename = "automatic", skip_serializing_if = "Option::is_none")]
+    pub automatic: Option<bool>,
+    /// DATEV takes only digits.
+    #[serde(rename = "number")]
+    pub number: String,
+    /// Only for the postings with this rate. Absent: for those whose rate has no number of its own.
+    #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
+    pub tax_percent: Option<f64>,
+}
+
+/// The settings of the files for the accountant. They change no entry.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Accounting {
+    /// The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
+    #[serde(rename = "account_digits", skip_serializing_if = "Option::is_none")]
+    pub account_digits: Option<i32>,
+    /// The property's own numbers.
+    #[serde(rename = "account_numbers", skip_serializing_if = "Option::is_none")]
+    pub account_numbers: Option<Vec<models::AccountNumber>>,
+    /// The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in
+    /// CSV files and DATEV batches, which then use SKR 03.
+    #[serde(rename = "chart", skip_serializing_if = "Option::is_none")]
+    pub chart: Option<models::ChartOfAccounts>,
+    /// The number of the property at the tax adviser (Mandantennummer).
+    #[serde(rename = "client_number", skip_serializing_if = "Option::is_none")]
+    pub client_number: Option<i32>,
+    /// The number of the tax adviser at DATEV (Beraternummer).
+    #[serde(rename = "consultant_number", skip_serializing_if = "Option::is_none")]
+    pub consultant_number: Option<i32>,
+    /// The month with which the fiscal year begins; 1 is January.
+    #[serde(rename = "fiscal_year_month", skip_serializing_if = "Option::is_none")]
+    pub fiscal_year_month: Option<i32>,
+}
+
 /// An entry of the audit log.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct AuditRecord {
@@ -414,6 +456,26 @@ crate::values::open_enum! {
     }
 }
 
+/// The state of a property's books.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Books {
+    /// Those of the requested period, by date.
+    #[serde(rename = "closed_days")]
+    pub closed_days: Vec<models::ClosedDay>,
+    /// The currency of all their amounts (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// The day on which they begin.
+    #[serde(rename = "first_day")]
+    pub first_day: String,
+    /// The first day that is not closed.
+    #[serde(rename = "open_day")]
+    pub open_day: String,
+    /// Whether the server's bank is one for tests. Going live then starts new books.
+    #[serde(rename = "test")]
+    pub test: bool,
+}
+
 /// The company or person that an invoice is addressed to.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Buyer {
@@ -704,6 +766,158 @@ crate::values::open_enum! {
     }
 }
 
+/// The sums of a business day.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CashDay {
+    /// The cash that each person has handled. A reversal counts for the person whose entry it reverses.
+    #[serde(rename = "cashiers")]
+    pub cashiers: Vec<models::CashDayPerson>,
+    /// The cash in the drawer after the day's last entry so far.
+    #[serde(rename = "closing_balance")]
+    pub closing_balance: models::Balance,
+    /// The business date.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The cash in the drawer before the day's first entry.
+    #[serde(rename = "opening_balance")]
+    pub opening_balance: models::Balance,
+    /// The payments and refunds by each method that has any.
+    #[serde(rename = "takings")]
+    pub takings: Vec<models::CashDayMethod>,
+}
+
+/// The takings of a day by one method.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CashDayMethod {
+    /// The method, as in reports.
+    #[serde(rename = "paid_by")]
+    pub paid_by: String,
+    /// The payments, in minor units.
+    #[serde(rename = "received_amount")]
+    pub received_amount: i64,
+    /// The refunds, in minor units.
+    #[serde(rename = "refunded_amount")]
+    pub refunded_amount: i64,
+}
+
+/// The cash that one person has handled on a day.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CashDayPerson {
+    /// The user or client, if that is known.
+    #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
+    pub by: Option<String>,
+    /// The differences of counts, in minor units; negative if cash was short.
+    #[serde(rename = "difference_amount")]
+    pub difference_amount: i64,
+    /// The payouts, in minor units.
+    #[serde(rename = "payout_amount")]
+    pub payout_amount: i64,
+    /// The payments, in minor units.
+    #[serde(rename = "received_amount")]
+    pub received_amount: i64,
+    /// The refunds, in minor units.
+    #[serde(rename = "refunded_amount")]
+    pub refunded_amount: i64,
+}
+
+/// An entry of the cash book.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CashEntry {
+    /// In minor units; negative if cash has left the drawer. For a `count` it is the difference.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// When it was made.
+    #[serde(rename = "at")]
+    pub at: String,
+    /// The cash in the drawer after it. For a `count` it is the cash that was counted.
+    #[serde(rename = "balance")]
+    pub balance: models::Balance,
+    /// The user or client that has handled the cash, if that is known.
+    #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
+    pub by: Option<String>,
+    /// The company of a payment or a refund.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// The business date.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// For a `count`: the cash that the drawer should have had, in minor units.
+    #[serde(rename = "expected_amount", skip_serializing_if = "Option::is_none")]
+    pub expected_amount: Option<i64>,
+    /// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe
+    /// or the bank, and a `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a
+    /// company.
+    #[serde(rename = "kind")]
+    pub kind: models::CashEntryKind,
+    /// From 1, without gaps.
+    #[serde(rename = "number")]
+    pub number: i64,
+    /// The text that staff has given.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+    /// The reservation of a payment or a refund.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
+    /// The `number` of its reversal.
+    #[serde(rename = "reversed_by", skip_serializing_if = "Option::is_none")]
+    pub reversed_by: Option<i64>,
+    /// The `number` of the entry that it reverses.
+    #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
+    pub reverses: Option<i64>,
+}
+
+/// An entry that staff makes.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CashEntryCreate {
+    /// In the currency of the property. For a `count`, all cash in the drawer.
+    #[serde(rename = "amount")]
+    pub amount: models::Money,
+    /// `cash_in`, `cash_out`, `payout` or `count`.
+    #[serde(rename = "kind")]
+    pub kind: models::CashEntryKind,
+    /// Required for a `payout`. An erasure keeps it, so it must not name a guest.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe
+    /// or the bank, and a `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a
+    /// company.
+    CashEntryKind {
+        CashIn = "cash_in",
+        CashOut = "cash_out",
+        Payout = "payout",
+        Count = "count",
+        Reversal = "reversal",
+        Payment = "payment",
+        Refund = "refund",
+    }
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CashEntryPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::CashEntry>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+crate::values::open_enum! {
+    /// Whether a property records payments in cash: `on` or `off`.
+    CashPayments {
+        On = "on",
+        Off = "off",
+    }
+}
+
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChangeReservationParams {
@@ -767,6 +981,14 @@ pub struct ChannelStay {
     /// The price of all nights, with all taxes other than those that are paid at the hotel.
     #[serde(rename = "total")]
     pub total: models::Money,
+}
+
+crate::values::open_enum! {
+    /// A standard chart of accounts of DATEV.
+    ChartOfAccounts {
+        Skr03 = "skr03",
+        Skr04 = "skr04",
+    }
 }
 
 /// The cheapest offer of a hotel.
@@ -953,6 +1175,20 @@ pub struct CityMatchPage {
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
     pub unreachable: Option<Vec<String>>,
+}
+
+/// A day whose entries never change.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClosedDay {
+    /// The business day.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The number of its entries.
+    #[serde(rename = "entry_count")]
+    pub entry_count: i64,
+    /// SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+    #[serde(rename = "hash")]
+    pub hash: String,
 }
 
 /// The state of the whole cluster.
@@ -1340,7 +1576,7 @@ pub struct Company {
     /// ISO 3166-1 alpha-2.
     #[serde(rename = "country")]
     pub country: String,
-    /// The address of its accounts department. Nothing is mailed to it automatically.
+    /// The address of its accounts department. Its invoices and credit notes are mailed to it.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// The property.
@@ -1430,7 +1666,7 @@ pub struct CompanyCommission {
     /// The number of room nights.
     #[serde(rename = "room_night_count")]
     pub room_night_count: i64,
-    /// Their price without taxes, and before discounts on the folio.
+    /// Their price without meals and taxes, and after discounts.
     #[serde(rename = "room_revenue")]
     pub room_revenue: models::Balance,
     /// The last night, included.
@@ -1460,7 +1696,7 @@ pub struct CompanyCreate {
     /// ISO 3166-1 alpha-2.
     #[serde(rename = "country")]
     pub country: String,
-    /// The address of its accounts department. Nothing is mailed to it automatically.
+    /// The address of its accounts department. Its invoices and credit notes are mailed to it.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// The kind of its business.
@@ -1684,7 +1920,7 @@ pub struct CompanyUpdate {
     /// ISO 3166-1 alpha-2.
     #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
     pub country: Option<String>,
-    /// The address of its accounts department. Nothing is mailed to it automatically.
+    /// The address of its accounts department. Its invoices and credit notes are mailed to it.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<Option<String>>,
     /// The kind of its business.
@@ -1756,7 +1992,7 @@ pub struct ContactDetails {
     pub postcode: Option<String>,
 }
 
-/// A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
+/// A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CreditNote {
     /// The amount of the refund.
@@ -1772,7 +2008,7 @@ pub struct CreditNote {
     /// The refund that it documents.
     #[serde(rename = "refund_id")]
     pub refund_id: String,
-    /// The credit note that this one reverses, because the bank returned the money of the refund.
+    /// The refund receipt that this one reverses, because the bank returned the money of the refund.
     #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
     pub reverses: Option<String>,
 }
@@ -1967,6 +2203,63 @@ pub struct DestinationPage {
     pub unreachable: Option<Vec<String>>,
 }
 
+/// A cardholder's claim against a payment. While one that is no inquiry is open, the payment cannot be refunded.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Dispute {
+    /// The disputed amount.
+    #[serde(rename = "amount")]
+    pub amount: models::Money,
+    /// The id by which the bank's dashboard lists it. An import replaces it by `imported_1`, …
+    #[serde(rename = "bank_reference")]
+    pub bank_reference: String,
+    /// When it was opened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// Whether the bank has taken the amount from the hotel's balance.
+    #[serde(rename = "funds_withdrawn")]
+    pub funds_withdrawn: bool,
+    /// Whether the cardholder's bank only asks for information. An inquiry moves no money, and can become a
+    /// chargeback.
+    #[serde(rename = "inquiry")]
+    pub inquiry: bool,
+    /// The bank's code for the claim: `fraudulent`, `product_not_received`, `duplicate`, …
+    #[serde(rename = "reason")]
+    pub reason: String,
+    /// The deadline for evidence, while the status is `needs_response`.
+    #[serde(rename = "response_due_at", skip_serializing_if = "Option::is_none")]
+    pub response_due_at: Option<String>,
+    /// The status of a dispute.
+    #[serde(rename = "status")]
+    pub status: models::DisputeStatus,
+}
+
+/// The bank's decision of a dispute of an imported payment.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct DisputeDecision {
+    /// As the bank's dashboard shows it.
+    #[serde(rename = "outcome")]
+    pub outcome: models::DisputeOutcome,
+}
+
+crate::values::open_enum! {
+    /// How the bank has decided a dispute.
+    DisputeOutcome {
+        Won = "won",
+        Lost = "lost",
+    }
+}
+
+crate::values::open_enum! {
+    /// The status of a dispute.
+    DisputeStatus {
+        NeedsResponse = "needs_response",
+        UnderReview = "under_review",
+        Won = "won",
+        Lost = "lost",
+        Closed = "closed",
+    }
+}
+
 /// A document to render.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct DocumentCreate {
@@ -2144,9 +2437,15 @@ pub struct EventObject {
     /// The last day on which a block keeps its rooms.
     #[serde(rename = "cut_off", skip_serializing_if = "Option::is_none")]
     pub cut_off: Option<String>,
+    /// The date of a `business_day`.
+    #[serde(rename = "date", skip_serializing_if = "Option::is_none")]
+    pub date: Option<String>,
     /// The date by which an invoice is to be paid.
     #[serde(rename = "due_on", skip_serializing_if = "Option::is_none")]
     pub due_on: Option<String>,
+    /// The number of its entries in the journal.
+    #[serde(rename = "entry_count", skip_serializing_if = "Option::is_none")]
+    pub entry_count: Option<i64>,
     /// The number of a `company_payment` in the company's account.
     #[serde(rename = "entry_number", skip_serializing_if = "Option::is_none")]
     pub entry_number: Option<i64>,
@@ -2159,13 +2458,17 @@ pub struct EventObject {
     /// The number of guests of a reservation.
     #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
     pub guests: Option<i32>,
+    /// SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+    #[serde(rename = "hash", skip_serializing_if = "Option::is_none")]
+    pub hash: Option<String>,
     /// When the hold of a reservation ends; only while held.
     #[serde(rename = "hold_expires_at", skip_serializing_if = "Option::is_none")]
     pub hold_expires_at: Option<String>,
     /// The hotel.
     #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
     pub hotel_id: Option<String>,
-    /// The id of the resource; absent for `folio`, `company_payment`, `availability`, `rates` and `feed`.
+    /// The id of the resource; absent for `folio`, `company_payment`, `business_day`, `availability`, `rates` and
+    /// `feed`.
     #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
     /// The invoice that a payment was recorded for.
@@ -2200,7 +2503,8 @@ pub struct EventObject {
     #[serde(rename = "number", skip_serializing_if = "Option::is_none")]
     pub number: Option<String>,
     /// The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`,
-    /// `availability`, `rates`, `hotel`, `user`, `company`, `company_payment`, `webhook_endpoint` or `feed`.
+    /// `availability`, `rates`, `hotel`, `user`, `company`, `company_payment`, `business_day`, `webhook_endpoint` or
+    /// `feed`.
     #[serde(rename = "object")]
     pub object: String,
     /// The part of an invoice that is still to be paid.
@@ -2599,7 +2903,7 @@ pub struct Extra {
     /// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
     #[serde(rename = "room_type_names", skip_serializing_if = "Option::is_none")]
     pub room_type_names: Option<Vec<String>>,
-    /// Its tax. The hotel's taxes on rooms do not apply.
+    /// Its only tax: one of the property's `taxes`, whose changes it follows.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
     pub tax: Option<models::ExtraTax>,
 }
@@ -2638,7 +2942,7 @@ pub struct ExtraCreate {
     /// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
     #[serde(rename = "room_type_names", skip_serializing_if = "Option::is_none")]
     pub room_type_names: Option<Vec<String>>,
-    /// Its tax. The hotel's taxes on rooms do not apply.
+    /// Its only tax: one of the property's `taxes`, whose changes it follows.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
     pub tax: Option<models::ExtraTax>,
 }
@@ -2658,18 +2962,25 @@ pub struct ExtraPage {
     pub unreachable: Option<Vec<String>>,
 }
 
-/// The tax on an extra.
+/// The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then
+/// added to them, unless they have it. Responses have all members.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ExtraTax {
+    /// The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+    #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
     /// Whether the price includes it.
     #[serde(rename = "included", skip_serializing_if = "Option::is_none")]
     pub included: Option<bool>,
-    /// The name on receipts.
-    #[serde(rename = "name")]
-    pub name: String,
-    /// Percent, with at most four decimals.
-    #[serde(rename = "percent")]
-    pub percent: f64,
+    /// Its kind, which cannot be `tourist`. Absent: `vat`.
+    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
+    pub kind: Option<models::TaxKind>,
+    /// The name that guests see. Required, unless there is only an `id`.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// Percent, with at most four decimals. Required, unless there is only an `id`.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<f64>,
 }
 
 crate::values::open_enum! {
@@ -2704,7 +3015,7 @@ pub struct ExtraUpdate {
     /// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
     #[serde(rename = "room_type_names", skip_serializing_if = "Option::is_none")]
     pub room_type_names: Option<Vec<String>>,
-    /// Its tax. The hotel's taxes on rooms do not apply.
+    /// Its only tax: one of the property's `taxes`, whose changes it follows.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
     pub tax: Option<Option<models::ExtraTax>>,
 }
@@ -2873,7 +3184,7 @@ pub struct FolioLine {
     #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
     pub invoice_id: Option<String>,
     /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A
-    /// portal or a former system has collected `paid_elsewhere`.
+    /// portal or a former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
     #[serde(rename = "kind")]
     pub kind: models::FolioLineKind,
     /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
@@ -2892,15 +3203,26 @@ pub struct FolioLine {
     /// Who pays the charge, or for whom the payment or refund is.
     #[serde(rename = "payer")]
     pub payer: models::Payer,
-    /// The payment, of a payment or a refund.
+    /// The payment, of a payment, a refund or a chargeback.
     #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
     pub payment_id: Option<String>,
     /// When it was posted.
     #[serde(rename = "posted_at")]
     pub posted_at: String,
+    /// Of a waiver of tourist tax: why the guests are exempt. Only for staff, and not in the list of a property's
+    /// lines.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+    /// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
+    #[serde(rename = "reduces", skip_serializing_if = "Option::is_none")]
+    pub reduces: Option<Vec<models::FolioReduction>>,
     /// The reference with which it was posted.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
+    /// Of the reversal and the new line by which a discount has followed a change of its charges: the number of its
+    /// first line.
+    #[serde(rename = "replaces", skip_serializing_if = "Option::is_none")]
+    pub replaces: Option<i32>,
     /// The reservation. Only in the list of a property's lines.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
@@ -2915,8 +3237,8 @@ pub struct FolioLine {
     pub taxes: Vec<models::FolioTax>,
 }
 
-/// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a
-/// `discount`.
+/// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a
+/// `discount`; or a waiver of tourist tax with `exempt_persons` and `reason`.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FolioLineCreate {
     /// With its tax, in minor units.
@@ -2925,15 +3247,21 @@ pub struct FolioLineCreate {
     /// The text on the folio and on receipts.
     #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    /// An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance
-    /// becomes negative until staff refunds it.
+    /// An amount to take off the stay, in minor units. It is spread over the nights with their taxes and percentage
+    /// tourist taxes, and over other charges only if these do not suffice. If it was paid, the balance becomes
+    /// negative until staff refunds it.
     #[serde(rename = "discount", skip_serializing_if = "Option::is_none")]
     pub discount: Option<i64>,
+    /// So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the
+    /// stay has now: post it again after an extension. Each payer of the taxes gets a `discount` line, and the
+    /// response is the first.
+    #[serde(rename = "exempt_persons", skip_serializing_if = "Option::is_none")]
+    pub exempt_persons: Option<i32>,
     /// One of the property's extras, at its present price and with its tax.
     #[serde(rename = "extra_id", skip_serializing_if = "Option::is_none")]
     pub extra_id: Option<String>,
-    /// With `discount`: the numbers of nights and extras of one payer. It is then at most their sum, lowers only
-    /// their taxes, and goes to their payer.
+    /// With `discount`: the numbers of standing charges of one payer. It is then at most their rest, lowers only
+    /// these lines, goes to their payer, and lapses only with them.
     #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
     pub lines: Option<Vec<i64>>,
     /// By default that of the folio's `routing`. Naming one needs `billing:write`.
@@ -2942,6 +3270,9 @@ pub struct FolioLineCreate {
     /// How many of the extra; 1 by default.
     #[serde(rename = "quantity", skip_serializing_if = "Option::is_none")]
     pub quantity: Option<i32>,
+    /// With `exempt_persons`: why they are exempt. Only staff reads it, and it is erased with the guest.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
     /// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
     /// is posted, and the response is the first line: also after its reversal, and after the guest has left.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
@@ -2949,7 +3280,8 @@ pub struct FolioLineCreate {
     /// The stay that it is for. By default the only one, or else the whole booking.
     #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
     pub stay_id: Option<String>,
-    /// The rate of the tax in `amount`; 0 for none.
+    /// The rate of the tax in `amount`; 0 for none. It is the property's VAT or sales tax with this rate. Any other
+    /// rate is a VAT, or a sales tax if the property has sales taxes and no VAT.
     #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
     pub tax_percent: Option<f64>,
 }
@@ -2966,6 +3298,7 @@ crate::values::open_enum! {
         Refund = "refund",
         Incidental = "incidental",
         PaidElsewhere = "paid_elsewhere",
+        Chargeback = "chargeback",
     }
 }
 
@@ -3007,6 +3340,17 @@ pub struct FolioPayer {
     pub payer: models::Payer,
 }
 
+/// The share of one charge in a discount.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioReduction {
+    /// In minor units, with its taxes and with the sign of the discount.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The number of the charge's line.
+    #[serde(rename = "number")]
+    pub number: i32,
+}
+
 /// The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges
 /// without a stay.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -3040,6 +3384,9 @@ pub struct FolioTax {
     /// In minor units, with the sign of the line.
     #[serde(rename = "amount")]
     pub amount: i64,
+    /// The kind of a tax.
+    #[serde(rename = "kind")]
+    pub kind: models::TaxKind,
     /// The name, as shown to guests.
     #[serde(rename = "name")]
     pub name: String,
@@ -3053,6 +3400,31 @@ pub struct FolioTax {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetBooksArchiveParams {
+    /// The first day
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last day, included
+    #[serde(rename = "to")]
+    pub to: String,
+    /// Leaves out the PDFs of invoices, which take most of the time
+    #[serde(rename = "without_pdfs", skip_serializing_if = "Option::is_none")]
+    pub without_pdfs: Option<bool>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetBooksParams {
+    /// The first of the closed days; by default 30 days before `to`
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// The last of the closed days; by default the last that is closed
+    #[serde(rename = "to", skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GetCalendarParams {
     /// The first night
     #[serde(rename = "from")]
@@ -3060,6 +3432,14 @@ pub struct GetCalendarParams {
     /// The last night, included
     #[serde(rename = "to")]
     pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetCashDayParams {
+    /// The business date; by default the present one
+    #[serde(rename = "date", skip_serializing_if = "Option::is_none")]
+    pub date: Option<String>,
 }
 
 /// Query parameters.
@@ -3094,6 +3474,14 @@ pub struct GetCompanyStatementParams {
     /// The last date, included; at most 731 days later
     #[serde(rename = "to")]
     pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetPaymentSettingsParams {
+    /// The hotel that is paid, which may have a Stripe account of its own. Without it, the key is the server's.
+    #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
+    pub hotel_id: Option<String>,
 }
 
 /// Query parameters.
@@ -3138,6 +3526,9 @@ pub struct GetSummaryReportParams {
     /// The last night, included
     #[serde(rename = "to")]
     pub to: String,
+    /// The table of the CSV file. The default is `overview`
+    #[serde(rename = "table", skip_serializing_if = "Option::is_none")]
+    pub table: Option<models::ReportTable>,
 }
 
 /// Query parameters.
@@ -3149,6 +3540,14 @@ pub struct GetTapeChartParams {
     /// The last night, included
     #[serde(rename = "to")]
     pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetTrialBalanceParams {
+    /// The day at whose end the balances are taken; by default the open day so far
+    #[serde(rename = "date", skip_serializing_if = "Option::is_none")]
+    pub date: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -3547,7 +3946,7 @@ pub struct Hotel {
     /// The number of stars, from 0 (unrated) to 5.
     #[serde(rename = "stars")]
     pub stars: i32,
-    /// The mandatory taxes and fees.
+    /// The mandatory taxes and fees on nights.
     #[serde(rename = "taxes")]
     pub taxes: Vec<models::TaxRule>,
     /// The time zone (IANA name) of all dates and deadlines of this hotel.
@@ -3913,12 +4312,12 @@ pub struct InvitationCreate {
 /// An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Invoice {
-    /// Absent once its retention period is over.
+    /// Absent if it is `simplified`, and once its retention period is over.
     #[serde(rename = "buyer", skip_serializing_if = "Option::is_none")]
     pub buyer: Option<models::Buyer>,
-    /// The user or client that issued it.
-    #[serde(rename = "by")]
-    pub by: String,
+    /// The user or client that issued it; absent if it was issued automatically.
+    #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
+    pub by: Option<String>,
     /// Of a credit note: the invoice that it cancels.
     #[serde(rename = "cancels_id", skip_serializing_if = "Option::is_none")]
     pub cancels_id: Option<String>,
@@ -3934,6 +4333,9 @@ pub struct Invoice {
     /// The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
     #[serde(rename = "folio_lines")]
     pub folio_lines: Vec<i64>,
+    /// Whether it is available as XML: it is not `simplified`, and the property had a `vat_id`.
+    #[serde(rename = "has_xml")]
+    pub has_xml: bool,
     /// SHA-256 of its content with `previous_hash`, in hexadecimal.
     #[serde(rename = "hash")]
     pub hash: String,
@@ -3953,7 +4355,8 @@ pub struct Invoice {
     /// Equal charges share a line.
     #[serde(rename = "lines")]
     pub lines: Vec<models::InvoiceLine>,
-    /// Consecutive for each property, with its prefix. After a restore, a new series begins.
+    /// Consecutive for each property, with its prefix. After a restore, a new series begins. Tests have a series of
+    /// their own, which begins with `TEST-`.
     #[serde(rename = "number")]
     pub number: String,
     /// The part that is still to be paid.
@@ -3965,15 +4368,22 @@ pub struct Invoice {
     /// The payer of its charges.
     #[serde(rename = "payer")]
     pub payer: models::Payer,
+    /// The payments that make up `paid`, by date.
+    #[serde(rename = "payments")]
+    pub payments: Vec<models::InvoicePayment>,
     /// The `hash` of the property's previous document; zeros for the first.
     #[serde(rename = "previous_hash")]
     pub previous_hash: String,
     /// The reservation; absent on the invoice of a company.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
-    /// The difference between `total` and the net amounts with their VAT.
+    /// The part of `total` that is too small to be charged, such as 5 fils. Otherwise the net amounts and the VAT add
+    /// up to `total`.
     #[serde(rename = "rounding")]
     pub rounding: models::Balance,
+    /// Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
+    #[serde(rename = "simplified")]
+    pub simplified: bool,
     /// The sum of its charges on the folio.
     #[serde(rename = "total")]
     pub total: models::Money,
@@ -3985,7 +4395,7 @@ pub struct Invoice {
     pub vat: Vec<models::InvoiceVat>,
 }
 
-/// Who receives the invoice. Receipts and credit notes show it.
+/// Who receives the invoice. Receipts show it too.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct InvoiceAddress {
     /// Street, city and country, on one line or several.
@@ -4053,6 +4463,15 @@ pub struct InvoiceLine {
     /// The reservation, on the invoice of a company.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
+    /// With `tax_name`: `sales`, `service_charge` or `tourist`.
+    #[serde(rename = "tax_kind", skip_serializing_if = "Option::is_none")]
+    pub tax_kind: Option<String>,
+    /// If the line is a service charge or a tax other than VAT: its name.
+    #[serde(rename = "tax_name", skip_serializing_if = "Option::is_none")]
+    pub tax_name: Option<String>,
+    /// With `tax_name`: its rate. Absent for a tax with an amount for each person and night.
+    #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
+    pub tax_percent: Option<f64>,
     /// The date of the last charge.
     #[serde(rename = "to")]
     pub to: String,
@@ -4071,6 +4490,20 @@ pub struct InvoicePage {
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
     pub unreachable: Option<Vec<String>>,
+}
+
+/// A payment, or the part of one, that an invoice settles.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoicePayment {
+    /// In minor units, less its refunds.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The date of its posting.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
+    #[serde(rename = "paid_by")]
+    pub paid_by: String,
 }
 
 /// An invoice or a credit note in an export.
@@ -4119,6 +4552,9 @@ pub struct InvoiceVat {
     /// The rate; absent for amounts that are not subject to VAT.
     #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
     pub percent: Option<f64>,
+    /// The property's name for it; absent without a rate.
+    #[serde(rename = "tax_name", skip_serializing_if = "Option::is_none")]
+    pub tax_name: Option<String>,
 }
 
 /// The seller's details and terms on invoices. The address and the VAT id are the hotel's.
@@ -4127,6 +4563,10 @@ pub struct Invoicing {
     /// The bank of that account.
     #[serde(rename = "bic", skip_serializing_if = "Option::is_none")]
     pub bic: Option<String>,
+    /// Whether no invoices are issued, automatically or by staff: for places where the law requires a certified
+    /// system.
+    #[serde(rename = "disabled", skip_serializing_if = "Option::is_none")]
+    pub disabled: Option<bool>,
     /// The number of the first invoice, to continue the series of an earlier system; 1 by default.
     #[serde(rename = "first_number", skip_serializing_if = "Option::is_none")]
     pub first_number: Option<i32>,
@@ -4142,9 +4582,83 @@ pub struct Invoicing {
     /// The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
     #[serde(rename = "payment_days", skip_serializing_if = "Option::is_none")]
     pub payment_days: Option<i32>,
-    /// The start of each number; `INV-` by default. Numbers go on when it changes.
+    /// The start of each number; `INV-` by default. Numbers go on when it changes. Those of tests have `TEST-` before
+    /// it.
     #[serde(rename = "prefix", skip_serializing_if = "Option::is_none")]
     pub prefix: Option<String>,
+}
+
+/// An entry of the journal. Its postings add up to zero.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct JournalEntry {
+    /// The currency of its amounts (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// The business day.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// It is the same in each response and file.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The reason for it. The guide Books explains each.
+    #[serde(rename = "kind")]
+    pub kind: String,
+    /// The debits, and then the credits.
+    #[serde(rename = "postings")]
+    pub postings: Vec<models::JournalPosting>,
+    /// Present and true if its day is still open. It can then change or vanish.
+    #[serde(rename = "preview", skip_serializing_if = "Option::is_none")]
+    pub preview: Option<bool>,
+    /// The reservation that it comes from.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct JournalEntryPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::JournalEntry>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+crate::values::open_enum! {
+    /// A file format of the journal.
+    JournalFormat {
+        Csv = "csv",
+        Beancount = "beancount",
+        Datev = "datev",
+    }
+}
+
+/// An amount on an account: one side of an entry, or a balance.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct JournalPosting {
+    /// Such as `revenue:rooms`, `tax:vat:7`, `deposits`, `guests` or `cash`. The guide Books lists them.
+    #[serde(rename = "account")]
+    pub account: String,
+    /// By the property's present `accounting`.
+    #[serde(rename = "account_number", skip_serializing_if = "Option::is_none")]
+    pub account_number: Option<String>,
+    /// In minor units. Debits are positive, and credits negative.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// With the accounts `companies` and `agents`.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// With the account `portals`: the name of the portal.
+    #[serde(rename = "portal", skip_serializing_if = "Option::is_none")]
+    pub portal: Option<String>,
+    /// The rate of a tax. For revenue and deposits, that of their VAT.
+    #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
+    pub tax_percent: Option<f64>,
 }
 
 crate::values::open_enum! {
@@ -4154,6 +4668,44 @@ crate::values::open_enum! {
         Active = "active",
         Retired = "retired",
     }
+}
+
+/// The balance of a reservation, a company or a portal.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct LedgerBalance {
+    /// Its parts. A deposit has one for each rate of VAT.
+    #[serde(rename = "accounts")]
+    pub accounts: Vec<models::JournalPosting>,
+    /// Positive if it is owed to the property. A deposit is negative.
+    #[serde(rename = "balance")]
+    pub balance: models::Balance,
+    /// In the ledgers `companies` and `agents`.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// The present name of that company.
+    #[serde(rename = "company_name", skip_serializing_if = "Option::is_none")]
+    pub company_name: Option<String>,
+    /// In the ledger `portals`: the name of the portal.
+    #[serde(rename = "portal", skip_serializing_if = "Option::is_none")]
+    pub portal: Option<String>,
+    /// In the ledgers `deposits` and `guests`.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct LedgerBalancePage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::LedgerBalance>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// Query parameters.
@@ -4249,6 +4801,20 @@ pub struct ListCalendarChangesParams {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListCalendarFeedsParams {
     /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListCashEntriesParams {
+    /// The business date; by default the present one
+    #[serde(rename = "date", skip_serializing_if = "Option::is_none")]
+    pub date: Option<String>,
+    /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
     /// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -4572,6 +5138,43 @@ pub struct ListInvoicesParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListJournalEntriesParams {
+    /// The first day
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last day, included
+    #[serde(rename = "to")]
+    pub to: String,
+    /// Also the entries that the open day has so far. Not with `format`
+    #[serde(rename = "preview", skip_serializing_if = "Option::is_none")]
+    pub preview: Option<bool>,
+    /// The format of a file. SDKs read only pages; they get the files in the archive
+    #[serde(rename = "format", skip_serializing_if = "Option::is_none")]
+    pub format: Option<models::JournalFormat>,
+    /// The maximum number of items of the page; 1,000 by default
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListLedgerBalancesParams {
+    /// The day at whose end the balances are taken; by default the open day so far
+    #[serde(rename = "date", skip_serializing_if = "Option::is_none")]
+    pub date: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListMovesParams {
     /// Only moves that have not ended
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
@@ -4747,7 +5350,8 @@ pub struct ListPaymentsParams {
     /// Only with this status
     #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
     pub status: Option<models::PaymentStatus>,
-    /// Only payments on which staff has to act, see `attention`: a refund failed, or the bank captured a wrong amount
+    /// Only payments on which staff has to act, see `attention`: a refund failed, the bank captured a wrong amount,
+    /// or a dispute needs a response
     #[serde(rename = "needs_attention", skip_serializing_if = "Option::is_none")]
     pub needs_attention: Option<bool>,
     /// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
@@ -5213,6 +5817,8 @@ crate::values::open_enum! {
         CancelledAtPortal = "cancelled_at_portal",
         OwedToGuest = "owed_to_guest",
         OverdueDeposit = "overdue_deposit",
+        Dispute = "dispute",
+        OutdatedInvoice = "outdated_invoice",
     }
 }
 
@@ -5689,11 +6295,13 @@ pub struct OriginalRecord {
 crate::values::open_enum! {
     /// The kind of a record in an export. A `reservation` can be an open option.
     OriginalRecordKind {
+        Books = "books",
         Company = "company",
         Guest = "guest",
         Block = "block",
         Reservation = "reservation",
         AccountEntry = "account_entry",
+        CashEntry = "cash_entry",
     }
 }
 
@@ -5918,9 +6526,12 @@ pub struct Payment {
     /// When it was created.
     #[serde(rename = "created_at")]
     pub created_at: String,
-    /// The credit notes of the refunds, in the order of their numbers.
+    /// The receipts of the refunds, in the order of their numbers.
     #[serde(rename = "credit_notes")]
     pub credit_notes: Vec<models::CreditNote>,
+    /// The chargebacks and inquiries of the cardholder, the oldest first.
+    #[serde(rename = "disputes")]
+    pub disputes: Vec<models::Dispute>,
     /// Why it failed.
     #[serde(rename = "failure", skip_serializing_if = "Option::is_none")]
     pub failure: Option<models::PaymentFailure>,
@@ -5962,6 +6573,10 @@ pub struct Payment {
     /// The status of a payment.
     #[serde(rename = "status")]
     pub status: models::PaymentStatus,
+    /// The hotel's own Stripe account that has it, `acct_…`. Absent for the server's account, and for payments at the
+    /// hotel.
+    #[serde(rename = "stripe_account_id", skip_serializing_if = "Option::is_none")]
+    pub stripe_account_id: Option<String>,
     /// When it succeeded.
     #[serde(rename = "succeeded_at", skip_serializing_if = "Option::is_none")]
     pub succeeded_at: Option<String>,
@@ -5978,6 +6593,7 @@ crate::values::open_enum! {
     PaymentAttention {
         RefundFailed = "refund_failed",
         BankMismatch = "bank_mismatch",
+        Disputed = "disputed",
     }
 }
 
@@ -6138,36 +6754,61 @@ crate::values::open_enum! {
     }
 }
 
-/// The figures of a date. Revenue is without taxes.
+/// The figures of a date. Revenue is without taxes, and after discounts.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PerformanceDay {
-    /// The average daily rate: `room_revenue` for each room sold.
+    /// The average daily rate: `room_revenue` for each room sold, without `unpriced_rooms`.
     #[serde(rename = "adr")]
     pub adr: models::Balance,
+    /// Whether the night audit has closed the day. Only an import of stays on this date can then change its figures.
+    #[serde(rename = "closed")]
+    pub closed: bool,
     /// The date on which the night begins.
     #[serde(rename = "date")]
     pub date: String,
+    /// Fees, such as for cancellations and no-shows.
+    #[serde(rename = "fee_revenue")]
+    pub fee_revenue: models::Balance,
+    /// One for each person and night.
+    #[serde(rename = "guest_nights")]
+    pub guest_nights: i64,
+    /// The meals in the price of nights.
+    #[serde(rename = "meal_revenue")]
+    pub meal_revenue: models::Balance,
     /// `rooms_sold` in percent of `rooms_available`.
     #[serde(rename = "occupancy_percent")]
     pub occupancy_percent: f64,
-    /// Extras, incidentals and fees, less discounts.
+    /// Extras and incidentals.
     #[serde(rename = "other_revenue")]
     pub other_revenue: models::Balance,
-    /// The rooms that were booked in the last 7 days, less those that were cancelled.
+    /// The rooms that were booked in the last 7 days, less those that were cancelled. For a closed day, these are the
+    /// days before its end.
     #[serde(rename = "pick_up")]
     pub pick_up: i64,
     /// `room_revenue` for each available room.
     #[serde(rename = "revpar")]
     pub revpar: models::Balance,
-    /// The price of these rooms.
+    /// Nights without their meals, and day use.
     #[serde(rename = "room_revenue")]
     pub room_revenue: models::Balance,
     /// The inventory, without rooms that are out of order.
     #[serde(rename = "rooms_available")]
     pub rooms_available: i64,
-    /// Without holds, cancellations and no-shows.
+    /// The rooms that are out of order.
+    #[serde(rename = "rooms_closed")]
+    pub rooms_closed: i64,
+    /// Without holds, cancellations, no-shows and day use.
     #[serde(rename = "rooms_sold")]
     pub rooms_sold: i64,
+    /// An amount of money that can be negative.
+    #[serde(rename = "service_charges")]
+    pub service_charges: models::Balance,
+    /// Rooms, meals, other revenue, fees and service charges.
+    #[serde(rename = "total_revenue")]
+    pub total_revenue: models::Balance,
+    /// The rooms sold whose price is unknown or 0.
+    #[serde(rename = "unpriced_rooms")]
+    pub unpriced_rooms: i64,
 }
 
 /// One page of a list.
@@ -6239,6 +6880,7 @@ crate::values::open_enum! {
         All = "all",
         Room = "room",
         Meals = "meals",
+        Other = "other",
     }
 }
 
@@ -6410,6 +7052,7 @@ crate::values::open_enum! {
         Overstayed = "overstayed",
         OwnClient = "own-client",
         OwnRole = "own-role",
+        PaymentDisputed = "payment-disputed",
         PaymentOpen = "payment-open",
         PaymentRequired = "payment-required",
         PlacementRule = "placement-rule",
@@ -6535,6 +7178,9 @@ pub struct PromotionUpdate {
 /// A property.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Property {
+    /// The numbers of the journal's accounts, and the details for DATEV.
+    #[serde(rename = "accounting")]
+    pub accounting: models::Accounting,
     /// Whether the hotel can be booked.
     #[serde(rename = "active")]
     pub active: bool,
@@ -6551,6 +7197,9 @@ pub struct Property {
     /// nights.
     #[serde(rename = "card_incidentals_max", skip_serializing_if = "Option::is_none")]
     pub card_incidentals_max: Option<i64>,
+    /// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
+    #[serde(rename = "cash_payments")]
+    pub cash_payments: models::CashPayments,
     /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
     /// recorded from it on.
     #[serde(rename = "check_in_time")]
@@ -6637,7 +7286,8 @@ pub struct Property {
     /// 0 (none) to 5.
     #[serde(rename = "stars")]
     pub stars: i32,
-    /// Mandatory taxes and fees.
+    /// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+    /// tax of an extra is added if the list lacks it.
     #[serde(rename = "taxes")]
     pub taxes: Vec<models::TaxRule>,
     /// IANA name. All local dates and deadlines of the hotel are in this time zone.
@@ -6656,9 +7306,13 @@ pub struct Property {
     /// When it was last changed.
     #[serde(rename = "updated_at")]
     pub updated_at: String,
-    /// The VAT id, or another tax number, for receipts.
+    /// The VAT id, or another tax number, for invoices and receipts.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<String>,
+    /// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+    /// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
+    #[serde(rename = "vat_on_fees")]
+    pub vat_on_fees: bool,
     /// Values of the location that do not fit the coordinates. Omitted if there are none.
     #[serde(rename = "warnings", skip_serializing_if = "Option::is_none")]
     pub warnings: Option<Vec<models::PropertyWarning>>,
@@ -6675,6 +7329,10 @@ pub struct PropertyCalendarUpdate {
 /// A property, with the members of an import line.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyCreate {
+    /// The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored
+    /// value.
+    #[serde(rename = "accounting", skip_serializing_if = "Option::is_none")]
+    pub accounting: Option<models::Accounting>,
     /// Whether the hotel can be booked.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
@@ -6691,6 +7349,10 @@ pub struct PropertyCreate {
     /// nights. An import that lacks it keeps the stored value.
     #[serde(rename = "card_incidentals_max", skip_serializing_if = "Option::is_none")]
     pub card_incidentals_max: Option<i64>,
+    /// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register. An
+    /// import that lacks it keeps the stored value.
+    #[serde(rename = "cash_payments", skip_serializing_if = "Option::is_none")]
+    pub cash_payments: Option<models::CashPayments>,
     /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
     /// recorded from it on. An import that lacks it keeps the stored value.
     #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
@@ -6779,7 +7441,8 @@ pub struct PropertyCreate {
     /// 0 (none) to 5.
     #[serde(rename = "stars", skip_serializing_if = "Option::is_none")]
     pub stars: Option<i32>,
-    /// Mandatory taxes and fees.
+    /// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+    /// tax of an extra is added if the list lacks it.
     #[serde(rename = "taxes", skip_serializing_if = "Option::is_none")]
     pub taxes: Option<Vec<models::TaxRule>>,
     /// IANA name. All local dates and deadlines of the hotel are in this time zone.
@@ -6797,9 +7460,14 @@ pub struct PropertyCreate {
     /// stored value.
     #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
     pub translations: Option<Vec<models::Translation>>,
-    /// The VAT id, or another tax number, for receipts. An import that lacks it keeps the stored value.
+    /// The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<String>,
+    /// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+    /// they replace. Their amount is the same without it. It applies to the fees that are posted from then on. An
+    /// import that lacks it keeps the stored value.
+    #[serde(rename = "vat_on_fees", skip_serializing_if = "Option::is_none")]
+    pub vat_on_fees: Option<bool>,
 }
 
 /// One page of a list.
@@ -6929,7 +7597,8 @@ pub struct PropertyRatePlan {
     /// The most days from booking to arrival.
     #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
     pub max_advance_days: Option<i32>,
-    /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    /// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+    /// on it.
     #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
     pub meal_amount: Option<i64>,
     /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
@@ -7002,7 +7671,8 @@ pub struct PropertyRatePlanCreate {
     /// The most days from booking to arrival. An import that lacks it keeps the stored value.
     #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
     pub max_advance_days: Option<i32>,
-    /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    /// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+    /// on it.
     #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
     pub meal_amount: Option<i64>,
     /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
@@ -7092,7 +7762,8 @@ pub struct PropertyRatePlanUpdate {
     /// The most days from booking to arrival.
     #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
     pub max_advance_days: Option<Option<i32>>,
-    /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    /// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+    /// on it.
     #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
     pub meal_amount: Option<i64>,
     /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
@@ -7297,6 +7968,9 @@ pub struct PropertyRoomTypeUpdate {
 /// Changes. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyUpdate {
+    /// The numbers of the journal's accounts, and the details for DATEV.
+    #[serde(rename = "accounting", skip_serializing_if = "Option::is_none")]
+    pub accounting: Option<Option<models::Accounting>>,
     /// Whether the hotel can be booked.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
@@ -7313,6 +7987,9 @@ pub struct PropertyUpdate {
     /// nights.
     #[serde(rename = "card_incidentals_max", skip_serializing_if = "Option::is_none")]
     pub card_incidentals_max: Option<Option<i64>>,
+    /// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
+    #[serde(rename = "cash_payments", skip_serializing_if = "Option::is_none")]
+    pub cash_payments: Option<models::CashPayments>,
     /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
     /// recorded from it on.
     #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
@@ -7384,7 +8061,8 @@ pub struct PropertyUpdate {
     /// 0 (none) to 5.
     #[serde(rename = "stars", skip_serializing_if = "Option::is_none")]
     pub stars: Option<i32>,
-    /// Mandatory taxes and fees.
+    /// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+    /// tax of an extra is added if the list lacks it.
     #[serde(rename = "taxes", skip_serializing_if = "Option::is_none")]
     pub taxes: Option<Vec<models::TaxRule>>,
     /// IANA name. All local dates and deadlines of the hotel are in this time zone.
@@ -7400,9 +8078,13 @@ pub struct PropertyUpdate {
     /// Its texts in other languages, with at most 100,000 characters together.
     #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
     pub translations: Option<Vec<models::Translation>>,
-    /// The VAT id, or another tax number, for receipts.
+    /// The VAT id, or another tax number, for invoices and receipts.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<Option<String>>,
+    /// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+    /// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
+    #[serde(rename = "vat_on_fees", skip_serializing_if = "Option::is_none")]
+    pub vat_on_fees: Option<bool>,
 }
 
 /// A value that was accepted, but is probably wrong.
@@ -7697,7 +8379,8 @@ pub struct Refund {
     /// The payment.
     #[serde(rename = "payment_id")]
     pub payment_id: String,
-    /// `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, or the text entered by staff.
+    /// `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, `at_bank` for one made in the bank's dashboard, or
+    /// the text entered by staff.
     #[serde(rename = "reason")]
     pub reason: String,
     /// The refund that replaces this one, which failed.
@@ -7709,6 +8392,9 @@ pub struct Refund {
     /// How staff paid the guest, because the bank could not.
     #[serde(rename = "settled_otherwise", skip_serializing_if = "Option::is_none")]
     pub settled_otherwise: Option<String>,
+    /// The `method` with which it was settled.
+    #[serde(rename = "settled_with", skip_serializing_if = "Option::is_none")]
+    pub settled_with: Option<models::PaymentMethodCode>,
     /// The status of a refund.
     #[serde(rename = "status")]
     pub status: models::RefundStatus,
@@ -7724,6 +8410,10 @@ pub struct RefundCreate {
     /// pays in another way. Otherwise the folio gets a discount of this amount.
     #[serde(rename = "correction", skip_serializing_if = "Option::is_none")]
     pub correction: Option<bool>,
+    /// The numbers of the folio's charges that it is for. The discount then takes back exactly their taxes, and
+    /// `amount` is by default all that is left of them. Without them, the discount is spread over the nights.
+    #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
+    pub lines: Option<Vec<i64>>,
     /// The reason, which the guest reads.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
@@ -7732,6 +8422,10 @@ pub struct RefundCreate {
 /// How a guest was paid in another way.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RefundSettle {
+    /// The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or
+    /// else `bank_transfer`.
+    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
+    pub method: Option<models::PaymentMethodCode>,
     /// For example `Bank transfer of 24 November`.
     #[serde(rename = "note")]
     pub note: String,
@@ -8040,51 +8734,110 @@ pub struct ReportPayments {
     pub refunded_amount: i64,
 }
 
-/// The sums of a period. Revenue is without taxes.
+/// The sums of a period. Revenue is without taxes, and after discounts.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReportPeriod {
+    /// The average daily rate: `room_revenue` for each room sold, without `unpriced_rooms`.
+    #[serde(rename = "adr")]
+    pub adr: models::Balance,
     /// By country of residence, the most nights first.
     #[serde(rename = "countries")]
     pub countries: Vec<models::ReportCountry>,
-    /// The amount that is still due for stays that ended in the period.
-    #[serde(rename = "open_balance")]
-    pub open_balance: models::Balance,
-    /// Extras, incidentals and fees, less discounts.
+    /// Fees, such as for cancellations and no-shows.
+    #[serde(rename = "fee_revenue")]
+    pub fee_revenue: models::Balance,
+    /// One for each person and night.
+    #[serde(rename = "guest_nights")]
+    pub guest_nights: i64,
+    /// The meals in the price of nights.
+    #[serde(rename = "meal_revenue")]
+    pub meal_revenue: models::Balance,
+    /// `rooms_sold` in percent of `rooms_available`.
+    #[serde(rename = "occupancy_percent")]
+    pub occupancy_percent: f64,
+    /// Extras and incidentals.
     #[serde(rename = "other_revenue")]
     pub other_revenue: models::Balance,
     /// By method.
     #[serde(rename = "payments")]
     pub payments: Vec<models::ReportPayments>,
-    /// The price of these rooms.
+    /// `room_revenue` for each available room.
+    #[serde(rename = "revpar")]
+    pub revpar: models::Balance,
+    /// Nights without their meals, and day use.
     #[serde(rename = "room_revenue")]
     pub room_revenue: models::Balance,
+    /// By room type, the highest revenue first.
+    #[serde(rename = "room_types")]
+    pub room_types: Vec<models::ReportRoomType>,
     /// The inventory, without rooms that are out of order.
     #[serde(rename = "rooms_available")]
     pub rooms_available: i64,
-    /// Without holds, cancellations and no-shows.
+    /// The rooms that are out of order.
+    #[serde(rename = "rooms_closed")]
+    pub rooms_closed: i64,
+    /// Without holds, cancellations, no-shows and day use.
     #[serde(rename = "rooms_sold")]
     pub rooms_sold: i64,
+    /// An amount of money that can be negative.
+    #[serde(rename = "service_charges")]
+    pub service_charges: models::Balance,
     /// By source, the highest revenue first.
     #[serde(rename = "sources")]
     pub sources: Vec<models::ReportSource>,
-    /// By tax and rate.
+    /// By kind and rate, without tourist taxes.
     #[serde(rename = "taxes")]
     pub taxes: Vec<models::ReportTax>,
+    /// Rooms, meals, other revenue, fees and service charges.
+    #[serde(rename = "total_revenue")]
+    pub total_revenue: models::Balance,
     /// The tourist taxes of the nights.
     #[serde(rename = "tourist_taxes")]
-    pub tourist_taxes: Vec<models::ReportTax>,
-    /// The revenue that has no tax.
+    pub tourist_taxes: Vec<models::ReportTouristTax>,
+    /// The rooms sold whose price is unknown or 0.
+    #[serde(rename = "unpriced_rooms")]
+    pub unpriced_rooms: i64,
+    /// The revenue that is not subject to VAT.
     #[serde(rename = "untaxed_revenue")]
     pub untaxed_revenue: models::Balance,
+}
+
+/// The room nights of one room type.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReportRoomType {
+    /// The average daily rate.
+    #[serde(rename = "adr")]
+    pub adr: models::Balance,
+    /// One for each person and night.
+    #[serde(rename = "guest_nights")]
+    pub guest_nights: i64,
+    /// Their price, without meals.
+    #[serde(rename = "room_revenue")]
+    pub room_revenue: models::Balance,
+    /// The name under which they were booked.
+    #[serde(rename = "room_type_name")]
+    pub room_type_name: String,
+    /// The inventory, without rooms that are out of order.
+    #[serde(rename = "rooms_available")]
+    pub rooms_available: i64,
+    /// The number of room nights.
+    #[serde(rename = "rooms_sold")]
+    pub rooms_sold: i64,
 }
 
 /// The room nights of one source.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReportSource {
-    /// The commission for the reservations that begin in the period.
+    /// The average daily rate.
+    #[serde(rename = "adr")]
+    pub adr: models::Balance,
+    /// That of a portal counts on the day of arrival, and that of an agent on the day of departure.
     #[serde(rename = "commission")]
     pub commission: models::Balance,
-    /// Their price.
+    /// One for each person and night.
+    #[serde(rename = "guest_nights")]
+    pub guest_nights: i64,
+    /// Their price, without meals.
     #[serde(rename = "room_revenue")]
     pub room_revenue: models::Balance,
     /// The number of room nights.
@@ -8109,21 +8862,62 @@ pub struct ReportSummary {
     pub period: models::ReportPeriod,
 }
 
+crate::values::open_enum! {
+    /// A table of a report.
+    ReportTable {
+        Overview = "overview",
+        RoomTypes = "room_types",
+        Sources = "sources",
+        Taxes = "taxes",
+        TouristTaxes = "tourist_taxes",
+        Payments = "payments",
+        Countries = "countries",
+        Days = "days",
+    }
+}
+
 /// The sum of a tax at one rate. Refunds can make it negative.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReportTax {
     /// The tax, in minor units.
     #[serde(rename = "amount")]
     pub amount: i64,
-    /// The name of the tax.
+    /// The kind of tax. Service charges are revenue.
+    #[serde(rename = "kind")]
+    pub kind: String,
+    /// The name that most of its charges have.
     #[serde(rename = "name")]
     pub name: String,
-    /// The rate. Absent for a tax with an amount for each person.
+    /// The rate.
     #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
     pub percent: Option<f64>,
-    /// The revenue on which it is due, in minor units.
+    /// The amount on which it is due, in minor units.
     #[serde(rename = "taxable_amount")]
     pub taxable_amount: i64,
+}
+
+/// The sum of a tourist tax. Its nights are those of persons. Corrections of closed days can make any figure
+/// negative.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReportTouristTax {
+    /// The tax, in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// All other nights: of children, beyond the most that are taxed, and those that are waived.
+    #[serde(rename = "exempt_nights")]
+    pub exempt_nights: i64,
+    /// The name that most of its charges have.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The amount on which it is due, in minor units. 0 unless it is a percentage.
+    #[serde(rename = "taxable_amount")]
+    pub taxable_amount: i64,
+    /// The nights for which it is owed.
+    #[serde(rename = "taxable_nights")]
+    pub taxable_nights: i64,
+    /// The exempt nights for which staff has waived it.
+    #[serde(rename = "waived_nights")]
+    pub waived_nights: i64,
 }
 
 /// A reservation.
@@ -8332,7 +9126,7 @@ pub struct ReservationCheckOut {
 /// The room nights of one reservation in a period.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationCommission {
-    /// Rounded once.
+    /// Rounded so that the periods of a reservation add up to its commission in the journal.
     #[serde(rename = "commission")]
     pub commission: models::Balance,
     /// The rate that the reservation has stored.
@@ -8344,7 +9138,7 @@ pub struct ReservationCommission {
     /// The number of room nights.
     #[serde(rename = "room_night_count")]
     pub room_night_count: i64,
-    /// Their price without taxes.
+    /// Their price without meals and taxes, and after discounts.
     #[serde(rename = "room_revenue")]
     pub room_revenue: models::Balance,
 }
@@ -8722,8 +9516,8 @@ pub struct ReservationUpdate {
     /// Changes to the guest's details.
     #[serde(rename = "guest", skip_serializing_if = "Option::is_none")]
     pub guest: Option<models::GuestUpdate>,
-    /// Who receives the invoice; null removes it. It cannot be changed once a payment has started, because receipts
-    /// are never changed.
+    /// Who receives the invoice; null removes it. Once a payment has started it can only be added: alone, that is
+    /// possible after the stay too, and a simplified invoice is then replaced when the day closes.
     #[serde(rename = "invoice_address", skip_serializing_if = "Option::is_none")]
     pub invoice_address: Option<Option<models::InvoiceAddress>>,
     /// Special requests; null removes them.
@@ -9591,6 +10385,64 @@ pub struct StayUpdate {
     pub id: String,
 }
 
+/// A Stripe account of a hotel.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StripeAccount {
+    /// When it was replaced or removed.
+    #[serde(rename = "ended_at", skip_serializing_if = "Option::is_none")]
+    pub ended_at: Option<String>,
+    /// Whether the signing secret of that endpoint was entered. Until then, its events are refused.
+    #[serde(rename = "has_webhook_secret")]
+    pub has_webhook_secret: bool,
+    /// Stripe's id of the account.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Why the last comparison failed, if it did. After a 401, the account needs new keys.
+    #[serde(rename = "problem", skip_serializing_if = "Option::is_none")]
+    pub problem: Option<String>,
+    /// The key for card forms.
+    #[serde(rename = "publishable_key")]
+    pub publishable_key: String,
+    /// When its payments were last compared with Stripe.
+    #[serde(rename = "reconciled_at", skip_serializing_if = "Option::is_none")]
+    pub reconciled_at: Option<String>,
+    /// The address of the endpoint to add at Stripe.
+    #[serde(rename = "webhook_url")]
+    pub webhook_url: String,
+}
+
+/// The keys of a Stripe account, its webhook secret, or both.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StripeAccountUpdate {
+    /// Whether the keys are only for the account's earlier payments. New payments then go where they went before.
+    #[serde(rename = "only_earlier_payments", skip_serializing_if = "Option::is_none")]
+    pub only_earlier_payments: Option<bool>,
+    /// The publishable key of the same account.
+    #[serde(rename = "publishable_key", skip_serializing_if = "Option::is_none")]
+    pub publishable_key: Option<String>,
+    /// The secret or a restricted key, in the server's mode. Without both keys, those of the current account stay.
+    #[serde(rename = "secret_key", skip_serializing_if = "Option::is_none")]
+    pub secret_key: Option<String>,
+    /// The signing secret of the endpoint at the account's `webhook_url`. Without it, the stored one stays.
+    #[serde(rename = "webhook_secret", skip_serializing_if = "Option::is_none")]
+    pub webhook_secret: Option<String>,
+}
+
+/// The Stripe accounts of a hotel, without their secrets.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StripeAccounts {
+    /// The account that new payments go to. Absent if they go to the server's.
+    #[serde(rename = "current_account", skip_serializing_if = "Option::is_none")]
+    pub current_account: Option<models::StripeAccount>,
+    /// Those that were replaced or removed, the latest first. They still refund their payments and charge their saved
+    /// cards.
+    #[serde(rename = "earlier_accounts")]
+    pub earlier_accounts: Vec<models::StripeAccount>,
+    /// The events that the endpoint of each account should send.
+    #[serde(rename = "webhook_events")]
+    pub webhook_events: Vec<String>,
+}
+
 /// The rooms of a property, and their stays.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct TapeChart {
@@ -9646,6 +10498,9 @@ pub struct Tax {
     /// Whether the amounts of the nights include this tax.
     #[serde(rename = "included")]
     pub included: bool,
+    /// The kind of a tax.
+    #[serde(rename = "kind")]
+    pub kind: models::TaxKind,
     /// The name, as shown to guests.
     #[serde(rename = "name")]
     pub name: String,
@@ -9677,28 +10532,44 @@ crate::values::open_enum! {
     }
 }
 
+crate::values::open_enum! {
+    /// The kind of a tax.
+    TaxKind {
+        Vat = "vat",
+        Sales = "sales",
+        ServiceCharge = "service_charge",
+        Tourist = "tourist",
+    }
+}
+
 /// A tax or service charge that is a percentage of the price.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct TaxRule {
-    /// The part of the price on which it is due. Absent: `all`.
+    /// The part of the price on which it is due. Absent: `all`. With `other` it is due on no night: it is for extras
+    /// and posted charges.
     #[serde(rename = "applies_to", skip_serializing_if = "Option::is_none")]
     pub applies_to: Option<models::PricePart>,
     /// The amount on which it is due. Absent: `price`.
     #[serde(rename = "base", skip_serializing_if = "Option::is_none")]
     pub base: Option<models::TaxBase>,
+    /// Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a
+    /// new name or rate. Absent: that of the stored tax with the same name or rate, or else one that is made of the
+    /// name.
+    #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
     /// Whether prices already include it.
     #[serde(rename = "included", skip_serializing_if = "Option::is_none")]
     pub included: Option<bool>,
-    /// The name on receipts. Taxes of the same name must be for different nights, or for different parts of the
+    /// Its kind. Absent: `vat`. Each part of a night has at most one VAT.
+    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
+    pub kind: Option<models::TaxKind>,
+    /// The name that guests see. Taxes of the same name must be for different nights, or for different parts of the
     /// price.
     #[serde(rename = "name")]
     pub name: String,
     /// Percent, with at most four decimals.
     #[serde(rename = "percent")]
     pub percent: f64,
-    /// Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
-    #[serde(rename = "tourist_tax", skip_serializing_if = "Option::is_none")]
-    pub tourist_tax: Option<bool>,
     /// The first night for which it is due.
     #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
     pub valid_from: Option<String>,
@@ -9841,6 +10712,10 @@ pub struct TouristTax {
     /// Children below this age are exempt.
     #[serde(rename = "exempt_below_age", skip_serializing_if = "Option::is_none")]
     pub exempt_below_age: Option<i32>,
+    /// Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a
+    /// new name. Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
+    #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
     /// The tax is due for this number of nights of a stay at most.
     #[serde(rename = "max_nights", skip_serializing_if = "Option::is_none")]
     pub max_nights: Option<i32>,
@@ -9870,6 +10745,23 @@ pub struct Translation {
     /// The translated text.
     #[serde(rename = "text")]
     pub text: String,
+}
+
+/// The balances of all accounts at the end of a day. They add up to zero.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct TrialBalance {
+    /// An account has one for each rate, company and portal. Balances of 0 are left out.
+    #[serde(rename = "accounts")]
+    pub accounts: Vec<models::JournalPosting>,
+    /// The currency of the amounts (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// The requested day, or the open day if that is earlier.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// Whether that day is still open. Its balances can then change.
+    #[serde(rename = "preview")]
+    pub preview: bool,
 }
 
 /// The charges of a reservation that are on no invoice.

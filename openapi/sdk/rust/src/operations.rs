@@ -911,7 +911,7 @@ impl Invoices<'_> {
 
     /// Get an invoice as XML.
     ///
-    /// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
+    /// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice. It is not found unless the invoice `has_xml`.
     ///
     /// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
     /// `books:read` or `exports:read` or `hotel:manage`.
@@ -927,10 +927,10 @@ pub struct PaymentSettings<'c>(&'c Client);
 impl PaymentSettings<'_> {
     /// Get the settings for a card form.
     ///
-    /// It needs no token, because the server's own pages show the same key to every visitor. The operator can change
-    /// the key, so read it when you show the form.
-    pub fn get(&self) -> Request<models::PaymentSettings> {
-        Request::new(self.0, Method::GET, "/v1/payment-settings", &[], json)
+    /// It needs no token, because the server's own pages show the same key to every visitor. The operator or the
+    /// hotel can change the key, so read it when you show the form.
+    pub fn get(&self, params: &models::GetPaymentSettingsParams) -> Request<models::PaymentSettings> {
+        Request::new(self.0, Method::GET, "/v1/payment-settings", &[], json).query(params)
     }
 }
 
@@ -977,11 +977,26 @@ impl Payments<'_> {
     /// Refund a payment.
     ///
     /// For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a
-    /// `correction`. Cancellations and changes are refunded automatically.
+    /// `correction`. With `lines` it reduces these charges, and nothing is refunded if one is not a standing charge
+    /// or the amount exceeds them. Cancellations and changes are refunded automatically.
     ///
     /// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
     pub fn create_refund(&self, payment_id: &str, body: &RefundCreate) -> Request<models::Refund> {
         Request::new(self.0, Method::POST, "/v1/payments/{payment_id}/refunds", &[&payment_id], json)
+            .keyed()
+            .body(body)
+    }
+
+    /// Decide an imported dispute.
+    ///
+    /// For staff of the hotel and administrators. The bank does not report to this server about a payment that was
+    /// imported, so record its decision here. It is for the most urgent open dispute, or else for the latest: one
+    /// that was lost can still be won. The books, the folio and the refunds that have waited then follow as after a
+    /// report of the bank.
+    ///
+    /// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+    pub fn decide_dispute(&self, payment_id: &str, body: &DisputeDecision) -> Request<models::Payment> {
+        Request::new(self.0, Method::POST, "/v1/payments/{payment_id}/decide-dispute", &[&payment_id], json)
             .keyed()
             .body(body)
     }
@@ -996,7 +1011,7 @@ impl Payments<'_> {
         Request::new(self.0, Method::GET, "/v1/payments/{payment_id}", &[&payment_id], json)
     }
 
-    /// Get a credit note as PDF.
+    /// Get a refund receipt as PDF.
     ///
     /// The document that the guest got with the mail about the refund.
     ///
@@ -1014,7 +1029,8 @@ impl Payments<'_> {
 
     /// Get the receipt as PDF.
     ///
-    /// A payment has a receipt once it has succeeded. Refunds do not change it: they get credit notes.
+    /// A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts
+    /// state no tax: invoices do.
     ///
     /// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
     /// `books:read` or `hotel:manage`.
@@ -1037,10 +1053,10 @@ impl Payments<'_> {
         Pages::new(Request::new(self.0, Method::GET, "/v1/payments", &[], json).query(params))
     }
 
-    /// List the credit notes of a payment.
+    /// List the refund receipts of a payment.
     ///
-    /// A refund that succeeds gets a credit note with a number of its own; the receipt is never changed. If the bank
-    /// returns the money of a refund later, another credit note `reverses` the first one.
+    /// A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank
+    /// returns the money of a refund later, another refund receipt `reverses` the first one.
     ///
     /// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
     /// `books:read` or `hotel:manage`.
@@ -1217,6 +1233,18 @@ impl Properties<'_> {
     /// Scope: `desk:write` or `hotel:manage`.
     pub fn create_block(&self, hotel_id: &str, body: &BlockCreate) -> Request<models::Block> {
         Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/blocks", &[&hotel_id], json)
+            .keyed()
+            .body(body)
+    }
+
+    /// Add an entry to the cash book.
+    ///
+    /// It counts on the present business day, and goes into the journal without its reason. A `count` enters its
+    /// difference, so that the balance is the cash that was counted. 422 if more would leave the drawer than it has.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn create_cash_entry(&self, hotel_id: &str, body: &CashEntryCreate) -> Request<models::CashEntry> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/cash-book/entries", &[&hotel_id], json)
             .keyed()
             .body(body)
     }
@@ -1586,9 +1614,9 @@ impl Properties<'_> {
 
     /// Export records.
     ///
-    /// Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this
-    /// order and in the form that an import takes over. A page can be short and still have a next one. The first page
-    /// needs a recent sign-in, and is in the security log.
+    /// The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and
+    /// of the cash book, in this order and in the form that an import takes over. A page can be short and still have
+    /// a next one. The first page needs a recent sign-in, and is in the security log.
     ///
     /// Scope: `exports:read` or `hotel:manage`.
     pub fn export_records(
@@ -1671,6 +1699,32 @@ impl Properties<'_> {
         )
     }
 
+    /// Get the state of the books.
+    ///
+    /// The open day, and the closed days of a period of at most 732 days with their hashes. `auberge check` verifies
+    /// these.
+    ///
+    /// Scope: `books:read` or `hotel:manage`.
+    pub fn get_books(&self, hotel_id: &str, params: &models::GetBooksParams) -> Request<models::Books> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/books", &[&hotel_id], json).query(params)
+    }
+
+    /// Get the books of a period as an archive.
+    ///
+    /// A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the
+    /// trial balance, and the invoices and credit notes that were issued in the period, at most 20,000. It is sent
+    /// while it is written; after a failure, the connection ends early.
+    ///
+    /// Scope: `books:read` or `hotel:manage`.
+    pub fn get_books_archive(
+        &self,
+        hotel_id: &str,
+        params: &models::GetBooksArchiveParams,
+    ) -> Request<Vec<u8>> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/books.zip", &[&hotel_id], bytes)
+            .query(params)
+    }
+
     /// Get the calendar of a room type.
     ///
     /// One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732
@@ -1705,6 +1759,35 @@ impl Properties<'_> {
     ) -> Request<models::RoomTypeCalendarPage> {
         Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/calendar", &[&hotel_id], json)
             .query(params)
+    }
+
+    /// Get a day of the cash book.
+    ///
+    /// The cash in the drawer, the takings by method, and the cash that each person has handled.
+    ///
+    /// Scope: `billing:write` or `books:read` or `hotel:manage`.
+    pub fn get_cash_day(
+        &self,
+        hotel_id: &str,
+        params: &models::GetCashDayParams,
+    ) -> Request<models::CashDay> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/cash-book", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Get an entry of the cash book.
+    ///
+    /// With the number of its reversal, if it has one.
+    ///
+    /// Scope: `billing:write` or `books:read` or `hotel:manage`.
+    pub fn get_cash_entry(&self, hotel_id: &str, entry_number: i64) -> Request<models::CashEntry> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/cash-book/entries/{entry_number}",
+            &[&hotel_id, &entry_number],
+            json,
+        )
     }
 
     /// Get a portal's reservation.
@@ -1868,7 +1951,8 @@ impl Properties<'_> {
 
     /// Get occupancy and revenue by day.
     ///
-    /// At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
+    /// At most 732 days, past or future, on one page. With `Accept: text/csv` it is a table whose amounts have
+    /// decimals. Its headings are names such as `rooms_sold`, unless `Accept-Language` names a language.
     ///
     /// Scope: `reports:read` or `books:read` or `hotel:manage`.
     pub fn get_performance_report(
@@ -2028,11 +2112,20 @@ impl Properties<'_> {
         Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/staff", &[&hotel_id], json)
     }
 
+    /// Get a hotel's Stripe account.
+    ///
+    /// With the address of its webhook and the state of its reconciliation. Secrets are never returned.
+    ///
+    /// Scope: `bank_details:write`.
+    pub fn get_stripe_account(&self, hotel_id: &str) -> Request<models::StripeAccounts> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/stripe-account", &[&hotel_id], json)
+    }
+
     /// Get the sums of a period.
     ///
-    /// Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A
-    /// night counts on its date. Any other line of a folio counts on the business date of its posting, or on the
-    /// check-out date if it was posted later.
+    /// Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against
+    /// last year. A night counts on its date. Any other line of a folio, and any correction of a closed day, counts
+    /// on the business date of its posting. With `Accept: text/csv` it is the one table that `table` names.
     ///
     /// Scope: `reports:read` or `books:read` or `hotel:manage`.
     pub fn get_summary_report(
@@ -2056,6 +2149,20 @@ impl Properties<'_> {
         params: &models::GetTapeChartParams,
     ) -> Request<models::TapeChart> {
         Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/tape-chart", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Get the trial balance.
+    ///
+    /// The balances since the first day of the books. Those of `deposits` are the prepayments by their rate of VAT.
+    ///
+    /// Scope: `books:read` or `hotel:manage`.
+    pub fn get_trial_balance(
+        &self,
+        hotel_id: &str,
+        params: &models::GetTrialBalanceParams,
+    ) -> Request<models::TrialBalance> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/trial-balance", &[&hotel_id], json)
             .query(params)
     }
 
@@ -2087,6 +2194,9 @@ impl Properties<'_> {
     /// For managers of the same property on another server, after its rooms. The entries of accounts come after the
     /// invoices. Records keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The
     /// body can have 16 MiB.
+    ///
+    /// A property that has postings refuses the records of the kind `books`. Without them, the past of each record is
+    /// an opening entry.
     ///
     /// Scope: `imports:write` or `hotel:manage`.
     pub fn import_records(
@@ -2325,6 +2435,38 @@ impl Properties<'_> {
         Pages::new(
             Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/feeds", &[&hotel_id], json)
                 .query(params),
+        )
+    }
+
+    /// List the entries of the cash book.
+    ///
+    /// Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
+    ///
+    /// Scope: `billing:write` or `books:read` or `hotel:manage`.
+    pub fn list_cash_entries(
+        &self,
+        hotel_id: &str,
+        params: &models::ListCashEntriesParams,
+    ) -> Request<models::CashEntryPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/cash-book/entries", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_cash_entries_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListCashEntriesParams,
+    ) -> Pages<models::CashEntry> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{hotel_id}/cash-book/entries",
+                &[&hotel_id],
+                json,
+            )
+            .query(params),
         )
     }
 
@@ -2621,6 +2763,73 @@ impl Properties<'_> {
         Pages::new(
             Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/invoices", &[&hotel_id], json)
                 .query(params),
+        )
+    }
+
+    /// List the entries of the journal.
+    ///
+    /// Those of the closed days of a period, by date. They never change. With `format`, the response is one file with
+    /// all of them instead of a page. A DATEV batch has one fiscal year and 99,999 rows at most.
+    ///
+    /// Scope: `books:read` or `hotel:manage`.
+    pub fn list_journal_entries(
+        &self,
+        hotel_id: &str,
+        params: &models::ListJournalEntriesParams,
+    ) -> Request<models::JournalEntryPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/journal", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_journal_entries_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListJournalEntriesParams,
+    ) -> Pages<models::JournalEntry> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/journal", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
+    /// List the balances of a ledger.
+    ///
+    /// A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
+    ///
+    /// Scope: `books:read` or `hotel:manage`.
+    pub fn list_ledger_balances(
+        &self,
+        hotel_id: &str,
+        ledger: &str,
+        params: &models::ListLedgerBalancesParams,
+    ) -> Request<models::LedgerBalancePage> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/ledgers/{ledger}",
+            &[&hotel_id, &ledger],
+            json,
+        )
+        .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_ledger_balances_all(
+        &self,
+        hotel_id: &str,
+        ledger: &str,
+        params: &models::ListLedgerBalancesParams,
+    ) -> Pages<models::LedgerBalance> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{hotel_id}/ledgers/{ledger}",
+                &[&hotel_id, &ledger],
+                json,
+            )
+            .query(params),
         )
     }
 
@@ -3049,6 +3258,22 @@ impl Properties<'_> {
         )
     }
 
+    /// Remove a hotel's Stripe account.
+    ///
+    /// New card payments go to the server's account again. The keys are kept for the refunds and saved cards of
+    /// earlier payments.
+    ///
+    /// Scope: `bank_details:write`.
+    pub fn remove_stripe_account(&self, hotel_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/properties/{hotel_id}/stripe-account",
+            &[&hotel_id],
+            nothing,
+        )
+    }
+
     /// Replace the address of a room's calendar feed.
     ///
     /// The earlier address stops working.
@@ -3064,6 +3289,23 @@ impl Properties<'_> {
             Method::POST,
             "/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link",
             &[&hotel_id, &room_id],
+            json,
+        )
+        .keyed()
+    }
+
+    /// Reverse an entry of the cash book.
+    ///
+    /// For one that staff has made by mistake. Returns the reversal, which counts on the present business day.
+    /// Repeating it changes nothing. A payment or a refund is corrected on its reservation or company.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn reverse_cash_entry(&self, hotel_id: &str, entry_number: i64) -> Request<models::CashEntry> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/cash-book/entries/{entry_number}/reverse",
+            &[&hotel_id, &entry_number],
             json,
         )
         .keyed()
@@ -3154,6 +3396,22 @@ impl Properties<'_> {
             json,
         )
         .body(body)
+    }
+
+    /// Set a hotel's Stripe account.
+    ///
+    /// New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe,
+    /// and must be of the server's mode. New keys of the same account replace the old ones. Then add an endpoint at
+    /// Stripe with the `webhook_url` of the response, and send its `webhook_secret` alone.
+    ///
+    /// Scope: `bank_details:write`.
+    pub fn set_stripe_account(
+        &self,
+        hotel_id: &str,
+        body: &StripeAccountUpdate,
+    ) -> Request<models::StripeAccounts> {
+        Request::new(self.0, Method::PUT, "/v1/properties/{hotel_id}/stripe-account", &[&hotel_id], json)
+            .body(body)
     }
 
     /// Undo a change of a calendar.
@@ -3672,9 +3930,9 @@ impl Reservations<'_> {
     ///
     /// A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's
     /// `total`. With `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can
-    /// one that is `confirmed` or `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`.
-    /// A `reference` that you have used with other content gets 409 `line-reference-taken`. `If-Match` and `ETag`
-    /// have the version of the reservation.
+    /// one that is `confirmed` or `checked_out`. Any other gets 409 `wrong-status`. A discount or a waiver needs
+    /// `refunds:write`. A `reference` that you have used with other content gets 409 `line-reference-taken`.
+    /// `If-Match` and `ETag` have the version of the reservation.
     ///
     /// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
     pub fn create_folio_line(
@@ -3696,8 +3954,9 @@ impl Reservations<'_> {
     /// Issue an invoice.
     ///
     /// It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the
-    /// guest nor charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. The property needs a
-    /// `vat_id`.
+    /// guest nor charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. It replaces the
+    /// `simplified` invoices of these charges, which get credit notes, and is mailed to its payer. Without a `vat_id`
+    /// of the property it is a plain bill.
     ///
     /// Scope: `billing:write` or `hotel:manage`.
     pub fn create_invoice(&self, reservation_id: &str, body: &InvoiceCreate) -> Request<models::Invoice> {
@@ -3946,10 +4205,10 @@ impl Reservations<'_> {
 
     /// Move charges to another payer.
     ///
-    /// Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. A
-    /// payer who has paid for the charges is then owed that money: it is refunded only when staff refunds the
-    /// payment. 409 `not-payable` while a payment is open. Repeating it changes nothing. `If-Match` and `ETag` have
-    /// the version of the reservation.
+    /// Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move.
+    /// Discounts go with their charges. A payer who has paid for the charges is then owed that money: it is refunded
+    /// only when staff refunds the payment. 409 `not-payable` while a payment is open. Repeating it changes nothing.
+    /// `If-Match` and `ETag` have the version of the reservation.
     ///
     /// Scope: `billing:write` or `hotel:manage`.
     pub fn move_folio_lines(&self, reservation_id: &str, body: &FolioLinesMove) -> Request<models::Folio> {

@@ -993,7 +993,7 @@ class AsyncInvoices(_Resource):
     async def get_xml(self, invoice_id: str) -> str:
         """Get an invoice as XML.
 
-        EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
+        EN 16931, in the syntax UN/CEFACT Cross Industry Invoice. It is not found unless the invoice `has_xml`.
 
         Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
         """
@@ -1044,13 +1044,15 @@ class AsyncSigningKeys(_Resource):
 class AsyncPaymentSettings(_Resource):
     """Operations on `payment-settings`."""
 
-    async def get(self) -> models.PaymentSettings:
+    async def get(self, *, hotel_id: str | None = None) -> models.PaymentSettings:
         """Get the settings for a card form.
 
-        It needs no token, because the server's own pages show the same key to every visitor. The operator can change the key, so read
-        it when you show the form.
+        It needs no token, because the server's own pages show the same key to every visitor. The operator or the hotel can change the key,
+        so read it when you show the form.
+
+        - `hotel_id`: The hotel that is paid, which may have a Stripe account of its own. Without it, the key is the server's.
         """
-        response = await self._transport.send(Call("GET", path("/v1/payment-settings")))
+        response = await self._transport.send(Call("GET", path("/v1/payment-settings"), query={"hotel_id": hotel_id}))
         return response.model(models.PaymentSettings)
 
 
@@ -1078,7 +1080,7 @@ class AsyncPayments(_Resource):
         - `reservation_id`: Only payments of this reservation
         - `hotel_id`: Only payments to this hotel
         - `status`: Only with this status
-        - `needs_attention`: Only payments on which staff has to act, see `attention`: a refund failed, or the bank captured a wrong amount
+        - `needs_attention`: Only payments on which staff has to act, see `attention`: a refund failed, the bank captured a wrong amount, or a dispute needs a response
         - `updated_since`: Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
         - `limit`: The maximum number of items of the page.
         """
@@ -1156,10 +1158,10 @@ class AsyncPayments(_Resource):
     def list_credit_notes(
         self, payment_id: str, *, limit: int | None = None
     ) -> AsyncPages[models.CreditNotePage, models.CreditNote]:
-        """List the credit notes of a payment.
+        """List the refund receipts of a payment.
 
-        A refund that succeeds gets a credit note with a number of its own; the receipt is never changed. If the bank returns the
-        money of a refund later, another credit note `reverses` the first one.
+        A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank returns the
+        money of a refund later, another refund receipt `reverses` the first one.
 
         Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
 
@@ -1169,7 +1171,7 @@ class AsyncPayments(_Resource):
         return AsyncPages(self._transport, call, models.CreditNotePage)
 
     async def get_credit_note(self, payment_id: str, number: str) -> bytes:
-        """Get a credit note as PDF.
+        """Get a refund receipt as PDF.
 
         The document that the guest got with the mail about the refund.
 
@@ -1180,10 +1182,37 @@ class AsyncPayments(_Resource):
         )
         return response.content
 
+    async def decide_dispute(
+        self,
+        payment_id: str,
+        body: models.DisputeDecision,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
+        """Decide an imported dispute.
+
+        For staff of the hotel and administrators. The bank does not report to this server about a payment that was imported, so
+        record its decision here. It is for the most urgent open dispute, or else for the latest: one that was lost can still be
+        won. The books, the folio and the refunds that have waited then follow as after a report of the bank.
+
+        Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/decide-dispute", payment_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Payment)
+
     async def get_receipt(self, payment_id: str) -> bytes:
         """Get the receipt as PDF.
 
-        A payment has a receipt once it has succeeded. Refunds do not change it: they get credit notes.
+        A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts state no tax: invoices do.
 
         Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
         """
@@ -1201,6 +1230,7 @@ class AsyncPayments(_Resource):
         """Refund a payment.
 
         For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a `correction`.
+        With `lines` it reduces these charges, and nothing is refunded if one is not a standing charge or the amount exceeds them.
         Cancellations and changes are refunded automatically.
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
@@ -1509,6 +1539,45 @@ class AsyncProperties(_Resource):
         )
         return response.model(models.RoomingListResult)
 
+    async def get_books(self, hotel_id: str, *, from_: date | None = None, to: date | None = None) -> models.Books:
+        """Get the state of the books.
+
+        The open day, and the closed days of a period of at most 732 days with their hashes. `auberge check` verifies these.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first of the closed days; by default 30 days before `to`
+        - `to`: The last of the closed days; by default the last that is closed
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/books", hotel_id), query={"from": from_, "to": to})
+        )
+        return response.model(models.Books)
+
+    async def get_books_archive(
+        self, hotel_id: str, *, from_: date, to: date, without_pdfs: bool | None = None
+    ) -> bytes:
+        """Get the books of a period as an archive.
+
+        A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the trial balance, and
+        the invoices and credit notes that were issued in the period, at most 20,000. It is sent while it is written; after a failure,
+        the connection ends early.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first day
+        - `to`: The last day, included
+        - `without_pdfs`: Leaves out the PDFs of invoices, which take most of the time
+        """
+        response = await self._transport.send(
+            Call(
+                "GET",
+                path("/v1/properties/{}/books.zip", hotel_id),
+                query={"from": from_, "to": to, "without_pdfs": without_pdfs},
+            )
+        )
+        return response.content
+
     def get_calendars(
         self, hotel_id: str, *, from_: date, to: date
     ) -> AsyncPages[models.RoomTypeCalendarPage, models.RoomTypeCalendar]:
@@ -1559,6 +1628,86 @@ class AsyncProperties(_Resource):
         await self._transport.send(
             Call("DELETE", path("/v1/properties/{}/calendar-changes/{}", hotel_id, change_number))
         )
+
+    async def get_cash_day(self, hotel_id: str, *, date: date | None = None) -> models.CashDay:
+        """Get a day of the cash book.
+
+        The cash in the drawer, the takings by method, and the cash that each person has handled.
+
+        Scope: `billing:write` or `books:read` or `hotel:manage`.
+
+        - `date`: The business date; by default the present one
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/cash-book", hotel_id), query={"date": date})
+        )
+        return response.model(models.CashDay)
+
+    def list_cash_entries(
+        self, hotel_id: str, *, date: date | None = None, limit: int | None = None
+    ) -> AsyncPages[models.CashEntryPage, models.CashEntry]:
+        """List the entries of the cash book.
+
+        Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
+
+        Scope: `billing:write` or `books:read` or `hotel:manage`.
+
+        - `date`: The business date; by default the present one
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/cash-book/entries", hotel_id), query={"date": date, "limit": limit})
+        return AsyncPages(self._transport, call, models.CashEntryPage)
+
+    async def create_cash_entry(
+        self, hotel_id: str, body: models.CashEntryCreate, *, idempotency_key: str | None = None
+    ) -> models.CashEntry:
+        """Add an entry to the cash book.
+
+        It counts on the present business day, and goes into the journal without its reason. A `count` enters its difference, so that the
+        balance is the cash that was counted. 422 if more would leave the drawer than it has.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/cash-book/entries", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CashEntry)
+
+    async def get_cash_entry(self, hotel_id: str, entry_number: int) -> models.CashEntry:
+        """Get an entry of the cash book.
+
+        With the number of its reversal, if it has one.
+
+        Scope: `billing:write` or `books:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/cash-book/entries/{}", hotel_id, entry_number))
+        )
+        return response.model(models.CashEntry)
+
+    async def reverse_cash_entry(
+        self, hotel_id: str, entry_number: int, *, idempotency_key: str | None = None
+    ) -> models.CashEntry:
+        """Reverse an entry of the cash book.
+
+        For one that staff has made by mistake. Returns the reversal, which counts on the present business day. Repeating it changes
+        nothing. A payment or a refund is corrected on its reservation or company.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/cash-book/entries/{}/reverse", hotel_id, entry_number),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CashEntry)
 
     async def get_channel_reservation(self, hotel_id: str, channel: str, external_id: str) -> models.Reservation:
         """Get a portal's reservation.
@@ -1895,9 +2044,9 @@ class AsyncProperties(_Resource):
     ) -> AsyncPages[models.OriginalRecordPage, models.OriginalRecord]:
         """Export records.
 
-        Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this order and in the form
-        that an import takes over. A page can be short and still have a next one. The first page needs a recent sign-in, and is in the
-        security log.
+        The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and of the cash book, in this
+        order and in the form that an import takes over. A page can be short and still have a next one. The first page needs a recent
+        sign-in, and is in the security log.
 
         Scope: `exports:read` or `hotel:manage`.
 
@@ -1913,6 +2062,8 @@ class AsyncProperties(_Resource):
 
         For managers of the same property on another server, after its rooms. The entries of accounts come after the invoices. Records
         keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
+
+        A property that has postings refuses the records of the kind `books`. Without them, the past of each record is an opening entry.
 
         Scope: `imports:write` or `hotel:manage`.
         """
@@ -2327,6 +2478,51 @@ class AsyncProperties(_Resource):
         )
         return AsyncPages(self._transport, call, models.InvoicePage)
 
+    def list_journal_entries(
+        self,
+        hotel_id: str,
+        *,
+        from_: date,
+        to: date,
+        preview: bool | None = None,
+        format: Literal["csv", "beancount", "datev"] | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.JournalEntryPage, models.JournalEntry]:
+        """List the entries of the journal.
+
+        Those of the closed days of a period, by date. They never change. With `format`, the response is one file with all of them
+        instead of a page. A DATEV batch has one fiscal year and 99,999 rows at most.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first day
+        - `to`: The last day, included
+        - `preview`: Also the entries that the open day has so far. Not with `format`
+        - `format`: The format of a file. SDKs read only pages; they get the files in the archive
+        - `limit`: The maximum number of items of the page; 1,000 by default
+        """
+        call = Call(
+            "GET",
+            path("/v1/properties/{}/journal", hotel_id),
+            query={"from": from_, "to": to, "preview": preview, "format": format, "limit": limit},
+        )
+        return AsyncPages(self._transport, call, models.JournalEntryPage)
+
+    def list_ledger_balances(
+        self, hotel_id: str, ledger: str, *, date: date | None = None, limit: int | None = None
+    ) -> AsyncPages[models.LedgerBalancePage, models.LedgerBalance]:
+        """List the balances of a ledger.
+
+        A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `date`: The day at whose end the balances are taken; by default the open day so far
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/ledgers/{}", hotel_id, ledger), query={"date": date, "limit": limit})
+        return AsyncPages(self._transport, call, models.LedgerBalancePage)
+
     async def get_night_audit(self, hotel_id: str) -> models.NightAudit:
         """Get the night audit.
 
@@ -2552,7 +2748,8 @@ class AsyncProperties(_Resource):
     ) -> AsyncPages[models.PerformanceDayPage, models.PerformanceDay]:
         """Get occupancy and revenue by day.
 
-        At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
+        At most 732 days, past or future, on one page. With `Accept: text/csv` it is a table whose amounts have decimals. Its headings
+        are names such as `rooms_sold`, unless `Accept-Language` names a language.
 
         Scope: `reports:read` or `books:read` or `hotel:manage`.
 
@@ -2572,19 +2769,33 @@ class AsyncProperties(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/properties/{}/reports/receivables", hotel_id)))
         return response.model(models.ReceivablesReport)
 
-    async def get_summary_report(self, hotel_id: str, *, from_: date, to: date) -> models.ReportSummary:
+    async def get_summary_report(
+        self,
+        hotel_id: str,
+        *,
+        from_: date,
+        to: date,
+        table: Literal["overview", "room_types", "sources", "taxes", "tourist_taxes", "payments", "countries", "days"]
+        | None = None,
+    ) -> models.ReportSummary:
         """Get the sums of a period.
 
-        Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A night counts on its
-        date. Any other line of a folio counts on the business date of its posting, or on the check-out date if it was posted later.
+        Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against last year. A night
+        counts on its date. Any other line of a folio, and any correction of a closed day, counts on the business date of its posting.
+        With `Accept: text/csv` it is the one table that `table` names.
 
         Scope: `reports:read` or `books:read` or `hotel:manage`.
 
         - `from_`: The first night
         - `to`: The last night, included
+        - `table`: The table of the CSV file. The default is `overview`
         """
         response = await self._transport.send(
-            Call("GET", path("/v1/properties/{}/reports/summary", hotel_id), query={"from": from_, "to": to})
+            Call(
+                "GET",
+                path("/v1/properties/{}/reports/summary", hotel_id),
+                query={"from": from_, "to": to, "table": table},
+            )
         )
         return response.model(models.ReportSummary)
 
@@ -3123,6 +3334,39 @@ class AsyncProperties(_Resource):
         )
         return AsyncPages(self._transport, call, models.HotelStayPage)
 
+    async def remove_stripe_account(self, hotel_id: str) -> None:
+        """Remove a hotel's Stripe account.
+
+        New card payments go to the server's account again. The keys are kept for the refunds and saved cards of earlier payments.
+
+        Scope: `bank_details:write`.
+        """
+        await self._transport.send(Call("DELETE", path("/v1/properties/{}/stripe-account", hotel_id)))
+
+    async def get_stripe_account(self, hotel_id: str) -> models.StripeAccounts:
+        """Get a hotel's Stripe account.
+
+        With the address of its webhook and the state of its reconciliation. Secrets are never returned.
+
+        Scope: `bank_details:write`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/stripe-account", hotel_id)))
+        return response.model(models.StripeAccounts)
+
+    async def set_stripe_account(self, hotel_id: str, body: models.StripeAccountUpdate) -> models.StripeAccounts:
+        """Set a hotel's Stripe account.
+
+        New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe, and must be of
+        the server's mode. New keys of the same account replace the old ones. Then add an endpoint at Stripe with the `webhook_url` of
+        the response, and send its `webhook_secret` alone.
+
+        Scope: `bank_details:write`.
+        """
+        response = await self._transport.send(
+            Call("PUT", path("/v1/properties/{}/stripe-account", hotel_id), body=body)
+        )
+        return response.model(models.StripeAccounts)
+
     async def get_tape_chart(self, hotel_id: str, *, from_: date, to: date) -> models.TapeChart:
         """Get the tape chart.
 
@@ -3137,6 +3381,20 @@ class AsyncProperties(_Resource):
             Call("GET", path("/v1/properties/{}/tape-chart", hotel_id), query={"from": from_, "to": to})
         )
         return response.model(models.TapeChart)
+
+    async def get_trial_balance(self, hotel_id: str, *, date: date | None = None) -> models.TrialBalance:
+        """Get the trial balance.
+
+        The balances since the first day of the books. Those of `deposits` are the prepayments by their rate of VAT.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `date`: The day at whose end the balances are taken; by default the open day so far
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/trial-balance", hotel_id), query={"date": date})
+        )
+        return response.model(models.TrialBalance)
 
 
 class AsyncReservations(_Resource):
@@ -3565,7 +3823,7 @@ class AsyncReservations(_Resource):
 
         A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
         `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can one that is `confirmed` or
-        `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`. A `reference` that you have used with other
+        `checked_out`. Any other gets 409 `wrong-status`. A discount or a waiver needs `refunds:write`. A `reference` that you have used with other
         content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
 
         Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
@@ -3612,7 +3870,8 @@ class AsyncReservations(_Resource):
     ) -> models.Folio:
         """Move charges to another payer.
 
-        Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. A payer who has paid
+        Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. Discounts go with
+        their charges. A payer who has paid
         for the charges is then owed that money: it is refunded only when staff refunds the payment. 409 `not-payable` while a payment
         is open. Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
 
@@ -3683,7 +3942,8 @@ class AsyncReservations(_Resource):
         """Issue an invoice.
 
         It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
-        card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
+        card; record its `bank_transfer` with `POST /v1/payments`. It replaces the `simplified` invoices of these charges, which get
+        credit notes, and is mailed to its payer. Without a `vat_id` of the property it is a plain bill.
 
         Scope: `billing:write` or `hotel:manage`.
         """

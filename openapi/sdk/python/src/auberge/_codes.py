@@ -71,6 +71,7 @@ class ProblemCode:
     OVERSTAYED = "overstayed"
     OWN_CLIENT = "own-client"
     OWN_ROLE = "own-role"
+    PAYMENT_DISPUTED = "payment-disputed"
     PAYMENT_OPEN = "payment-open"
     PAYMENT_REQUIRED = "payment-required"
     PLACEMENT_RULE = "placement-rule"

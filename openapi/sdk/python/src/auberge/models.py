@@ -11,6 +11,29 @@ from auberge._model import Model
 from pydantic import ConfigDict, Field
 
 
+class AccountNumber(Model):
+    """
+    The number of an account of the journal.
+    """
+
+    account: str
+    """
+    Its name in the journal, such as `revenue:rooms`.
+    """
+    automatic: bool | None = None
+    """
+    Whether DATEV would add VAT to its postings (Automatikkonto). The usual ones of the chart are known without this.
+    """
+    number: str
+    """
+    DATEV takes only digits.
+    """
+    tax_percent: float | None = None
+    """
+    Only for the postings with this rate. Absent: for those whose rate has no number of its own.
+    """
+
+
 class AuditRecord(Model):
     """
     An entry of the audit log.
@@ -481,6 +504,52 @@ class CancellationRuleStep(Model):
     """
 
 
+class CashDayMethod(Model):
+    """
+    The takings of a day by one method.
+    """
+
+    paid_by: str
+    """
+    The method, as in reports.
+    """
+    received_amount: int
+    """
+    The payments, in minor units.
+    """
+    refunded_amount: int
+    """
+    The refunds, in minor units.
+    """
+
+
+class CashDayPerson(Model):
+    """
+    The cash that one person has handled on a day.
+    """
+
+    by: str | None = None
+    """
+    The user or client, if that is known.
+    """
+    difference_amount: int
+    """
+    The differences of counts, in minor units; negative if cash was short.
+    """
+    payout_amount: int
+    """
+    The payouts, in minor units.
+    """
+    received_amount: int
+    """
+    The payments, in minor units.
+    """
+    refunded_amount: int
+    """
+    The refunds, in minor units.
+    """
+
+
 class ChildAmount(Model):
     """
     The price of a child for a night, in addition to the room.
@@ -544,6 +613,25 @@ class City(Model):
     time_zone: str
     """
     The time zone (IANA name).
+    """
+
+
+class ClosedDay(Model):
+    """
+    A day whose entries never change.
+    """
+
+    date: date_aliased
+    """
+    The business day.
+    """
+    entry_count: int
+    """
+    The number of its entries.
+    """
+    hash: str
+    """
+    SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
     """
 
 
@@ -712,7 +800,7 @@ class CompanyUpdate(Model):
     """
     email: str | None = None
     """
-    The address of its accounts department. Nothing is mailed to it automatically.
+    The address of its accounts department. Its invoices and credit notes are mailed to it.
     """
     kind: Literal["company", "agent", "tour_operator"] | str | None = None
     """
@@ -1094,80 +1182,6 @@ class ExtraChoice(Model):
     """
 
 
-class ExtraTax(Model):
-    """
-    The tax on an extra.
-    """
-
-    included: bool = False
-    """
-    Whether the price includes it.
-    """
-    name: str
-    """
-    The name on receipts.
-    """
-    percent: float
-    """
-    Percent, with at most four decimals.
-    """
-
-
-class ExtraTaxOrNull(Model):
-    """
-    The tax on an extra.
-    """
-
-    included: bool = False
-    """
-    Whether the price includes it.
-    """
-    name: str
-    """
-    The name on receipts.
-    """
-    percent: float
-    """
-    Percent, with at most four decimals.
-    """
-
-
-class ExtraUpdate(Model):
-    """
-    Changes. Absent members are unchanged.
-
-    - `per`: The unit.
-    - `tax`: Its tax. The hotel's taxes on rooms do not apply.
-    """
-
-    amount: int | None = None
-    """
-    The price of one, in minor units.
-    """
-    compulsory: bool | None = None
-    """
-    Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
-    be chosen or removed.
-    """
-    max_quantity: int | None = None
-    """
-    The most items or persons in one reservation. Absent: 9 items, or all guests.
-    """
-    name: str | None = None
-    """
-    The name that guests see; unique within the property.
-    """
-    per: Literal["stay", "night", "person", "person_night"] | str | None = None
-    """
-    The unit that the price of an extra is for.
-    """
-    room_type_names: list[str] | None = None
-    """
-    The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
-    """
-    tax: ExtraTaxOrNull | None = None
-
-
 class FieldProblem(Model):
     """
     An invalid field.
@@ -1201,26 +1215,18 @@ class FindingResolve(Model):
     """
 
 
-class FolioTax(Model):
+class FolioReduction(Model):
     """
-    A tax in a line of a folio.
+    The share of one charge in a discount.
     """
 
     amount: int
     """
-    In minor units, with the sign of the line.
+    In minor units, with its taxes and with the sign of the discount.
     """
-    name: str
+    number: int
     """
-    The name, as shown to guests.
-    """
-    percent: float | None = None
-    """
-    The rate. Absent for a tax with an amount for each person.
-    """
-    taxable_amount: int | None = None
-    """
-    The amount on which `percent` is due, in minor units.
+    The number of the charge's line.
     """
 
 
@@ -1658,7 +1664,7 @@ class ImportProblem(Model):
 
 class InvoiceAddress(Model):
     """
-    Who receives the invoice. Receipts and credit notes show it.
+    Who receives the invoice. Receipts show it too.
     """
 
     address: str
@@ -1677,7 +1683,7 @@ class InvoiceAddress(Model):
 
 class InvoiceAddressOrNull(Model):
     """
-    Who receives the invoice. Receipts and credit notes show it.
+    Who receives the invoice. Receipts show it too.
     """
 
     address: str
@@ -1723,9 +1729,40 @@ class InvoiceLine(Model):
     """
     The reservation, on the invoice of a company.
     """
+    tax_kind: str | None = None
+    """
+    With `tax_name`: `sales`, `service_charge` or `tourist`.
+    """
+    tax_name: str | None = None
+    """
+    If the line is a service charge or a tax other than VAT: its name.
+    """
+    tax_percent: float | None = None
+    """
+    With `tax_name`: its rate. Absent for a tax with an amount for each person and night.
+    """
     to: date_aliased
     """
     The date of the last charge.
+    """
+
+
+class InvoicePayment(Model):
+    """
+    A payment, or the part of one, that an invoice settles.
+    """
+
+    amount: int
+    """
+    In minor units, less its refunds.
+    """
+    date: date_aliased
+    """
+    The date of its posting.
+    """
+    paid_by: str
+    """
+    `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
     """
 
 
@@ -1794,6 +1831,10 @@ class InvoiceVat(Model):
     """
     The rate; absent for amounts that are not subject to VAT.
     """
+    tax_name: str | None = None
+    """
+    The property's name for it; absent without a rate.
+    """
 
 
 class Invoicing(Model):
@@ -1804,6 +1845,10 @@ class Invoicing(Model):
     bic: str | None = None
     """
     The bank of that account.
+    """
+    disabled: bool | None = None
+    """
+    Whether no invoices are issued, automatically or by staff: for places where the law requires a certified system.
     """
     first_number: int | None = None
     """
@@ -1827,7 +1872,7 @@ class Invoicing(Model):
     """
     prefix: str | None = None
     """
-    The start of each number; `INV-` by default. Numbers go on when it changes.
+    The start of each number; `INV-` by default. Numbers go on when it changes. Those of tests have `TEST-` before it.
     """
 
 
@@ -1840,6 +1885,10 @@ class InvoicingOrNull(Model):
     """
     The bank of that account.
     """
+    disabled: bool | None = None
+    """
+    Whether no invoices are issued, automatically or by staff: for places where the law requires a certified system.
+    """
     first_number: int | None = None
     """
     The number of the first invoice, to continue the series of an earlier system; 1 by default.
@@ -1862,7 +1911,87 @@ class InvoicingOrNull(Model):
     """
     prefix: str | None = None
     """
-    The start of each number; `INV-` by default. Numbers go on when it changes.
+    The start of each number; `INV-` by default. Numbers go on when it changes. Those of tests have `TEST-` before it.
+    """
+
+
+class JournalPosting(Model):
+    """
+    An amount on an account: one side of an entry, or a balance.
+    """
+
+    account: str
+    """
+    Such as `revenue:rooms`, `tax:vat:7`, `deposits`, `guests` or `cash`. The guide Books lists them.
+    """
+    account_number: str | None = None
+    """
+    By the property's present `accounting`.
+    """
+    amount: int
+    """
+    In minor units. Debits are positive, and credits negative.
+    """
+    company_id: str | None = None
+    """
+    With the accounts `companies` and `agents`.
+    """
+    portal: str | None = None
+    """
+    With the account `portals`: the name of the portal.
+    """
+    tax_percent: float | None = None
+    """
+    The rate of a tax. For revenue and deposits, that of their VAT.
+    """
+
+
+class LedgerBalance(Model):
+    """
+    The balance of a reservation, a company or a portal.
+
+    - `balance`: Positive if it is owed to the property. A deposit is negative.
+    """
+
+    accounts: list[JournalPosting]
+    """
+    Its parts. A deposit has one for each rate of VAT.
+    """
+    balance: Balance
+    company_id: str | None = None
+    """
+    In the ledgers `companies` and `agents`.
+    """
+    company_name: str | None = None
+    """
+    The present name of that company.
+    """
+    portal: str | None = None
+    """
+    In the ledger `portals`: the name of the portal.
+    """
+    reservation_id: str | None = None
+    """
+    In the ledgers `deposits` and `guests`.
+    """
+
+
+class LedgerBalancePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[LedgerBalance]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -2380,19 +2509,32 @@ class PaymentSettings(Model):
 
 class PerformanceDay(Model):
     """
-    The figures of a date. Revenue is without taxes.
+    The figures of a date. Revenue is without taxes, and after discounts.
 
-    - `adr`: The average daily rate: `room_revenue` for each room sold.
-    - `other_revenue`: Extras, incidentals and fees, less discounts.
+    - `adr`: The average daily rate: `room_revenue` for each room sold, without `unpriced_rooms`.
+    - `fee_revenue`: Fees, such as for cancellations and no-shows.
+    - `meal_revenue`: The meals in the price of nights.
+    - `other_revenue`: Extras and incidentals.
     - `revpar`: `room_revenue` for each available room.
-    - `room_revenue`: The price of these rooms.
+    - `room_revenue`: Nights without their meals, and day use.
+    - `total_revenue`: Rooms, meals, other revenue, fees and service charges.
     """
 
     adr: Balance
+    closed: bool
+    """
+    Whether the night audit has closed the day. Only an import of stays on this date can then change its figures.
+    """
     date: date_aliased
     """
     The date on which the night begins.
     """
+    fee_revenue: Balance
+    guest_nights: int
+    """
+    One for each person and night.
+    """
+    meal_revenue: Balance
     occupancy_percent: float
     """
     `rooms_sold` in percent of `rooms_available`.
@@ -2400,7 +2542,7 @@ class PerformanceDay(Model):
     other_revenue: Balance
     pick_up: int
     """
-    The rooms that were booked in the last 7 days, less those that were cancelled.
+    The rooms that were booked in the last 7 days, less those that were cancelled. For a closed day, these are the days before its end.
     """
     revpar: Balance
     room_revenue: Balance
@@ -2408,9 +2550,19 @@ class PerformanceDay(Model):
     """
     The inventory, without rooms that are out of order.
     """
+    rooms_closed: int
+    """
+    The rooms that are out of order.
+    """
     rooms_sold: int
     """
-    Without holds, cancellations and no-shows.
+    Without holds, cancellations, no-shows and day use.
+    """
+    service_charges: Balance
+    total_revenue: Balance
+    unpriced_rooms: int
+    """
+    The rooms sold whose price is unknown or 0.
     """
 
 
@@ -2832,6 +2984,11 @@ class RefundCreate(Model):
     If true, the amount is due again, and `reason` is not used: the payment was recorded by mistake, or the guest pays in another
     way. Otherwise the folio gets a discount of this amount.
     """
+    lines: list[int] | None = None
+    """
+    The numbers of the folio's charges that it is for. The discount then takes back exactly their taxes, and `amount` is by default all
+    that is left of them. Without them, the discount is spread over the nights.
+    """
     reason: str | None = None
     """
     The reason, which the guest reads.
@@ -2841,11 +2998,18 @@ class RefundCreate(Model):
 class RefundSettle(Model):
     """
     How a guest was paid in another way.
+
+    - `method`: The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or else
+    `bank_transfer`.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
+    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    """
+    How a payment is made: by `card` through the bank, or to the hotel directly.
+    """
     note: str
     """
     For example `Bank transfer of 24 November`.
@@ -3120,15 +3284,49 @@ class ReportPayments(Model):
     """
 
 
+class ReportRoomType(Model):
+    """
+    The room nights of one room type.
+
+    - `adr`: The average daily rate.
+    - `room_revenue`: Their price, without meals.
+    """
+
+    adr: Balance
+    guest_nights: int
+    """
+    One for each person and night.
+    """
+    room_revenue: Balance
+    room_type_name: str
+    """
+    The name under which they were booked.
+    """
+    rooms_available: int
+    """
+    The inventory, without rooms that are out of order.
+    """
+    rooms_sold: int
+    """
+    The number of room nights.
+    """
+
+
 class ReportSource(Model):
     """
     The room nights of one source.
 
-    - `commission`: The commission for the reservations that begin in the period.
-    - `room_revenue`: Their price.
+    - `adr`: The average daily rate.
+    - `commission`: That of a portal counts on the day of arrival, and that of an agent on the day of departure.
+    - `room_revenue`: Their price, without meals.
     """
 
+    adr: Balance
     commission: Balance
+    guest_nights: int
+    """
+    One for each person and night.
+    """
     room_revenue: Balance
     rooms_sold: int
     """
@@ -3149,17 +3347,52 @@ class ReportTax(Model):
     """
     The tax, in minor units.
     """
+    kind: str
+    """
+    The kind of tax. Service charges are revenue.
+    """
     name: str
     """
-    The name of the tax.
+    The name that most of its charges have.
     """
     percent: float | None = None
     """
-    The rate. Absent for a tax with an amount for each person.
+    The rate.
     """
     taxable_amount: int
     """
-    The revenue on which it is due, in minor units.
+    The amount on which it is due, in minor units.
+    """
+
+
+class ReportTouristTax(Model):
+    """
+    The sum of a tourist tax. Its nights are those of persons. Corrections of closed days can make any figure negative.
+    """
+
+    amount: int
+    """
+    The tax, in minor units.
+    """
+    exempt_nights: int
+    """
+    All other nights: of children, beyond the most that are taxed, and those that are waived.
+    """
+    name: str
+    """
+    The name that most of its charges have.
+    """
+    taxable_amount: int
+    """
+    The amount on which it is due, in minor units. 0 unless it is a percentage.
+    """
+    taxable_nights: int
+    """
+    The nights for which it is owed.
+    """
+    waived_nights: int
+    """
+    The exempt nights for which staff has waived it.
     """
 
 
@@ -3222,8 +3455,8 @@ class ReservationCommission(Model):
     """
     The room nights of one reservation in a period.
 
-    - `commission`: Rounded once.
-    - `room_revenue`: Their price without taxes.
+    - `commission`: Rounded so that the periods of a reservation add up to its commission in the journal.
+    - `room_revenue`: Their price without meals and taxes, and after discounts.
     """
 
     commission: Balance
@@ -4055,6 +4288,82 @@ class StayUpdate(Model):
     """
 
 
+class StripeAccount(Model):
+    """
+    A Stripe account of a hotel.
+    """
+
+    ended_at: datetime | None = None
+    """
+    When it was replaced or removed.
+    """
+    has_webhook_secret: bool
+    """
+    Whether the signing secret of that endpoint was entered. Until then, its events are refused.
+    """
+    id: str
+    """
+    Stripe's id of the account.
+    """
+    problem: str | None = None
+    """
+    Why the last comparison failed, if it did. After a 401, the account needs new keys.
+    """
+    publishable_key: str
+    """
+    The key for card forms.
+    """
+    reconciled_at: datetime | None = None
+    """
+    When its payments were last compared with Stripe.
+    """
+    webhook_url: str
+    """
+    The address of the endpoint to add at Stripe.
+    """
+
+
+class StripeAccountUpdate(Model):
+    """
+    The keys of a Stripe account, its webhook secret, or both.
+    """
+
+    only_earlier_payments: bool = False
+    """
+    Whether the keys are only for the account's earlier payments. New payments then go where they went before.
+    """
+    publishable_key: str | None = None
+    """
+    The publishable key of the same account.
+    """
+    secret_key: str | None = None
+    """
+    The secret or a restricted key, in the server's mode. Without both keys, those of the current account stay.
+    """
+    webhook_secret: str | None = None
+    """
+    The signing secret of the endpoint at the account's `webhook_url`. Without it, the stored one stays.
+    """
+
+
+class StripeAccounts(Model):
+    """
+    The Stripe accounts of a hotel, without their secrets.
+
+    - `current_account`: The account that new payments go to. Absent if they go to the server's.
+    """
+
+    current_account: StripeAccount | None = None
+    earlier_accounts: list[StripeAccount]
+    """
+    Those that were replaced or removed, the latest first. They still refund their payments and charge their saved cards.
+    """
+    webhook_events: list[str]
+    """
+    The events that the endpoint of each account should send.
+    """
+
+
 class TapeChartBar(Model):
     """
     Consecutive nights of a stay in one room.
@@ -4105,33 +4414,6 @@ class TapeChartBar(Model):
     """
 
 
-class Tax(Model):
-    """
-    A tax or fee.
-    """
-
-    amount: int
-    """
-    The amount, in minor units of the currency.
-    """
-    included: bool
-    """
-    Whether the amounts of the nights include this tax.
-    """
-    name: str
-    """
-    The name, as shown to guests.
-    """
-    percent: float | None = None
-    """
-    The rate. Absent for a tax with an amount for each person.
-    """
-    taxable_amount: int | None = None
-    """
-    The amount on which `percent` is due, in minor units: the net price for an included tax.
-    """
-
-
 class TaxAtHotel(Model):
     """
     A tax that guests pay at the hotel. It is not part of the total.
@@ -4151,11 +4433,12 @@ class TaxRule(Model):
     """
     A tax or service charge that is a percentage of the price.
 
-    - `applies_to`: The part of the price on which it is due. Absent: `all`.
+    - `applies_to`: The part of the price on which it is due. Absent: `all`. With `other` it is due on no night: it is for extras and posted charges.
     - `base`: The amount on which it is due. Absent: `price`.
+    - `kind`: Its kind. Absent: `vat`. Each part of a night has at most one VAT.
     """
 
-    applies_to: Literal["all", "room", "meals"] | str | None = None
+    applies_to: Literal["all", "room", "meals", "other"] | str | None = None
     """
     A part of the price of a night.
     """
@@ -4163,21 +4446,26 @@ class TaxRule(Model):
     """
     The amount on which a tax is due.
     """
+    id: str | None = None
+    """
+    Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a new name or rate.
+    Absent: that of the stored tax with the same name or rate, or else one that is made of the name.
+    """
     included: bool = False
     """
     Whether prices already include it.
     """
+    kind: Literal["vat", "sales", "service_charge", "tourist"] | str | None = None
+    """
+    The kind of a tax.
+    """
     name: str
     """
-    The name on receipts. Taxes of the same name must be for different nights, or for different parts of the price.
+    The name that guests see. Taxes of the same name must be for different nights, or for different parts of the price.
     """
     percent: float
     """
     Percent, with at most four decimals.
-    """
-    tourist_tax: bool | None = None
-    """
-    Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
     """
     valid_from: date_aliased | None = None
     """
@@ -4375,6 +4663,29 @@ class Translation(Model):
     text: str
     """
     The translated text.
+    """
+
+
+class TrialBalance(Model):
+    """
+    The balances of all accounts at the end of a day. They add up to zero.
+    """
+
+    accounts: list[JournalPosting]
+    """
+    An account has one for each rate, company and portal. Balances of 0 are left out.
+    """
+    currency: str
+    """
+    The currency of the amounts (ISO 4217).
+    """
+    date: date_aliased
+    """
+    The requested day, or the open day if that is earlier.
+    """
+    preview: bool
+    """
+    Whether that day is still open. Its balances can then change.
     """
 
 
@@ -4669,6 +4980,74 @@ class WebhookEndpointUpdate(Model):
     """
 
 
+class Accounting(Model):
+    """
+    The settings of the files for the accountant. They change no entry.
+
+    - `chart`: The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in CSV files and DATEV
+    batches, which then use SKR 03.
+    """
+
+    account_digits: int = 4
+    """
+    The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
+    """
+    account_numbers: list[AccountNumber] = Field([], validate_default=True)
+    """
+    The property's own numbers.
+    """
+    chart: Literal["skr03", "skr04"] | str | None = None
+    """
+    A standard chart of accounts of DATEV.
+    """
+    client_number: int = 1
+    """
+    The number of the property at the tax adviser (Mandantennummer).
+    """
+    consultant_number: int = 1001
+    """
+    The number of the tax adviser at DATEV (Beraternummer).
+    """
+    fiscal_year_month: int = 1
+    """
+    The month with which the fiscal year begins; 1 is January.
+    """
+
+
+class AccountingOrNull(Model):
+    """
+    The settings of the files for the accountant. They change no entry.
+
+    - `chart`: The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in CSV files and DATEV
+    batches, which then use SKR 03.
+    """
+
+    account_digits: int = 4
+    """
+    The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
+    """
+    account_numbers: list[AccountNumber] = Field([], validate_default=True)
+    """
+    The property's own numbers.
+    """
+    chart: Literal["skr03", "skr04"] | str | None = None
+    """
+    A standard chart of accounts of DATEV.
+    """
+    client_number: int = 1
+    """
+    The number of the property at the tax adviser (Mandantennummer).
+    """
+    consultant_number: int = 1001
+    """
+    The number of the tax adviser at DATEV (Beraternummer).
+    """
+    fiscal_year_month: int = 1
+    """
+    The month with which the fiscal year begins; 1 is January.
+    """
+
+
 class Backup(Model):
     """
     An encrypted archive of all groups at one point in time, on the disk of a node.
@@ -4876,6 +5255,33 @@ class BlockUpdate(Model):
     """
 
 
+class Books(Model):
+    """
+    The state of a property's books.
+    """
+
+    closed_days: list[ClosedDay]
+    """
+    Those of the requested period, by date.
+    """
+    currency: str
+    """
+    The currency of all their amounts (ISO 4217).
+    """
+    first_day: date_aliased
+    """
+    The day on which they begin.
+    """
+    open_day: date_aliased
+    """
+    The first day that is not closed.
+    """
+    test: bool
+    """
+    Whether the server's bank is one for tests. Going live then starts new books.
+    """
+
+
 class CalendarNight(Model):
     """
     A night of a room type.
@@ -5073,6 +5479,131 @@ class CancellationTerms(Model):
     steps: list[CancellationStep] | None = None
     """
     Higher fees that begin later, the earliest first. Omitted if there are none.
+    """
+
+
+class CashDay(Model):
+    """
+    The sums of a business day.
+
+    - `closing_balance`: The cash in the drawer after the day's last entry so far.
+    - `opening_balance`: The cash in the drawer before the day's first entry.
+    """
+
+    cashiers: list[CashDayPerson]
+    """
+    The cash that each person has handled. A reversal counts for the person whose entry it reverses.
+    """
+    closing_balance: Balance
+    date: date_aliased
+    """
+    The business date.
+    """
+    opening_balance: Balance
+    takings: list[CashDayMethod]
+    """
+    The payments and refunds by each method that has any.
+    """
+
+
+class CashEntry(Model):
+    """
+    An entry of the cash book.
+
+    - `balance`: The cash in the drawer after it. For a `count` it is the cash that was counted.
+    """
+
+    amount: int
+    """
+    In minor units; negative if cash has left the drawer. For a `count` it is the difference.
+    """
+    at: datetime
+    """
+    When it was made.
+    """
+    balance: Balance
+    by: str | None = None
+    """
+    The user or client that has handled the cash, if that is known.
+    """
+    company_id: str | None = None
+    """
+    The company of a payment or a refund.
+    """
+    date: date_aliased
+    """
+    The business date.
+    """
+    expected_amount: int | None = None
+    """
+    For a `count`: the cash that the drawer should have had, in minor units.
+    """
+    kind: Literal["cash_in", "cash_out", "payout", "count", "reversal", "payment", "refund"] | str
+    """
+    The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, and a
+    `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a company.
+    """
+    number: int
+    """
+    From 1, without gaps.
+    """
+    reason: str | None = None
+    """
+    The text that staff has given.
+    """
+    reservation_id: str | None = None
+    """
+    The reservation of a payment or a refund.
+    """
+    reversed_by: int | None = None
+    """
+    The `number` of its reversal.
+    """
+    reverses: int | None = None
+    """
+    The `number` of the entry that it reverses.
+    """
+
+
+class CashEntryCreate(Model):
+    """
+    An entry that staff makes.
+
+    - `amount`: In the currency of the property. For a `count`, all cash in the drawer.
+    - `kind`: `cash_in`, `cash_out`, `payout` or `count`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: Money
+    kind: Literal["cash_in", "cash_out", "payout", "count", "reversal", "payment", "refund"] | str
+    """
+    The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, and a
+    `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a company.
+    """
+    reason: str | None = None
+    """
+    Required for a `payout`. An erasure keeps it, so it must not name a guest.
+    """
+
+
+class CashEntryPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[CashEntry]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -5485,7 +6016,7 @@ class Company(Model):
     """
     email: str | None = None
     """
-    The address of its accounts department. Nothing is mailed to it automatically.
+    The address of its accounts department. Its invoices and credit notes are mailed to it.
     """
     hotel_id: str
     """
@@ -5560,7 +6091,7 @@ class CompanyCommission(Model):
     The room nights of a period that a company's guests have stayed.
 
     - `commission`: The sum of the commission of all reservations.
-    - `room_revenue`: Their price without taxes, and before discounts on the folio.
+    - `room_revenue`: Their price without meals and taxes, and after discounts.
     """
 
     commission: Balance
@@ -5620,7 +6151,7 @@ class CompanyCreate(Model):
     """
     email: str | None = None
     """
-    The address of its accounts department. Nothing is mailed to it automatically.
+    The address of its accounts department. Its invoices and credit notes are mailed to it.
     """
     kind: Literal["company", "agent", "tour_operator"] | str | None = None
     """
@@ -5820,7 +6351,7 @@ class CompanyStatement(Model):
 
 class CreditNote(Model):
     """
-    A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
+    A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
 
     - `amount`: The amount of the refund.
     """
@@ -5840,7 +6371,7 @@ class CreditNote(Model):
     """
     reverses: str | None = None
     """
-    The credit note that this one reverses, because the bank returned the money of the refund.
+    The refund receipt that this one reverses, because the bank returned the money of the refund.
     """
 
 
@@ -6003,6 +6534,60 @@ class DestinationPage(Model):
     """
 
 
+class Dispute(Model):
+    """
+    A cardholder's claim against a payment. While one that is no inquiry is open, the payment cannot be refunded.
+
+    - `amount`: The disputed amount.
+    """
+
+    amount: Money
+    bank_reference: str
+    """
+    The id by which the bank's dashboard lists it. An import replaces it by `imported_1`, …
+    """
+    created_at: datetime
+    """
+    When it was opened.
+    """
+    funds_withdrawn: bool
+    """
+    Whether the bank has taken the amount from the hotel's balance.
+    """
+    inquiry: bool
+    """
+    Whether the cardholder's bank only asks for information. An inquiry moves no money, and can become a chargeback.
+    """
+    reason: str
+    """
+    The bank's code for the claim: `fraudulent`, `product_not_received`, `duplicate`, …
+    """
+    response_due_at: datetime | None = None
+    """
+    The deadline for evidence, while the status is `needs_response`.
+    """
+    status: Literal["needs_response", "under_review", "won", "lost", "closed"] | str
+    """
+    The status of a dispute.
+    """
+
+
+class DisputeDecision(Model):
+    """
+    The bank's decision of a dispute of an imported payment.
+
+    - `outcome`: As the bank's dashboard shows it.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    outcome: Literal["won", "lost"] | str
+    """
+    How the bank has decided a dispute.
+    """
+
+
 class EventNight(Model):
     """
     A night of `availability` or `rates`.
@@ -6092,36 +6677,92 @@ class ExportedPayment(Model):
     """
 
 
-class Extra(Model):
+class ExtraTax(Model):
     """
-    A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
+    The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
+    have it. Responses have all members.
+
+    - `kind`: Its kind, which cannot be `tourist`. Absent: `vat`.
+    """
+
+    id: str | None = None
+    """
+    The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+    """
+    included: bool = False
+    """
+    Whether the price includes it.
+    """
+    kind: Literal["vat", "sales", "service_charge", "tourist"] | str | None = None
+    """
+    The kind of a tax.
+    """
+    name: str | None = None
+    """
+    The name that guests see. Required, unless there is only an `id`.
+    """
+    percent: float | None = None
+    """
+    Percent, with at most four decimals. Required, unless there is only an `id`.
+    """
+
+
+class ExtraTaxOrNull(Model):
+    """
+    The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
+    have it. Responses have all members.
+
+    - `kind`: Its kind, which cannot be `tourist`. Absent: `vat`.
+    """
+
+    id: str | None = None
+    """
+    The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+    """
+    included: bool = False
+    """
+    Whether the price includes it.
+    """
+    kind: Literal["vat", "sales", "service_charge", "tourist"] | str | None = None
+    """
+    The kind of a tax.
+    """
+    name: str | None = None
+    """
+    The name that guests see. Required, unless there is only an `id`.
+    """
+    percent: float | None = None
+    """
+    Percent, with at most four decimals. Required, unless there is only an `id`.
+    """
+
+
+class ExtraUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
 
     - `per`: The unit.
-    - `tax`: Its tax. The hotel's taxes on rooms do not apply.
+    - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
     """
 
-    amount: int
+    amount: int | None = None
     """
     The price of one, in minor units.
     """
-    compulsory: bool
+    compulsory: bool | None = None
     """
     Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
     be chosen or removed.
-    """
-    id: str
-    """
-    Its id. It changes with the name.
     """
     max_quantity: int | None = None
     """
     The most items or persons in one reservation. Absent: 9 items, or all guests.
     """
-    name: str
+    name: str | None = None
     """
     The name that guests see; unique within the property.
     """
-    per: Literal["stay", "night", "person", "person_night"] | str
+    per: Literal["stay", "night", "person", "person_night"] | str | None = None
     """
     The unit that the price of an extra is for.
     """
@@ -6129,62 +6770,7 @@ class Extra(Model):
     """
     The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
     """
-    tax: ExtraTax | None = None
-
-
-class ExtraCreate(Model):
-    """
-    A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
-
-    - `per`: The unit.
-    - `tax`: Its tax. The hotel's taxes on rooms do not apply.
-    """
-
-    amount: int
-    """
-    The price of one, in minor units.
-    """
-    compulsory: bool = False
-    """
-    Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
-    be chosen or removed.
-    """
-    max_quantity: int | None = None
-    """
-    The most items or persons in one reservation. Absent: 9 items, or all guests.
-    """
-    name: str
-    """
-    The name that guests see; unique within the property.
-    """
-    per: Literal["stay", "night", "person", "person_night"] | str
-    """
-    The unit that the price of an extra is for.
-    """
-    room_type_names: list[str] | None = None
-    """
-    The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
-    """
-    tax: ExtraTax | None = None
-
-
-class ExtraPage(Model):
-    """
-    One page of a list.
-    """
-
-    items: list[Extra]
-    """
-    The items of this page.
-    """
-    next_cursor: str | None = Field(...)
-    """
-    The cursor of the next page; null after the last page.
-    """
-    unreachable: list[str] | None = None
-    """
-    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-    """
+    tax: ExtraTaxOrNull | None = None
 
 
 class Finding(Model):
@@ -6296,6 +6882,33 @@ class FindingPage(Model):
     unreachable: list[str] | None = None
     """
     Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class FolioTax(Model):
+    """
+    A tax in a line of a folio.
+    """
+
+    amount: int
+    """
+    In minor units, with the sign of the line.
+    """
+    kind: Literal["vat", "sales", "service_charge", "tourist"] | str
+    """
+    The kind of a tax.
+    """
+    name: str
+    """
+    The name, as shown to guests.
+    """
+    percent: float | None = None
+    """
+    The rate. Absent for a tax with an amount for each person.
+    """
+    taxable_amount: int | None = None
+    """
+    The amount on which `percent` is due, in minor units.
     """
 
 
@@ -6645,6 +7258,60 @@ class InvitationCreate(Model):
     """
 
 
+class JournalEntry(Model):
+    """
+    An entry of the journal. Its postings add up to zero.
+    """
+
+    currency: str
+    """
+    The currency of its amounts (ISO 4217).
+    """
+    date: date_aliased
+    """
+    The business day.
+    """
+    id: str
+    """
+    It is the same in each response and file.
+    """
+    kind: str
+    """
+    The reason for it. The guide Books explains each.
+    """
+    postings: list[JournalPosting]
+    """
+    The debits, and then the credits.
+    """
+    preview: bool | None = None
+    """
+    Present and true if its day is still open. It can then change or vanish.
+    """
+    reservation_id: str | None = None
+    """
+    The reservation that it comes from.
+    """
+
+
+class JournalEntryPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[JournalEntry]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
 class NamedCancellationRule(Model):
     """
     A cancellation policy that rate plans choose by its name.
@@ -6690,6 +7357,8 @@ class NightAuditTask(Model):
             "cancelled_at_portal",
             "owed_to_guest",
             "overdue_deposit",
+            "dispute",
+            "outdated_invoice",
         ]
         | str
     )
@@ -6932,7 +7601,7 @@ class OriginalRecord(Model):
     A record of a property, in the form that an import takes over.
     """
 
-    kind: Literal["company", "guest", "block", "reservation", "account_entry"] | str
+    kind: Literal["books", "company", "guest", "block", "reservation", "account_entry", "cash_entry"] | str
     """
     The kind of a record in an export. A `reservation` can be an open option.
     """
@@ -7361,6 +8030,8 @@ class RecordCharge(Model):
 class Refund(Model):
     """
     A refund.
+
+    - `settled_with`: The `method` with which it was settled.
     """
 
     amount: Money
@@ -7378,7 +8049,7 @@ class Refund(Model):
     """
     reason: str
     """
-    `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, or the text entered by staff.
+    `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, `at_bank` for one made in the bank's dashboard, or the text entered by staff.
     """
     retry_id: str | None = None
     """
@@ -7391,6 +8062,10 @@ class Refund(Model):
     settled_otherwise: str | None = None
     """
     How staff paid the guest, because the bank could not.
+    """
+    settled_with: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    """
+    How a payment is made: by `card` through the bank, or to the hotel directly.
     """
     status: Literal["pending", "succeeded", "failed"] | str
     """
@@ -7479,44 +8154,73 @@ class Replica(Model):
 
 class ReportPeriod(Model):
     """
-    The sums of a period. Revenue is without taxes.
+    The sums of a period. Revenue is without taxes, and after discounts.
 
-    - `open_balance`: The amount that is still due for stays that ended in the period.
-    - `other_revenue`: Extras, incidentals and fees, less discounts.
-    - `room_revenue`: The price of these rooms.
-    - `untaxed_revenue`: The revenue that has no tax.
+    - `adr`: The average daily rate: `room_revenue` for each room sold, without `unpriced_rooms`.
+    - `fee_revenue`: Fees, such as for cancellations and no-shows.
+    - `meal_revenue`: The meals in the price of nights.
+    - `other_revenue`: Extras and incidentals.
+    - `revpar`: `room_revenue` for each available room.
+    - `room_revenue`: Nights without their meals, and day use.
+    - `total_revenue`: Rooms, meals, other revenue, fees and service charges.
+    - `untaxed_revenue`: The revenue that is not subject to VAT.
     """
 
+    adr: Balance
     countries: list[ReportCountry]
     """
     By country of residence, the most nights first.
     """
-    open_balance: Balance
+    fee_revenue: Balance
+    guest_nights: int
+    """
+    One for each person and night.
+    """
+    meal_revenue: Balance
+    occupancy_percent: float
+    """
+    `rooms_sold` in percent of `rooms_available`.
+    """
     other_revenue: Balance
     payments: list[ReportPayments]
     """
     By method.
     """
+    revpar: Balance
     room_revenue: Balance
+    room_types: list[ReportRoomType]
+    """
+    By room type, the highest revenue first.
+    """
     rooms_available: int
     """
     The inventory, without rooms that are out of order.
     """
+    rooms_closed: int
+    """
+    The rooms that are out of order.
+    """
     rooms_sold: int
     """
-    Without holds, cancellations and no-shows.
+    Without holds, cancellations, no-shows and day use.
     """
+    service_charges: Balance
     sources: list[ReportSource]
     """
     By source, the highest revenue first.
     """
     taxes: list[ReportTax]
     """
-    By tax and rate.
+    By kind and rate, without tourist taxes.
     """
-    tourist_taxes: list[ReportTax]
+    total_revenue: Balance
+    tourist_taxes: list[ReportTouristTax]
     """
     The tourist taxes of the nights.
+    """
+    unpriced_rooms: int
+    """
+    The rooms sold whose price is unknown or 0.
     """
     untaxed_revenue: Balance
 
@@ -7694,7 +8398,8 @@ class ReservationUpdate(Model):
     Changes to a reservation. Absent fields are unchanged.
 
     - `guest`: Changes to the guest's details.
-    - `invoice_address`: Who receives the invoice; null removes it. It cannot be changed once a payment has started, because receipts are never changed.
+    - `invoice_address`: Who receives the invoice; null removes it. Once a payment has started it can only be added: alone, that is possible
+    after the stay too, and a simplified invoice is then replaced when the day closes.
     """
 
     arrival_time: str | None = None
@@ -8215,6 +8920,37 @@ class TapeChart(Model):
     """
 
 
+class Tax(Model):
+    """
+    A tax or fee.
+    """
+
+    amount: int
+    """
+    The amount, in minor units of the currency.
+    """
+    included: bool
+    """
+    Whether the amounts of the nights include this tax.
+    """
+    kind: Literal["vat", "sales", "service_charge", "tourist"] | str
+    """
+    The kind of a tax.
+    """
+    name: str
+    """
+    The name, as shown to guests.
+    """
+    percent: float | None = None
+    """
+    The rate. Absent for a tax with an amount for each person.
+    """
+    taxable_amount: int | None = None
+    """
+    The amount on which `percent` is due, in minor units: the net price for an included tax.
+    """
+
+
 class TouristTax(Model):
     """
     A tax with an amount for each person and night.
@@ -8233,6 +8969,11 @@ class TouristTax(Model):
     exempt_below_age: int | None = None
     """
     Children below this age are exempt.
+    """
+    id: str | None = None
+    """
+    Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a new name.
+    Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
     """
     max_nights: int | None = None
     """
@@ -8644,9 +9385,17 @@ class EventObject(Model):
     """
     The last day on which a block keeps its rooms.
     """
+    date: date_aliased | None = None
+    """
+    The date of a `business_day`.
+    """
     due_on: date_aliased | None = None
     """
     The date by which an invoice is to be paid.
+    """
+    entry_count: int | None = None
+    """
+    The number of its entries in the journal.
     """
     entry_number: int | None = None
     """
@@ -8664,6 +9413,10 @@ class EventObject(Model):
     """
     The number of guests of a reservation.
     """
+    hash: str | None = None
+    """
+    SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+    """
     hold_expires_at: datetime | None = None
     """
     When the hold of a reservation ends; only while held.
@@ -8674,7 +9427,7 @@ class EventObject(Model):
     """
     id: str | None = None
     """
-    The id of the resource; absent for `folio`, `company_payment`, `availability`, `rates` and `feed`.
+    The id of the resource; absent for `folio`, `company_payment`, `business_day`, `availability`, `rates` and `feed`.
     """
     invoice_id: str | None = None
     """
@@ -8719,7 +9472,7 @@ class EventObject(Model):
     object: str
     """
     The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`, `availability`, `rates`, `hotel`, `user`,
-    `company`, `company_payment`, `webhook_endpoint` or `feed`.
+    `company`, `company_payment`, `business_day`, `webhook_endpoint` or `feed`.
     """
     open: Money | None = None
     outages: list[EventOutage] | None = None
@@ -8920,12 +9673,107 @@ class ExportedRooms(Model):
     """
 
 
+class Extra(Model):
+    """
+    A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
+
+    - `per`: The unit.
+    - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+    """
+
+    amount: int
+    """
+    The price of one, in minor units.
+    """
+    compulsory: bool
+    """
+    Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
+    be chosen or removed.
+    """
+    id: str
+    """
+    Its id. It changes with the name.
+    """
+    max_quantity: int | None = None
+    """
+    The most items or persons in one reservation. Absent: 9 items, or all guests.
+    """
+    name: str
+    """
+    The name that guests see; unique within the property.
+    """
+    per: Literal["stay", "night", "person", "person_night"] | str
+    """
+    The unit that the price of an extra is for.
+    """
+    room_type_names: list[str] | None = None
+    """
+    The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+    """
+    tax: ExtraTax | None = None
+
+
+class ExtraCreate(Model):
+    """
+    A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
+
+    - `per`: The unit.
+    - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+    """
+
+    amount: int
+    """
+    The price of one, in minor units.
+    """
+    compulsory: bool = False
+    """
+    Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
+    be chosen or removed.
+    """
+    max_quantity: int | None = None
+    """
+    The most items or persons in one reservation. Absent: 9 items, or all guests.
+    """
+    name: str
+    """
+    The name that guests see; unique within the property.
+    """
+    per: Literal["stay", "night", "person", "person_night"] | str
+    """
+    The unit that the price of an extra is for.
+    """
+    room_type_names: list[str] | None = None
+    """
+    The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+    """
+    tax: ExtraTax | None = None
+
+
+class ExtraPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Extra]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
 class FolioLine(Model):
     """
     A line of a folio.
 
     - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
-    former system has collected `paid_elsewhere`.
+    former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
     - `payer`: Who pays the charge, or for whom the payment or refund is.
     """
 
@@ -8950,7 +9798,18 @@ class FolioLine(Model):
     The valid invoice that it is on.
     """
     kind: (
-        Literal["room_night", "extra", "tax", "fee", "discount", "payment", "refund", "incidental", "paid_elsewhere"]
+        Literal[
+            "room_night",
+            "extra",
+            "tax",
+            "fee",
+            "discount",
+            "payment",
+            "refund",
+            "incidental",
+            "paid_elsewhere",
+            "chargeback",
+        ]
         | str
     )
     """
@@ -8975,15 +9834,27 @@ class FolioLine(Model):
     payer: Payer
     payment_id: str | None = None
     """
-    The payment, of a payment or a refund.
+    The payment, of a payment, a refund or a chargeback.
     """
     posted_at: datetime
     """
     When it was posted.
     """
+    reason: str | None = None
+    """
+    Of a waiver of tourist tax: why the guests are exempt. Only for staff, and not in the list of a property's lines.
+    """
+    reduces: list[FolioReduction] | None = None
+    """
+    Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
+    """
     reference: str | None = None
     """
     The reference with which it was posted.
+    """
+    replaces: int | None = None
+    """
+    Of the reversal and the new line by which a discount has followed a change of its charges: the number of its first line.
     """
     reservation_id: str | None = None
     """
@@ -9005,7 +9876,8 @@ class FolioLine(Model):
 
 class FolioLineCreate(Model):
     """
-    A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a `discount`.
+    A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a `discount`; or a waiver of
+    tourist tax with `exempt_persons` and `reason`.
 
     - `payer`: By default that of the folio's `routing`. Naming one needs `billing:write`.
     """
@@ -9023,8 +9895,13 @@ class FolioLineCreate(Model):
     """
     discount: int | None = None
     """
-    An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance becomes
-    negative until staff refunds it.
+    An amount to take off the stay, in minor units. It is spread over the nights with their taxes and percentage tourist taxes, and
+    over other charges only if these do not suffice. If it was paid, the balance becomes negative until staff refunds it.
+    """
+    exempt_persons: int | None = None
+    """
+    So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the stay has now: post it
+    again after an extension. Each payer of the taxes gets a `discount` line, and the response is the first.
     """
     extra_id: str | None = None
     """
@@ -9032,13 +9909,17 @@ class FolioLineCreate(Model):
     """
     lines: list[int] | None = None
     """
-    With `discount`: the numbers of nights and extras of one payer. It is then at most their sum, lowers only their taxes, and goes
-    to their payer.
+    With `discount`: the numbers of standing charges of one payer. It is then at most their rest, lowers only these lines, goes
+    to their payer, and lapses only with them.
     """
     payer: Payer | None = None
     quantity: int | None = None
     """
     How many of the extra; 1 by default.
+    """
+    reason: str | None = None
+    """
+    With `exempt_persons`: why they are exempt. Only staff reads it, and it is erased with the guest.
     """
     reference: str | None = None
     """
@@ -9051,7 +9932,8 @@ class FolioLineCreate(Model):
     """
     tax_percent: float | None = None
     """
-    The rate of the tax in `amount`; 0 for none.
+    The rate of the tax in `amount`; 0 for none. It is the property's VAT or sales tax with this rate. Any other rate is a VAT, or
+    a sales tax if the property has sales taxes and no VAT.
     """
 
 
@@ -9248,7 +10130,7 @@ class Hotel(Model):
     """
     taxes: list[TaxRule]
     """
-    The mandatory taxes and fees.
+    The mandatory taxes and fees on nights.
     """
     time_zone: str
     """
@@ -9272,19 +10154,19 @@ class Invoice(Model):
     """
     An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
 
-    - `buyer`: Absent once its retention period is over.
+    - `buyer`: Absent if it is `simplified`, and once its retention period is over.
     - `kind`: A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
     - `open`: The part that is still to be paid.
     - `paid`: The part that was paid when it was issued.
     - `payer`: The payer of its charges.
-    - `rounding`: The difference between `total` and the net amounts with their VAT.
+    - `rounding`: The part of `total` that is too small to be charged, such as 5 fils. Otherwise the net amounts and the VAT add up to `total`.
     - `total`: The sum of its charges on the folio.
     """
 
     buyer: Buyer | None = None
-    by: str
+    by: str | None = None
     """
-    The user or client that issued it.
+    The user or client that issued it; absent if it was issued automatically.
     """
     cancels_id: str | None = None
     """
@@ -9305,6 +10187,10 @@ class Invoice(Model):
     folio_lines: list[int]
     """
     The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
+    """
+    has_xml: bool
+    """
+    Whether it is available as XML: it is not `simplified`, and the property had a `vat_id`.
     """
     hash: str
     """
@@ -9332,11 +10218,16 @@ class Invoice(Model):
     """
     number: str
     """
-    Consecutive for each property, with its prefix. After a restore, a new series begins.
+    Consecutive for each property, with its prefix. After a restore, a new series begins. Tests have a series of their own, which
+    begins with `TEST-`.
     """
     open: Money
     paid: Money
     payer: Payer
+    payments: list[InvoicePayment]
+    """
+    The payments that make up `paid`, by date.
+    """
     previous_hash: str
     """
     The `hash` of the property's previous document; zeros for the first.
@@ -9346,6 +10237,10 @@ class Invoice(Model):
     The reservation; absent on the invoice of a company.
     """
     rounding: Balance
+    simplified: bool
+    """
+    Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
+    """
     total: Money
     updated_at: datetime
     """
@@ -9570,7 +10465,7 @@ class Payment(Model):
     """
 
     amount: Money | None = None
-    attention: list[Literal["refund_failed", "bank_mismatch"] | str]
+    attention: list[Literal["refund_failed", "bank_mismatch", "disputed"] | str]
     """
     Why staff has to act; empty if nothing is to be done.
     """
@@ -9584,7 +10479,11 @@ class Payment(Model):
     """
     credit_notes: list[CreditNote]
     """
-    The credit notes of the refunds, in the order of their numbers.
+    The receipts of the refunds, in the order of their numbers.
+    """
+    disputes: list[Dispute]
+    """
+    The chargebacks and inquiries of the cardholder, the oldest first.
     """
     failure: PaymentFailure | None = None
     hotel_id: str | None = None
@@ -9626,6 +10525,10 @@ class Payment(Model):
     status: Literal["processing", "requires_action", "succeeded", "failed", "partially_refunded", "refunded"] | str
     """
     The status of a payment.
+    """
+    stripe_account_id: str | None = None
+    """
+    The hotel's own Stripe account that has it, `acct_…`. Absent for the server's account, and for payments at the hotel.
     """
     succeeded_at: datetime | None = None
     """
@@ -9794,7 +10697,7 @@ class PropertyRatePlan(Model):
     """
     meal_amount: int | None = None
     """
-    The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
     """
     meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
     """
@@ -9879,7 +10782,7 @@ class PropertyRatePlanCreate(Model):
     """
     meal_amount: int | None = None
     """
-    The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
     """
     meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
     """
@@ -9983,7 +10886,7 @@ class PropertyRatePlanUpdate(Model):
     """
     meal_amount: int | None = None
     """
-    The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
     """
     meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
     """
@@ -10241,10 +11144,13 @@ class PropertyUpdate(Model):
     """
     Changes. Absent members are unchanged.
 
+    - `accounting`: The numbers of the journal's accounts, and the details for DATEV.
+    - `cash_payments`: Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
     - `guest_register`: The settings of the guest register.
     - `invoicing`: The settings for invoices. Issued invoices do not change with them.
     """
 
+    accounting: AccountingOrNull | None = None
     active: bool | None = None
     """
     Whether the hotel can be booked.
@@ -10264,6 +11170,10 @@ class PropertyUpdate(Model):
     card_incidentals_max: int | None = None
     """
     The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
+    """
+    cash_payments: Literal["on", "off"] | str | None = None
+    """
+    Whether a property records payments in cash: `on` or `off`.
     """
     check_in_time: str | None = None
     """
@@ -10353,7 +11263,8 @@ class PropertyUpdate(Model):
     """
     taxes: list[TaxRule] | None = None
     """
-    Mandatory taxes and fees.
+    The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
+    is added if the list lacks it.
     """
     time_zone: str | None = None
     """
@@ -10374,7 +11285,12 @@ class PropertyUpdate(Model):
     """
     vat_id: str | None = None
     """
-    The VAT id, or another tax number, for receipts.
+    The VAT id, or another tax number, for invoices and receipts.
+    """
+    vat_on_fees: bool | None = None
+    """
+    Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
+    amount is the same without it. It applies to the fees that are posted from then on.
     """
 
 
@@ -10909,10 +11825,13 @@ class Property(Model):
     """
     A property.
 
+    - `accounting`: The numbers of the journal's accounts, and the details for DATEV.
+    - `cash_payments`: Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
     - `guest_register`: The settings of the guest register.
     - `invoicing`: The settings for invoices. Issued invoices do not change with them.
     """
 
+    accounting: Accounting
     active: bool
     """
     Whether the hotel can be booked.
@@ -10932,6 +11851,10 @@ class Property(Model):
     card_incidentals_max: int | None = None
     """
     The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
+    """
+    cash_payments: Literal["on", "off"] | str
+    """
+    Whether a property records payments in cash: `on` or `off`.
     """
     check_in_time: str
     """
@@ -11041,7 +11964,8 @@ class Property(Model):
     """
     taxes: list[TaxRule]
     """
-    Mandatory taxes and fees.
+    The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
+    is added if the list lacks it.
     """
     time_zone: str
     """
@@ -11066,7 +11990,12 @@ class Property(Model):
     """
     vat_id: str | None = None
     """
-    The VAT id, or another tax number, for receipts.
+    The VAT id, or another tax number, for invoices and receipts.
+    """
+    vat_on_fees: bool
+    """
+    Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
+    amount is the same without it. It applies to the fees that are posted from then on.
     """
     warnings: list[PropertyWarning] | None = None
     """
@@ -11078,6 +12007,8 @@ class PropertyCreate(Model):
     """
     A property, with the members of an import line.
 
+    - `accounting`: The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored value.
+    - `cash_payments`: Whether staff can record payments in cash. Turn it off where the law requires a certified cash register. An import that lacks it keeps the stored value.
     - `guest_register`: The settings of the guest register. An import that lacks it keeps the stored value.
     - `invoicing`: The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored value.
     """
@@ -11085,6 +12016,7 @@ class PropertyCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
+    accounting: Accounting | None = None
     active: bool = True
     """
     Whether the hotel can be booked.
@@ -11104,6 +12036,10 @@ class PropertyCreate(Model):
     card_incidentals_max: int | None = None
     """
     The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights. An import that lacks it keeps the stored value.
+    """
+    cash_payments: Literal["on", "off"] | str | None = None
+    """
+    Whether a property records payments in cash: `on` or `off`.
     """
     check_in_time: str | None = None
     """
@@ -11209,7 +12145,8 @@ class PropertyCreate(Model):
     """
     taxes: list[TaxRule] = Field([], validate_default=True)
     """
-    Mandatory taxes and fees.
+    The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
+    is added if the list lacks it.
     """
     time_zone: str
     """
@@ -11230,7 +12167,12 @@ class PropertyCreate(Model):
     """
     vat_id: str | None = None
     """
-    The VAT id, or another tax number, for receipts. An import that lacks it keeps the stored value.
+    The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
+    """
+    vat_on_fees: bool | None = None
+    """
+    Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
+    amount is the same without it. It applies to the fees that are posted from then on. An import that lacks it keeps the stored value.
     """
 
 

@@ -74,6 +74,7 @@ export type ProblemCode =
   | "overstayed"
   | "own-client"
   | "own-role"
+  | "payment-disputed"
   | "payment-open"
   | "payment-required"
   | "placement-rule"
@@ -799,7 +800,7 @@ export class InvoicesResource extends Resource {
   /**
    * Get an invoice as XML.
    *
-   * EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
+   * EN 16931, in the syntax UN/CEFACT Cross Industry Invoice. It is not found unless the invoice `has_xml`.
    *
    * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
    */
@@ -852,11 +853,11 @@ export class PaymentSettingsResource extends Resource {
   /**
    * Get the settings for a card form.
    *
-   * It needs no token, because the server's own pages show the same key to every visitor. The operator can change the key, so read
-   * it when you show the form.
+   * It needs no token, because the server's own pages show the same key to every visitor. The operator or the hotel can change the key,
+   * so read it when you show the form.
    */
-  get(options?: CallOptions): Promise<types.PaymentSettings> {
-    return this.transport.json({ method: "GET", path: path`/v1/payment-settings` }, options);
+  get(query?: types.GetPaymentSettingsQuery, options?: CallOptions): Promise<types.PaymentSettings> {
+    return this.transport.json({ method: "GET", path: path`/v1/payment-settings`, query }, options);
   }
 }
 
@@ -923,10 +924,10 @@ export class PaymentsResource extends Resource {
   }
 
   /**
-   * List the credit notes of a payment.
+   * List the refund receipts of a payment.
    *
-   * A refund that succeeds gets a credit note with a number of its own; the receipt is never changed. If the bank returns the
-   * money of a refund later, another credit note `reverses` the first one.
+   * A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank returns the
+   * money of a refund later, another refund receipt `reverses` the first one.
    *
    * Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
    */
@@ -935,7 +936,7 @@ export class PaymentsResource extends Resource {
   }
 
   /**
-   * Get a credit note as PDF.
+   * Get a refund receipt as PDF.
    *
    * The document that the guest got with the mail about the refund.
    *
@@ -946,9 +947,22 @@ export class PaymentsResource extends Resource {
   }
 
   /**
+   * Decide an imported dispute.
+   *
+   * For staff of the hotel and administrators. The bank does not report to this server about a payment that was imported, so
+   * record its decision here. It is for the most urgent open dispute, or else for the latest: one that was lost can still be
+   * won. The books, the folio and the refunds that have waited then follow as after a report of the bank.
+   *
+   * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+   */
+  decideDispute(paymentId: string, body: types.DisputeDecision, options?: CallOptions & KeyOption & MatchOption): Promise<types.Payment> {
+    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/decide-dispute`, body, takesKey: true }, options);
+  }
+
+  /**
    * Get the receipt as PDF.
    *
-   * A payment has a receipt once it has succeeded. Refunds do not change it: they get credit notes.
+   * A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts state no tax: invoices do.
    *
    * Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
    */
@@ -960,6 +974,7 @@ export class PaymentsResource extends Resource {
    * Refund a payment.
    *
    * For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a `correction`.
+   * With `lines` it reduces these charges, and nothing is refunded if one is not a standing charge or the amount exceeds them.
    * Cancellations and changes are refunded automatically.
    *
    * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
@@ -1174,6 +1189,30 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * Get the state of the books.
+   *
+   * The open day, and the closed days of a period of at most 732 days with their hashes. `auberge check` verifies these.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  getBooks(hotelId: string, query?: types.GetBooksQuery, options?: CallOptions): Promise<types.Books> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/books`, query }, options);
+  }
+
+  /**
+   * Get the books of a period as an archive.
+   *
+   * A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the trial balance, and
+   * the invoices and credit notes that were issued in the period, at most 20,000. It is sent while it is written; after a failure,
+   * the connection ends early.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  getBooksArchive(hotelId: string, query: types.GetBooksArchiveQuery, options?: CallOptions): Promise<Uint8Array> {
+    return this.transport.bytes({ method: "GET", path: path`/v1/properties/${hotelId}/books.zip`, query }, options);
+  }
+
+  /**
    * Get the calendar of all room types.
    *
    * Rates, availability and restrictions for at most 732 nights. There is one page.
@@ -1217,6 +1256,63 @@ export class PropertiesResource extends Resource {
    */
   undoCalendarChange(hotelId: string, changeNumber: number, options?: CallOptions): Promise<void> {
     return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/calendar-changes/${changeNumber}` }, options);
+  }
+
+  /**
+   * Get a day of the cash book.
+   *
+   * The cash in the drawer, the takings by method, and the cash that each person has handled.
+   *
+   * Scope: `billing:write` or `books:read` or `hotel:manage`.
+   */
+  getCashDay(hotelId: string, query?: types.GetCashDayQuery, options?: CallOptions): Promise<types.CashDay> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/cash-book`, query }, options);
+  }
+
+  /**
+   * List the entries of the cash book.
+   *
+   * Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
+   *
+   * Scope: `billing:write` or `books:read` or `hotel:manage`.
+   */
+  listCashEntries(hotelId: string, query?: types.ListCashEntriesQuery, options?: CallOptions): Pages<types.CashEntryPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/cash-book/entries`, query }, options);
+  }
+
+  /**
+   * Add an entry to the cash book.
+   *
+   * It counts on the present business day, and goes into the journal without its reason. A `count` enters its difference, so that the
+   * balance is the cash that was counted. 422 if more would leave the drawer than it has.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  createCashEntry(hotelId: string, body: types.CashEntryCreate, options?: CallOptions & KeyOption): Promise<types.CashEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/cash-book/entries`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get an entry of the cash book.
+   *
+   * With the number of its reversal, if it has one.
+   *
+   * Scope: `billing:write` or `books:read` or `hotel:manage`.
+   */
+  getCashEntry(hotelId: string, entryNumber: number, options?: CallOptions): Promise<types.CashEntry> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/cash-book/entries/${entryNumber}` }, options);
+  }
+
+  /**
+   * Reverse an entry of the cash book.
+   *
+   * For one that staff has made by mistake. Returns the reversal, which counts on the present business day. Repeating it changes
+   * nothing. A payment or a refund is corrected on its reservation or company.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  reverseCashEntry(hotelId: string, entryNumber: number, options?: CallOptions & KeyOption): Promise<types.CashEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/cash-book/entries/${entryNumber}/reverse`, takesKey: true }, options);
   }
 
   /**
@@ -1448,9 +1544,9 @@ export class PropertiesResource extends Resource {
   /**
    * Export records.
    *
-   * Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this order and in the form
-   * that an import takes over. A page can be short and still have a next one. The first page needs a recent sign-in, and is in the
-   * security log.
+   * The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and of the cash book, in this
+   * order and in the form that an import takes over. A page can be short and still have a next one. The first page needs a recent
+   * sign-in, and is in the security log.
    *
    * Scope: `exports:read` or `hotel:manage`.
    */
@@ -1463,6 +1559,8 @@ export class PropertiesResource extends Resource {
    *
    * For managers of the same property on another server, after its rooms. The entries of accounts come after the invoices. Records
    * keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
+   *
+   * A property that has postings refuses the records of the kind `books`. Without them, the past of each record is an opening entry.
    *
    * Scope: `imports:write` or `hotel:manage`.
    */
@@ -1743,6 +1841,29 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * List the entries of the journal.
+   *
+   * Those of the closed days of a period, by date. They never change. With `format`, the response is one file with all of them
+   * instead of a page. A DATEV batch has one fiscal year and 99,999 rows at most.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  listJournalEntries(hotelId: string, query: types.ListJournalEntriesQuery, options?: CallOptions): Pages<types.JournalEntryPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/journal`, query }, options);
+  }
+
+  /**
+   * List the balances of a ledger.
+   *
+   * A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  listLedgerBalances(hotelId: string, ledger: string, query?: types.ListLedgerBalancesQuery, options?: CallOptions): Pages<types.LedgerBalancePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/ledgers/${ledger}`, query }, options);
+  }
+
+  /**
    * Get the night audit.
    *
    * A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left: guests who have neither
@@ -1915,7 +2036,8 @@ export class PropertiesResource extends Resource {
   /**
    * Get occupancy and revenue by day.
    *
-   * At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
+   * At most 732 days, past or future, on one page. With `Accept: text/csv` it is a table whose amounts have decimals. Its headings
+   * are names such as `rooms_sold`, unless `Accept-Language` names a language.
    *
    * Scope: `reports:read` or `books:read` or `hotel:manage`.
    */
@@ -1937,8 +2059,9 @@ export class PropertiesResource extends Resource {
   /**
    * Get the sums of a period.
    *
-   * Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A night counts on its
-   * date. Any other line of a folio counts on the business date of its posting, or on the check-out date if it was posted later.
+   * Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against last year. A night
+   * counts on its date. Any other line of a folio, and any correction of a closed day, counts on the business date of its posting.
+   * With `Accept: text/csv` it is the one table that `table` names.
    *
    * Scope: `reports:read` or `books:read` or `hotel:manage`.
    */
@@ -2286,6 +2409,41 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * Remove a hotel's Stripe account.
+   *
+   * New card payments go to the server's account again. The keys are kept for the refunds and saved cards of earlier payments.
+   *
+   * Scope: `bank_details:write`.
+   */
+  removeStripeAccount(hotelId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/stripe-account` }, options);
+  }
+
+  /**
+   * Get a hotel's Stripe account.
+   *
+   * With the address of its webhook and the state of its reconciliation. Secrets are never returned.
+   *
+   * Scope: `bank_details:write`.
+   */
+  getStripeAccount(hotelId: string, options?: CallOptions): Promise<types.StripeAccounts> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/stripe-account` }, options);
+  }
+
+  /**
+   * Set a hotel's Stripe account.
+   *
+   * New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe, and must be of
+   * the server's mode. New keys of the same account replace the old ones. Then add an endpoint at Stripe with the `webhook_url` of
+   * the response, and send its `webhook_secret` alone.
+   *
+   * Scope: `bank_details:write`.
+   */
+  setStripeAccount(hotelId: string, body: types.StripeAccountUpdate, options?: CallOptions): Promise<types.StripeAccounts> {
+    return this.transport.json({ method: "PUT", path: path`/v1/properties/${hotelId}/stripe-account`, body }, options);
+  }
+
+  /**
    * Get the tape chart.
    *
    * The confirmed stays of at most 62 nights, in their rooms, and those of open options.
@@ -2294,6 +2452,17 @@ export class PropertiesResource extends Resource {
    */
   getTapeChart(hotelId: string, query: types.GetTapeChartQuery, options?: CallOptions): Promise<types.TapeChart> {
     return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/tape-chart`, query }, options);
+  }
+
+  /**
+   * Get the trial balance.
+   *
+   * The balances since the first day of the books. Those of `deposits` are the prepayments by their rate of VAT.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  getTrialBalance(hotelId: string, query?: types.GetTrialBalanceQuery, options?: CallOptions): Promise<types.TrialBalance> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/trial-balance`, query }, options);
   }
 }
 
@@ -2562,7 +2731,7 @@ export class ReservationsResource extends Resource {
    *
    * A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
    * `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can one that is `confirmed` or
-   * `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`. A `reference` that you have used with other
+   * `checked_out`. Any other gets 409 `wrong-status`. A discount or a waiver needs `refunds:write`. A `reference` that you have used with other
    * content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
    *
    * Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
@@ -2587,7 +2756,8 @@ export class ReservationsResource extends Resource {
   /**
    * Move charges to another payer.
    *
-   * Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. A payer who has paid
+   * Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. Discounts go with
+   * their charges. A payer who has paid
    * for the charges is then owed that money: it is refunded only when staff refunds the payment. 409 `not-payable` while a payment
    * is open. Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
    *
@@ -2635,7 +2805,8 @@ export class ReservationsResource extends Resource {
    * Issue an invoice.
    *
    * It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
-   * card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
+   * card; record its `bank_transfer` with `POST /v1/payments`. It replaces the `simplified` invoices of these charges, which get
+   * credit notes, and is mailed to its payer. Without a `vat_id` of the property it is a plain bill.
    *
    * Scope: `billing:write` or `hotel:manage`.
    */

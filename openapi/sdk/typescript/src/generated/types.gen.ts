@@ -5,6 +5,88 @@ export type ClientOptions = {
 };
 
 /**
+ * The number of an account of the journal.
+ */
+export type AccountNumber = {
+    /**
+     * Its name in the journal, such as `revenue:rooms`.
+     */
+    account: string;
+    /**
+     * Whether DATEV would add VAT to its postings (Automatikkonto). The usual ones of the chart are known without this.
+     */
+    automatic?: boolean;
+    /**
+     * DATEV takes only digits.
+     */
+    number: string;
+    /**
+     * Only for the postings with this rate. Absent: for those whose rate has no number of its own.
+     */
+    tax_percent?: number;
+};
+
+/**
+ * The settings of the files for the accountant. They change no entry.
+ *
+ * - `chart`: The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in CSV files and DATEV
+ * batches, which then use SKR 03.
+ */
+export type Accounting = {
+    /**
+     * The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
+     */
+    account_digits?: number;
+    /**
+     * The property's own numbers.
+     */
+    account_numbers?: Array<AccountNumber>;
+    chart?: ChartOfAccounts;
+    /**
+     * The number of the property at the tax adviser (Mandantennummer).
+     */
+    client_number?: number;
+    /**
+     * The number of the tax adviser at DATEV (Beraternummer).
+     */
+    consultant_number?: number;
+    /**
+     * The month with which the fiscal year begins; 1 is January.
+     */
+    fiscal_year_month?: number;
+};
+
+/**
+ * The settings of the files for the accountant. They change no entry.
+ *
+ * - `chart`: The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in CSV files and DATEV
+ * batches, which then use SKR 03.
+ */
+export type AccountingOrNull = {
+    /**
+     * The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
+     */
+    account_digits?: number;
+    /**
+     * The property's own numbers.
+     */
+    account_numbers?: Array<AccountNumber>;
+    chart?: ChartOfAccounts;
+    /**
+     * The number of the property at the tax adviser (Mandantennummer).
+     */
+    client_number?: number;
+    /**
+     * The number of the tax adviser at DATEV (Beraternummer).
+     */
+    consultant_number?: number;
+    /**
+     * The month with which the fiscal year begins; 1 is January.
+     */
+    fiscal_year_month?: number;
+} | null;
+
+/**
  * An entry of the audit log.
  */
 export type AuditRecord = {
@@ -470,6 +552,32 @@ export type BookedExtra = {
 export type BookingDateType = 'arrival' | 'stay' | 'booking';
 
 /**
+ * The state of a property's books.
+ */
+export type Books = {
+    /**
+     * Those of the requested period, by date.
+     */
+    closed_days: Array<ClosedDay>;
+    /**
+     * The currency of all their amounts (ISO 4217).
+     */
+    currency: string;
+    /**
+     * The day on which they begin.
+     */
+    first_day: string;
+    /**
+     * The first day that is not closed.
+     */
+    open_day: string;
+    /**
+     * Whether the server's bank is one for tests. Going live then starts new books.
+     */
+    test: boolean;
+};
+
+/**
  * The company or person that an invoice is addressed to.
  */
 export type Buyer = {
@@ -845,6 +953,171 @@ export type CancellationTerms = {
 export type CancelledBy = 'guest' | 'hotel' | 'partner' | (string & {});
 
 /**
+ * The sums of a business day.
+ *
+ * - `closing_balance`: The cash in the drawer after the day's last entry so far.
+ * - `opening_balance`: The cash in the drawer before the day's first entry.
+ */
+export type CashDay = {
+    /**
+     * The cash that each person has handled. A reversal counts for the person whose entry it reverses.
+     */
+    cashiers: Array<CashDayPerson>;
+    closing_balance: Balance;
+    /**
+     * The business date.
+     */
+    date: string;
+    opening_balance: Balance;
+    /**
+     * The payments and refunds by each method that has any.
+     */
+    takings: Array<CashDayMethod>;
+};
+
+/**
+ * The takings of a day by one method.
+ */
+export type CashDayMethod = {
+    /**
+     * The method, as in reports.
+     */
+    paid_by: string;
+    /**
+     * The payments, in minor units.
+     */
+    received_amount: number;
+    /**
+     * The refunds, in minor units.
+     */
+    refunded_amount: number;
+};
+
+/**
+ * The cash that one person has handled on a day.
+ */
+export type CashDayPerson = {
+    /**
+     * The user or client, if that is known.
+     */
+    by?: string;
+    /**
+     * The differences of counts, in minor units; negative if cash was short.
+     */
+    difference_amount: number;
+    /**
+     * The payouts, in minor units.
+     */
+    payout_amount: number;
+    /**
+     * The payments, in minor units.
+     */
+    received_amount: number;
+    /**
+     * The refunds, in minor units.
+     */
+    refunded_amount: number;
+};
+
+/**
+ * An entry of the cash book.
+ *
+ * - `balance`: The cash in the drawer after it. For a `count` it is the cash that was counted.
+ */
+export type CashEntry = {
+    /**
+     * In minor units; negative if cash has left the drawer. For a `count` it is the difference.
+     */
+    amount: number;
+    /**
+     * When it was made.
+     */
+    at: string;
+    balance: Balance;
+    /**
+     * The user or client that has handled the cash, if that is known.
+     */
+    by?: string;
+    /**
+     * The company of a payment or a refund.
+     */
+    company_id?: string;
+    /**
+     * The business date.
+     */
+    date: string;
+    /**
+     * For a `count`: the cash that the drawer should have had, in minor units.
+     */
+    expected_amount?: number;
+    kind: CashEntryKind;
+    /**
+     * From 1, without gaps.
+     */
+    number: number;
+    /**
+     * The text that staff has given.
+     */
+    reason?: string;
+    /**
+     * The reservation of a payment or a refund.
+     */
+    reservation_id?: string;
+    /**
+     * The `number` of its reversal.
+     */
+    reversed_by?: number;
+    /**
+     * The `number` of the entry that it reverses.
+     */
+    reverses?: number;
+};
+
+/**
+ * An entry that staff makes.
+ *
+ * - `amount`: In the currency of the property. For a `count`, all cash in the drawer.
+ * - `kind`: `cash_in`, `cash_out`, `payout` or `count`.
+ */
+export type CashEntryCreate = {
+    amount: Money;
+    kind: CashEntryKind;
+    /**
+     * Required for a `payout`. An erasure keeps it, so it must not name a guest.
+     */
+    reason?: string;
+};
+
+/**
+ * The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, and a
+ * `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a company.
+ */
+export type CashEntryKind = 'cash_in' | 'cash_out' | 'payout' | 'count' | 'reversal' | 'payment' | 'refund' | (string & {});
+
+/**
+ * One page of a list.
+ */
+export type CashEntryPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<CashEntry>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * Whether a property records payments in cash: `on` or `off`.
+ */
+export type CashPayments = 'on' | 'off' | (string & {});
+
+/**
  * A reservation as a portal has it.
  *
  * - `commission`: The portal's commission, for reports.
@@ -906,6 +1179,11 @@ export type ChannelStay = {
     room_type_id: string;
     total: Money;
 };
+
+/**
+ * A standard chart of accounts of DATEV.
+ */
+export type ChartOfAccounts = 'skr03' | 'skr04' | (string & {});
 
 /**
  * The cheapest offer of a hotel.
@@ -1097,6 +1375,24 @@ export type CityMatchPage = {
      * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
      */
     unreachable?: Array<string>;
+};
+
+/**
+ * A day whose entries never change.
+ */
+export type ClosedDay = {
+    /**
+     * The business day.
+     */
+    date: string;
+    /**
+     * The number of its entries.
+     */
+    entry_count: number;
+    /**
+     * SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+     */
+    hash: string;
 };
 
 /**
@@ -1580,7 +1876,7 @@ export type Company = {
      */
     country: string;
     /**
-     * The address of its accounts department. Nothing is mailed to it automatically.
+     * The address of its accounts department. Its invoices and credit notes are mailed to it.
      */
     email?: string;
     /**
@@ -1671,7 +1967,7 @@ export type CompanyAllocation = {
  * The room nights of a period that a company's guests have stayed.
  *
  * - `commission`: The sum of the commission of all reservations.
- * - `room_revenue`: Their price without taxes, and before discounts on the folio.
+ * - `room_revenue`: Their price without meals and taxes, and after discounts.
  */
 export type CompanyCommission = {
     commission: Balance;
@@ -1726,7 +2022,7 @@ export type CompanyCreate = {
      */
     country: string;
     /**
-     * The address of its accounts department. Nothing is mailed to it automatically.
+     * The address of its accounts department. Its invoices and credit notes are mailed to it.
      */
     email?: string;
     kind?: CompanyKind;
@@ -1978,7 +2274,7 @@ export type CompanyUpdate = {
      */
     country?: string;
     /**
-     * The address of its accounts department. Nothing is mailed to it automatically.
+     * The address of its accounts department. Its invoices and credit notes are mailed to it.
      */
     email?: string | null;
     kind?: CompanyKind;
@@ -2056,7 +2352,7 @@ export type ContactDetails = {
 };
 
 /**
- * A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
+ * A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
  *
  * - `amount`: The amount of the refund.
  */
@@ -2075,7 +2371,7 @@ export type CreditNote = {
      */
     refund_id: string;
     /**
-     * The credit note that this one reverses, because the bank returned the money of the refund.
+     * The refund receipt that this one reverses, because the bank returned the money of the refund.
      */
     reverses?: string;
 };
@@ -2309,6 +2605,59 @@ export type DestinationPage = {
 };
 
 /**
+ * A cardholder's claim against a payment. While one that is no inquiry is open, the payment cannot be refunded.
+ *
+ * - `amount`: The disputed amount.
+ */
+export type Dispute = {
+    amount: Money;
+    /**
+     * The id by which the bank's dashboard lists it. An import replaces it by `imported_1`, …
+     */
+    bank_reference: string;
+    /**
+     * When it was opened.
+     */
+    created_at: string;
+    /**
+     * Whether the bank has taken the amount from the hotel's balance.
+     */
+    funds_withdrawn: boolean;
+    /**
+     * Whether the cardholder's bank only asks for information. An inquiry moves no money, and can become a chargeback.
+     */
+    inquiry: boolean;
+    /**
+     * The bank's code for the claim: `fraudulent`, `product_not_received`, `duplicate`, …
+     */
+    reason: string;
+    /**
+     * The deadline for evidence, while the status is `needs_response`.
+     */
+    response_due_at?: string;
+    status: DisputeStatus;
+};
+
+/**
+ * The bank's decision of a dispute of an imported payment.
+ *
+ * - `outcome`: As the bank's dashboard shows it.
+ */
+export type DisputeDecision = {
+    outcome: DisputeOutcome;
+};
+
+/**
+ * How the bank has decided a dispute.
+ */
+export type DisputeOutcome = 'won' | 'lost';
+
+/**
+ * The status of a dispute.
+ */
+export type DisputeStatus = 'needs_response' | 'under_review' | 'won' | 'lost' | 'closed' | (string & {});
+
+/**
  * A document to render.
  */
 export type DocumentCreate = {
@@ -2516,9 +2865,17 @@ export type EventObject = {
      */
     cut_off?: string;
     /**
+     * The date of a `business_day`.
+     */
+    date?: string;
+    /**
      * The date by which an invoice is to be paid.
      */
     due_on?: string;
+    /**
+     * The number of its entries in the journal.
+     */
+    entry_count?: number;
     /**
      * The number of a `company_payment` in the company's account.
      */
@@ -2536,6 +2893,10 @@ export type EventObject = {
      */
     guests?: number;
     /**
+     * SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+     */
+    hash?: string;
+    /**
      * When the hold of a reservation ends; only while held.
      */
     hold_expires_at?: string;
@@ -2544,7 +2905,7 @@ export type EventObject = {
      */
     hotel_id?: string;
     /**
-     * The id of the resource; absent for `folio`, `company_payment`, `availability`, `rates` and `feed`.
+     * The id of the resource; absent for `folio`, `company_payment`, `business_day`, `availability`, `rates` and `feed`.
      */
     id?: string;
     /**
@@ -2586,7 +2947,7 @@ export type EventObject = {
     number?: string;
     /**
      * The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`, `availability`, `rates`, `hotel`, `user`,
-     * `company`, `company_payment`, `webhook_endpoint` or `feed`.
+     * `company`, `company_payment`, `business_day`, `webhook_endpoint` or `feed`.
      */
     object: string;
     open?: Money;
@@ -3009,7 +3370,7 @@ export type ExportedStay = {
  * A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
  *
  * - `per`: The unit.
- * - `tax`: Its tax. The hotel's taxes on rooms do not apply.
+ * - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
  */
 export type Extra = {
     /**
@@ -3059,7 +3420,7 @@ export type ExtraChoice = {
  * A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
  *
  * - `per`: The unit.
- * - `tax`: Its tax. The hotel's taxes on rooms do not apply.
+ * - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
  */
 export type ExtraCreate = {
     /**
@@ -3106,39 +3467,55 @@ export type ExtraPage = {
 };
 
 /**
- * The tax on an extra.
+ * The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
+ * have it. Responses have all members.
+ *
+ * - `kind`: Its kind, which cannot be `tourist`. Absent: `vat`.
  */
 export type ExtraTax = {
     /**
+     * The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+     */
+    id?: string;
+    /**
      * Whether the price includes it.
      */
     included?: boolean;
+    kind?: TaxKind;
     /**
-     * The name on receipts.
+     * The name that guests see. Required, unless there is only an `id`.
      */
-    name: string;
+    name?: string;
     /**
-     * Percent, with at most four decimals.
+     * Percent, with at most four decimals. Required, unless there is only an `id`.
      */
-    percent: number;
+    percent?: number;
 };
 
 /**
- * The tax on an extra.
+ * The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
+ * have it. Responses have all members.
+ *
+ * - `kind`: Its kind, which cannot be `tourist`. Absent: `vat`.
  */
 export type ExtraTaxOrNull = {
+    /**
+     * The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+     */
+    id?: string;
     /**
      * Whether the price includes it.
      */
     included?: boolean;
+    kind?: TaxKind;
     /**
-     * The name on receipts.
+     * The name that guests see. Required, unless there is only an `id`.
      */
-    name: string;
+    name?: string;
     /**
-     * Percent, with at most four decimals.
+     * Percent, with at most four decimals. Required, unless there is only an `id`.
      */
-    percent: number;
+    percent?: number;
 } | null;
 
 /**
@@ -3150,7 +3527,7 @@ export type ExtraUnit = 'stay' | 'night' | 'person' | 'person_night' | (string &
  * Changes. Absent members are unchanged.
  *
  * - `per`: The unit.
- * - `tax`: Its tax. The hotel's taxes on rooms do not apply.
+ * - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
  */
 export type ExtraUpdate = {
     /**
@@ -3334,7 +3711,7 @@ export type Folio = {
  * A line of a folio.
  *
  * - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
- * former system has collected `paid_elsewhere`.
+ * former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
  * - `payer`: Who pays the charge, or for whom the payment or refund is.
  */
 export type FolioLine = {
@@ -3377,7 +3754,7 @@ export type FolioLine = {
     paid_at_hotel?: boolean;
     payer: Payer;
     /**
-     * The payment, of a payment or a refund.
+     * The payment, of a payment, a refund or a chargeback.
      */
     payment_id?: string;
     /**
@@ -3385,9 +3762,21 @@ export type FolioLine = {
      */
     posted_at: string;
     /**
+     * Of a waiver of tourist tax: why the guests are exempt. Only for staff, and not in the list of a property's lines.
+     */
+    reason?: string;
+    /**
+     * Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
+     */
+    reduces?: Array<FolioReduction>;
+    /**
      * The reference with which it was posted.
      */
     reference?: string;
+    /**
+     * Of the reversal and the new line by which a discount has followed a change of its charges: the number of its first line.
+     */
+    replaces?: number;
     /**
      * The reservation. Only in the list of a property's lines.
      */
@@ -3407,7 +3796,8 @@ export type FolioLine = {
 };
 
 /**
- * A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a `discount`.
+ * A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a `discount`; or a waiver of
+ * tourist tax with `exempt_persons` and `reason`.
  *
  * - `payer`: By default that of the folio's `routing`. Naming one needs `billing:write`.
  */
@@ -3421,17 +3811,22 @@ export type FolioLineCreate = {
      */
     description?: string;
     /**
-     * An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance becomes
-     * negative until staff refunds it.
+     * An amount to take off the stay, in minor units. It is spread over the nights with their taxes and percentage tourist taxes, and
+     * over other charges only if these do not suffice. If it was paid, the balance becomes negative until staff refunds it.
      */
     discount?: number;
+    /**
+     * So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the stay has now: post it
+     * again after an extension. Each payer of the taxes gets a `discount` line, and the response is the first.
+     */
+    exempt_persons?: number;
     /**
      * One of the property's extras, at its present price and with its tax.
      */
     extra_id?: string;
     /**
-     * With `discount`: the numbers of nights and extras of one payer. It is then at most their sum, lowers only their taxes, and goes
-     * to their payer.
+     * With `discount`: the numbers of standing charges of one payer. It is then at most their rest, lowers only these lines, goes
+     * to their payer, and lapses only with them.
      */
     lines?: Array<number>;
     payer?: Payer;
@@ -3439,6 +3834,10 @@ export type FolioLineCreate = {
      * How many of the extra; 1 by default.
      */
     quantity?: number;
+    /**
+     * With `exempt_persons`: why they are exempt. Only staff reads it, and it is erased with the guest.
+     */
+    reason?: string;
     /**
      * Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
      * the response is the first line: also after its reversal, and after the guest has left.
@@ -3449,7 +3848,8 @@ export type FolioLineCreate = {
      */
     stay_id?: string;
     /**
-     * The rate of the tax in `amount`; 0 for none.
+     * The rate of the tax in `amount`; 0 for none. It is the property's VAT or sales tax with this rate. Any other rate is a VAT, or
+     * a sales tax if the property has sales taxes and no VAT.
      */
     tax_percent?: number;
 };
@@ -3457,7 +3857,7 @@ export type FolioLineCreate = {
 /**
  * The subject of a line.
  */
-export type FolioLineKind = 'room_night' | 'extra' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund' | 'incidental' | 'paid_elsewhere' | (string & {});
+export type FolioLineKind = 'room_night' | 'extra' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund' | 'incidental' | 'paid_elsewhere' | 'chargeback' | (string & {});
 
 /**
  * One page of a list.
@@ -3501,6 +3901,20 @@ export type FolioPayer = {
 };
 
 /**
+ * The share of one charge in a discount.
+ */
+export type FolioReduction = {
+    /**
+     * In minor units, with its taxes and with the sign of the discount.
+     */
+    amount: number;
+    /**
+     * The number of the charge's line.
+     */
+    number: number;
+};
+
+/**
  * The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges without a stay.
  *
  * - `other_charges`: Extras, incidentals, and taxes that are paid at the hotel.
@@ -3534,6 +3948,7 @@ export type FolioTax = {
      * In minor units, with the sign of the line.
      */
     amount: number;
+    kind: TaxKind;
     /**
      * The name, as shown to guests.
      */
@@ -4035,7 +4450,7 @@ export type Hotel = {
      */
     stars: number;
     /**
-     * The mandatory taxes and fees.
+     * The mandatory taxes and fees on nights.
      */
     taxes: Array<TaxRule>;
     /**
@@ -4434,20 +4849,20 @@ export type InvitationCreate = {
 /**
  * An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
  *
- * - `buyer`: Absent once its retention period is over.
+ * - `buyer`: Absent if it is `simplified`, and once its retention period is over.
  * - `kind`: A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
  * - `open`: The part that is still to be paid.
  * - `paid`: The part that was paid when it was issued.
  * - `payer`: The payer of its charges.
- * - `rounding`: The difference between `total` and the net amounts with their VAT.
+ * - `rounding`: The part of `total` that is too small to be charged, such as 5 fils. Otherwise the net amounts and the VAT add up to `total`.
  * - `total`: The sum of its charges on the folio.
  */
 export type Invoice = {
     buyer?: Buyer;
     /**
-     * The user or client that issued it.
+     * The user or client that issued it; absent if it was issued automatically.
      */
-    by: string;
+    by?: string;
     /**
      * Of a credit note: the invoice that it cancels.
      */
@@ -4468,6 +4883,10 @@ export type Invoice = {
      * The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
      */
     folio_lines: Array<number>;
+    /**
+     * Whether it is available as XML: it is not `simplified`, and the property had a `vat_id`.
+     */
+    has_xml: boolean;
     /**
      * SHA-256 of its content with `previous_hash`, in hexadecimal.
      */
@@ -4490,12 +4909,17 @@ export type Invoice = {
      */
     lines: Array<InvoiceLine>;
     /**
-     * Consecutive for each property, with its prefix. After a restore, a new series begins.
+     * Consecutive for each property, with its prefix. After a restore, a new series begins. Tests have a series of their own, which
+     * begins with `TEST-`.
      */
     number: string;
     open: Money;
     paid: Money;
     payer: Payer;
+    /**
+     * The payments that make up `paid`, by date.
+     */
+    payments: Array<InvoicePayment>;
     /**
      * The `hash` of the property's previous document; zeros for the first.
      */
@@ -4505,6 +4929,10 @@ export type Invoice = {
      */
     reservation_id?: string;
     rounding: Balance;
+    /**
+     * Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
+     */
+    simplified: boolean;
     total: Money;
     /**
      * When it was issued or imported, or last changed.
@@ -4517,7 +4945,7 @@ export type Invoice = {
 };
 
 /**
- * Who receives the invoice. Receipts and credit notes show it.
+ * Who receives the invoice. Receipts show it too.
  */
 export type InvoiceAddress = {
     /**
@@ -4535,7 +4963,7 @@ export type InvoiceAddress = {
 };
 
 /**
- * Who receives the invoice. Receipts and credit notes show it.
+ * Who receives the invoice. Receipts show it too.
  */
 export type InvoiceAddressOrNull = {
     /**
@@ -4613,6 +5041,18 @@ export type InvoiceLine = {
      */
     reservation_id?: string;
     /**
+     * With `tax_name`: `sales`, `service_charge` or `tourist`.
+     */
+    tax_kind?: string;
+    /**
+     * If the line is a service charge or a tax other than VAT: its name.
+     */
+    tax_name?: string;
+    /**
+     * With `tax_name`: its rate. Absent for a tax with an amount for each person and night.
+     */
+    tax_percent?: number;
+    /**
      * The date of the last charge.
      */
     to: string;
@@ -4634,6 +5074,24 @@ export type InvoicePage = {
      * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
      */
     unreachable?: Array<string>;
+};
+
+/**
+ * A payment, or the part of one, that an invoice settles.
+ */
+export type InvoicePayment = {
+    /**
+     * In minor units, less its refunds.
+     */
+    amount: number;
+    /**
+     * The date of its posting.
+     */
+    date: string;
+    /**
+     * `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
+     */
+    paid_by: string;
 };
 
 /**
@@ -4694,6 +5152,10 @@ export type InvoiceVat = {
      * The rate; absent for amounts that are not subject to VAT.
      */
     percent?: number;
+    /**
+     * The property's name for it; absent without a rate.
+     */
+    tax_name?: string;
 };
 
 /**
@@ -4704,6 +5166,10 @@ export type Invoicing = {
      * The bank of that account.
      */
     bic?: string;
+    /**
+     * Whether no invoices are issued, automatically or by staff: for places where the law requires a certified system.
+     */
+    disabled?: boolean;
     /**
      * The number of the first invoice, to continue the series of an earlier system; 1 by default.
      */
@@ -4725,7 +5191,7 @@ export type Invoicing = {
      */
     payment_days?: number;
     /**
-     * The start of each number; `INV-` by default. Numbers go on when it changes.
+     * The start of each number; `INV-` by default. Numbers go on when it changes. Those of tests have `TEST-` before it.
      */
     prefix?: string;
 };
@@ -4739,6 +5205,10 @@ export type InvoicingOrNull = {
      */
     bic?: string;
     /**
+     * Whether no invoices are issued, automatically or by staff: for places where the law requires a certified system.
+     */
+    disabled?: boolean;
+    /**
      * The number of the first invoice, to continue the series of an earlier system; 1 by default.
      */
     first_number?: number;
@@ -4759,15 +5229,149 @@ export type InvoicingOrNull = {
      */
     payment_days?: number;
     /**
-     * The start of each number; `INV-` by default. Numbers go on when it changes.
+     * The start of each number; `INV-` by default. Numbers go on when it changes. Those of tests have `TEST-` before it.
      */
     prefix?: string;
 } | null;
 
 /**
+ * An entry of the journal. Its postings add up to zero.
+ */
+export type JournalEntry = {
+    /**
+     * The currency of its amounts (ISO 4217).
+     */
+    currency: string;
+    /**
+     * The business day.
+     */
+    date: string;
+    /**
+     * It is the same in each response and file.
+     */
+    id: string;
+    /**
+     * The reason for it. The guide Books explains each.
+     */
+    kind: string;
+    /**
+     * The debits, and then the credits.
+     */
+    postings: Array<JournalPosting>;
+    /**
+     * Present and true if its day is still open. It can then change or vanish.
+     */
+    preview?: boolean;
+    /**
+     * The reservation that it comes from.
+     */
+    reservation_id?: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type JournalEntryPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<JournalEntry>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * A file format of the journal.
+ */
+export type JournalFormat = 'csv' | 'beancount' | 'datev';
+
+/**
+ * An amount on an account: one side of an entry, or a balance.
+ */
+export type JournalPosting = {
+    /**
+     * Such as `revenue:rooms`, `tax:vat:7`, `deposits`, `guests` or `cash`. The guide Books lists them.
+     */
+    account: string;
+    /**
+     * By the property's present `accounting`.
+     */
+    account_number?: string;
+    /**
+     * In minor units. Debits are positive, and credits negative.
+     */
+    amount: number;
+    /**
+     * With the accounts `companies` and `agents`.
+     */
+    company_id?: string;
+    /**
+     * With the account `portals`: the name of the portal.
+     */
+    portal?: string;
+    /**
+     * The rate of a tax. For revenue and deposits, that of their VAT.
+     */
+    tax_percent?: number;
+};
+
+/**
  * Where a key is in its life.
  */
 export type KeyState = 'announced' | 'active' | 'retired' | (string & {});
+
+/**
+ * The balance of a reservation, a company or a portal.
+ *
+ * - `balance`: Positive if it is owed to the property. A deposit is negative.
+ */
+export type LedgerBalance = {
+    /**
+     * Its parts. A deposit has one for each rate of VAT.
+     */
+    accounts: Array<JournalPosting>;
+    balance: Balance;
+    /**
+     * In the ledgers `companies` and `agents`.
+     */
+    company_id?: string;
+    /**
+     * The present name of that company.
+     */
+    company_name?: string;
+    /**
+     * In the ledger `portals`: the name of the portal.
+     */
+    portal?: string;
+    /**
+     * In the ledgers `deposits` and `guests`.
+     */
+    reservation_id?: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type LedgerBalancePage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<LedgerBalance>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
 
 /**
  * A group without a majority.
@@ -4903,7 +5507,7 @@ export type NightAuditTask = {
 /**
  * Why a reservation needs a decision.
  */
-export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest' | 'overdue_deposit' | (string & {});
+export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest' | 'overdue_deposit' | 'dispute' | 'outdated_invoice' | (string & {});
 
 /**
  * A price of a rate plan.
@@ -5455,7 +6059,7 @@ export type OriginalRecord = {
 /**
  * The kind of a record in an export. A `reservation` can be an open option.
  */
-export type OriginalRecordKind = 'company' | 'guest' | 'block' | 'reservation' | 'account_entry' | (string & {});
+export type OriginalRecordKind = 'books' | 'company' | 'guest' | 'block' | 'reservation' | 'account_entry' | 'cash_entry' | (string & {});
 
 /**
  * One page of a list.
@@ -5715,9 +6319,13 @@ export type Payment = {
      */
     created_at: string;
     /**
-     * The credit notes of the refunds, in the order of their numbers.
+     * The receipts of the refunds, in the order of their numbers.
      */
     credit_notes: Array<CreditNote>;
+    /**
+     * The chargebacks and inquiries of the cardholder, the oldest first.
+     */
+    disputes: Array<Dispute>;
     failure?: PaymentFailure;
     /**
      * The hotel; absent until the amount is known.
@@ -5754,6 +6362,10 @@ export type Payment = {
     reservation_id: string;
     status: PaymentStatus;
     /**
+     * The hotel's own Stripe account that has it, `acct_…`. Absent for the server's account, and for payments at the hotel.
+     */
+    stripe_account_id?: string;
+    /**
      * When it succeeded.
      */
     succeeded_at?: string;
@@ -5770,7 +6382,7 @@ export type Payment = {
 /**
  * Why staff has to act on a payment.
  */
-export type PaymentAttention = 'refund_failed' | 'bank_mismatch' | (string & {});
+export type PaymentAttention = 'refund_failed' | 'bank_mismatch' | 'disputed' | (string & {});
 
 /**
  * A payment to start.
@@ -5931,26 +6543,39 @@ export type PaymentSettings = {
 export type PaymentStatus = 'processing' | 'requires_action' | 'succeeded' | 'failed' | 'partially_refunded' | 'refunded' | (string & {});
 
 /**
- * The figures of a date. Revenue is without taxes.
+ * The figures of a date. Revenue is without taxes, and after discounts.
  *
- * - `adr`: The average daily rate: `room_revenue` for each room sold.
- * - `other_revenue`: Extras, incidentals and fees, less discounts.
+ * - `adr`: The average daily rate: `room_revenue` for each room sold, without `unpriced_rooms`.
+ * - `fee_revenue`: Fees, such as for cancellations and no-shows.
+ * - `meal_revenue`: The meals in the price of nights.
+ * - `other_revenue`: Extras and incidentals.
  * - `revpar`: `room_revenue` for each available room.
- * - `room_revenue`: The price of these rooms.
+ * - `room_revenue`: Nights without their meals, and day use.
+ * - `total_revenue`: Rooms, meals, other revenue, fees and service charges.
  */
 export type PerformanceDay = {
     adr: Balance;
     /**
+     * Whether the night audit has closed the day. Only an import of stays on this date can then change its figures.
+     */
+    closed: boolean;
+    /**
      * The date on which the night begins.
      */
     date: string;
+    fee_revenue: Balance;
+    /**
+     * One for each person and night.
+     */
+    guest_nights: number;
+    meal_revenue: Balance;
     /**
      * `rooms_sold` in percent of `rooms_available`.
      */
     occupancy_percent: number;
     other_revenue: Balance;
     /**
-     * The rooms that were booked in the last 7 days, less those that were cancelled.
+     * The rooms that were booked in the last 7 days, less those that were cancelled. For a closed day, these are the days before its end.
      */
     pick_up: number;
     revpar: Balance;
@@ -5960,9 +6585,19 @@ export type PerformanceDay = {
      */
     rooms_available: number;
     /**
-     * Without holds, cancellations and no-shows.
+     * The rooms that are out of order.
+     */
+    rooms_closed: number;
+    /**
+     * Without holds, cancellations, no-shows and day use.
      */
     rooms_sold: number;
+    service_charges: Balance;
+    total_revenue: Balance;
+    /**
+     * The rooms sold whose price is unknown or 0.
+     */
+    unpriced_rooms: number;
 };
 
 /**
@@ -6048,7 +6683,7 @@ export type PostalAddress = {
 /**
  * A part of the price of a night.
  */
-export type PricePart = 'all' | 'room' | 'meals' | (string & {});
+export type PricePart = 'all' | 'room' | 'meals' | 'other' | (string & {});
 
 /**
  * The result of an erasure.
@@ -6300,10 +6935,13 @@ export type PromotionUpdate = {
 /**
  * A property.
  *
+ * - `accounting`: The numbers of the journal's accounts, and the details for DATEV.
+ * - `cash_payments`: Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
  * - `guest_register`: The settings of the guest register.
  * - `invoicing`: The settings for invoices. Issued invoices do not change with them.
  */
 export type Property = {
+    accounting: Accounting;
     /**
      * Whether the hotel can be booked.
      */
@@ -6324,6 +6962,7 @@ export type Property = {
      * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
      */
     card_incidentals_max?: number;
+    cash_payments: CashPayments;
     /**
      * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
      */
@@ -6431,7 +7070,8 @@ export type Property = {
      */
     stars: number;
     /**
-     * Mandatory taxes and fees.
+     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
+     * is added if the list lacks it.
      */
     taxes: Array<TaxRule>;
     /**
@@ -6456,9 +7096,14 @@ export type Property = {
      */
     updated_at: string;
     /**
-     * The VAT id, or another tax number, for receipts.
+     * The VAT id, or another tax number, for invoices and receipts.
      */
     vat_id?: string;
+    /**
+     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
+     * amount is the same without it. It applies to the fees that are posted from then on.
+     */
+    vat_on_fees: boolean;
     /**
      * Values of the location that do not fit the coordinates. Omitted if there are none.
      */
@@ -6478,10 +7123,13 @@ export type PropertyCalendarUpdate = {
 /**
  * A property, with the members of an import line.
  *
+ * - `accounting`: The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored value.
+ * - `cash_payments`: Whether staff can record payments in cash. Turn it off where the law requires a certified cash register. An import that lacks it keeps the stored value.
  * - `guest_register`: The settings of the guest register. An import that lacks it keeps the stored value.
  * - `invoicing`: The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored value.
  */
 export type PropertyCreate = {
+    accounting?: Accounting;
     /**
      * Whether the hotel can be booked.
      */
@@ -6502,6 +7150,7 @@ export type PropertyCreate = {
      * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights. An import that lacks it keeps the stored value.
      */
     card_incidentals_max?: number;
+    cash_payments?: CashPayments;
     /**
      * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on. An import that lacks it keeps the stored value.
      */
@@ -6605,7 +7254,8 @@ export type PropertyCreate = {
      */
     stars?: number;
     /**
-     * Mandatory taxes and fees.
+     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
+     * is added if the list lacks it.
      */
     taxes?: Array<TaxRule>;
     /**
@@ -6626,9 +7276,14 @@ export type PropertyCreate = {
      */
     translations?: Array<Translation>;
     /**
-     * The VAT id, or another tax number, for receipts. An import that lacks it keeps the stored value.
+     * The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
      */
     vat_id?: string;
+    /**
+     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
+     * amount is the same without it. It applies to the fees that are posted from then on. An import that lacks it keeps the stored value.
+     */
+    vat_on_fees?: boolean;
 };
 
 /**
@@ -6789,7 +7444,7 @@ export type PropertyRatePlan = {
      */
     max_advance_days?: number;
     /**
-     * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+     * The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
      */
     meal_amount?: number;
     meal_plan?: MealPlan;
@@ -6872,7 +7527,7 @@ export type PropertyRatePlanCreate = {
      */
     max_advance_days?: number;
     /**
-     * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+     * The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
      */
     meal_amount?: number;
     meal_plan?: MealPlan;
@@ -6973,7 +7628,7 @@ export type PropertyRatePlanUpdate = {
      */
     max_advance_days?: number | null;
     /**
-     * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+     * The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
      */
     meal_amount?: number;
     meal_plan?: MealPlanOrNull;
@@ -7221,10 +7876,13 @@ export type PropertyRoomTypeUpdate = {
 /**
  * Changes. Absent members are unchanged.
  *
+ * - `accounting`: The numbers of the journal's accounts, and the details for DATEV.
+ * - `cash_payments`: Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
  * - `guest_register`: The settings of the guest register.
  * - `invoicing`: The settings for invoices. Issued invoices do not change with them.
  */
 export type PropertyUpdate = {
+    accounting?: AccountingOrNull;
     /**
      * Whether the hotel can be booked.
      */
@@ -7245,6 +7903,7 @@ export type PropertyUpdate = {
      * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
      */
     card_incidentals_max?: number | null;
+    cash_payments?: CashPayments;
     /**
      * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
      */
@@ -7332,7 +7991,8 @@ export type PropertyUpdate = {
      */
     stars?: number;
     /**
-     * Mandatory taxes and fees.
+     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
+     * is added if the list lacks it.
      */
     taxes?: Array<TaxRule>;
     /**
@@ -7353,9 +8013,14 @@ export type PropertyUpdate = {
      */
     translations?: Array<Translation>;
     /**
-     * The VAT id, or another tax number, for receipts.
+     * The VAT id, or another tax number, for invoices and receipts.
      */
     vat_id?: string | null;
+    /**
+     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
+     * amount is the same without it. It applies to the fees that are posted from then on.
+     */
+    vat_on_fees?: boolean;
 };
 
 /**
@@ -7684,6 +8349,8 @@ export type RecordTax = {
 
 /**
  * A refund.
+ *
+ * - `settled_with`: The `method` with which it was settled.
  */
 export type Refund = {
     amount: Money;
@@ -7700,7 +8367,7 @@ export type Refund = {
      */
     payment_id: string;
     /**
-     * `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, or the text entered by staff.
+     * `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, `at_bank` for one made in the bank's dashboard, or the text entered by staff.
      */
     reason: string;
     /**
@@ -7715,6 +8382,7 @@ export type Refund = {
      * How staff paid the guest, because the bank could not.
      */
     settled_otherwise?: string;
+    settled_with?: PaymentMethodCode;
     status: RefundStatus;
 };
 
@@ -7731,6 +8399,11 @@ export type RefundCreate = {
      */
     correction?: boolean;
     /**
+     * The numbers of the folio's charges that it is for. The discount then takes back exactly their taxes, and `amount` is by default all
+     * that is left of them. Without them, the discount is spread over the nights.
+     */
+    lines?: Array<number>;
+    /**
      * The reason, which the guest reads.
      */
     reason?: string;
@@ -7738,8 +8411,12 @@ export type RefundCreate = {
 
 /**
  * How a guest was paid in another way.
+ *
+ * - `method`: The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or else
+ * `bank_transfer`.
  */
 export type RefundSettle = {
+    method?: PaymentMethodCode;
     /**
      * For example `Bank transfer of 24 November`.
      */
@@ -8140,56 +8817,118 @@ export type ReportPayments = {
 };
 
 /**
- * The sums of a period. Revenue is without taxes.
+ * The sums of a period. Revenue is without taxes, and after discounts.
  *
- * - `open_balance`: The amount that is still due for stays that ended in the period.
- * - `other_revenue`: Extras, incidentals and fees, less discounts.
- * - `room_revenue`: The price of these rooms.
- * - `untaxed_revenue`: The revenue that has no tax.
+ * - `adr`: The average daily rate: `room_revenue` for each room sold, without `unpriced_rooms`.
+ * - `fee_revenue`: Fees, such as for cancellations and no-shows.
+ * - `meal_revenue`: The meals in the price of nights.
+ * - `other_revenue`: Extras and incidentals.
+ * - `revpar`: `room_revenue` for each available room.
+ * - `room_revenue`: Nights without their meals, and day use.
+ * - `total_revenue`: Rooms, meals, other revenue, fees and service charges.
+ * - `untaxed_revenue`: The revenue that is not subject to VAT.
  */
 export type ReportPeriod = {
+    adr: Balance;
     /**
      * By country of residence, the most nights first.
      */
     countries: Array<ReportCountry>;
-    open_balance: Balance;
+    fee_revenue: Balance;
+    /**
+     * One for each person and night.
+     */
+    guest_nights: number;
+    meal_revenue: Balance;
+    /**
+     * `rooms_sold` in percent of `rooms_available`.
+     */
+    occupancy_percent: number;
     other_revenue: Balance;
     /**
      * By method.
      */
     payments: Array<ReportPayments>;
+    revpar: Balance;
     room_revenue: Balance;
+    /**
+     * By room type, the highest revenue first.
+     */
+    room_types: Array<ReportRoomType>;
     /**
      * The inventory, without rooms that are out of order.
      */
     rooms_available: number;
     /**
-     * Without holds, cancellations and no-shows.
+     * The rooms that are out of order.
+     */
+    rooms_closed: number;
+    /**
+     * Without holds, cancellations, no-shows and day use.
      */
     rooms_sold: number;
+    service_charges: Balance;
     /**
      * By source, the highest revenue first.
      */
     sources: Array<ReportSource>;
     /**
-     * By tax and rate.
+     * By kind and rate, without tourist taxes.
      */
     taxes: Array<ReportTax>;
+    total_revenue: Balance;
     /**
      * The tourist taxes of the nights.
      */
-    tourist_taxes: Array<ReportTax>;
+    tourist_taxes: Array<ReportTouristTax>;
+    /**
+     * The rooms sold whose price is unknown or 0.
+     */
+    unpriced_rooms: number;
     untaxed_revenue: Balance;
+};
+
+/**
+ * The room nights of one room type.
+ *
+ * - `adr`: The average daily rate.
+ * - `room_revenue`: Their price, without meals.
+ */
+export type ReportRoomType = {
+    adr: Balance;
+    /**
+     * One for each person and night.
+     */
+    guest_nights: number;
+    room_revenue: Balance;
+    /**
+     * The name under which they were booked.
+     */
+    room_type_name: string;
+    /**
+     * The inventory, without rooms that are out of order.
+     */
+    rooms_available: number;
+    /**
+     * The number of room nights.
+     */
+    rooms_sold: number;
 };
 
 /**
  * The room nights of one source.
  *
- * - `commission`: The commission for the reservations that begin in the period.
- * - `room_revenue`: Their price.
+ * - `adr`: The average daily rate.
+ * - `commission`: That of a portal counts on the day of arrival, and that of an agent on the day of departure.
+ * - `room_revenue`: Their price, without meals.
  */
 export type ReportSource = {
+    adr: Balance;
     commission: Balance;
+    /**
+     * One for each person and night.
+     */
+    guest_nights: number;
     room_revenue: Balance;
     /**
      * The number of room nights.
@@ -8217,6 +8956,11 @@ export type ReportSummary = {
 };
 
 /**
+ * A table of a report.
+ */
+export type ReportTable = 'overview' | 'room_types' | 'sources' | 'taxes' | 'tourist_taxes' | 'payments' | 'countries' | 'days';
+
+/**
  * The sum of a tax at one rate. Refunds can make it negative.
  */
 export type ReportTax = {
@@ -8225,17 +8969,51 @@ export type ReportTax = {
      */
     amount: number;
     /**
-     * The name of the tax.
+     * The kind of tax. Service charges are revenue.
+     */
+    kind: string;
+    /**
+     * The name that most of its charges have.
      */
     name: string;
     /**
-     * The rate. Absent for a tax with an amount for each person.
+     * The rate.
      */
     percent?: number;
     /**
-     * The revenue on which it is due, in minor units.
+     * The amount on which it is due, in minor units.
      */
     taxable_amount: number;
+};
+
+/**
+ * The sum of a tourist tax. Its nights are those of persons. Corrections of closed days can make any figure negative.
+ */
+export type ReportTouristTax = {
+    /**
+     * The tax, in minor units.
+     */
+    amount: number;
+    /**
+     * All other nights: of children, beyond the most that are taxed, and those that are waived.
+     */
+    exempt_nights: number;
+    /**
+     * The name that most of its charges have.
+     */
+    name: string;
+    /**
+     * The amount on which it is due, in minor units. 0 unless it is a percentage.
+     */
+    taxable_amount: number;
+    /**
+     * The nights for which it is owed.
+     */
+    taxable_nights: number;
+    /**
+     * The exempt nights for which staff has waived it.
+     */
+    waived_nights: number;
 };
 
 /**
@@ -8464,8 +9242,8 @@ export type ReservationCheckOut = {
 /**
  * The room nights of one reservation in a period.
  *
- * - `commission`: Rounded once.
- * - `room_revenue`: Their price without taxes.
+ * - `commission`: Rounded so that the periods of a reservation add up to its commission in the journal.
+ * - `room_revenue`: Their price without meals and taxes, and after discounts.
  */
 export type ReservationCommission = {
     commission: Balance;
@@ -8915,7 +9693,8 @@ export type ReservationStaysCreate = {
  * Changes to a reservation. Absent fields are unchanged.
  *
  * - `guest`: Changes to the guest's details.
- * - `invoice_address`: Who receives the invoice; null removes it. It cannot be changed once a payment has started, because receipts are never changed.
+ * - `invoice_address`: Who receives the invoice; null removes it. Once a payment has started it can only be added: alone, that is possible
+ * after the stay too, and a simplified invoice is then replaced when the day closes.
  */
 export type ReservationUpdate = {
     /**
@@ -9957,6 +10736,79 @@ export type StayUpdate = {
 };
 
 /**
+ * A Stripe account of a hotel.
+ */
+export type StripeAccount = {
+    /**
+     * When it was replaced or removed.
+     */
+    ended_at?: string;
+    /**
+     * Whether the signing secret of that endpoint was entered. Until then, its events are refused.
+     */
+    has_webhook_secret: boolean;
+    /**
+     * Stripe's id of the account.
+     */
+    id: string;
+    /**
+     * Why the last comparison failed, if it did. After a 401, the account needs new keys.
+     */
+    problem?: string;
+    /**
+     * The key for card forms.
+     */
+    publishable_key: string;
+    /**
+     * When its payments were last compared with Stripe.
+     */
+    reconciled_at?: string;
+    /**
+     * The address of the endpoint to add at Stripe.
+     */
+    webhook_url: string;
+};
+
+/**
+ * The keys of a Stripe account, its webhook secret, or both.
+ */
+export type StripeAccountUpdate = {
+    /**
+     * Whether the keys are only for the account's earlier payments. New payments then go where they went before.
+     */
+    only_earlier_payments?: boolean;
+    /**
+     * The publishable key of the same account.
+     */
+    publishable_key?: string;
+    /**
+     * The secret or a restricted key, in the server's mode. Without both keys, those of the current account stay.
+     */
+    secret_key?: string;
+    /**
+     * The signing secret of the endpoint at the account's `webhook_url`. Without it, the stored one stays.
+     */
+    webhook_secret?: string;
+};
+
+/**
+ * The Stripe accounts of a hotel, without their secrets.
+ *
+ * - `current_account`: The account that new payments go to. Absent if they go to the server's.
+ */
+export type StripeAccounts = {
+    current_account?: StripeAccount;
+    /**
+     * Those that were replaced or removed, the latest first. They still refund their payments and charge their saved cards.
+     */
+    earlier_accounts: Array<StripeAccount>;
+    /**
+     * The events that the endpoint of each account should send.
+     */
+    webhook_events: Array<string>;
+};
+
+/**
  * The rooms of a property, and their stays.
  */
 export type TapeChart = {
@@ -10027,6 +10879,7 @@ export type Tax = {
      * Whether the amounts of the nights include this tax.
      */
     included: boolean;
+    kind: TaxKind;
     /**
      * The name, as shown to guests.
      */
@@ -10061,30 +10914,38 @@ export type TaxAtHotel = {
 export type TaxBase = 'price' | 'net' | 'compound' | (string & {});
 
 /**
+ * The kind of a tax.
+ */
+export type TaxKind = 'vat' | 'sales' | 'service_charge' | 'tourist' | (string & {});
+
+/**
  * A tax or service charge that is a percentage of the price.
  *
- * - `applies_to`: The part of the price on which it is due. Absent: `all`.
+ * - `applies_to`: The part of the price on which it is due. Absent: `all`. With `other` it is due on no night: it is for extras and posted charges.
  * - `base`: The amount on which it is due. Absent: `price`.
+ * - `kind`: Its kind. Absent: `vat`. Each part of a night has at most one VAT.
  */
 export type TaxRule = {
     applies_to?: PricePart;
     base?: TaxBase;
     /**
+     * Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a new name or rate.
+     * Absent: that of the stored tax with the same name or rate, or else one that is made of the name.
+     */
+    id?: string;
+    /**
      * Whether prices already include it.
      */
     included?: boolean;
+    kind?: TaxKind;
     /**
-     * The name on receipts. Taxes of the same name must be for different nights, or for different parts of the price.
+     * The name that guests see. Taxes of the same name must be for different nights, or for different parts of the price.
      */
     name: string;
     /**
      * Percent, with at most four decimals.
      */
     percent: number;
-    /**
-     * Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
-     */
-    tourist_tax?: boolean;
     /**
      * The first night for which it is due.
      */
@@ -10265,6 +11126,11 @@ export type TouristTax = {
      */
     exempt_below_age?: number;
     /**
+     * Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a new name.
+     * Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
+     */
+    id?: string;
+    /**
      * The tax is due for this number of nights of a stay at most.
      */
     max_nights?: number;
@@ -10296,6 +11162,28 @@ export type Translation = {
      * The translated text.
      */
     text: string;
+};
+
+/**
+ * The balances of all accounts at the end of a day. They add up to zero.
+ */
+export type TrialBalance = {
+    /**
+     * An account has one for each rate, company and portal. Balances of 0 are left out.
+     */
+    accounts: Array<JournalPosting>;
+    /**
+     * The currency of the amounts (ISO 4217).
+     */
+    currency: string;
+    /**
+     * The requested day, or the open day if that is earlier.
+     */
+    date: string;
+    /**
+     * Whether that day is still open. Its balances can then change.
+     */
+    preview: boolean;
 };
 
 /**
@@ -11187,6 +12075,16 @@ export type ListSigningKeysQuery = {
 };
 
 /**
+ * Query parameters of `paymentSettings.get`.
+ */
+export type GetPaymentSettingsQuery = {
+    /**
+     * The hotel that is paid, which may have a Stripe account of its own. Without it, the key is the server's.
+     */
+    hotel_id?: string;
+};
+
+/**
  * Query parameters of `payments.list`.
  */
 export type ListPaymentsQuery = {
@@ -11200,7 +12098,8 @@ export type ListPaymentsQuery = {
     hotel_id?: string;
     status?: PaymentStatus;
     /**
-     * Only payments on which staff has to act, see `attention`: a refund failed, or the bank captured a wrong amount
+     * Only payments on which staff has to act, see `attention`: a refund failed, the bank captured a wrong amount, or a
+     * dispute needs a response
      */
     needs_attention?: boolean;
     /**
@@ -11314,6 +12213,38 @@ export type ImportRoomingListQuery = {
 };
 
 /**
+ * Query parameters of `properties.getBooks`.
+ */
+export type GetBooksQuery = {
+    /**
+     * The first of the closed days; by default 30 days before `to`
+     */
+    from?: string;
+    /**
+     * The last of the closed days; by default the last that is closed
+     */
+    to?: string;
+};
+
+/**
+ * Query parameters of `properties.getBooksArchive`.
+ */
+export type GetBooksArchiveQuery = {
+    /**
+     * The first day
+     */
+    from: string;
+    /**
+     * The last day, included
+     */
+    to: string;
+    /**
+     * Leaves out the PDFs of invoices, which take most of the time
+     */
+    without_pdfs?: boolean;
+};
+
+/**
  * Query parameters of `properties.getCalendars`.
  */
 export type GetPropertyCalendarQuery = {
@@ -11333,6 +12264,34 @@ export type GetPropertyCalendarQuery = {
 export type ListCalendarChangesQuery = {
     /**
      * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.getCashDay`.
+ */
+export type GetCashDayQuery = {
+    /**
+     * The business date; by default the present one
+     */
+    date?: string;
+};
+
+/**
+ * Query parameters of `properties.listCashEntries`.
+ */
+export type ListCashEntriesQuery = {
+    /**
+     * The business date; by default the present one
+     */
+    date?: string;
+    /**
+     * The maximum number of items of the page.
      */
     limit?: number;
     /**
@@ -11611,6 +12570,51 @@ export type ListInvoicesQuery = {
 };
 
 /**
+ * Query parameters of `properties.listJournalEntries`.
+ */
+export type ListJournalEntriesQuery = {
+    /**
+     * The first day
+     */
+    from: string;
+    /**
+     * The last day, included
+     */
+    to: string;
+    /**
+     * Also the entries that the open day has so far. Not with `format`
+     */
+    preview?: boolean;
+    format?: JournalFormat;
+    /**
+     * The maximum number of items of the page; 1,000 by default
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listLedgerBalances`.
+ */
+export type ListLedgerBalancesQuery = {
+    /**
+     * The day at whose end the balances are taken; by default the open day so far
+     */
+    date?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
  * Query parameters of `properties.listOptions`.
  */
 export type ListOptionsQuery = {
@@ -11732,6 +12736,7 @@ export type GetSummaryReportQuery = {
      * The last night, included
      */
     to: string;
+    table?: ReportTable;
 };
 
 /**
@@ -11900,6 +12905,16 @@ export type GetTapeChartQuery = {
      * The last night, included
      */
     to: string;
+};
+
+/**
+ * Query parameters of `properties.getTrialBalance`.
+ */
+export type GetTrialBalanceQuery = {
+    /**
+     * The day at whose end the balances are taken; by default the open day so far
+     */
+    date?: string;
 };
 
 /**

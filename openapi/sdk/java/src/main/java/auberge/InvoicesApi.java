@@ -68,7 +68,7 @@ public final class InvoicesApi {
     /**
      * Get an invoice as XML.
      *
-     * EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
+     * EN 16931, in the syntax UN/CEFACT Cross Industry Invoice. It is not found unless the invoice {@code has_xml}.
      *
      * Scope: {@code invoices:read} or {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or
      * {@code books:read} or {@code exports:read} or {@code hotel:manage}.

@@ -15,15 +15,20 @@ public final class PaymentSettingsApi {
     /**
      * Get the settings for a card form.
      *
-     * It needs no token, because the server's own pages show the same key to every visitor. The operator can change
-     * the key, so read it when you show the form.
+     * It needs no token, because the server's own pages show the same key to every visitor. The operator or the
+     * hotel can change the key, so read it when you show the form.
      */
     public PaymentSettings get() {
-        return get(RequestOptions.NONE);
+        return get(null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public PaymentSettings get(GetPaymentSettingsParams params) {
+        return get(params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public PaymentSettings get(RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/payment-settings", List.of(), null, null, false), options, PaymentSettings.class);
+    public PaymentSettings get(GetPaymentSettingsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/payment-settings", List.of(), params, null, false), options, PaymentSettings.class);
     }
 }

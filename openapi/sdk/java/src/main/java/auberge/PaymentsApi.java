@@ -93,7 +93,8 @@ public final class PaymentsApi {
      * Refund a payment.
      *
      * For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a
-     * {@code correction}. Cancellations and changes are refunded automatically.
+     * {@code correction}. With {@code lines} it reduces these charges, and nothing is refunded if one is not a standing charge
+     * or the amount exceeds them. Cancellations and changes are refunded automatically.
      *
      * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
@@ -105,6 +106,26 @@ public final class PaymentsApi {
     public Refund createRefund(String paymentId, RefundCreate body, RequestOptions options) {
         return transport.send(
                 new Call("POST", "/v1/payments/{payment_id}/refunds", List.of(paymentId), null, body, true), options, Refund.class);
+    }
+
+    /**
+     * Decide an imported dispute.
+     *
+     * For staff of the hotel and administrators. The bank does not report to this server about a payment that was
+     * imported, so record its decision here. It is for the most urgent open dispute, or else for the latest: one
+     * that was lost can still be won. The books, the folio and the refunds that have waited then follow as after a
+     * report of the bank.
+     *
+     * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
+     */
+    public Payment decideDispute(String paymentId, DisputeDecision body) {
+        return decideDispute(paymentId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Payment decideDispute(String paymentId, DisputeDecision body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/payments/{payment_id}/decide-dispute", List.of(paymentId), null, body, true), options, Payment.class);
     }
 
     /**
@@ -125,7 +146,7 @@ public final class PaymentsApi {
     }
 
     /**
-     * Get a credit note as PDF.
+     * Get a refund receipt as PDF.
      *
      * The document that the guest got with the mail about the refund.
      *
@@ -146,7 +167,8 @@ public final class PaymentsApi {
     /**
      * Get the receipt as PDF.
      *
-     * A payment has a receipt once it has succeeded. Refunds do not change it: they get credit notes.
+     * A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts
+     * state no tax: invoices do.
      *
      * Scope: {@code payments:read} or {@code payments:write} or {@code cluster:manage} or {@code billing:write} or {@code refunds:write} or
      * {@code books:read} or {@code hotel:manage}.
@@ -162,10 +184,10 @@ public final class PaymentsApi {
     }
 
     /**
-     * List the credit notes of a payment.
+     * List the refund receipts of a payment.
      *
-     * A refund that succeeds gets a credit note with a number of its own; the receipt is never changed. If the bank
-     * returns the money of a refund later, another credit note {@code reverses} the first one.
+     * A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank
+     * returns the money of a refund later, another refund receipt {@code reverses} the first one.
      *
      * Scope: {@code payments:read} or {@code payments:write} or {@code cluster:manage} or {@code billing:write} or {@code refunds:write} or
      * {@code books:read} or {@code hotel:manage}.

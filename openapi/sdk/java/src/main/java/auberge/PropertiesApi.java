@@ -135,6 +135,24 @@ public final class PropertiesApi {
     }
 
     /**
+     * Add an entry to the cash book.
+     *
+     * It counts on the present business day, and goes into the journal without its reason. A {@code count} enters its
+     * difference, so that the balance is the cash that was counted. 422 if more would leave the drawer than it has.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public CashEntry createCashEntry(String hotelId, CashEntryCreate body) {
+        return createCashEntry(hotelId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CashEntry createCashEntry(String hotelId, CashEntryCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/cash-book/entries", List.of(hotelId), null, body, true), options,
+                CashEntry.class);
+    }
+
+    /**
      * Add a company.
      *
      * By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
@@ -541,9 +559,9 @@ public final class PropertiesApi {
     /**
      * Export records.
      *
-     * Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this
-     * order and in the form that an import takes over. A page can be short and still have a next one. The first page
-     * needs a recent sign-in, and is in the security log.
+     * The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and
+     * of the cash book, in this order and in the form that an import takes over. A page can be short and still have
+     * a next one. The first page needs a recent sign-in, and is in the security log.
      *
      * Scope: {@code exports:read} or {@code hotel:manage}.
      */
@@ -634,6 +652,48 @@ public final class PropertiesApi {
     }
 
     /**
+     * Get the state of the books.
+     *
+     * The open day, and the closed days of a period of at most 732 days with their hashes. {@code auberge check} verifies
+     * these.
+     *
+     * Scope: {@code books:read} or {@code hotel:manage}.
+     */
+    public Books getBooks(String hotelId) {
+        return getBooks(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public Books getBooks(String hotelId, GetBooksParams params) {
+        return getBooks(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Books getBooks(String hotelId, GetBooksParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/books", List.of(hotelId), params, null, false), options, Books.class);
+    }
+
+    /**
+     * Get the books of a period as an archive.
+     *
+     * A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the
+     * trial balance, and the invoices and credit notes that were issued in the period, at most 20,000. It is sent
+     * while it is written; after a failure, the connection ends early.
+     *
+     * Scope: {@code books:read} or {@code hotel:manage}.
+     */
+    public byte[] getBooksArchive(String hotelId, GetBooksArchiveParams params) {
+        return getBooksArchive(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public byte[] getBooksArchive(String hotelId, GetBooksArchiveParams params, RequestOptions options) {
+        return transport.sendForBytes(
+                new Call("GET", "/v1/properties/{hotel_id}/books.zip", List.of(hotelId), params, null, false), options);
+    }
+
+    /**
      * Get the calendar of a room type.
      *
      * One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732
@@ -667,6 +727,46 @@ public final class PropertiesApi {
     public RoomTypeCalendarPage getCalendars(String hotelId, GetPropertyCalendarParams params, RequestOptions options) {
         return transport.send(new Call("GET", "/v1/properties/{hotel_id}/calendar", List.of(hotelId), params, null, false), options,
                 RoomTypeCalendarPage.class);
+    }
+
+    /**
+     * Get a day of the cash book.
+     *
+     * The cash in the drawer, the takings by method, and the cash that each person has handled.
+     *
+     * Scope: {@code billing:write} or {@code books:read} or {@code hotel:manage}.
+     */
+    public CashDay getCashDay(String hotelId) {
+        return getCashDay(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public CashDay getCashDay(String hotelId, GetCashDayParams params) {
+        return getCashDay(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CashDay getCashDay(String hotelId, GetCashDayParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/cash-book", List.of(hotelId), params, null, false), options, CashDay.class);
+    }
+
+    /**
+     * Get an entry of the cash book.
+     *
+     * With the number of its reversal, if it has one.
+     *
+     * Scope: {@code billing:write} or {@code books:read} or {@code hotel:manage}.
+     */
+    public CashEntry getCashEntry(String hotelId, Long entryNumber) {
+        return getCashEntry(hotelId, entryNumber, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CashEntry getCashEntry(String hotelId, Long entryNumber, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/cash-book/entries/{entry_number}", List.of(hotelId, entryNumber),
+                                      null, null, false),
+                options, CashEntry.class);
     }
 
     /**
@@ -841,7 +941,8 @@ public final class PropertiesApi {
     /**
      * Get occupancy and revenue by day.
      *
-     * At most 732 days, past or future, on one page. With {@code Accept: text/csv}, amounts have decimals.
+     * At most 732 days, past or future, on one page. With {@code Accept: text/csv} it is a table whose amounts have
+     * decimals. Its headings are names such as {@code rooms_sold}, unless {@code Accept-Language} names a language.
      *
      * Scope: {@code reports:read} or {@code books:read} or {@code hotel:manage}.
      */
@@ -1032,11 +1133,28 @@ public final class PropertiesApi {
     }
 
     /**
+     * Get a hotel's Stripe account.
+     *
+     * With the address of its webhook and the state of its reconciliation. Secrets are never returned.
+     *
+     * Scope: {@code bank_details:write}.
+     */
+    public StripeAccounts getStripeAccount(String hotelId) {
+        return getStripeAccount(hotelId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public StripeAccounts getStripeAccount(String hotelId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/stripe-account", List.of(hotelId), null, null, false), options,
+                StripeAccounts.class);
+    }
+
+    /**
      * Get the sums of a period.
      *
-     * Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A
-     * night counts on its date. Any other line of a folio counts on the business date of its posting, or on the
-     * check-out date if it was posted later.
+     * Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against
+     * last year. A night counts on its date. Any other line of a folio, and any correction of a closed day, counts
+     * on the business date of its posting. With {@code Accept: text/csv} it is the one table that {@code table} names.
      *
      * Scope: {@code reports:read} or {@code books:read} or {@code hotel:manage}.
      */
@@ -1066,6 +1184,28 @@ public final class PropertiesApi {
     public TapeChart getTapeChart(String hotelId, GetTapeChartParams params, RequestOptions options) {
         return transport.send(
                 new Call("GET", "/v1/properties/{hotel_id}/tape-chart", List.of(hotelId), params, null, false), options, TapeChart.class);
+    }
+
+    /**
+     * Get the trial balance.
+     *
+     * The balances since the first day of the books. Those of {@code deposits} are the prepayments by their rate of VAT.
+     *
+     * Scope: {@code books:read} or {@code hotel:manage}.
+     */
+    public TrialBalance getTrialBalance(String hotelId) {
+        return getTrialBalance(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public TrialBalance getTrialBalance(String hotelId, GetTrialBalanceParams params) {
+        return getTrialBalance(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public TrialBalance getTrialBalance(String hotelId, GetTrialBalanceParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/trial-balance", List.of(hotelId), params, null, false), options,
+                TrialBalance.class);
     }
 
     /**
@@ -1109,6 +1249,9 @@ public final class PropertiesApi {
      * For managers of the same property on another server, after its rooms. The entries of accounts come after the
      * invoices. Records keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The
      * body can have 16 MiB.
+     *
+     * A property that has postings refuses the records of the kind {@code books}. Without them, the past of each record is
+     * an opening entry.
      *
      * Scope: {@code imports:write} or {@code hotel:manage}.
      */
@@ -1337,6 +1480,35 @@ public final class PropertiesApi {
     public Listing<CalendarFeed> listCalendarFeedsAll(String hotelId, ListCalendarFeedsParams params) {
         return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/feeds", List.of(hotelId), params, null, false),
                 CalendarFeed.class, false);
+    }
+
+    /**
+     * List the entries of the cash book.
+     *
+     * Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
+     *
+     * Scope: {@code billing:write} or {@code books:read} or {@code hotel:manage}.
+     */
+    public CashEntryPage listCashEntries(String hotelId) {
+        return listCashEntries(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public CashEntryPage listCashEntries(String hotelId, ListCashEntriesParams params) {
+        return listCashEntries(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CashEntryPage listCashEntries(String hotelId, ListCashEntriesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/cash-book/entries", List.of(hotelId), params, null, false),
+                options, CashEntryPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<CashEntry> listCashEntriesAll(String hotelId, ListCashEntriesParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/properties/{hotel_id}/cash-book/entries", List.of(hotelId), params, null, false), CashEntry.class,
+                false);
     }
 
     /**
@@ -1624,6 +1796,59 @@ public final class PropertiesApi {
     public Listing<Invoice> listInvoicesAll(String hotelId, ListInvoicesParams params) {
         return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/invoices", List.of(hotelId), params, null, false),
                 Invoice.class, false);
+    }
+
+    /**
+     * List the entries of the journal.
+     *
+     * Those of the closed days of a period, by date. They never change. With {@code format}, the response is one file with
+     * all of them instead of a page. A DATEV batch has one fiscal year and 99,999 rows at most.
+     *
+     * Scope: {@code books:read} or {@code hotel:manage}.
+     */
+    public JournalEntryPage listJournalEntries(String hotelId, ListJournalEntriesParams params) {
+        return listJournalEntries(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public JournalEntryPage listJournalEntries(String hotelId, ListJournalEntriesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/journal", List.of(hotelId), params, null, false), options,
+                JournalEntryPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<JournalEntry> listJournalEntriesAll(String hotelId, ListJournalEntriesParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/journal", List.of(hotelId), params, null, false),
+                JournalEntry.class, false);
+    }
+
+    /**
+     * List the balances of a ledger.
+     *
+     * A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
+     *
+     * Scope: {@code books:read} or {@code hotel:manage}.
+     */
+    public LedgerBalancePage listLedgerBalances(String hotelId, String ledger) {
+        return listLedgerBalances(hotelId, ledger, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public LedgerBalancePage listLedgerBalances(String hotelId, String ledger, ListLedgerBalancesParams params) {
+        return listLedgerBalances(hotelId, ledger, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public LedgerBalancePage listLedgerBalances(String hotelId, String ledger, ListLedgerBalancesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/ledgers/{ledger}", List.of(hotelId, ledger), params, null, false),
+                options, LedgerBalancePage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<LedgerBalance> listLedgerBalancesAll(String hotelId, String ledger, ListLedgerBalancesParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/properties/{hotel_id}/ledgers/{ledger}", List.of(hotelId, ledger), params, null, false),
+                LedgerBalance.class, false);
     }
 
     /**
@@ -2046,6 +2271,24 @@ public final class PropertiesApi {
     }
 
     /**
+     * Remove a hotel's Stripe account.
+     *
+     * New card payments go to the server's account again. The keys are kept for the refunds and saved cards of
+     * earlier payments.
+     *
+     * Scope: {@code bank_details:write}.
+     */
+    public void removeStripeAccount(String hotelId) {
+        removeStripeAccount(hotelId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void removeStripeAccount(String hotelId, RequestOptions options) {
+        transport.sendForBytes(
+                new Call("DELETE", "/v1/properties/{hotel_id}/stripe-account", List.of(hotelId), null, null, false), options);
+    }
+
+    /**
      * Replace the address of a room's calendar feed.
      *
      * The earlier address stops working.
@@ -2061,6 +2304,25 @@ public final class PropertiesApi {
         return transport.send(
                 new Call("POST", "/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link", List.of(hotelId, roomId), null, null, true),
                 options, RoomCalendarLink.class);
+    }
+
+    /**
+     * Reverse an entry of the cash book.
+     *
+     * For one that staff has made by mistake. Returns the reversal, which counts on the present business day.
+     * Repeating it changes nothing. A payment or a refund is corrected on its reservation or company.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public CashEntry reverseCashEntry(String hotelId, Long entryNumber) {
+        return reverseCashEntry(hotelId, entryNumber, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CashEntry reverseCashEntry(String hotelId, Long entryNumber, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/cash-book/entries/{entry_number}/reverse",
+                                      List.of(hotelId, entryNumber), null, null, true),
+                options, CashEntry.class);
     }
 
     /**
@@ -2152,6 +2414,25 @@ public final class PropertiesApi {
         return transport.send(
                 new Call("PUT", "/v1/properties/{hotel_id}/rooms/{room_id}/condition", List.of(hotelId, roomId), null, body, false),
                 options, Room.class);
+    }
+
+    /**
+     * Set a hotel's Stripe account.
+     *
+     * New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe,
+     * and must be of the server's mode. New keys of the same account replace the old ones. Then add an endpoint at
+     * Stripe with the {@code webhook_url} of the response, and send its {@code webhook_secret} alone.
+     *
+     * Scope: {@code bank_details:write}.
+     */
+    public StripeAccounts setStripeAccount(String hotelId, StripeAccountUpdate body) {
+        return setStripeAccount(hotelId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public StripeAccounts setStripeAccount(String hotelId, StripeAccountUpdate body, RequestOptions options) {
+        return transport.send(new Call("PUT", "/v1/properties/{hotel_id}/stripe-account", List.of(hotelId), null, body, false), options,
+                StripeAccounts.class);
     }
 
     /**

@@ -347,9 +347,9 @@ public final class ReservationsApi {
      *
      * A charge or an extra becomes an {@code incidental}: it is due at the hotel, and is no part of the reservation's
      * {@code total}. With {@code folio:write} alone, only guests who are checked in can be charged. With {@code desk:write}, so can
-     * one that is {@code confirmed} or {@code checked_out}. Any other gets 409 {@code wrong-status}. A discount needs {@code
-     * refunds:write}. A {@code reference} that you have used with other content gets 409 {@code line-reference-taken}. {@code If-Match} and
-     * {@code ETag} have the version of the reservation.
+     * one that is {@code confirmed} or {@code checked_out}. Any other gets 409 {@code wrong-status}. A discount or a waiver needs
+     * {@code refunds:write}. A {@code reference} that you have used with other content gets 409 {@code line-reference-taken}.
+     * {@code If-Match} and {@code ETag} have the version of the reservation.
      *
      * Scope: {@code folio:write} or {@code desk:write} or {@code refunds:write} or {@code hotel:manage}.
      */
@@ -367,8 +367,9 @@ public final class ReservationsApi {
      * Issue an invoice.
      *
      * It has the charges of one {@code payer}, or some of them. With days to pay, its open amount is neither asked of the
-     * guest nor charged to the saved card; record its {@code bank_transfer} with {@code POST /v1/payments}. The property needs a
-     * {@code vat_id}.
+     * guest nor charged to the saved card; record its {@code bank_transfer} with {@code POST /v1/payments}. It replaces the
+     * {@code simplified} invoices of these charges, which get credit notes, and is mailed to its payer. Without a {@code vat_id}
+     * of the property it is a plain bill.
      *
      * Scope: {@code billing:write} or {@code hotel:manage}.
      */
@@ -611,10 +612,10 @@ public final class ReservationsApi {
     /**
      * Move charges to another payer.
      *
-     * Each gets a reversal and a copy with {@code moved_from}. Payments, and charges on a valid invoice, cannot move. A
-     * payer who has paid for the charges is then owed that money: it is refunded only when staff refunds the
-     * payment. 409 {@code not-payable} while a payment is open. Repeating it changes nothing. {@code If-Match} and {@code ETag} have
-     * the version of the reservation.
+     * Each gets a reversal and a copy with {@code moved_from}. Payments, and charges on a valid invoice, cannot move.
+     * Discounts go with their charges. A payer who has paid for the charges is then owed that money: it is refunded
+     * only when staff refunds the payment. 409 {@code not-payable} while a payment is open. Repeating it changes nothing.
+     * {@code If-Match} and {@code ETag} have the version of the reservation.
      *
      * Scope: {@code billing:write} or {@code hotel:manage}.
      */

@@ -126,7 +126,7 @@ public final class Company {
     }
 
     /**
-     * The address of its accounts department. Nothing is mailed to it automatically.
+     * The address of its accounts department. Its invoices and credit notes are mailed to it.
      */
     public String email() {
         return email;

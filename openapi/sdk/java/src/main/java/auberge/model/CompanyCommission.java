@@ -74,7 +74,7 @@ public final class CompanyCommission {
     }
 
     /**
-     * Their price without taxes, and before discounts on the folio.
+     * Their price without meals and taxes, and after discounts.
      */
     public Balance roomRevenue() {
         return roomRevenue;

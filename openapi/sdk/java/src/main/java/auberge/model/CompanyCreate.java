@@ -122,7 +122,7 @@ public final class CompanyCreate {
     }
 
     /**
-     * The address of its accounts department. Nothing is mailed to it automatically.
+     * The address of its accounts department. Its invoices and credit notes are mailed to it.
      */
     public String email() {
         return email;

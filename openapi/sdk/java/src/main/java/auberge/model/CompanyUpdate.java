@@ -93,7 +93,7 @@ public final class CompanyUpdate {
     }
 
     /**
-     * The address of its accounts department. Nothing is mailed to it automatically.
+     * The address of its accounts department. Its invoices and credit notes are mailed to it.
      */
     public CompanyUpdate email(String email) {
         this.email = Optional.ofNullable(email);

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
 /**
- * A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
+ * A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
  */
 public final class CreditNote {
     @JsonProperty("amount") private Money amount;
@@ -72,7 +72,7 @@ public final class CreditNote {
     }
 
     /**
-     * The credit note that this one reverses, because the bank returned the money of the refund.
+     * The refund receipt that this one reverses, because the bank returned the money of the refund.
      */
     public String reverses() {
         return reverses;

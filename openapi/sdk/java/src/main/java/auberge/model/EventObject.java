@@ -39,7 +39,11 @@ public final class EventObject {
 
     @JsonProperty("cut_off") private LocalDate cutOff;
 
+    @JsonProperty("date") private LocalDate date;
+
     @JsonProperty("due_on") private LocalDate dueOn;
+
+    @JsonProperty("entry_count") private Long entryCount;
 
     @JsonProperty("entry_number") private Long entryNumber;
 
@@ -48,6 +52,8 @@ public final class EventObject {
     @JsonProperty("folio_lines") private List<Integer> folioLines;
 
     @JsonProperty("guests") private Integer guests;
+
+    @JsonProperty("hash") private String hash;
 
     @JsonProperty("hold_expires_at") private Instant holdExpiresAt;
 
@@ -298,6 +304,19 @@ public final class EventObject {
     }
 
     /**
+     * The date of a {@code business_day}.
+     */
+    public LocalDate date() {
+        return date;
+    }
+
+    /** Sets {@link #date()}. */
+    public EventObject date(LocalDate date) {
+        this.date = date;
+        return this;
+    }
+
+    /**
      * The date by which an invoice is to be paid.
      */
     public LocalDate dueOn() {
@@ -307,6 +326,19 @@ public final class EventObject {
     /** Sets {@link #dueOn()}. */
     public EventObject dueOn(LocalDate dueOn) {
         this.dueOn = dueOn;
+        return this;
+    }
+
+    /**
+     * The number of its entries in the journal.
+     */
+    public Long entryCount() {
+        return entryCount;
+    }
+
+    /** Sets {@link #entryCount()}. */
+    public EventObject entryCount(long entryCount) {
+        this.entryCount = entryCount;
         return this;
     }
 
@@ -363,6 +395,19 @@ public final class EventObject {
     }
 
     /**
+     * SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+     */
+    public String hash() {
+        return hash;
+    }
+
+    /** Sets {@link #hash()}. */
+    public EventObject hash(String hash) {
+        this.hash = hash;
+        return this;
+    }
+
+    /**
      * When the hold of a reservation ends; only while held.
      */
     public Instant holdExpiresAt() {
@@ -389,7 +434,9 @@ public final class EventObject {
     }
 
     /**
-     * The id of the resource; absent for {@code folio}, {@code company_payment}, {@code availability}, {@code rates} and {@code feed}.
+     * The id of the resource; absent for {@code folio}, {@code company_payment}, {@code business_day}, {@code availability}, {@code rates}
+     * and
+     * {@code feed}.
      */
     public String id() {
         return id;
@@ -536,8 +583,9 @@ public final class EventObject {
     /**
      * The kind of object: {@code reservation}, {@code stay}, {@code folio}, {@code invoice}, {@code payment}, {@code refund}, {@code
      * guest}, {@code room}, {@code block},
-     * {@code availability}, {@code rates}, {@code hotel}, {@code user}, {@code company}, {@code company_payment}, {@code webhook_endpoint}
-     * or {@code feed}.
+     * {@code availability}, {@code rates}, {@code hotel}, {@code user}, {@code company}, {@code company_payment}, {@code business_day},
+     * {@code webhook_endpoint} or
+     * {@code feed}.
      */
     public String object() {
         return object;

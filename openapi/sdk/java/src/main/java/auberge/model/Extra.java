@@ -118,7 +118,7 @@ public final class Extra {
     }
 
     /**
-     * Its tax. The hotel's taxes on rooms do not apply.
+     * Its only tax: one of the property's {@code taxes}, whose changes it follows.
      */
     public ExtraTax tax() {
         return tax;

@@ -103,7 +103,7 @@ public final class ExtraCreate {
     }
 
     /**
-     * Its tax. The hotel's taxes on rooms do not apply.
+     * Its only tax: one of the property's {@code taxes}, whose changes it follows.
      */
     public ExtraTax tax() {
         return tax;

@@ -4,14 +4,32 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The tax on an extra.
+ * The tax on an extra. Choose one of the property's {@code taxes} by its {@code id} alone, or spell one out: it is then
+ * added to them, unless they have it. Responses have all members.
  */
 public final class ExtraTax {
+    @JsonProperty("id") private String id;
+
     @JsonProperty("included") private Boolean included;
+
+    @JsonProperty("kind") private TaxKind kind;
 
     @JsonProperty("name") private String name;
 
-    @JsonProperty("percent") private double percent;
+    @JsonProperty("percent") private Double percent;
+
+    /**
+     * The id of one of the property's {@code taxes}. It is ignored if the other members describe another tax.
+     */
+    public String id() {
+        return id;
+    }
+
+    /** Sets {@link #id()}. */
+    public ExtraTax id(String id) {
+        this.id = id;
+        return this;
+    }
 
     /**
      * Whether the price includes it.
@@ -27,7 +45,20 @@ public final class ExtraTax {
     }
 
     /**
-     * The name on receipts.
+     * Its kind, which cannot be {@code tourist}. Absent: {@code vat}.
+     */
+    public TaxKind kind() {
+        return kind;
+    }
+
+    /** Sets {@link #kind()}. */
+    public ExtraTax kind(TaxKind kind) {
+        this.kind = kind;
+        return this;
+    }
+
+    /**
+     * The name that guests see. Required, unless there is only an {@code id}.
      */
     public String name() {
         return name;
@@ -40,9 +71,9 @@ public final class ExtraTax {
     }
 
     /**
-     * Percent, with at most four decimals.
+     * Percent, with at most four decimals. Required, unless there is only an {@code id}.
      */
-    public double percent() {
+    public Double percent() {
         return percent;
     }
 

@@ -73,7 +73,7 @@ public final class ExtraUpdate {
     }
 
     /**
-     * Its tax. The hotel's taxes on rooms do not apply.
+     * Its only tax: one of the property's {@code taxes}, whose changes it follows.
      */
     public ExtraUpdate tax(ExtraTax tax) {
         this.tax = Optional.ofNullable(tax);

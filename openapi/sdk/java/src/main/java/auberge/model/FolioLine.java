@@ -36,7 +36,13 @@ public final class FolioLine {
 
     @JsonProperty("posted_at") private Instant postedAt;
 
+    @JsonProperty("reason") private String reason;
+
+    @JsonProperty("reduces") private List<FolioReduction> reduces;
+
     @JsonProperty("reference") private String reference;
+
+    @JsonProperty("replaces") private Integer replaces;
 
     @JsonProperty("reservation_id") private String reservationId;
 
@@ -113,7 +119,7 @@ public final class FolioLine {
 
     /**
      * A {@code room_night} has its taxes; tourist taxes have lines of the kind {@code tax}. Staff posts an {@code incidental}. A
-     * portal or a former system has collected {@code paid_elsewhere}.
+     * portal or a former system has collected {@code paid_elsewhere}. A {@code chargeback} is a dispute that the hotel has lost.
      */
     public FolioLineKind kind() {
         return kind;
@@ -192,7 +198,7 @@ public final class FolioLine {
     }
 
     /**
-     * The payment, of a payment or a refund.
+     * The payment, of a payment, a refund or a chargeback.
      */
     public String paymentId() {
         return paymentId;
@@ -218,6 +224,33 @@ public final class FolioLine {
     }
 
     /**
+     * Of a waiver of tourist tax: why the guests are exempt. Only for staff, and not in the list of a property's
+     * lines.
+     */
+    public String reason() {
+        return reason;
+    }
+
+    /** Sets {@link #reason()}. */
+    public FolioLine reason(String reason) {
+        this.reason = reason;
+        return this;
+    }
+
+    /**
+     * Of a discount or a waived fee: its share of each line that it reduces. Its {@code taxes} are those of these shares.
+     */
+    public List<FolioReduction> reduces() {
+        return reduces;
+    }
+
+    /** Sets {@link #reduces()}. */
+    public FolioLine reduces(List<FolioReduction> reduces) {
+        this.reduces = reduces;
+        return this;
+    }
+
+    /**
      * The reference with which it was posted.
      */
     public String reference() {
@@ -227,6 +260,20 @@ public final class FolioLine {
     /** Sets {@link #reference()}. */
     public FolioLine reference(String reference) {
         this.reference = reference;
+        return this;
+    }
+
+    /**
+     * Of the reversal and the new line by which a discount has followed a change of its charges: the number of its
+     * first line.
+     */
+    public Integer replaces() {
+        return replaces;
+    }
+
+    /** Sets {@link #replaces()}. */
+    public FolioLine replaces(int replaces) {
+        this.replaces = replaces;
         return this;
     }
 

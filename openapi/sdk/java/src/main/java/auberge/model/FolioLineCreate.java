@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * A line to post: a charge with {@code description}, {@code amount} and {@code tax_percent}; an extra with {@code extra_id}; or a
- * {@code discount}.
+ * A line to post: a charge with {@code description}, {@code amount} and {@code tax_percent}; an extra with {@code extra_id}; a
+ * {@code discount}; or a waiver of tourist tax with {@code exempt_persons} and {@code reason}.
  */
 public final class FolioLineCreate {
     @JsonProperty("amount") private Long amount;
@@ -15,6 +15,8 @@ public final class FolioLineCreate {
 
     @JsonProperty("discount") private Long discount;
 
+    @JsonProperty("exempt_persons") private Integer exemptPersons;
+
     @JsonProperty("extra_id") private String extraId;
 
     @JsonProperty("lines") private List<Long> lines;
@@ -22,6 +24,8 @@ public final class FolioLineCreate {
     @JsonProperty("payer") private Payer payer;
 
     @JsonProperty("quantity") private Integer quantity;
+
+    @JsonProperty("reason") private String reason;
 
     @JsonProperty("reference") private String reference;
 
@@ -56,8 +60,9 @@ public final class FolioLineCreate {
     }
 
     /**
-     * An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance
-     * becomes negative until staff refunds it.
+     * An amount to take off the stay, in minor units. It is spread over the nights with their taxes and percentage
+     * tourist taxes, and over other charges only if these do not suffice. If it was paid, the balance becomes
+     * negative until staff refunds it.
      */
     public Long discount() {
         return discount;
@@ -66,6 +71,21 @@ public final class FolioLineCreate {
     /** Sets {@link #discount()}. */
     public FolioLineCreate discount(long discount) {
         this.discount = discount;
+        return this;
+    }
+
+    /**
+     * So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the
+     * stay has now: post it again after an extension. Each payer of the taxes gets a {@code discount} line, and the
+     * response is the first.
+     */
+    public Integer exemptPersons() {
+        return exemptPersons;
+    }
+
+    /** Sets {@link #exemptPersons()}. */
+    public FolioLineCreate exemptPersons(int exemptPersons) {
+        this.exemptPersons = exemptPersons;
         return this;
     }
 
@@ -83,8 +103,8 @@ public final class FolioLineCreate {
     }
 
     /**
-     * With {@code discount}: the numbers of nights and extras of one payer. It is then at most their sum, lowers only
-     * their taxes, and goes to their payer.
+     * With {@code discount}: the numbers of standing charges of one payer. It is then at most their rest, lowers only
+     * these lines, goes to their payer, and lapses only with them.
      */
     public List<Long> lines() {
         return lines;
@@ -123,6 +143,19 @@ public final class FolioLineCreate {
     }
 
     /**
+     * With {@code exempt_persons}: why they are exempt. Only staff reads it, and it is erased with the guest.
+     */
+    public String reason() {
+        return reason;
+    }
+
+    /** Sets {@link #reason()}. */
+    public FolioLineCreate reason(String reason) {
+        this.reason = reason;
+        return this;
+    }
+
+    /**
      * Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
      * is posted, and the response is the first line: also after its reversal, and after the guest has left.
      */
@@ -150,7 +183,8 @@ public final class FolioLineCreate {
     }
 
     /**
-     * The rate of the tax in {@code amount}; 0 for none.
+     * The rate of the tax in {@code amount}; 0 for none. It is the property's VAT or sales tax with this rate. Any other
+     * rate is a VAT, or a sales tax if the property has sales taxes and no VAT.
      */
     public Double taxPercent() {
         return taxPercent;

@@ -17,6 +17,7 @@ public enum FolioLineKind {
     REFUND("refund"),
     INCIDENTAL("incidental"),
     PAID_ELSEWHERE("paid_elsewhere"),
+    CHARGEBACK("chargeback"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

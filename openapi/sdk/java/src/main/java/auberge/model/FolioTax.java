@@ -9,6 +9,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class FolioTax {
     @JsonProperty("amount") private long amount;
 
+    @JsonProperty("kind") private TaxKind kind;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("percent") private Double percent;
@@ -25,6 +27,19 @@ public final class FolioTax {
     /** Sets {@link #amount()}. */
     public FolioTax amount(long amount) {
         this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The kind of a tax.
+     */
+    public TaxKind kind() {
+        return kind;
+    }
+
+    /** Sets {@link #kind()}. */
+    public FolioTax kind(TaxKind kind) {
+        this.kind = kind;
         return this;
     }
 

@@ -425,7 +425,7 @@ public final class Hotel {
     }
 
     /**
-     * The mandatory taxes and fees.
+     * The mandatory taxes and fees on nights.
      */
     public List<TaxRule> taxes() {
         return taxes;

@@ -24,6 +24,8 @@ public final class Invoice {
 
     @JsonProperty("folio_lines") private List<Long> folioLines;
 
+    @JsonProperty("has_xml") private boolean hasXml;
+
     @JsonProperty("hash") private String hash;
 
     @JsonProperty("id") private String id;
@@ -44,11 +46,15 @@ public final class Invoice {
 
     @JsonProperty("payer") private Payer payer;
 
+    @JsonProperty("payments") private List<InvoicePayment> payments;
+
     @JsonProperty("previous_hash") private String previousHash;
 
     @JsonProperty("reservation_id") private String reservationId;
 
     @JsonProperty("rounding") private Balance rounding;
+
+    @JsonProperty("simplified") private boolean simplified;
 
     @JsonProperty("total") private Money total;
 
@@ -57,7 +63,7 @@ public final class Invoice {
     @JsonProperty("vat") private List<InvoiceVat> vat;
 
     /**
-     * Absent once its retention period is over.
+     * Absent if it is {@code simplified}, and once its retention period is over.
      */
     public Buyer buyer() {
         return buyer;
@@ -70,7 +76,7 @@ public final class Invoice {
     }
 
     /**
-     * The user or client that issued it.
+     * The user or client that issued it; absent if it was issued automatically.
      */
     public String by() {
         return by;
@@ -144,6 +150,19 @@ public final class Invoice {
     /** Sets {@link #folioLines()}. */
     public Invoice folioLines(List<Long> folioLines) {
         this.folioLines = folioLines;
+        return this;
+    }
+
+    /**
+     * Whether it is available as XML: it is not {@code simplified}, and the property had a {@code vat_id}.
+     */
+    public boolean hasXml() {
+        return hasXml;
+    }
+
+    /** Sets {@link #hasXml()}. */
+    public Invoice hasXml(boolean hasXml) {
+        this.hasXml = hasXml;
         return this;
     }
 
@@ -227,7 +246,8 @@ public final class Invoice {
     }
 
     /**
-     * Consecutive for each property, with its prefix. After a restore, a new series begins.
+     * Consecutive for each property, with its prefix. After a restore, a new series begins. Tests have a series of
+     * their own, which begins with {@code TEST-}.
      */
     public String number() {
         return number;
@@ -279,6 +299,19 @@ public final class Invoice {
     }
 
     /**
+     * The payments that make up {@code paid}, by date.
+     */
+    public List<InvoicePayment> payments() {
+        return payments;
+    }
+
+    /** Sets {@link #payments()}. */
+    public Invoice payments(List<InvoicePayment> payments) {
+        this.payments = payments;
+        return this;
+    }
+
+    /**
      * The {@code hash} of the property's previous document; zeros for the first.
      */
     public String previousHash() {
@@ -305,7 +338,8 @@ public final class Invoice {
     }
 
     /**
-     * The difference between {@code total} and the net amounts with their VAT.
+     * The part of {@code total} that is too small to be charged, such as 5 fils. Otherwise the net amounts and the VAT add
+     * up to {@code total}.
      */
     public Balance rounding() {
         return rounding;
@@ -314,6 +348,19 @@ public final class Invoice {
     /** Sets {@link #rounding()}. */
     public Invoice rounding(Balance rounding) {
         this.rounding = rounding;
+        return this;
+    }
+
+    /**
+     * Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
+     */
+    public boolean simplified() {
+        return simplified;
+    }
+
+    /** Sets {@link #simplified()}. */
+    public Invoice simplified(boolean simplified) {
+        this.simplified = simplified;
         return this;
     }
 

@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * Who receives the invoice. Receipts and credit notes show it.
+ * Who receives the invoice. Receipts show it too.
  */
 public final class InvoiceAddress {
     @JsonProperty("address") private String address;

@@ -20,6 +20,12 @@ public final class InvoiceLine {
 
     @JsonProperty("reservation_id") private String reservationId;
 
+    @JsonProperty("tax_kind") private String taxKind;
+
+    @JsonProperty("tax_name") private String taxName;
+
+    @JsonProperty("tax_percent") private Double taxPercent;
+
     @JsonProperty("to") private LocalDate to;
 
     /**
@@ -97,6 +103,45 @@ public final class InvoiceLine {
     /** Sets {@link #reservationId()}. */
     public InvoiceLine reservationId(String reservationId) {
         this.reservationId = reservationId;
+        return this;
+    }
+
+    /**
+     * With {@code tax_name}: {@code sales}, {@code service_charge} or {@code tourist}.
+     */
+    public String taxKind() {
+        return taxKind;
+    }
+
+    /** Sets {@link #taxKind()}. */
+    public InvoiceLine taxKind(String taxKind) {
+        this.taxKind = taxKind;
+        return this;
+    }
+
+    /**
+     * If the line is a service charge or a tax other than VAT: its name.
+     */
+    public String taxName() {
+        return taxName;
+    }
+
+    /** Sets {@link #taxName()}. */
+    public InvoiceLine taxName(String taxName) {
+        this.taxName = taxName;
+        return this;
+    }
+
+    /**
+     * With {@code tax_name}: its rate. Absent for a tax with an amount for each person and night.
+     */
+    public Double taxPercent() {
+        return taxPercent;
+    }
+
+    /** Sets {@link #taxPercent()}. */
+    public InvoiceLine taxPercent(double taxPercent) {
+        this.taxPercent = taxPercent;
         return this;
     }
 

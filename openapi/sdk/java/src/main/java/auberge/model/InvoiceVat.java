@@ -13,6 +13,8 @@ public final class InvoiceVat {
 
     @JsonProperty("percent") private Double percent;
 
+    @JsonProperty("tax_name") private String taxName;
+
     /**
      * The tax, in minor units.
      */
@@ -49,6 +51,19 @@ public final class InvoiceVat {
     /** Sets {@link #percent()}. */
     public InvoiceVat percent(double percent) {
         this.percent = percent;
+        return this;
+    }
+
+    /**
+     * The property's name for it; absent without a rate.
+     */
+    public String taxName() {
+        return taxName;
+    }
+
+    /** Sets {@link #taxName()}. */
+    public InvoiceVat taxName(String taxName) {
+        this.taxName = taxName;
         return this;
     }
 }

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class Invoicing {
     @JsonProperty("bic") private String bic;
 
+    @JsonProperty("disabled") private Boolean disabled;
+
     @JsonProperty("first_number") private Integer firstNumber;
 
     @JsonProperty("footer") private String footer;
@@ -31,6 +33,20 @@ public final class Invoicing {
     /** Sets {@link #bic()}. */
     public Invoicing bic(String bic) {
         this.bic = bic;
+        return this;
+    }
+
+    /**
+     * Whether no invoices are issued, automatically or by staff: for places where the law requires a certified
+     * system.
+     */
+    public Boolean disabled() {
+        return disabled;
+    }
+
+    /** Sets {@link #disabled()}. */
+    public Invoicing disabled(boolean disabled) {
+        this.disabled = disabled;
         return this;
     }
 
@@ -100,7 +116,8 @@ public final class Invoicing {
     }
 
     /**
-     * The start of each number; {@code INV-} by default. Numbers go on when it changes.
+     * The start of each number; {@code INV-} by default. Numbers go on when it changes. Those of tests have {@code TEST-} before
+     * it.
      */
     public String prefix() {
         return prefix;

@@ -62,7 +62,8 @@ public final class ListPaymentsParams {
     }
 
     /**
-     * Only payments on which staff has to act, see {@code attention}: a refund failed, or the bank captured a wrong amount
+     * Only payments on which staff has to act, see {@code attention}: a refund failed, the bank captured a wrong amount,
+     * or a dispute needs a response
      */
     public Boolean needsAttention() {
         return needsAttention;

@@ -16,6 +16,8 @@ public enum NightAuditTaskKind {
     CANCELLED_AT_PORTAL("cancelled_at_portal"),
     OWED_TO_GUEST("owed_to_guest"),
     OVERDUE_DEPOSIT("overdue_deposit"),
+    DISPUTE("dispute"),
+    OUTDATED_INVOICE("outdated_invoice"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

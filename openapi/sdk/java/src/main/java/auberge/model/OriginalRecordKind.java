@@ -8,11 +8,13 @@ import com.fasterxml.jackson.annotation.JsonValue;
  * The kind of a record in an export. A {@code reservation} can be an open option.
  */
 public enum OriginalRecordKind {
+    BOOKS("books"),
     COMPANY("company"),
     GUEST("guest"),
     BLOCK("block"),
     RESERVATION("reservation"),
     ACCOUNT_ENTRY("account_entry"),
+    CASH_ENTRY("cash_entry"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

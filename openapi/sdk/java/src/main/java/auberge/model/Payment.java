@@ -19,6 +19,8 @@ public final class Payment {
 
     @JsonProperty("credit_notes") private List<CreditNote> creditNotes;
 
+    @JsonProperty("disputes") private List<Dispute> disputes;
+
     @JsonProperty("failure") private PaymentFailure failure;
 
     @JsonProperty("hotel_id") private String hotelId;
@@ -44,6 +46,8 @@ public final class Payment {
     @JsonProperty("reservation_id") private String reservationId;
 
     @JsonProperty("status") private PaymentStatus status;
+
+    @JsonProperty("stripe_account_id") private String stripeAccountId;
 
     @JsonProperty("succeeded_at") private Instant succeededAt;
 
@@ -104,7 +108,7 @@ public final class Payment {
     }
 
     /**
-     * The credit notes of the refunds, in the order of their numbers.
+     * The receipts of the refunds, in the order of their numbers.
      */
     public List<CreditNote> creditNotes() {
         return creditNotes;
@@ -113,6 +117,19 @@ public final class Payment {
     /** Sets {@link #creditNotes()}. */
     public Payment creditNotes(List<CreditNote> creditNotes) {
         this.creditNotes = creditNotes;
+        return this;
+    }
+
+    /**
+     * The chargebacks and inquiries of the cardholder, the oldest first.
+     */
+    public List<Dispute> disputes() {
+        return disputes;
+    }
+
+    /** Sets {@link #disputes()}. */
+    public Payment disputes(List<Dispute> disputes) {
+        this.disputes = disputes;
         return this;
     }
 
@@ -284,6 +301,20 @@ public final class Payment {
     /** Sets {@link #status()}. */
     public Payment status(PaymentStatus status) {
         this.status = status;
+        return this;
+    }
+
+    /**
+     * The hotel's own Stripe account that has it, {@code acct_…}. Absent for the server's account, and for payments at the
+     * hotel.
+     */
+    public String stripeAccountId() {
+        return stripeAccountId;
+    }
+
+    /** Sets {@link #stripeAccountId()}. */
+    public Payment stripeAccountId(String stripeAccountId) {
+        this.stripeAccountId = stripeAccountId;
         return this;
     }
 

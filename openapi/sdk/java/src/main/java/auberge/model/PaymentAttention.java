@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 public enum PaymentAttention {
     REFUND_FAILED("refund_failed"),
     BANK_MISMATCH("bank_mismatch"),
+    DISPUTED("disputed"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

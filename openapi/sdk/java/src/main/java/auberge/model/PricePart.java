@@ -11,6 +11,7 @@ public enum PricePart {
     ALL("all"),
     ROOM("room"),
     MEALS("meals"),
+    OTHER("other"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -9,6 +9,8 @@ import java.util.List;
  * A property.
  */
 public final class Property {
+    @JsonProperty("accounting") private Accounting accounting;
+
     @JsonProperty("active") private boolean active;
 
     @JsonProperty("address") private String address;
@@ -18,6 +20,8 @@ public final class Property {
     @JsonProperty("cancellation_policies") private List<NamedCancellationRule> cancellationPolicies;
 
     @JsonProperty("card_incidentals_max") private Long cardIncidentalsMax;
+
+    @JsonProperty("cash_payments") private CashPayments cashPayments;
 
     @JsonProperty("check_in_time") private String checkInTime;
 
@@ -89,7 +93,22 @@ public final class Property {
 
     @JsonProperty("vat_id") private String vatId;
 
+    @JsonProperty("vat_on_fees") private boolean vatOnFees;
+
     @JsonProperty("warnings") private List<PropertyWarning> warnings;
+
+    /**
+     * The numbers of the journal's accounts, and the details for DATEV.
+     */
+    public Accounting accounting() {
+        return accounting;
+    }
+
+    /** Sets {@link #accounting()}. */
+    public Property accounting(Accounting accounting) {
+        this.accounting = accounting;
+        return this;
+    }
 
     /**
      * Whether the hotel can be booked.
@@ -154,6 +173,19 @@ public final class Property {
     /** Sets {@link #cardIncidentalsMax()}. */
     public Property cardIncidentalsMax(long cardIncidentalsMax) {
         this.cardIncidentalsMax = cardIncidentalsMax;
+        return this;
+    }
+
+    /**
+     * Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
+     */
+    public CashPayments cashPayments() {
+        return cashPayments;
+    }
+
+    /** Sets {@link #cashPayments()}. */
+    public Property cashPayments(CashPayments cashPayments) {
+        this.cashPayments = cashPayments;
         return this;
     }
 
@@ -524,7 +556,8 @@ public final class Property {
     }
 
     /**
-     * Mandatory taxes and fees.
+     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+     * tax of an extra is added if the list lacks it.
      */
     public List<TaxRule> taxes() {
         return taxes;
@@ -603,7 +636,7 @@ public final class Property {
     }
 
     /**
-     * The VAT id, or another tax number, for receipts.
+     * The VAT id, or another tax number, for invoices and receipts.
      */
     public String vatId() {
         return vatId;
@@ -612,6 +645,20 @@ public final class Property {
     /** Sets {@link #vatId()}. */
     public Property vatId(String vatId) {
         this.vatId = vatId;
+        return this;
+    }
+
+    /**
+     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+     * they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
+     */
+    public boolean vatOnFees() {
+        return vatOnFees;
+    }
+
+    /** Sets {@link #vatOnFees()}. */
+    public Property vatOnFees(boolean vatOnFees) {
+        this.vatOnFees = vatOnFees;
         return this;
     }
 

@@ -8,6 +8,8 @@ import java.util.List;
  * A property, with the members of an import line.
  */
 public final class PropertyCreate {
+    @JsonProperty("accounting") private Accounting accounting;
+
     @JsonProperty("active") private Boolean active;
 
     @JsonProperty("address") private String address;
@@ -17,6 +19,8 @@ public final class PropertyCreate {
     @JsonProperty("cancellation_policies") private List<NamedCancellationRule> cancellationPolicies;
 
     @JsonProperty("card_incidentals_max") private Long cardIncidentalsMax;
+
+    @JsonProperty("cash_payments") private CashPayments cashPayments;
 
     @JsonProperty("check_in_time") private String checkInTime;
 
@@ -84,6 +88,22 @@ public final class PropertyCreate {
 
     @JsonProperty("vat_id") private String vatId;
 
+    @JsonProperty("vat_on_fees") private Boolean vatOnFees;
+
+    /**
+     * The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored
+     * value.
+     */
+    public Accounting accounting() {
+        return accounting;
+    }
+
+    /** Sets {@link #accounting()}. */
+    public PropertyCreate accounting(Accounting accounting) {
+        this.accounting = accounting;
+        return this;
+    }
+
     /**
      * Whether the hotel can be booked.
      */
@@ -147,6 +167,20 @@ public final class PropertyCreate {
     /** Sets {@link #cardIncidentalsMax()}. */
     public PropertyCreate cardIncidentalsMax(long cardIncidentalsMax) {
         this.cardIncidentalsMax = cardIncidentalsMax;
+        return this;
+    }
+
+    /**
+     * Whether staff can record payments in cash. Turn it off where the law requires a certified cash register. An
+     * import that lacks it keeps the stored value.
+     */
+    public CashPayments cashPayments() {
+        return cashPayments;
+    }
+
+    /** Sets {@link #cashPayments()}. */
+    public PropertyCreate cashPayments(CashPayments cashPayments) {
+        this.cashPayments = cashPayments;
         return this;
     }
 
@@ -509,7 +543,8 @@ public final class PropertyCreate {
     }
 
     /**
-     * Mandatory taxes and fees.
+     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+     * tax of an extra is added if the list lacks it.
      */
     public List<TaxRule> taxes() {
         return taxes;
@@ -577,7 +612,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * The VAT id, or another tax number, for receipts. An import that lacks it keeps the stored value.
+     * The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
      */
     public String vatId() {
         return vatId;
@@ -586,6 +621,21 @@ public final class PropertyCreate {
     /** Sets {@link #vatId()}. */
     public PropertyCreate vatId(String vatId) {
         this.vatId = vatId;
+        return this;
+    }
+
+    /**
+     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+     * they replace. Their amount is the same without it. It applies to the fees that are posted from then on. An
+     * import that lacks it keeps the stored value.
+     */
+    public Boolean vatOnFees() {
+        return vatOnFees;
+    }
+
+    /** Sets {@link #vatOnFees()}. */
+    public PropertyCreate vatOnFees(boolean vatOnFees) {
+        this.vatOnFees = vatOnFees;
         return this;
     }
 }

@@ -186,7 +186,8 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+     * The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+     * on it.
      */
     public Long mealAmount() {
         return mealAmount;

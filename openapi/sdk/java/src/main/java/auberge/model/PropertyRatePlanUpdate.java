@@ -127,7 +127,8 @@ public final class PropertyRatePlanUpdate {
     }
 
     /**
-     * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+     * The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+     * on it.
      */
     public PropertyRatePlanUpdate mealAmount(long mealAmount) {
         this.mealAmount = mealAmount;

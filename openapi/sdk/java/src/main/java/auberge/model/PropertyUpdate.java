@@ -9,6 +9,8 @@ import java.util.Optional;
  * Changes. Absent members are unchanged.
  */
 public final class PropertyUpdate {
+    @JsonProperty("accounting") private Optional<Accounting> accounting;
+
     @JsonProperty("active") private Boolean active;
 
     @JsonProperty("address") private String address;
@@ -18,6 +20,8 @@ public final class PropertyUpdate {
     @JsonProperty("cancellation_policies") private List<NamedCancellationRule> cancellationPolicies;
 
     @JsonProperty("card_incidentals_max") private Optional<Long> cardIncidentalsMax;
+
+    @JsonProperty("cash_payments") private CashPayments cashPayments;
 
     @JsonProperty("check_in_time") private String checkInTime;
 
@@ -77,6 +81,16 @@ public final class PropertyUpdate {
 
     @JsonProperty("vat_id") private Optional<String> vatId;
 
+    @JsonProperty("vat_on_fees") private Boolean vatOnFees;
+
+    /**
+     * The numbers of the journal's accounts, and the details for DATEV.
+     */
+    public PropertyUpdate accounting(Accounting accounting) {
+        this.accounting = Optional.ofNullable(accounting);
+        return this;
+    }
+
     /**
      * Whether the hotel can be booked.
      */
@@ -115,6 +129,14 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate cardIncidentalsMax(Long cardIncidentalsMax) {
         this.cardIncidentalsMax = Optional.ofNullable(cardIncidentalsMax);
+        return this;
+    }
+
+    /**
+     * Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
+     */
+    public PropertyUpdate cashPayments(CashPayments cashPayments) {
+        this.cashPayments = cashPayments;
         return this;
     }
 
@@ -305,7 +327,8 @@ public final class PropertyUpdate {
     }
 
     /**
-     * Mandatory taxes and fees.
+     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+     * tax of an extra is added if the list lacks it.
      */
     public PropertyUpdate taxes(List<TaxRule> taxes) {
         this.taxes = taxes;
@@ -346,10 +369,19 @@ public final class PropertyUpdate {
     }
 
     /**
-     * The VAT id, or another tax number, for receipts.
+     * The VAT id, or another tax number, for invoices and receipts.
      */
     public PropertyUpdate vatId(String vatId) {
         this.vatId = Optional.ofNullable(vatId);
+        return this;
+    }
+
+    /**
+     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+     * they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
+     */
+    public PropertyUpdate vatOnFees(boolean vatOnFees) {
+        this.vatOnFees = vatOnFees;
         return this;
     }
 }

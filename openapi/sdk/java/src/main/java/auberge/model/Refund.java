@@ -24,6 +24,8 @@ public final class Refund {
 
     @JsonProperty("settled_otherwise") private String settledOtherwise;
 
+    @JsonProperty("settled_with") private PaymentMethodCode settledWith;
+
     @JsonProperty("status") private RefundStatus status;
 
     /**
@@ -79,7 +81,8 @@ public final class Refund {
     }
 
     /**
-     * {@code cancelled}, {@code too_late}, {@code bank_mismatch}, {@code booking_lost}, or the text entered by staff.
+     * {@code cancelled}, {@code too_late}, {@code bank_mismatch}, {@code booking_lost}, {@code at_bank} for one made in the bank's
+     * dashboard, or the text entered by staff.
      */
     public String reason() {
         return reason;
@@ -127,6 +130,19 @@ public final class Refund {
     /** Sets {@link #settledOtherwise()}. */
     public Refund settledOtherwise(String settledOtherwise) {
         this.settledOtherwise = settledOtherwise;
+        return this;
+    }
+
+    /**
+     * The {@code method} with which it was settled.
+     */
+    public PaymentMethodCode settledWith() {
+        return settledWith;
+    }
+
+    /** Sets {@link #settledWith()}. */
+    public Refund settledWith(PaymentMethodCode settledWith) {
+        this.settledWith = settledWith;
         return this;
     }
 

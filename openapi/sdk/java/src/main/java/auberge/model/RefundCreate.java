@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 
 /**
  * A refund to create.
@@ -10,6 +11,8 @@ public final class RefundCreate {
     @JsonProperty("amount") private Money amount;
 
     @JsonProperty("correction") private Boolean correction;
+
+    @JsonProperty("lines") private List<Long> lines;
 
     @JsonProperty("reason") private String reason;
 
@@ -37,6 +40,20 @@ public final class RefundCreate {
     /** Sets {@link #correction()}. */
     public RefundCreate correction(boolean correction) {
         this.correction = correction;
+        return this;
+    }
+
+    /**
+     * The numbers of the folio's charges that it is for. The discount then takes back exactly their taxes, and
+     * {@code amount} is by default all that is left of them. Without them, the discount is spread over the nights.
+     */
+    public List<Long> lines() {
+        return lines;
+    }
+
+    /** Sets {@link #lines()}. */
+    public RefundCreate lines(List<Long> lines) {
+        this.lines = lines;
         return this;
     }
 

@@ -7,7 +7,23 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * How a guest was paid in another way.
  */
 public final class RefundSettle {
+    @JsonProperty("method") private PaymentMethodCode method;
+
     @JsonProperty("note") private String note;
+
+    /**
+     * The way in which the money went out, for the books: not {@code card}. By default that of a payment at the hotel, or
+     * else {@code bank_transfer}.
+     */
+    public PaymentMethodCode method() {
+        return method;
+    }
+
+    /** Sets {@link #method()}. */
+    public RefundSettle method(PaymentMethodCode method) {
+        this.method = method;
+        return this;
+    }
 
     /**
      * For example {@code Bank transfer of 24 November}.

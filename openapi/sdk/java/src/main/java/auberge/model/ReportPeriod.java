@@ -5,30 +5,63 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * The sums of a period. Revenue is without taxes.
+ * The sums of a period. Revenue is without taxes, and after discounts.
  */
 public final class ReportPeriod {
+    @JsonProperty("adr") private Balance adr;
+
     @JsonProperty("countries") private List<ReportCountry> countries;
 
-    @JsonProperty("open_balance") private Balance openBalance;
+    @JsonProperty("fee_revenue") private Balance feeRevenue;
+
+    @JsonProperty("guest_nights") private long guestNights;
+
+    @JsonProperty("meal_revenue") private Balance mealRevenue;
+
+    @JsonProperty("occupancy_percent") private double occupancyPercent;
 
     @JsonProperty("other_revenue") private Balance otherRevenue;
 
     @JsonProperty("payments") private List<ReportPayments> payments;
 
+    @JsonProperty("revpar") private Balance revpar;
+
     @JsonProperty("room_revenue") private Balance roomRevenue;
+
+    @JsonProperty("room_types") private List<ReportRoomType> roomTypes;
 
     @JsonProperty("rooms_available") private long roomsAvailable;
 
+    @JsonProperty("rooms_closed") private long roomsClosed;
+
     @JsonProperty("rooms_sold") private long roomsSold;
+
+    @JsonProperty("service_charges") private Balance serviceCharges;
 
     @JsonProperty("sources") private List<ReportSource> sources;
 
     @JsonProperty("taxes") private List<ReportTax> taxes;
 
-    @JsonProperty("tourist_taxes") private List<ReportTax> touristTaxes;
+    @JsonProperty("total_revenue") private Balance totalRevenue;
+
+    @JsonProperty("tourist_taxes") private List<ReportTouristTax> touristTaxes;
+
+    @JsonProperty("unpriced_rooms") private long unpricedRooms;
 
     @JsonProperty("untaxed_revenue") private Balance untaxedRevenue;
+
+    /**
+     * The average daily rate: {@code room_revenue} for each room sold, without {@code unpriced_rooms}.
+     */
+    public Balance adr() {
+        return adr;
+    }
+
+    /** Sets {@link #adr()}. */
+    public ReportPeriod adr(Balance adr) {
+        this.adr = adr;
+        return this;
+    }
 
     /**
      * By country of residence, the most nights first.
@@ -44,20 +77,59 @@ public final class ReportPeriod {
     }
 
     /**
-     * The amount that is still due for stays that ended in the period.
+     * Fees, such as for cancellations and no-shows.
      */
-    public Balance openBalance() {
-        return openBalance;
+    public Balance feeRevenue() {
+        return feeRevenue;
     }
 
-    /** Sets {@link #openBalance()}. */
-    public ReportPeriod openBalance(Balance openBalance) {
-        this.openBalance = openBalance;
+    /** Sets {@link #feeRevenue()}. */
+    public ReportPeriod feeRevenue(Balance feeRevenue) {
+        this.feeRevenue = feeRevenue;
         return this;
     }
 
     /**
-     * Extras, incidentals and fees, less discounts.
+     * One for each person and night.
+     */
+    public long guestNights() {
+        return guestNights;
+    }
+
+    /** Sets {@link #guestNights()}. */
+    public ReportPeriod guestNights(long guestNights) {
+        this.guestNights = guestNights;
+        return this;
+    }
+
+    /**
+     * The meals in the price of nights.
+     */
+    public Balance mealRevenue() {
+        return mealRevenue;
+    }
+
+    /** Sets {@link #mealRevenue()}. */
+    public ReportPeriod mealRevenue(Balance mealRevenue) {
+        this.mealRevenue = mealRevenue;
+        return this;
+    }
+
+    /**
+     * {@code rooms_sold} in percent of {@code rooms_available}.
+     */
+    public double occupancyPercent() {
+        return occupancyPercent;
+    }
+
+    /** Sets {@link #occupancyPercent()}. */
+    public ReportPeriod occupancyPercent(double occupancyPercent) {
+        this.occupancyPercent = occupancyPercent;
+        return this;
+    }
+
+    /**
+     * Extras and incidentals.
      */
     public Balance otherRevenue() {
         return otherRevenue;
@@ -83,7 +155,20 @@ public final class ReportPeriod {
     }
 
     /**
-     * The price of these rooms.
+     * {@code room_revenue} for each available room.
+     */
+    public Balance revpar() {
+        return revpar;
+    }
+
+    /** Sets {@link #revpar()}. */
+    public ReportPeriod revpar(Balance revpar) {
+        this.revpar = revpar;
+        return this;
+    }
+
+    /**
+     * Nights without their meals, and day use.
      */
     public Balance roomRevenue() {
         return roomRevenue;
@@ -92,6 +177,19 @@ public final class ReportPeriod {
     /** Sets {@link #roomRevenue()}. */
     public ReportPeriod roomRevenue(Balance roomRevenue) {
         this.roomRevenue = roomRevenue;
+        return this;
+    }
+
+    /**
+     * By room type, the highest revenue first.
+     */
+    public List<ReportRoomType> roomTypes() {
+        return roomTypes;
+    }
+
+    /** Sets {@link #roomTypes()}. */
+    public ReportPeriod roomTypes(List<ReportRoomType> roomTypes) {
+        this.roomTypes = roomTypes;
         return this;
     }
 
@@ -109,7 +207,20 @@ public final class ReportPeriod {
     }
 
     /**
-     * Without holds, cancellations and no-shows.
+     * The rooms that are out of order.
+     */
+    public long roomsClosed() {
+        return roomsClosed;
+    }
+
+    /** Sets {@link #roomsClosed()}. */
+    public ReportPeriod roomsClosed(long roomsClosed) {
+        this.roomsClosed = roomsClosed;
+        return this;
+    }
+
+    /**
+     * Without holds, cancellations, no-shows and day use.
      */
     public long roomsSold() {
         return roomsSold;
@@ -118,6 +229,19 @@ public final class ReportPeriod {
     /** Sets {@link #roomsSold()}. */
     public ReportPeriod roomsSold(long roomsSold) {
         this.roomsSold = roomsSold;
+        return this;
+    }
+
+    /**
+     * An amount of money that can be negative.
+     */
+    public Balance serviceCharges() {
+        return serviceCharges;
+    }
+
+    /** Sets {@link #serviceCharges()}. */
+    public ReportPeriod serviceCharges(Balance serviceCharges) {
+        this.serviceCharges = serviceCharges;
         return this;
     }
 
@@ -135,7 +259,7 @@ public final class ReportPeriod {
     }
 
     /**
-     * By tax and rate.
+     * By kind and rate, without tourist taxes.
      */
     public List<ReportTax> taxes() {
         return taxes;
@@ -148,20 +272,46 @@ public final class ReportPeriod {
     }
 
     /**
+     * Rooms, meals, other revenue, fees and service charges.
+     */
+    public Balance totalRevenue() {
+        return totalRevenue;
+    }
+
+    /** Sets {@link #totalRevenue()}. */
+    public ReportPeriod totalRevenue(Balance totalRevenue) {
+        this.totalRevenue = totalRevenue;
+        return this;
+    }
+
+    /**
      * The tourist taxes of the nights.
      */
-    public List<ReportTax> touristTaxes() {
+    public List<ReportTouristTax> touristTaxes() {
         return touristTaxes;
     }
 
     /** Sets {@link #touristTaxes()}. */
-    public ReportPeriod touristTaxes(List<ReportTax> touristTaxes) {
+    public ReportPeriod touristTaxes(List<ReportTouristTax> touristTaxes) {
         this.touristTaxes = touristTaxes;
         return this;
     }
 
     /**
-     * The revenue that has no tax.
+     * The rooms sold whose price is unknown or 0.
+     */
+    public long unpricedRooms() {
+        return unpricedRooms;
+    }
+
+    /** Sets {@link #unpricedRooms()}. */
+    public ReportPeriod unpricedRooms(long unpricedRooms) {
+        this.unpricedRooms = unpricedRooms;
+        return this;
+    }
+
+    /**
+     * The revenue that is not subject to VAT.
      */
     public Balance untaxedRevenue() {
         return untaxedRevenue;

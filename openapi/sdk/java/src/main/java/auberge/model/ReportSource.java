@@ -7,7 +7,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The room nights of one source.
  */
 public final class ReportSource {
+    @JsonProperty("adr") private Balance adr;
+
     @JsonProperty("commission") private Balance commission;
+
+    @JsonProperty("guest_nights") private long guestNights;
 
     @JsonProperty("room_revenue") private Balance roomRevenue;
 
@@ -16,7 +20,20 @@ public final class ReportSource {
     @JsonProperty("source") private String source;
 
     /**
-     * The commission for the reservations that begin in the period.
+     * The average daily rate.
+     */
+    public Balance adr() {
+        return adr;
+    }
+
+    /** Sets {@link #adr()}. */
+    public ReportSource adr(Balance adr) {
+        this.adr = adr;
+        return this;
+    }
+
+    /**
+     * That of a portal counts on the day of arrival, and that of an agent on the day of departure.
      */
     public Balance commission() {
         return commission;
@@ -29,7 +46,20 @@ public final class ReportSource {
     }
 
     /**
-     * Their price.
+     * One for each person and night.
+     */
+    public long guestNights() {
+        return guestNights;
+    }
+
+    /** Sets {@link #guestNights()}. */
+    public ReportSource guestNights(long guestNights) {
+        this.guestNights = guestNights;
+        return this;
+    }
+
+    /**
+     * Their price, without meals.
      */
     public Balance roomRevenue() {
         return roomRevenue;

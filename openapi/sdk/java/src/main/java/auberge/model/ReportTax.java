@@ -9,6 +9,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class ReportTax {
     @JsonProperty("amount") private long amount;
 
+    @JsonProperty("kind") private String kind;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("percent") private Double percent;
@@ -29,7 +31,20 @@ public final class ReportTax {
     }
 
     /**
-     * The name of the tax.
+     * The kind of tax. Service charges are revenue.
+     */
+    public String kind() {
+        return kind;
+    }
+
+    /** Sets {@link #kind()}. */
+    public ReportTax kind(String kind) {
+        this.kind = kind;
+        return this;
+    }
+
+    /**
+     * The name that most of its charges have.
      */
     public String name() {
         return name;
@@ -42,7 +57,7 @@ public final class ReportTax {
     }
 
     /**
-     * The rate. Absent for a tax with an amount for each person.
+     * The rate.
      */
     public Double percent() {
         return percent;
@@ -55,7 +70,7 @@ public final class ReportTax {
     }
 
     /**
-     * The revenue on which it is due, in minor units.
+     * The amount on which it is due, in minor units.
      */
     public long taxableAmount() {
         return taxableAmount;

@@ -18,7 +18,7 @@ public final class ReservationCommission {
     @JsonProperty("room_revenue") private Balance roomRevenue;
 
     /**
-     * Rounded once.
+     * Rounded so that the periods of a reservation add up to its commission in the journal.
      */
     public Balance commission() {
         return commission;
@@ -70,7 +70,7 @@ public final class ReservationCommission {
     }
 
     /**
-     * Their price without taxes.
+     * Their price without meals and taxes, and after discounts.
      */
     public Balance roomRevenue() {
         return roomRevenue;

@@ -36,8 +36,8 @@ public final class ReservationUpdate {
     }
 
     /**
-     * Who receives the invoice; null removes it. It cannot be changed once a payment has started, because receipts
-     * are never changed.
+     * Who receives the invoice; null removes it. Once a payment has started it can only be added: alone, that is
+     * possible after the stay too, and a simplified invoice is then replaced when the day closes.
      */
     public ReservationUpdate invoiceAddress(InvoiceAddress invoiceAddress) {
         this.invoiceAddress = Optional.ofNullable(invoiceAddress);

@@ -11,6 +11,8 @@ public final class Tax {
 
     @JsonProperty("included") private boolean included;
 
+    @JsonProperty("kind") private TaxKind kind;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("percent") private Double percent;
@@ -40,6 +42,19 @@ public final class Tax {
     /** Sets {@link #included()}. */
     public Tax included(boolean included) {
         this.included = included;
+        return this;
+    }
+
+    /**
+     * The kind of a tax.
+     */
+    public TaxKind kind() {
+        return kind;
+    }
+
+    /** Sets {@link #kind()}. */
+    public Tax kind(TaxKind kind) {
+        this.kind = kind;
         return this;
     }
 

@@ -12,20 +12,23 @@ public final class TaxRule {
 
     @JsonProperty("base") private TaxBase base;
 
+    @JsonProperty("id") private String id;
+
     @JsonProperty("included") private Boolean included;
+
+    @JsonProperty("kind") private TaxKind kind;
 
     @JsonProperty("name") private String name;
 
     @JsonProperty("percent") private double percent;
-
-    @JsonProperty("tourist_tax") private Boolean touristTax;
 
     @JsonProperty("valid_from") private LocalDate validFrom;
 
     @JsonProperty("valid_until") private LocalDate validUntil;
 
     /**
-     * The part of the price on which it is due. Absent: {@code all}.
+     * The part of the price on which it is due. Absent: {@code all}. With {@code other} it is due on no night: it is for extras
+     * and posted charges.
      */
     public PricePart appliesTo() {
         return appliesTo;
@@ -51,6 +54,21 @@ public final class TaxRule {
     }
 
     /**
+     * Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a
+     * new name or rate. Absent: that of the stored tax with the same name or rate, or else one that is made of the
+     * name.
+     */
+    public String id() {
+        return id;
+    }
+
+    /** Sets {@link #id()}. */
+    public TaxRule id(String id) {
+        this.id = id;
+        return this;
+    }
+
+    /**
      * Whether prices already include it.
      */
     public Boolean included() {
@@ -64,7 +82,20 @@ public final class TaxRule {
     }
 
     /**
-     * The name on receipts. Taxes of the same name must be for different nights, or for different parts of the
+     * Its kind. Absent: {@code vat}. Each part of a night has at most one VAT.
+     */
+    public TaxKind kind() {
+        return kind;
+    }
+
+    /** Sets {@link #kind()}. */
+    public TaxRule kind(TaxKind kind) {
+        this.kind = kind;
+        return this;
+    }
+
+    /**
+     * The name that guests see. Taxes of the same name must be for different nights, or for different parts of the
      * price.
      */
     public String name() {
@@ -87,19 +118,6 @@ public final class TaxRule {
     /** Sets {@link #percent()}. */
     public TaxRule percent(double percent) {
         this.percent = percent;
-        return this;
-    }
-
-    /**
-     * Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
-     */
-    public Boolean touristTax() {
-        return touristTax;
-    }
-
-    /** Sets {@link #touristTax()}. */
-    public TaxRule touristTax(boolean touristTax) {
-        this.touristTax = touristTax;
         return this;
     }
 

@@ -13,6 +13,8 @@ public final class TouristTax {
 
     @JsonProperty("exempt_below_age") private Integer exemptBelowAge;
 
+    @JsonProperty("id") private String id;
+
     @JsonProperty("max_nights") private Integer maxNights;
 
     @JsonProperty("name") private String name;
@@ -53,6 +55,20 @@ public final class TouristTax {
     /** Sets {@link #exemptBelowAge()}. */
     public TouristTax exemptBelowAge(int exemptBelowAge) {
         this.exemptBelowAge = exemptBelowAge;
+        return this;
+    }
+
+    /**
+     * Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a
+     * new name. Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
+     */
+    public String id() {
+        return id;
+    }
+
+    /** Sets {@link #id()}. */
+    public TouristTax id(String id) {
+        this.id = id;
         return this;
     }
 

@@ -1,0 +1,101 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The settings of the files for the accountant. They change no entry.
+ */
+public final class Accounting {
+    @JsonProperty("account_digits") private Integer accountDigits;
+
+    @JsonProperty("account_numbers") private List<AccountNumber> accountNumbers;
+
+    @JsonProperty("chart") private ChartOfAccounts chart;
+
+    @JsonProperty("client_number") private Integer clientNumber;
+
+    @JsonProperty("consultant_number") private Integer consultantNumber;
+
+    @JsonProperty("fiscal_year_month") private Integer fiscalYearMonth;
+
+    /**
+     * The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
+     */
+    public Integer accountDigits() {
+        return accountDigits;
+    }
+
+    /** Sets {@link #accountDigits()}. */
+    public Accounting accountDigits(int accountDigits) {
+        this.accountDigits = accountDigits;
+        return this;
+    }
+
+    /**
+     * The property's own numbers.
+     */
+    public List<AccountNumber> accountNumbers() {
+        return accountNumbers;
+    }
+
+    /** Sets {@link #accountNumbers()}. */
+    public Accounting accountNumbers(List<AccountNumber> accountNumbers) {
+        this.accountNumbers = accountNumbers;
+        return this;
+    }
+
+    /**
+     * The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in
+     * CSV files and DATEV batches, which then use SKR 03.
+     */
+    public ChartOfAccounts chart() {
+        return chart;
+    }
+
+    /** Sets {@link #chart()}. */
+    public Accounting chart(ChartOfAccounts chart) {
+        this.chart = chart;
+        return this;
+    }
+
+    /**
+     * The number of the property at the tax adviser (Mandantennummer).
+     */
+    public Integer clientNumber() {
+        return clientNumber;
+    }
+
+    /** Sets {@link #clientNumber()}. */
+    public Accounting clientNumber(int clientNumber) {
+        this.clientNumber = clientNumber;
+        return this;
+    }
+
+    /**
+     * The number of the tax adviser at DATEV (Beraternummer).
+     */
+    public Integer consultantNumber() {
+        return consultantNumber;
+    }
+
+    /** Sets {@link #consultantNumber()}. */
+    public Accounting consultantNumber(int consultantNumber) {
+        this.consultantNumber = consultantNumber;
+        return this;
+    }
+
+    /**
+     * The month with which the fiscal year begins; 1 is January.
+     */
+    public Integer fiscalYearMonth() {
+        return fiscalYearMonth;
+    }
+
+    /** Sets {@link #fiscalYearMonth()}. */
+    public Accounting fiscalYearMonth(int fiscalYearMonth) {
+        this.fiscalYearMonth = fiscalYearMonth;
+        return this;
+    }
+}

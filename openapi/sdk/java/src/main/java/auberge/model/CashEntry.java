@@ -1,0 +1,208 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.time.LocalDate;
+
+/**
+ * An entry of the cash book.
+ */
+public final class CashEntry {
+    @JsonProperty("amount") private long amount;
+
+    @JsonProperty("at") private Instant at;
+
+    @JsonProperty("balance") private Balance balance;
+
+    @JsonProperty("by") private String by;
+
+    @JsonProperty("company_id") private String companyId;
+
+    @JsonProperty("date") private LocalDate date;
+
+    @JsonProperty("expected_amount") private Long expectedAmount;
+
+    @JsonProperty("kind") private CashEntryKind kind;
+
+    @JsonProperty("number") private long number;
+
+    @JsonProperty("reason") private String reason;
+
+    @JsonProperty("reservation_id") private String reservationId;
+
+    @JsonProperty("reversed_by") private Long reversedBy;
+
+    @JsonProperty("reverses") private Long reverses;
+
+    /**
+     * In minor units; negative if cash has left the drawer. For a {@code count} it is the difference.
+     */
+    public long amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public CashEntry amount(long amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * When it was made.
+     */
+    public Instant at() {
+        return at;
+    }
+
+    /** Sets {@link #at()}. */
+    public CashEntry at(Instant at) {
+        this.at = at;
+        return this;
+    }
+
+    /**
+     * The cash in the drawer after it. For a {@code count} it is the cash that was counted.
+     */
+    public Balance balance() {
+        return balance;
+    }
+
+    /** Sets {@link #balance()}. */
+    public CashEntry balance(Balance balance) {
+        this.balance = balance;
+        return this;
+    }
+
+    /**
+     * The user or client that has handled the cash, if that is known.
+     */
+    public String by() {
+        return by;
+    }
+
+    /** Sets {@link #by()}. */
+    public CashEntry by(String by) {
+        this.by = by;
+        return this;
+    }
+
+    /**
+     * The company of a payment or a refund.
+     */
+    public String companyId() {
+        return companyId;
+    }
+
+    /** Sets {@link #companyId()}. */
+    public CashEntry companyId(String companyId) {
+        this.companyId = companyId;
+        return this;
+    }
+
+    /**
+     * The business date.
+     */
+    public LocalDate date() {
+        return date;
+    }
+
+    /** Sets {@link #date()}. */
+    public CashEntry date(LocalDate date) {
+        this.date = date;
+        return this;
+    }
+
+    /**
+     * For a {@code count}: the cash that the drawer should have had, in minor units.
+     */
+    public Long expectedAmount() {
+        return expectedAmount;
+    }
+
+    /** Sets {@link #expectedAmount()}. */
+    public CashEntry expectedAmount(long expectedAmount) {
+        this.expectedAmount = expectedAmount;
+        return this;
+    }
+
+    /**
+     * The kind of an entry: {@code cash_in} is the opening float or other cash from the safe, {@code cash_out} goes to the safe
+     * or the bank, and a {@code payout} is an expense. A {@code payment} or a {@code refund} follows that of a reservation or a
+     * company.
+     */
+    public CashEntryKind kind() {
+        return kind;
+    }
+
+    /** Sets {@link #kind()}. */
+    public CashEntry kind(CashEntryKind kind) {
+        this.kind = kind;
+        return this;
+    }
+
+    /**
+     * From 1, without gaps.
+     */
+    public long number() {
+        return number;
+    }
+
+    /** Sets {@link #number()}. */
+    public CashEntry number(long number) {
+        this.number = number;
+        return this;
+    }
+
+    /**
+     * The text that staff has given.
+     */
+    public String reason() {
+        return reason;
+    }
+
+    /** Sets {@link #reason()}. */
+    public CashEntry reason(String reason) {
+        this.reason = reason;
+        return this;
+    }
+
+    /**
+     * The reservation of a payment or a refund.
+     */
+    public String reservationId() {
+        return reservationId;
+    }
+
+    /** Sets {@link #reservationId()}. */
+    public CashEntry reservationId(String reservationId) {
+        this.reservationId = reservationId;
+        return this;
+    }
+
+    /**
+     * The {@code number} of its reversal.
+     */
+    public Long reversedBy() {
+        return reversedBy;
+    }
+
+    /** Sets {@link #reversedBy()}. */
+    public CashEntry reversedBy(long reversedBy) {
+        this.reversedBy = reversedBy;
+        return this;
+    }
+
+    /**
+     * The {@code number} of the entry that it reverses.
+     */
+    public Long reverses() {
+        return reverses;
+    }
+
+    /** Sets {@link #reverses()}. */
+    public CashEntry reverses(long reverses) {
+        this.reverses = reverses;
+        return this;
+    }
+}

@@ -1,0 +1,35 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonValue;
+
+/**
+ * The kind of an entry: {@code cash_in} is the opening float or other cash from the safe, {@code cash_out} goes to the safe
+ * or the bank, and a {@code payout} is an expense. A {@code payment} or a {@code refund} follows that of a reservation or a
+ * company.
+ */
+public enum CashEntryKind {
+    CASH_IN("cash_in"),
+    CASH_OUT("cash_out"),
+    PAYOUT("payout"),
+    COUNT("count"),
+    REVERSAL("reversal"),
+    PAYMENT("payment"),
+    REFUND("refund"),
+    /** A value that this version of the package does not know. */
+    @JsonEnumDefaultValue UNKNOWN("unknown");
+
+    private final String value;
+
+    CashEntryKind(String value) {
+        this.value = value;
+    }
+
+    /** Returns the value as it is sent. */
+    @JsonValue
+    @Override
+    public String toString() {
+        return value;
+    }
+}
