@@ -12,6 +12,8 @@ from ledger import Ledger
 from today import TodayPage
 from waiting import attempts
 
+TRIED_ACCOUNTS_MAX = 400_000
+
 
 class Auditor:
     def __init__(self, site: Installation, patience: float) -> None:
@@ -41,6 +43,8 @@ class Auditor:
     def compare(self, ledger: Ledger) -> list[str]:
         """Returns the differences, except about subjects that the same comparison has reported before."""
         found: list[str] = []
+        # Before the first arrival, many mistakes would show nowhere.
+        has_guests = any(account.status == "checked_in" for account in ledger.accounts.values())
         for comparison in self._comparisons:
             expected = comparison.expected(ledger)
             # The bank and the feed follow a moment later, so only a difference that lasts is one.
@@ -55,7 +59,7 @@ class Auditor:
                 self._reported.add((comparison.name, key[0]))
                 values = f"expected {expected.get(key, 'nothing')}, found {observed.get(key, 'nothing')}"
                 found.append(f"{key[0]}: {comparison.name}, {key[1]}: {values}")
-            if comparison.name in self.unproven and _finds_mistake(comparison, ledger, observed):
+            if has_guests and comparison.name in self.unproven and _finds_mistake(comparison, ledger, observed):
                 self.unproven.remove(comparison.name)
         return found
 
@@ -70,7 +74,9 @@ def _finds_mistake(comparison: Comparison, ledger: Ledger, observed: Facts) -> b
     """Plants the mistake in a copy of the ledger, for one booking after the other."""
     known = set(_differing(comparison.expected(ledger), observed))
     played = [reference for reference in sorted(ledger.changed) if ledger.accounts[reference].revision > 1]
-    for reference in played:
+    # Each try reads all accounts.
+    tries = max(TRIED_ACCOUNTS_MAX // max(len(ledger.accounts), 1), 5)
+    for reference in played[:: max(len(played) // tries, 1)]:
         wrong = replace(ledger, accounts=ledger.accounts | {reference: comparison.mistake(ledger.accounts[reference])})
         if set(_differing(comparison.expected(wrong), observed)) - known:
             return True

@@ -67,6 +67,13 @@ def parse() -> argparse.Namespace:
         metavar="SECONDS",
         help="how long a difference must last (default: %(default)s)",
     )
+    add(
+        "--compare-every",
+        type=int,
+        default=1,
+        metavar="N",
+        help="compare only every Nth night, counted from the last; each closed day is still hashed at once",
+    )
     add("--keep-going", action="store_true", help="go on after a day with differences")
     options = parser.parse_args()
     if options.faults and options.nodes == 1:
@@ -123,7 +130,7 @@ def run(play: Play, selection: Selection, written: list[stories.Story], options:
         planned = faults.plan(options.seed, {day: entries[day] for day in selection.arrival_days[1:]})
     for number, day in enumerate(selection.days, start=1):
         try:
-            differences = play.day(day, planned.get(day))
+            differences = play.day(day, planned.get(day), (len(selection.days) - number) % options.compare_every)
         except (AubergeError, Failure) as error:
             raise Failure(f"{day} (day {number}): {error}") from error
         count += len(differences)

@@ -111,7 +111,7 @@ class Play:
         self._random, self._patience = Random(seed), patience
         list(site.pool.map(lambda company: office.add_company(site, company), script.companies))
 
-    def day(self, day: date, fault: faults.Fault | None) -> list[str]:
+    def day(self, day: date, fault: faults.Fault | None, nights_to_comparison: int) -> list[str]:
         """Returns the differences."""
         cluster = self.site.cluster
         morning, evening = self.script.enter(self.ledger, day)
@@ -125,7 +125,13 @@ class Play:
             differences += self._restore(backup, [morning, evening] if fault == "lose the day" else [evening])
         if fault == "lose the day":
             self.auditor.books.forget(day - DAY)
-        differences += self.auditor.compare(self.ledger)
+        if nights_to_comparison == 0:
+            differences += self.auditor.compare(self.ledger)
+        else:
+            self.auditor.books.read_closed_days(self.site)
+        if nights_to_comparison == 1:
+            # The next comparison needs tonight's balances.
+            self.auditor.books.expected(self.ledger)
         cluster.restart_killed()
         self.counts.update(type(entry.step).__name__ for entry in morning.steps + evening.steps)
         self.counts.update("CompanyInvoice" for bill in evening.bills if bill.invoice)
