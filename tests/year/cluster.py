@@ -24,7 +24,12 @@ class Cluster:
         self._settings = self.data / "nodes.toml" if nodes > 1 else folder / "bank.log"
         self.url = f"http://127.0.0.1:{self.ports[0]}"
         self.killed: str | None = None
-        self._environment = os.environ | {"AUBERGE_BACKUPS__TARGET": str(folder / "backups")}
+        self._environment = os.environ | {
+            "AUBERGE_BACKUPS__TARGET": str(folder / "backups"),
+            # All guests share a few test cards, and the bookings with one card count as those of one guest.
+            "AUBERGE_RESERVATIONS__GUEST_UNPAID_ROOMS_MAX": "1000",
+            "AUBERGE_RESERVATIONS__GUEST_UNPAID_ROOM_NIGHTS_MAX": "10000",
+        }
         self._processes: list[subprocess.Popen[bytes]] = []
 
     def start(self) -> str:

@@ -23,7 +23,6 @@ from play import Play, Script
 from selection import Selection, select
 from waiting import Failure
 
-CONCURRENT_REQUESTS = 8
 DIFFERENCES_SHOWN_MAX = 30
 
 
@@ -74,6 +73,7 @@ def parse() -> argparse.Namespace:
         metavar="N",
         help="compare only every Nth night, counted from the last; each closed day is still hashed at once",
     )
+    add("--requests", type=int, default=8, metavar="N", help="at the same time (default: %(default)s)")
     add("--keep-going", action="store_true", help="go on after a day with differences")
     options = parser.parse_args()
     if options.faults and options.nodes == 1:
@@ -94,7 +94,7 @@ def main() -> int:
     cluster = Cluster(options.binary.resolve(), folder, options.nodes or (4 if options.faults else 3))
     passed = False
     try:
-        with ThreadPoolExecutor(CONCURRENT_REQUESTS) as pool:
+        with ThreadPoolExecutor(options.requests) as pool:
             site = Installation(cluster, pool, script.rooms)
             passed = run(Play(script, site, options.seed, options.patience), selection, written, options)
     except (AubergeError, Failure) as error:
