@@ -49,7 +49,8 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
 
 fn refunds_never_exceed_what_was_captured(id: PaymentId, record: &Record) -> Option<String> {
     // The bank does not count the refunds that staff has paid out, and so allows them once more in its dashboard.
-    let has_foreign = record.refunds.iter().any(|refund| refund.reason == RefundReason::AtBank);
+    let has_foreign =
+        record.is_imported || record.refunds.iter().any(|refund| refund.reason == RefundReason::AtBank);
     let settled = if has_foreign { record.refund_sums().settled.total() } else { 0 };
     let total = record.refunds_total() - settled;
     (total > record.captured)

@@ -12,6 +12,7 @@ use reservations::{Effect, Occasion, Recipient};
 use crate::collection::{DAY, DEPOSIT, booked_with, charges, go_to, now};
 use crate::common::*;
 use crate::rooms::clerk;
+use crate::transfer;
 
 /// The report of one chargeback.
 fn disputed(of: &Reservation, amount: i64, status: DisputeStatus) -> RefundSums {
@@ -123,6 +124,36 @@ fn a_refund_that_is_paid_out_in_cash_leaves_card_clearing_alone() {
     let settled = SettledRefunds { cash: 21_000, ..SettledRefunds::default() };
     report_refunds(&bench, &booked, booked.id.0, RefundSums { settled, ..refunded(21_000) });
     assert_eq!((books(&bench), balance(&bench, &LedgerAccount::Cash)), ((21_000, 0, false), -21_000));
+}
+
+#[test]
+fn a_payout_that_is_repeated_in_the_dashboard_is_due_from_the_guest() {
+    let bench = open();
+    let booked = confirmed(&bench, &user("ann"), nights(DAY, 2));
+    cancel(&bench, &user("ann"), booked.id).unwrap();
+    let settled = SettledRefunds { cash: 21_000, ..SettledRefunds::default() };
+    for total in [21_000, 42_000] {
+        report_refunds(&bench, &booked, booked.id.0, RefundSums { settled, ..refunded(total) });
+    }
+    let other = transfer::successor(&bench);
+    transfer::import(&bench, &other);
+    for bench in [&bench, &other] {
+        let folio = read(bench, &clerk(), booked.id).unwrap().folio;
+        assert_eq!((folio.balance(), folio.discount()), (21_000, 0));
+        assert_eq!((books(bench), balance(bench, &LedgerAccount::Cash)), ((0, 0, false), -21_000));
+    }
+}
+
+#[test]
+fn the_late_payment_of_an_ended_hold_moves_with_the_hotel() {
+    let bench = open();
+    let held = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 2), 1)).unwrap();
+    cancel(&bench, &user("ann"), held.id).unwrap();
+    pay(&bench, &held, held.id.0);
+    let other = transfer::successor(&bench);
+    transfer::import(&bench, &other);
+    assert_eq!((books(&bench), books(&other)), ((21_000, 0, false), (21_000, 0, false)));
+    assert_eq!(read(&other, &clerk(), held.id).unwrap().owed_to_guest(), 21_000);
 }
 
 #[test]

@@ -18,9 +18,9 @@ pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
     let ImportPayment { payment, reservation, paid_at, refunded, refunded_at, owed, settled, .. } = request;
     let (captured, now) = (request.payable.amount.amount, turn.now());
     let is_valid = (1..=CAPTURED_MAX).contains(&captured)
-        && (0..=captured).contains(&refunded)
-        && (0..=captured - refunded).contains(&owed)
-        && settled.are_within(refunded);
+        && settled.are_within(refunded.min(captured))
+        && refunded - settled.total() <= captured
+        && (0..=(captured - refunded).max(0)).contains(&owed);
     if !is_valid || turn.has(&PAYMENTS, &payment) {
         return;
     }

@@ -98,11 +98,13 @@ pub(crate) fn reject(
     order(turn, reservation.id, id, amount, RefundReason::TooLate);
 }
 
-/// No sum of a payment's refunds is negative or exceeds it, whatever a report says. So the totals of a folio cannot overflow.
+/// No sum of a payment's refunds is negative or exceeds it, whatever a report says. So the totals of a folio cannot overflow. Payouts
+/// by staff come on top, because the bank does not count them, and allows the same refund in its dashboard.
 fn bounded(sums: RefundSums, captured: i64) -> RefundSums {
     let bound = |sum: i64| sum.clamp(0, captured.clamp(0, 1_000 * AMOUNT_MAX));
+    let paid_out = bound(sums.settled.total()).min(bound(sums.refunded));
     RefundSums {
-        refunded: bound(sums.refunded),
+        refunded: bound(sums.refunded - paid_out) + paid_out,
         pending: bound(sums.pending),
         failed: bound(sums.failed),
         at_hotel: bound(sums.at_hotel),
@@ -136,7 +138,10 @@ impl Posting {
         let payment = &mut reservation.payments[index];
         payment.refunds = sums;
         payment.for_due_at_hotel = (payment.for_due_at_hotel - corrected).max(0);
-        let goodwill = payment.given_back() - before.given_back() - corrected - owed;
+        // More than the payment is a mistake and no discount: the guest owes it.
+        let excess = |sums: RefundSums| (sums.sent() - before.captured).max(0);
+        let mistaken = excess(sums) - excess(before.refunds);
+        let goodwill = payment.given_back() - before.given_back() - corrected - owed - mistaken;
         if goodwill > 0 {
             // If `payments` loses the refund in a recovery, reconciliation orders it again.
             payment.promised = payment.given_back().min(payment.captured);

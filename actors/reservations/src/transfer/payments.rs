@@ -26,9 +26,9 @@ pub(super) fn is_valid(payment: &ReceivedPayment) -> bool {
     let RefundSums { refunded, failed, settled, disputes, .. } = refunds;
     captured > 0
         && [for_due_at_hotel, promised].iter().all(|amount| (0..=captured).contains(amount))
-        && (0..=promised).contains(&refunded)
-        && (0..=promised - refunded).contains(&failed)
-        && settled.are_within(refunded)
+        && settled.are_within(refunded.min(captured))
+        && refunded - settled.total() <= promised
+        && (0..=(promised - refunded).max(0)).contains(&failed)
         && disputes.bounded(captured) == disputes
         && exported(*payment) == *payment
         && payment.payer.company().is_none()
