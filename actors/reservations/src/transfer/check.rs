@@ -87,6 +87,7 @@ pub(super) fn is_reservation(found: &Reservation) -> bool {
     let quotes = || found.parts.iter().map(|part| found.quote_of(part)).collect();
     has_structure(found)
         && has_texts(found)
+        && found.portal.as_ref().is_none_or(|portal| portal.stays.len() <= STAYS_MAX)
         && has_times(found)
         && has_amounts(found)
         && has_folio(found)
@@ -109,8 +110,12 @@ fn has_structure(found: &Reservation) -> bool {
     let (mut numbers, mut parts) = (BTreeSet::new(), BTreeSet::new());
     let has_state = match found.state {
         State::Held { .. } => found.option_until.is_some() && !found.was_confirmed(),
-        State::Confirmed | State::Cancelled { .. } => found.was_confirmed(),
-        State::Expired => false,
+        State::Confirmed => found.was_confirmed(),
+        State::Cancelled { .. } if found.was_confirmed() => true,
+        // A hold that was paid too late.
+        State::Cancelled { .. } | State::Expired => {
+            !found.was_confirmed() && !found.payments.is_empty() && found.folio.lines.is_empty()
+        }
     };
     has_state
         && stays().count() <= STAYS_MAX
@@ -237,6 +242,10 @@ fn has_amounts(found: &Reservation) -> bool {
     }
     if let Source::Channel { commission, .. } = found.source {
         amounts.push(commission);
+    }
+    if let Some(portal) = &found.portal {
+        amounts.extend(portal.stays.iter().flat_map(|stay| &stay.gross).chain(&portal.cancellation_fee));
+        amounts.push(portal.imported_commission);
     }
     amounts.into_iter().map(|amount| i128::from(amount).abs()).sum::<i128>() <= 1_000 * i128::from(AMOUNT_MAX)
 }

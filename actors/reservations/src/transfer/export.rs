@@ -17,7 +17,7 @@ use super::names::Names;
 use crate::books::cash_book;
 use crate::state::{
     ACCOUNT_ENTRIES, BANK, BLOCKS, BLOCKS_BY_END, BY_HOTEL, COMPANIES, COMPANY_PAYMENTS, DEADLINES, GUESTS,
-    HOTELS, INVOICES, REGISTER, RESERVATIONS, ROOMS,
+    HOTELS, INVOICES, PAID_TOO_LATE, REGISTER, RESERVATIONS, ROOMS,
 };
 use crate::{access, companies};
 
@@ -27,8 +27,9 @@ const OF_GUESTS: u8 = 1;
 const OF_BLOCKS: u8 = 2;
 const OF_CONFIRMED: u8 = 3;
 const OF_OPTIONS: u8 = 4;
-const OF_ENTRIES: u8 = 5;
-const OF_CASH: u8 = 6;
+const OF_PAID_TOO_LATE: u8 = 5;
+const OF_ENTRIES: u8 = 6;
+const OF_CASH: u8 = 7;
 
 /// A page ends with the record that brings it to so many folio lines.
 const PAGE_LINES: usize = 10_000;
@@ -104,6 +105,11 @@ fn positions_after(
             .take(limit)
             .map(|((_, date, id), ())| (list, date, id.0, 0))
             .collect(),
+        OF_PAID_TOO_LATE => view
+            .scan_after(&PAID_TOO_LATE, &own, &(hotel, ReservationId(id)), false)
+            .take(limit)
+            .map(|((_, id), ())| (list, date, id.0, 0))
+            .collect(),
         OF_CASH => (number..cash_book::moved::last_number(view, hotel))
             .take(limit)
             .map(|before| (list, date, 0, before + 1))
@@ -143,7 +149,7 @@ fn read(view: &View<'_>, hotel: HotelId, (list, _, id, number): RecordPosition) 
             MovedRecord::Block(Box::new(block))
         }
         OF_CASH => MovedRecord::CashEntry(Box::new(cash_book::moved::read(view, hotel, number)?)),
-        OF_CONFIRMED | OF_OPTIONS => MovedRecord::Reservation(Box::new(reservation(
+        OF_CONFIRMED | OF_OPTIONS | OF_PAID_TOO_LATE => MovedRecord::Reservation(Box::new(reservation(
             view,
             view.get(&RESERVATIONS, &ReservationId(id))?,
         ))),

@@ -61,6 +61,10 @@ fn each_id(record: &mut MovedRecord, visit: &mut dyn FnMut(&mut u128)) {
         }
         MovedRecord::Reservation(moved) => {
             let reservation = &mut moved.reservation;
+            for stay in reservation.portal.iter_mut().flat_map(|portal| &mut portal.stays) {
+                visit(&mut stay.room_type.0);
+                visit(&mut stay.rate_plan.0);
+            }
             let stays = reservation.stays.iter_mut().chain(&mut reservation.cancelled_stays);
             for night in stays.flat_map(|stay| &mut stay.nights) {
                 visit(&mut night.room_type.0);

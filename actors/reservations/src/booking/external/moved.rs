@@ -37,7 +37,7 @@ pub(crate) fn insert(
     if let Some(expires_at) = reservation.hold_expires_at() {
         turn.put(&BY_NUMBER, &(BookingNumber::from(id).0, id), &());
         clock.schedule(turn, expires_at, id, Timer::ExpireOption(id));
-    } else {
+    } else if reservation.was_confirmed() {
         list_for_staff(turn, &reservation);
     }
     if reservation.source.external_id().is_some() {

@@ -1,10 +1,16 @@
-//! The indices from which the night audit lists money that is owed to guests, and open disputes.
+//! The indices of money that is owed to guests, of open disputes and of late payments, for the night audit and exports.
 
 use contracts::reservations::Reservation;
-use group::{Turn, View};
+use domain::{HotelId, ReservationId};
+use group::{Tree, Turn, View};
 
 use crate::Reservations;
-use crate::state::{DISPUTED, OWED_TO_GUESTS};
+use crate::state::{DISPUTED, OWED_TO_GUESTS, PAID_TOO_LATE};
+
+type Index = (Tree<(HotelId, ReservationId), ()>, fn(&Reservation) -> bool);
+
+const INDICES: [Index; 3] =
+    [(OWED_TO_GUESTS, is_owed), (DISPUTED, is_disputed), (PAID_TOO_LATE, is_paid_too_late)];
 
 /// Keeps them in step with a reservation that is written.
 pub(in crate::booking) fn update(
@@ -12,22 +18,22 @@ pub(in crate::booking) fn update(
     before: Option<&Reservation>,
     after: &Reservation,
 ) {
-    match (before.is_some_and(is_owed), is_owed(after)) {
-        (false, true) => turn.put(&OWED_TO_GUESTS, &(after.hotel, after.id), &()),
-        (true, false) => turn.remove(&OWED_TO_GUESTS, &(after.hotel, after.id)),
-        (false, false) | (true, true) => {}
-    }
-    match (before.is_some_and(is_disputed), is_disputed(after)) {
-        (false, true) => turn.put(&DISPUTED, &(after.hotel, after.id), &()),
-        (true, false) => turn.remove(&DISPUTED, &(after.hotel, after.id)),
-        (false, false) | (true, true) => {}
+    for (tree, belongs) in &INDICES {
+        match (before.is_some_and(belongs), belongs(after)) {
+            (false, true) => turn.put(tree, &(after.hotel, after.id), &()),
+            (true, false) => turn.remove(tree, &(after.hotel, after.id)),
+            (false, false) | (true, true) => {}
+        }
     }
 }
 
 /// Whether a reservation is in each exactly if it belongs there.
 pub(crate) fn are_right_for(view: &View<'_>, found: &Reservation) -> bool {
-    is_owed(found) == view.has(&OWED_TO_GUESTS, &(found.hotel, found.id))
-        && is_disputed(found) == view.has(&DISPUTED, &(found.hotel, found.id))
+    INDICES.iter().all(|(tree, belongs)| belongs(found) == view.has(tree, &(found.hotel, found.id)))
+}
+
+fn is_paid_too_late(reservation: &Reservation) -> bool {
+    !reservation.payments.is_empty() && !reservation.status().takes_rooms() && !reservation.was_confirmed()
 }
 
 fn is_disputed(reservation: &Reservation) -> bool {
