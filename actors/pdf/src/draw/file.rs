@@ -89,8 +89,8 @@ pub(super) fn deflated(content: &[u8]) -> Result<Vec<u8>, &'static str> {
     const IDLE_MAX: usize = 8;
     let idle = || IDLE.lock().unwrap_or_else(PoisonError::into_inner);
     let mut compress = idle().pop().unwrap_or_else(|| Compress::new(LEVEL, true));
-    // More than deflating can need: incompressible data grows by 5 bytes in 16 KB.
-    let mut deflated = Vec::with_capacity(content.len() + content.len() / 1000 + 100);
+    // More than deflating can need: with the fixed codes of the fastest level, a byte can take nine bits.
+    let mut deflated = Vec::with_capacity(content.len() + content.len() / 4 + 100);
     let done = compress.compress_vec(content, &mut deflated, FlushCompress::Finish);
     compress.reset();
     let mut idle = idle();
