@@ -8,6 +8,7 @@
 //! ([`staff_may`]) and the delay between attempts ([`auth::count_attempt`]).
 
 pub mod auth;
+pub mod channels;
 pub mod events;
 mod managed;
 pub mod payments;

@@ -48,16 +48,18 @@ scopes! {
     INVOICES_READ = "invoices:read", "See invoices, credit notes and folio lines";
     REPORTS_READ = "reports:read", "See occupancy and revenue, without guests";
     BOOKS_READ = "books:read", "See the books: invoices, payments and reports", includes INVOICES_READ PAYMENTS_READ REPORTS_READ;
-    CHANNEL_WRITE = "channel:write", "Deliver and read your own portal bookings. Cancelling one refunds what its guest has overpaid", includes RATES_READ;
+    CHANNEL_WRITE = "channel:write", "Deliver and read your own portal bookings", includes RATES_READ;
     FEEDS_READ = "feeds:read", "See calendar feeds and their secret addresses";
     FEEDS_WRITE = "feeds:write", "Add, refresh and remove calendar feeds", includes FEEDS_READ;
+    CONNECTIONS_WRITE = "connections:write", "Connect a channel manager, map its rooms and rates, and see its status",
+        includes HOTEL_READ RATES_READ;
     EXPORTS_READ = "exports:read", "Export all of the hotel's data, or all data about one guest",
         includes HOTEL_READ RATES_READ PROMOTIONS_READ ROOMS_READ RESERVATIONS_READ INVOICES_READ;
     IMPORTS_WRITE = "imports:write", "Import reservations and invoices";
     PRIVACY_WRITE = "privacy:write", "Erase a guest's personal data";
     HOTEL_MANAGE = "hotel:manage", "Run the named hotels, except their staff and bank details",
         includes HOTEL_WRITE RATES_WRITE ROOMS_WRITE DESK_WRITE BILLING_WRITE REFUNDS_WRITE BOOKS_READ CHANNEL_WRITE FEEDS_WRITE
-            EXPORTS_READ IMPORTS_WRITE PRIVACY_WRITE;
+            CONNECTIONS_WRITE EXPORTS_READ IMPORTS_WRITE PRIVACY_WRITE;
     STAFF_READ = "staff:read", "See the staff and open invitations";
     STAFF_WRITE = "staff:write", "Invite and remove staff, and change roles", includes STAFF_READ;
     BANK_DETAILS_WRITE = "bank_details:write", "See and change the hotel's Stripe account. Together with `hotel:write`, change the IBAN \
@@ -134,7 +136,7 @@ mod tests {
     fn an_access_rule_lists_the_named_scopes_and_then_the_wider_ones() {
         assert_eq!(
             any_of!(RATES_READ).scopes,
-            [RATES_READ, RATES_WRITE, CHANNEL_WRITE, EXPORTS_READ, HOTEL_MANAGE]
+            [RATES_READ, RATES_WRITE, CHANNEL_WRITE, CONNECTIONS_WRITE, EXPORTS_READ, HOTEL_MANAGE]
         );
         for wanted in ALL {
             let (granting, count) = TABLE.granting(&[wanted]);
