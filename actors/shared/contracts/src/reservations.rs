@@ -4,6 +4,7 @@ mod account;
 mod address;
 mod admission;
 mod applied;
+mod ari;
 mod bill;
 mod block;
 mod book_for_guest;
@@ -13,6 +14,8 @@ mod calendar;
 mod calendar_history;
 mod cash_book;
 mod change;
+pub(crate) mod channel_booking;
+mod channel_values;
 mod collection;
 mod combined;
 mod company;
@@ -41,6 +44,7 @@ mod kept_reply;
 mod link;
 mod list;
 mod mandate;
+mod night_set;
 mod note;
 mod number;
 mod offer;
@@ -51,6 +55,7 @@ mod payer;
 mod payment;
 mod payment_page;
 mod policy;
+mod portal;
 mod privacy;
 mod progress;
 mod reconciliation;
@@ -87,6 +92,7 @@ pub use admission::{
     VisitorAddress,
 };
 pub use applied::AwaitPaymentApplied;
+pub use ari::{Ari, AriNight, AriPlan, AriRate, GetAri, InexpressibleRule, WatchAri};
 pub use bill::{DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, ReverseLine};
 pub use block::{
     BLOCK_CODE_PREFIX, BLOCK_LINES_MAX, BLOCK_NAME_CHARS_MAX, BLOCK_PAGE_MAX, BLOCK_ROOMS_MAX, Block,
@@ -98,7 +104,7 @@ pub use booking_filter::{BookingFilter, DateType, LISTED_MAX, ListHotelReservati
 pub use books::{BooksFilter, FolioLinePage, LinePosition, ListFolioLines, ListedLine};
 pub use calendar::{
     CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight,
-    GetCalendar, Nights, SetCalendar,
+    GetCalendar, Nights, RestrictionsChange, SetCalendar,
 };
 pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
 pub use cash_book::{
@@ -109,6 +115,7 @@ pub use change::{
     AddStays, CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation, Changes,
     PendingChange, PreviewChange, StayChange, WithdrawChange,
 };
+pub use channel_values::cleaned_requests;
 pub use collection::{
     CardSaved, Collection, PaymentRequest, RequestPayment, RequestReason, RetryCharge, SavedCard, WaiveFees,
 };
@@ -137,9 +144,9 @@ pub use external::{
 };
 pub use extras::ExtraChoice;
 pub use feed::{
-    AddFeed, BusyPeriod, FEED_EVENTS_MAX, FEED_INTERVAL_SECS, FEED_STALE_SECS, FEED_URL_BYTES_MAX, FEEDS_MAX,
-    Feed, FeedError, FeedEvent, FeedFetched, FeedKey, GetFeedKey, ListBusyPeriods, ListFeeds, RefreshFeed,
-    RemoveFeed, ReplaceFeedKey,
+    BookClosure, BusyPeriod, BusyPeriods, Closure, ClosureStay, DismissFeedTasks, FeedKey, FeedReading,
+    FeedTask, FeedTaskKind, FeedZone, ForgetFeed, GetFeedKey, GetFeedZone, ListBusyPeriods, ListClosures,
+    REOPENING_SECS, RecordPublication, ReplaceFeedKey, ReportFeed,
 };
 pub use figures::{Breakdown, ClosedDay, Figures, JournalRow, Measure};
 pub use folio::{Folio, FolioItem, FolioLine, LineReference, ReceivedPayment, Refund, RefundStatus};
@@ -171,6 +178,7 @@ pub use kept_reply::KeepReply;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
 pub use list::{ListBy, ListReservations, Position, ReservationPage, merge_pages};
 pub use mandate::Mandate;
+pub use night_set::NightSet;
 pub use note::{AddNote, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
 pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
 pub use offer::{
@@ -183,6 +191,7 @@ pub use payer::{MoveLines, NAMED_LINES_MAX, PaidBy, Routing, SetRouting};
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
+pub use portal::{ApplyChannelBooking, DismissChannelBooking, PortalRecord, PortalStay};
 pub use privacy::{
     BeginExport, EraseGuest, EraseGuestRecord, ErasureCause, ErasureObstacle, FindGuestRecords,
     FindGuestReservations, FoundGuest, GuestReservation, ListPastRetention, PastRetention, RecordPart,
@@ -313,10 +322,11 @@ protocol::contract! {
         AddGuestNote,
         RemoveGuestNote,
         MergeGuests,
-        AddFeed,
-        RemoveFeed,
-        RefreshFeed,
-        FeedFetched,
+        ReportFeed,
+        ForgetFeed,
+        RecordPublication,
+        BookClosure,
+        DismissFeedTasks,
         ReplaceFeedKey,
         ImportInvoices,
         SetBankMode,
@@ -344,6 +354,9 @@ protocol::contract! {
         EraseGuestRecord,
         RecordCash,
         ReverseCashEntry,
+        WatchAri,
+        ApplyChannelBooking,
+        DismissChannelBooking,
     }
 
     /// The replies to commands.
@@ -362,7 +375,6 @@ protocol::contract! {
         Rooms(Vec<Room>),
         Recorded(Vec<Recorded>),
         Invoice(InvoiceStatus),
-        Feed(Feed),
         Kept(String),
         Posted(PostedLine),
         Guest(GuestRecord),
@@ -416,7 +428,8 @@ protocol::contract! {
         GetGuest,
         ListGuests,
         ListGuestReservations,
-        ListFeeds,
+        GetFeedZone,
+        ListClosures,
         GetFeedKey,
         ListBusyPeriods,
         GetRehearsal,
@@ -448,6 +461,7 @@ protocol::contract! {
         ListClosedDays,
         GetBalances,
         GetCashDay,
+        GetAri,
     }
 
     /// The replies to queries.
@@ -487,9 +501,10 @@ protocol::contract! {
         Invoices(Vec<InvoiceStatus>),
         Guest(GuestRecord),
         Guests(GuestPage),
-        Feeds(Vec<Feed>),
+        FeedZone(FeedZone),
+        Closures(Vec<Closure>),
         FeedKey(FeedKey),
-        BusyPeriods(Vec<BusyPeriod>),
+        BusyPeriods(BusyPeriods),
         Rehearsal(Rehearsal),
         BookingStates(Vec<Option<BookingState>>),
         FolioLines(FolioLinePage),
@@ -515,5 +530,6 @@ protocol::contract! {
         ClosedDays(ClosedDays),
         Balances(Balances),
         CashDay(CashDay),
+        Ari(Ari),
     }
 }

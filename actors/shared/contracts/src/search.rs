@@ -27,7 +27,7 @@ pub use site_map::{ListSiteMap, SITE_MAP_HOTELS_MAX, SiteMapPart};
 use std::sync::Arc;
 
 use domain::TaxAmount;
-use domain::{Currency, Date, Hotel, HotelId, MealPlan, RatePlanId, RoomTypeId, StayDates};
+use domain::{Currency, Date, DayRestrictions, Hotel, HotelId, MealPlan, RatePlanId, RoomTypeId, StayDates};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -49,6 +49,15 @@ pub struct Night {
     pub closed_to_arrival: bool,
     /// No departure on this day.
     pub closed_to_departure: bool,
+    /// The further restrictions of those rate plans that have some.
+    pub restrictions: Vec<(RatePlanId, DayRestrictions)>,
+}
+
+impl Night {
+    /// The restrictions that a rate plan has in addition to those of the room type.
+    pub fn restrictions_of(&self, plan: RatePlanId) -> DayRestrictions {
+        self.restrictions.iter().find(|(id, _)| *id == plan).map(|(_, own)| *own).unwrap_or_default()
+    }
 }
 
 /// Stores a hotel that is new or has changed. Ignored if a later version is stored.

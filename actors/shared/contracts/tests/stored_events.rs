@@ -82,7 +82,12 @@ fn changes() -> Vec<Change> {
             currency: Currency::EUR,
             from: Date(20_000),
             prices: vec![(RatePlanId(4), vec![100])],
-            nights: vec![RatesNight { min_stay: 2, closed_to_arrival: true, closed_to_departure: false }],
+            nights: vec![RatesNight {
+                min_stay: 2,
+                closed_to_arrival: true,
+                closed_to_departure: false,
+                restrictions: Vec::new(),
+            }],
         })),
         EventObject::Hotel { hotel, version: 7, reference: "inn".into(), active: true },
         EventObject::User(UserId(12)),

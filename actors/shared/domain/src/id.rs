@@ -116,6 +116,8 @@ ids! {
     CompanyId "com_";
     /// Rooms that are set aside for a group. Contains the hotel's slot.
     BlockId "blk_";
+    /// A portal's message about a booking.
+    ChannelMessageId "msg_";
 }
 
 const SLOT_BITS: u128 = 0xffff << 112;

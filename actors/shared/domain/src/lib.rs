@@ -28,6 +28,7 @@ mod price_rules;
 pub mod pricing;
 mod rates;
 mod register;
+mod restrictions;
 mod room_details;
 pub mod search_words;
 mod tax;
@@ -46,9 +47,9 @@ pub use extra::{BookedExtra, Extra, ExtraTax, ExtraUnit};
 pub use fee_kind::FeeKind;
 pub use hotel::{CashPayments, Hotel, HotelTimes, RatePlan, RoomType, SeasonFactors, with_postcode};
 pub use id::{
-    BlockId, CompanyId, EndpointId, EventId, ExtraId, FeedId, GuestId, HotelId, IdError, InvoiceId,
-    PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId, RoomId, RoomTypeId, SecurityEntryId,
-    UserId,
+    BlockId, ChannelMessageId, CompanyId, EndpointId, EventId, ExtraId, FeedId, GuestId, HotelId, IdError,
+    InvoiceId, PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId, RoomId, RoomTypeId,
+    SecurityEntryId, UserId,
 };
 pub use inventory::Inventory;
 pub use invoicing::{DocumentNumber, Invoicing, iban_in_groups, is_iban};
@@ -61,6 +62,7 @@ pub use price_rules::{
 };
 pub use rates::{DERIVATIONS_MAX, Rates, RoomUse};
 pub use register::RegisterSettings;
+pub use restrictions::DayRestrictions;
 pub use room_details::{Bed, RoomDetails};
 pub use tax::{Percent, PricePart, TaxAmount, TaxBase, TaxRule, TaxedNights};
 pub use tax_kind::{TaxKey, TaxKind, slug};

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::input::{AdultAmounts, AdvanceDays, Amount, Name, Nights, StayDiscount, Weekdays, checks};
 use crate::pricing::round;
-use crate::{Currency, Date, Percent, RatePlanId, StayDates};
+use crate::{Currency, Date, DayRestrictions, Percent, RatePlanId, StayDates};
 
 /// The rules of a rate plan. By default there are none.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
@@ -175,25 +175,14 @@ pub enum Obstacle {
 impl PriceRules {
     /// The reasons why a stay is not sold on the hotel's date `today`.
     pub fn obstacles(&self, stay: StayDates, today: Date) -> impl Iterator<Item = Obstacle> + use<> {
-        let is_too_long =
-            |rule: &StayRestriction| rule.max_stay.is_some_and(|most| stay.length() > u32::from(most));
-        let found = [
-            (!self.is_in_window(stay.check_in(), today), Obstacle::Window),
-            (!self.allows_arrival(stay.check_in()), Obstacle::Arrival),
-            (!self.allows_departure(stay.check_out()), Obstacle::Departure),
-            (stay.length() < u32::from(self.min_stay(stay.check_in())), Obstacle::TooShort),
-            (self.restrictions_on(stay.check_in()).any(is_too_long), Obstacle::TooLong),
-        ];
-        found.into_iter().filter_map(|(applies, obstacle)| applies.then_some(obstacle))
+        let window = (!self.is_in_window(stay.check_in(), today)).then_some(Obstacle::Window);
+        let (arrival, departure) = (self.on(stay.check_in()), self.on(stay.check_out()));
+        window.into_iter().chain(DayRestrictions::obstacles(stay, arrival, departure))
     }
 
     /// Whether some stay has [obstacles](Self::obstacles).
     pub fn is_restricted(&self) -> bool {
         !self.restrictions.is_empty() || self.advance_days_min > 0 || self.advance_days_max.is_some()
-    }
-
-    pub fn allows_arrival(&self, day: Date) -> bool {
-        self.restrictions_on(day).all(|rule| !rule.closed_to_arrival)
     }
 
     /// Whether `day` is within the advance-purchase window on the hotel's date `today`.
@@ -204,17 +193,17 @@ impl PriceRules {
             && self.advance_days_max.is_none_or(|most| advance <= i32::from(most))
     }
 
-    pub fn allows_departure(&self, day: Date) -> bool {
-        self.restrictions_on(day).all(|rule| !rule.closed_to_departure)
-    }
-
-    /// The fewest nights of a stay that begins on `day`.
-    pub fn min_stay(&self, day: Date) -> u8 {
-        self.restrictions_on(day).filter_map(|rule| rule.min_stay).max().unwrap_or(1)
-    }
-
-    fn restrictions_on(&self, day: Date) -> impl Iterator<Item = &StayRestriction> {
-        self.restrictions.iter().filter(move |rule| rule.days.contains(day))
+    /// The restrictions of a day, without the advance-purchase window.
+    pub fn on(&self, day: Date) -> DayRestrictions {
+        let of_rule = |rule: &StayRestriction| DayRestrictions {
+            closed: false,
+            min_stay: rule.min_stay.unwrap_or(0),
+            max_stay: rule.max_stay,
+            closed_to_arrival: rule.closed_to_arrival,
+            closed_to_departure: rule.closed_to_departure,
+        };
+        let rules = self.restrictions.iter().filter(|rule| rule.days.contains(day));
+        rules.map(of_rule).fold(DayRestrictions::default(), DayRestrictions::and)
     }
 }
 

@@ -387,10 +387,12 @@ pub struct RatesChange {
 }
 
 /// The restrictions of a night.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RatesNight {
     /// The minimum stay of guests who arrive on this day, in nights; 0 and 1 are no restriction.
     pub min_stay: u8,
     pub closed_to_arrival: bool,
     pub closed_to_departure: bool,
+    /// The further restrictions of those rate plans that have some.
+    pub restrictions: Vec<(RatePlanId, domain::DayRestrictions)>,
 }

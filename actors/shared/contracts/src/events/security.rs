@@ -95,6 +95,8 @@ kinds! {
     StripeAccountChanged = "stripe_account.changed",
     /// Staff has recorded the decision of an imported dispute.
     DisputeDecided = "dispute.decided",
+    /// An invite code of a channel manager was entered, or the connection was deleted.
+    ConnectionChanged = "channel_connection.changed",
 }
 
 /// The role in an entry about a role or an invitation.
@@ -112,7 +114,7 @@ pub enum LoggedRole {
 #[request(
     reply = (),
     route = Route::SINGLE,
-    access = Access::services(&["auth", "cluster", "events", "payments", "pdf", "reservations", "users"]),
+    access = Access::services(&["auth", "channels", "cluster", "events", "payments", "pdf", "reservations", "users"]),
 )]
 pub struct RecordSecurityEntry {
     pub kind: SecurityKind,

@@ -1,6 +1,6 @@
 //! Rates, inventory and restrictions of single nights.
 
-use domain::{Date, Days, HotelId, RatePlanId, RoomTypeId};
+use domain::{Date, DayRestrictions, Days, HotelId, RatePlanId, RoomTypeId};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
@@ -91,6 +91,45 @@ pub struct CalendarChange {
     pub closed_to_arrival: Option<bool>,
     /// Whether the days are closed to departure.
     pub closed_to_departure: Option<bool>,
+    /// Restrictions of single rate plans. They apply in addition to those of the room type.
+    pub restrictions: Vec<(RatePlanId, RestrictionsChange)>,
+}
+
+/// The changes to a rate plan's [`DayRestrictions`]. `None` leaves a value unchanged.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Default)]
+pub struct RestrictionsChange {
+    pub closed: Option<bool>,
+    pub min_stay: Option<u8>,
+    /// 0 removes the maximum.
+    pub max_stay: Option<u8>,
+    pub closed_to_arrival: Option<bool>,
+    pub closed_to_departure: Option<bool>,
+}
+
+impl RestrictionsChange {
+    /// The restrictions after the change. If none is left, they equal the default.
+    pub fn applied_to(self, old: DayRestrictions) -> DayRestrictions {
+        DayRestrictions {
+            closed: self.closed.unwrap_or(old.closed),
+            min_stay: self.min_stay.map_or(old.min_stay, |nights| if nights > 1 { nights } else { 0 }),
+            max_stay: self.max_stay.or(old.max_stay).filter(|nights| *nights > 0),
+            closed_to_arrival: self.closed_to_arrival.unwrap_or(old.closed_to_arrival),
+            closed_to_departure: self.closed_to_departure.unwrap_or(old.closed_to_departure),
+        }
+    }
+}
+
+/// The change that sets every value.
+impl From<DayRestrictions> for RestrictionsChange {
+    fn from(all: DayRestrictions) -> Self {
+        Self {
+            closed: Some(all.closed),
+            min_stay: Some(all.min_stay),
+            max_stay: Some(all.max_stay.unwrap_or(0)),
+            closed_to_arrival: Some(all.closed_to_arrival),
+            closed_to_departure: Some(all.closed_to_departure),
+        }
+    }
 }
 
 /// Reads nights of a room type, for staff.

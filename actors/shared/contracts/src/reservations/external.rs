@@ -57,12 +57,12 @@ impl Source {
         }
     }
 
-    /// The channel, which is empty for an import, and the id there. `None` if the reservation was made here.
+    /// The channel, which an import may leave empty, and the id there. `None` if the reservation was made here.
     pub fn external_id(&self) -> Option<(&str, &str)> {
         match self {
             Self::Website | Self::FrontDesk | Self::Partner => None,
             Self::Channel { name, id, .. } => Some((name, id)),
-            Self::Import { id, .. } => Some(("", id)),
+            Self::Import { id, name } => Some((name.as_deref().unwrap_or_default(), id)),
         }
     }
 }
@@ -79,15 +79,14 @@ pub struct ExternalReservation {
     pub guest: Guest,
     /// [`GuestDetails::country`](super::GuestDetails::country).
     pub country: Option<String>,
-    /// 1 to [`PARTS_MAX`](super::PARTS_MAX) rooms, whose dates leave no night out.
+    /// 1 to [`PARTS_MAX`](super::PARTS_MAX) rooms.
     pub stays: Vec<ExternalStay>,
     /// The amount that was paid there, in minor units.
     pub paid: i64,
-    /// Only a new reservation takes them.
     pub details: ExternalDetails,
 }
 
-/// The facts that portals do not have.
+/// The facts that not every system has.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct ExternalDetails {
     /// `None`: now.
@@ -99,6 +98,10 @@ pub struct ExternalDetails {
     pub is_day_use: bool,
     /// It gets its present commission. The charges go to its account only if nothing is paid: others were settled in the former system.
     pub company: Option<CompanyId>,
+    /// [Cleaned](super::cleaned_requests).
+    pub requests: Option<String>,
+    /// That of an import's portal, in minor units. It is booked only if the stay is not over: others were settled in the former system.
+    pub commission: i64,
 }
 
 /// A line of a folio other than a night.
@@ -146,17 +149,13 @@ pub struct ExternalStay {
 
 /// Records reservations of a hotel, all or none. Neither restrictions nor the inventory can refuse them, and guests get no mail.
 ///
-/// A known reservation changes only with a higher revision, so an import never changes one. Only the client that has delivered it
-/// may revise it, and callers with `desk:write`.
+/// A known reservation stays as it is: only [`ApplyChannelBooking`](super::ApplyChannelBooking) revises one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = Vec<Recorded>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(CHANNEL_WRITE, IMPORTS_WRITE))]
+#[request(reply = Vec<Recorded>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(IMPORTS_WRITE))]
 pub struct RecordReservations {
     pub hotel: HotelId,
     /// At most [`RECORDED_MAX`].
     pub reservations: Vec<ExternalReservation>,
-    /// The version that the first one must have.
-    #[serde(default)]
-    pub expect: Option<u32>,
 }
 
 /// Reads a portal's reservation: for the client that has delivered it, and for staff.
@@ -171,7 +170,7 @@ pub struct GetChannelReservation {
 
 /// Checks each reservation of a [`RecordReservations`], and changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Result<RecordOutcome, InvalidField>>, route = Route::Slot(self.record.hotel.slot()), access = crate::any_of!(CHANNEL_WRITE, IMPORTS_WRITE))]
+#[request(reply = Vec<Result<RecordOutcome, InvalidField>>, route = Route::Slot(self.record.hotel.slot()), access = crate::any_of!(IMPORTS_WRITE))]
 pub struct PreviewRecording {
     pub record: RecordReservations,
 }
@@ -189,6 +188,5 @@ pub struct Recorded {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RecordOutcome {
     Created,
-    Updated,
     Unchanged,
 }

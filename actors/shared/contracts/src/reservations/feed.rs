@@ -1,128 +1,147 @@
-//! The calendar feeds (iCalendar) of numbered rooms: those that portals publish, and the room's own.
+//! The closures that portals' calendar feeds give to numbered rooms, and the rooms' own feeds. `channels` fetches the former.
 
+use domain::input::Amount;
 use domain::{Date, FeedId, HotelId, ReservationId, RoomId};
+use input::{Input, Int};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Room;
+use super::{NightSet, Nights, Reservation, Room};
 
-/// The most feeds that a hotel reads.
-pub const FEEDS_MAX: usize = 200;
-/// The most bookings in a feed that are not over.
-pub const FEED_EVENTS_MAX: usize = 400;
-/// The longest address of a feed, in bytes.
-pub const FEED_URL_BYTES_MAX: usize = 2_000;
-/// The time between two fetches, in seconds.
-pub const FEED_INTERVAL_SECS: i64 = 15 * 60;
-/// The time without a successful fetch after which a feed is stale, in seconds.
-pub const FEED_STALE_SECS: i64 = 2 * 3600;
+/// How long the fetches of a feed must agree before a suspicious reopening is applied, in seconds.
+pub const REOPENING_SECS: i64 = 2 * 3600;
 
-/// A portal's feed with the bookings of one room.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Feed {
-    /// Contains the hotel's slot.
-    pub id: FeedId,
+/// Reads the local time in which a room's feeds are interpreted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = FeedZone, route = Route::Slot(self.hotel.slot()), access = Access::services(&["channels"]))]
+pub struct GetFeedZone {
     pub hotel: HotelId,
     pub room: RoomId,
-    /// The name of the portal, in reports.
-    pub channel: String,
-    /// Secret: it opens the portal's calendar.
-    pub url: String,
-    /// The user or client that added it.
-    pub by: String,
-    /// All times are the server's.
-    pub added_at: Timestamp,
-    /// The last successful fetch.
-    pub fetched_at: Option<Timestamp>,
-    /// Why the last fetch failed.
-    pub error: Option<FeedError>,
-    /// The bookings that were recorded from it, and are not over.
-    pub events: Vec<FeedEvent>,
 }
 
-impl std::fmt::Debug for Feed {
-    // Secrets are never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Feed").field("id", &self.id).field("error", &self.error).finish_non_exhaustive()
-    }
+/// The reply to [`GetFeedZone`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FeedZone {
+    pub time_zone: String,
+    /// The business date, by the hotel's clock.
+    pub today: Date,
 }
 
-impl Feed {
-    /// Whether it may have bookings that are unknown here: it was never read, or not for [`FEED_STALE_SECS`].
-    pub fn is_stale(&self, now: Timestamp) -> bool {
-        match self.fetched_at {
-            None if self.error.is_some() => true,
-            fetched_at => now > fetched_at.unwrap_or(self.added_at).plus_secs(FEED_STALE_SECS),
-        }
-    }
+/// The content of a portal's feed.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FeedReading {
+    pub closed: NightSet,
+    /// The number of events that could not be read.
+    pub unreadable: u32,
 }
 
-/// A booking in a feed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct FeedEvent {
-    /// The hash of its `UID`.
-    pub uid: u64,
-    pub check_in: Date,
-    pub check_out: Date,
-}
-
-/// Why a feed was not read. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum FeedError {
-    ForbiddenAddress,
-    Unreachable,
-    Status(u16),
-    TooLarge,
-    Malformed,
-}
-
-/// Adds a feed, and fetches it at once. Adding the same address to the same room again returns that feed.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Feed, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(FEEDS_WRITE))]
-pub struct AddFeed {
+/// A feed was added or fetched.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = Access::services(&["channels"]))]
+pub struct ReportFeed {
     pub hotel: HotelId,
     pub room: RoomId,
+    pub feed: FeedId,
+    /// The name of the portal.
     pub channel: String,
-    /// The sender has checked it.
-    pub url: String,
+    /// See [`Feed::stale_at`](crate::channels::Feed::stale_at).
+    pub stale_at: Timestamp,
+    /// `None` if the feed is new, or the fetch has failed.
+    pub reading: Option<FeedReading>,
+    /// With a new feed: the other feeds of its room. Any further ones are forgotten, since a recovery has left them behind.
+    pub others: Option<Vec<FeedId>>,
 }
 
-impl std::fmt::Debug for AddFeed {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("AddFeed").field("room", &self.room).finish_non_exhaustive()
+/// A feed was removed: its closures end.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = Access::services(&["channels"]))]
+pub struct ForgetFeed {
+    pub hotel: HotelId,
+    pub feed: FeedId,
+}
+
+/// Reads the closures that have one of these nights, by feed and first night.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Closure>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_READ, FEEDS_READ))]
+pub struct ListClosures {
+    pub hotel: HotelId,
+    pub nights: Nights,
+}
+
+/// Consecutive nights on which a portal has closed a room. They include neither echoes nor that portal's stays.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Closure {
+    pub room: RoomId,
+    pub feed: FeedId,
+    pub channel: String,
+    pub nights: Nights,
+}
+
+/// The nights of a closure that are one booking.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(name = "ClosureReservationCreate")]
+pub struct ClosureStay {
+    /// The first night.
+    pub from: Date,
+    /// The last night, included.
+    pub to: Date,
+    /// The number of adults.
+    #[input(Int<1, 20>, default = 1)]
+    pub adults: u32,
+    /// The price of all nights, in minor units.
+    #[input(Amount, default)]
+    pub amount: i64,
+}
+
+/// Makes a reservation of the portal from nights of a closure. Its guest has the portal's name until staff enters another.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+pub struct BookClosure {
+    pub hotel: HotelId,
+    pub feed: FeedId,
+    pub stay: ClosureStay,
+}
+
+/// A matter for staff to check at a portal. A feed has at most one of each kind.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FeedTask {
+    pub kind: FeedTaskKind,
+    pub feed: FeedId,
+    pub room: RoomId,
+    pub channel: String,
+    /// Empty if it is about the whole feed.
+    pub nights: NightSet,
+}
+
+/// The reason for a [`FeedTask`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum FeedTaskKind {
+    /// The feed has not been read for two hours, or not at all.
+    Stale,
+    UnreadableEvents,
+    /// The portal has closed nights that are taken otherwise: an echo or a double booking.
+    PossibleDoubleBooking,
+    /// The feed has dropped many nights. They stay closed for [`REOPENING_SECS`].
+    Reopening,
+    /// Such nights are on sale again.
+    Reopened,
+    /// The feed has dropped nights of a stay of its portal.
+    StayDropped,
+}
+
+impl FeedTaskKind {
+    /// Whether [`DismissFeedTasks`] ends it. The others end with their cause.
+    pub const fn can_be_dismissed(self) -> bool {
+        !matches!(self, Self::Stale | Self::Reopening)
     }
 }
 
-/// Stops reading a feed. Its reservations stay.
+/// Staff has checked the tasks of a feed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(FEEDS_WRITE))]
-pub struct RemoveFeed {
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+pub struct DismissFeedTasks {
     pub hotel: HotelId,
     pub feed: FeedId,
-}
-
-/// Fetches a feed now.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(FEEDS_WRITE))]
-pub struct RefreshFeed {
-    pub hotel: HotelId,
-    pub feed: FeedId,
-}
-
-/// The result of a fetch. Bookings are recorded, changed and cancelled to match it; an error changes none.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = Access::services(&["reservations"]))]
-pub struct FeedFetched {
-    pub hotel: HotelId,
-    pub feed: FeedId,
-    pub result: Result<Vec<FeedEvent>, FeedError>,
-}
-
-/// Reads the feeds of a hotel, for its managers.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Feed>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(FEEDS_READ))]
-pub struct ListFeeds {
-    pub hotel: HotelId,
 }
 
 /// Gives a room's own feed a new secret address.
@@ -148,13 +167,39 @@ pub struct FeedKey {
     pub path: String,
 }
 
+impl FeedKey {
+    /// The path for the portal of an incoming feed.
+    pub fn path_for(&self, feed: FeedId) -> String {
+        format!("{}&feed_id={feed}", self.path)
+    }
+}
+
 /// Reads the periods in which a room cannot be sold, for whoever has the secret of its feed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<BusyPeriod>, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE)]
+#[request(reply = BusyPeriods, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE)]
 pub struct ListBusyPeriods {
     pub hotel: HotelId,
     pub room: RoomId,
     pub key: String,
+    /// The feed of the portal that reads them.
+    pub feed: Option<FeedId>,
+}
+
+/// The reply to [`ListBusyPeriods`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BusyPeriods {
+    pub periods: Vec<BusyPeriod>,
+    /// To send before the portal gets the periods. `None` if they are those that it has read before.
+    pub publication: Option<RecordPublication>,
+}
+
+/// A portal reads these nights from our feed, so it may repeat them in its own.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = Access::services(&["reservations"]))]
+pub struct RecordPublication {
+    pub hotel: HotelId,
+    pub feed: FeedId,
+    pub nights: NightSet,
 }
 
 /// Nights on which a room cannot be sold.
@@ -163,6 +208,6 @@ pub struct BusyPeriod {
     pub from: Date,
     /// The day after the last night.
     pub until: Date,
-    /// `None`: the room is out of order, or its type is closed or sold out.
+    /// `None`: the room is out of order or closed by a portal, or its type is closed or sold out.
     pub reservation: Option<ReservationId>,
 }

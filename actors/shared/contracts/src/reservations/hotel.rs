@@ -81,7 +81,7 @@ pub struct GetHotel {
 #[request(
     reply = ManagedHotel,
     route = Route::Slot(self.hotel.slot()),
-    access = crate::scope::ANY_OF_HOTEL.or_services(&["reservations"]),
+    access = crate::scope::ANY_OF_HOTEL.or_services(&["reservations", "channels"]),
 )]
 pub struct GetManagedHotel {
     pub hotel: HotelId,

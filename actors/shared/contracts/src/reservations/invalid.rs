@@ -123,7 +123,8 @@ pub enum InvalidField {
     DayUse,
     DayUseFixed,
     CalendarEdits { max: u32 },
-    TooManyFeeds { max: u32 },
+    /// A night is not part of a closure of the feed.
+    NotClosed,
     ExternalDetails { charges_max: u32 },
     InvoiceChanged,
     InvoiceOutOfOrder,
@@ -263,7 +264,7 @@ impl InvalidField {
             Self::DayUse => "day_use",
             Self::DayUseFixed => "offer",
             Self::CalendarEdits { .. } => "room_types",
-            Self::TooManyFeeds { .. } => "url",
+            Self::NotClosed => "to",
             Self::ExternalDetails { .. } => "charges",
             Self::UnknownExtra | Self::ExtraQuantity { .. } => "extras",
             Self::BlockClosed => "promo_code",

@@ -7,7 +7,7 @@ use domain::{CompanyId, Date};
 
 use super::{
     Buyer, FolioLine, INVOICES_MAX, InvoiceAddress, InvoiceForm, Invoiced, Payer, PostalAddress, Reservation,
-    Source, State,
+    State,
 };
 
 /// The countries whose VAT ids begin with their code. Turns read this list, so it never changes.
@@ -77,7 +77,7 @@ impl Reservation {
             && !self.is_discarded
             && self.erased_at.is_none()
             && self.invoices.len() < INVOICES_MAX
-            && !matches!(self.source, Source::Import { .. })
+            && !self.was_imported()
     }
 
     /// An outdated invoice that needs no decision: it was automatic, or a cancellation has left its payer no charges.

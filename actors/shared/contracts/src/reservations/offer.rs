@@ -33,6 +33,8 @@ pub enum Restriction {
     ClosedToDeparture { day: Date },
     /// The minimum stay of guests who arrive on `day`.
     MinStay { day: Date, nights: u8 },
+    /// The maximum stay of guests who arrive on `day`.
+    MaxStay { day: Date, nights: u8 },
 }
 
 impl Restriction {
@@ -42,15 +44,17 @@ impl Restriction {
             Self::ClosedToArrival { .. } => "closed_to_arrival",
             Self::ClosedToDeparture { .. } => "closed_to_departure",
             Self::MinStay { .. } => "min_stay",
+            Self::MaxStay { .. } => "max_stay",
         }
     }
 
     /// The day in the calendar that has the restriction.
     pub const fn day(self) -> Date {
         match self {
-            Self::ClosedToArrival { day } | Self::ClosedToDeparture { day } | Self::MinStay { day, .. } => {
-                day
-            }
+            Self::ClosedToArrival { day }
+            | Self::ClosedToDeparture { day }
+            | Self::MinStay { day, .. }
+            | Self::MaxStay { day, .. } => day,
         }
     }
 }

@@ -220,8 +220,10 @@ pub struct NightAudit {
     pub tasks: Vec<(AuditTask, ReservationId, Option<u16>)>,
     /// By night, from today on.
     pub overbookings: Vec<Overbooking>,
-    /// The room and the portal of each feed that [is stale](super::Feed::is_stale).
-    pub stale_feeds: Vec<(domain::RoomId, String)>,
+    /// By feed.
+    pub feed_tasks: Vec<super::FeedTask>,
+    /// The number of messages from portals that need staff.
+    pub waiting_messages: u32,
 }
 
 /// A decision about a stay or a reservation.

@@ -137,6 +137,9 @@ pub struct Reservation {
     /// Whether it is a test whose bank has been replaced. It then has no guest records, no entries in the register, and no balance in
     /// the night audit.
     pub is_discarded: bool,
+    /// Only a booking from a portal has it.
+    #[serde(default)]
+    pub portal: Option<Box<super::PortalRecord>>,
 }
 
 impl Reservation {
@@ -214,6 +217,7 @@ impl Reservation {
             company_invoices: Vec::new(),
             block: quote.block,
             is_discarded: false,
+            portal: None,
             return_url,
         }
     }

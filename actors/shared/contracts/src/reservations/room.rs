@@ -1,11 +1,11 @@
 //! Numbered rooms: their condition, and the periods in which they are out of order.
 
-use domain::{Date, HotelId, RoomId, RoomTypeId};
+use domain::{Date, FeedId, HotelId, RoomId, RoomTypeId};
 use input::{Input, Text};
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Nights;
+use super::{NightSet, Nights};
 
 /// The longest room number, in characters.
 pub const ROOM_NUMBER_CHARS_MAX: usize = 20;
@@ -35,6 +35,10 @@ pub struct Room {
     /// When it was last written, by the hotel's clock.
     #[serde(default)]
     pub updated_at: Timestamp,
+    /// The portals' feeds that close it.
+    pub feeds: Vec<FeedId>,
+    /// The nights of their closures without a stay or an outage. Each takes one room of the inventory.
+    pub closed: NightSet,
 }
 
 /// A room to add.

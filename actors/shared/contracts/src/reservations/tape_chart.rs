@@ -26,6 +26,8 @@ pub struct TapeChart {
     pub rooms: Vec<RoomStatus>,
     /// By their first night.
     pub bars: Vec<Bar>,
+    /// The [closed](super::Room::closed) nights of the rooms, each under one feed. They can reach beyond the chart.
+    pub closures: Vec<super::Closure>,
 }
 
 /// Consecutive nights of a confirmed stay in one room, or of a stay of an open option.

@@ -15,8 +15,6 @@ pub enum TextField {
     BuyerVatId,
     BuyerReference,
     Guests,
-    Channel,
-    Url,
 }
 
 impl TextField {
@@ -30,8 +28,6 @@ impl TextField {
             Self::BuyerVatId => "buyer/vat_id",
             Self::BuyerReference => "buyer/reference",
             Self::Guests => "people",
-            Self::Channel => "channel",
-            Self::Url => "url",
         }
     }
 

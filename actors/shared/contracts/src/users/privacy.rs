@@ -68,6 +68,8 @@ pub struct Erase {
     pub objects: Vec<String>,
     /// A slot of each shard of `reservations`.
     pub shards: Vec<Slot>,
+    /// `None` in a cluster without `channels`.
+    pub messages: Option<crate::channels::EraseMessages>,
 }
 
 /// Lists the erasures of the last [`Erasure::KEPT_DAYS`], by which each node deletes its mail files.

@@ -1,0 +1,102 @@
+//! ARI (availability, rates and inventory): the offers of a room type night by night, as channels take them.
+//!
+//! A guest without a code is offered a stay exactly if each night has a room and an amount, and [`DayRestrictions::allow`] it. The
+//! price is the sum of the amounts, unless the rate plan lists an [`InexpressibleRule`].
+
+use domain::{Currency, Date, DayRestrictions, HotelId, RatePlanId, RoomTypeId};
+use protocol::{Access, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::Nights;
+
+/// Reads the ARI of a room type, on sale or not.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Ari,
+    route = Route::Slot(self.hotel.slot()),
+    access = crate::any_of!(RATES_READ).or_services(&["channels"]),
+)]
+pub struct GetAri {
+    pub hotel: HotelId,
+    pub room_type: RoomTypeId,
+    /// At most [`CALENDAR_NIGHTS_MAX`](super::CALENDAR_NIGHTS_MAX).
+    pub nights: Nights,
+}
+
+/// Starts or stops the events that tell `channels` when a hotel's ARI may have changed. Starting sends one for all nights, also if
+/// it is repeated.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = Access::services(&["channels"]))]
+pub struct WatchAri {
+    pub hotel: HotelId,
+    pub is_on: bool,
+}
+
+/// The ARI of a room type. Each list of nights has one entry for each night that was asked for.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Ari {
+    /// The calendar date at the hotel.
+    pub today: Date,
+    pub currency: Currency,
+    /// The first night.
+    pub from: Date,
+    pub nights: Vec<AriNight>,
+    /// The public rate plans that are on sale, in the hotel's order. All others are closed.
+    pub plans: Vec<AriPlan>,
+}
+
+/// The part of a night that all rate plans share.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AriNight {
+    /// The rooms that can be sold; 0 while the night is closed.
+    pub available: u32,
+    /// Past nights are closed, as are those beyond the booking horizon, and all of a hotel or room type that is off sale. `min_stay`
+    /// is at least 1.
+    pub restrictions: DayRestrictions,
+}
+
+/// The nights of a rate plan.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AriPlan {
+    pub id: RatePlanId,
+    pub nights: Vec<AriRate>,
+    pub inexpressible: Vec<InexpressibleRule>,
+}
+
+/// A night of a rate plan.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AriRate {
+    /// They include those of the [`AriNight`]. Days outside the advance-purchase window are closed to arrival, and the nights before
+    /// it are also closed.
+    pub restrictions: DayRestrictions,
+    /// The price of a room in minor units, for one adult, two, and so on up to the room type's `sleeps`. `None`: not sold to so many.
+    pub amounts: Vec<Option<i64>>,
+}
+
+/// A rule by which the total of an offer differs from the sum of its nightly amounts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum InexpressibleRule {
+    /// The amounts are without the discounts for the length of the stay.
+    StayDiscounts,
+    /// Children have their own prices.
+    ChildAmounts,
+    /// Taxes in percent are added to the amounts.
+    AddedTaxes,
+    /// Taxes for each person and night are added, online or at the hotel.
+    TouristTaxes,
+    /// Charges such as final cleaning are added.
+    CompulsoryCharges,
+}
+
+impl InexpressibleRule {
+    /// The name in REST responses.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::StayDiscounts => "stay_discounts",
+            Self::ChildAmounts => "child_amounts",
+            Self::AddedTaxes => "added_taxes",
+            Self::TouristTaxes => "tourist_taxes",
+            Self::CompulsoryCharges => "compulsory_charges",
+        }
+    }
+}

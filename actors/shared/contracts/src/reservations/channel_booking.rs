@@ -1,0 +1,238 @@
+//! A booking as a portal has it, and the result of applying it. Both `channels` and `reservations` use these types.
+
+use domain::text::{is_space, lower_case};
+use domain::{Currency, Date, Money, RatePlanId, ReservationId, RoomTypeId, StayDates};
+use protocol::{Personal, codec};
+use serde::{Deserialize, Serialize};
+
+use super::{Guest, InvalidField};
+
+/// The most rooms of a booking that can be applied.
+pub const CHANNEL_STAYS_MAX: usize = 50;
+/// The most nights from its first arrival to its last departure.
+pub const CHANNEL_NIGHTS_MAX: i32 = 6 * StayDates::NIGHTS_MAX;
+
+/// One revision of a booking, whole. Any values are accepted: see [`Self::cleaned`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+pub struct ChannelBooking {
+    /// The name of the portal in reports: `booking.com`.
+    #[impersonal]
+    pub channel: String,
+    /// Its id at the portal.
+    #[impersonal]
+    pub id: String,
+    /// Grows with each change.
+    pub revision: u64,
+    pub is_cancelled: bool,
+    pub guest: Guest,
+    pub country: Option<String>,
+    pub requests: Option<String>,
+    /// One for each room, without those that were cancelled alone. A cancellation needs none.
+    pub stays: Vec<ChannelStay>,
+    /// `None`: the hotel keeps the money that it has received, as far as the rate plan's policy allows.
+    pub cancellation_fee: Option<Money>,
+    pub commission: Option<Money>,
+    #[impersonal]
+    pub payment: ChannelPayment,
+    #[impersonal]
+    pub tourist_tax: ChannelTouristTax,
+}
+
+/// One room of a [`ChannelBooking`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+pub struct ChannelStay {
+    /// The sender's id for it, which is the same in each revision.
+    #[impersonal]
+    pub key: Option<String>,
+    /// The sender's name or code of the room type. Staff sees it if the hotel has no `room_type`.
+    #[impersonal]
+    pub room: String,
+    pub room_type: Option<RoomTypeId>,
+    /// If it is absent or unknown, the first of the room type.
+    pub rate_plan: Option<RatePlanId>,
+    pub check_in: Date,
+    pub check_out: Date,
+    pub adults: u32,
+    /// The age of each child.
+    pub children: Vec<u8>,
+    /// The price of all nights with their taxes. See [`ChannelTouristTax`].
+    pub total: Money,
+    /// The price of each night, by which they share the total. Unless each has one, the shares are equal.
+    pub nights: Vec<i64>,
+    /// Who sleeps there, if that is not the guest who has booked.
+    pub guest_name: Option<String>,
+}
+
+/// Who collects the price, or the fee of a cancellation.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ChannelPayment {
+    #[default]
+    AtHotel,
+    /// The portal, which then owes it to the hotel.
+    AtChannel,
+    /// The hotel charges a card of the portal, and not the guest. Its number stays at the portal.
+    VirtualCard,
+}
+
+/// Who collects the tourist tax.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ChannelTouristTax {
+    /// The totals contain the taxes that the hotel's own prices contain.
+    #[default]
+    AsConfigured,
+    /// The totals contain it, so it is collected with them.
+    InTotal,
+    /// The guest pays the taxes for each person at the hotel, on top of the totals.
+    AtHotel,
+    /// The portal collects it and pays it to the authority. It is neither in the totals nor in the hotel's books.
+    RemittedByChannel,
+}
+
+/// The sender of a message.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Origin {
+    /// The hotel's connection to a channel manager.
+    Connection,
+    /// A caller of the API. `is_desk`: it has `desk:write`.
+    Client { subject: String, is_desk: bool },
+}
+
+impl Origin {
+    /// Whether it is the client with this subject.
+    pub fn is(&self, other: &str) -> bool {
+        matches!(self, Self::Client { subject, .. } if subject == other)
+    }
+
+    /// Whether it may revise a booking of `owner`.
+    pub fn may_revise(&self, owner: &Self) -> bool {
+        match self {
+            Self::Connection => true,
+            Self::Client { subject, is_desk } => *is_desk || owner.is(subject),
+        }
+    }
+
+    /// Whether it becomes the owner in place of `owner`, whose revisions are counted differently.
+    pub fn takes_over(&self, owner: &Self) -> bool {
+        *self == Self::Connection && self != owner
+    }
+}
+
+/// The identity of a booking within its hotel. `Booking.com`, `BookingCom` and `booking` are one channel.
+pub fn booking_key(channel: &str, id: &str) -> u128 {
+    let mut name = lower_case(channel);
+    name.retain(|letter| !letter.is_ascii() || letter.is_ascii_alphanumeric());
+    let name = name.strip_prefix("www").unwrap_or(&name);
+    let name = name.strip_suffix("com").unwrap_or(name);
+    let name = if name.is_empty() { channel } else { name };
+    codec::hash128(&[&codec::hash128(&[name.as_bytes()]).to_be_bytes(), id.as_bytes()])
+}
+
+/// The answers of staff to the problems of a booking.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Decisions {
+    /// By [`ChannelStay::room`].
+    pub rooms: Vec<(String, RoomTypeId)>,
+    pub rates: Vec<ExchangeRate>,
+    pub side: Option<Side>,
+}
+
+/// Two positive amounts of equal value: in the portal's currency, and in the hotel's.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExchangeRate {
+    pub from: Money,
+    pub to: Money,
+}
+
+impl ExchangeRate {
+    /// Reads the price of one unit of `from` in units of `to`: `4.31` or `4,31`. Each currency comes with its number of decimals.
+    pub fn parse(text: &str, from: (Currency, u32), to: (Currency, u32)) -> Option<Self> {
+        let (whole, fraction) =
+            text.trim_matches(is_space).split_once(['.', ',']).unwrap_or((text.trim_matches(is_space), ""));
+        let digits = format!("{whole}{fraction}").parse::<i64>().ok().filter(|digits| *digits > 0)?;
+        Some(Self {
+            from: Money::new(10_i64.checked_pow(from.1 + fraction.len() as u32)?, from.0),
+            to: Money::new(digits.checked_mul(10_i64.checked_pow(to.1)?)?, to.0),
+        })
+    }
+}
+
+/// A side of a [`Clash`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Side {
+    Desk,
+    Portal,
+}
+
+/// The result of applying a booking. Everything that has no problem is applied.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
+pub struct BookingOutcome {
+    /// The first one, if a long or large booking has several. `None` if no room is known.
+    pub reservation: Option<ReservationId>,
+    /// Its version afterwards.
+    pub version: u32,
+    /// The sender to which the reservation belongs. If the message's own [may not revise](Origin::may_revise) it, nothing has changed.
+    #[impersonal]
+    pub owner: Option<Origin>,
+    pub problems: Vec<Problem>,
+    pub is_overbooked: bool,
+    /// The reservation has this revision already, or a later one.
+    pub is_old: bool,
+    /// The desk has recorded an arrival or a departure that rules out a change. Its record stands.
+    pub is_too_late: bool,
+}
+
+/// A reason for which a message needs staff.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+pub enum Problem {
+    /// The hotel has no room type for this [`ChannelStay::room`].
+    #[impersonal]
+    UnmappedRoom {
+        room: String,
+    },
+    /// Amounts are in `from`, and the hotel's in `to`. Meanwhile new nights have no price.
+    #[impersonal]
+    Currency {
+        from: Currency,
+        to: Currency,
+    },
+    Clash(Clash),
+    /// It has no rooms or too many, or a room has no nights or too many. It can only be dismissed.
+    Stays,
+    /// No reservation can have these values. It can only be dismissed.
+    #[impersonal]
+    Invalid(InvalidField),
+}
+
+/// The desk and the portal have changed the same thing differently. Meanwhile the desk's side stands, and the rooms of both are taken.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+pub enum Clash {
+    Text {
+        #[impersonal]
+        field: GuestField,
+        desk: String,
+        portal: String,
+    },
+    /// A side is `None` if it has cancelled the room.
+    #[impersonal]
+    Stay { desk: Option<StaySummary>, portal: Option<StaySummary> },
+}
+
+/// A text of a booking that both sides can change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum GuestField {
+    Name,
+    Email,
+    Phone,
+    Country,
+    Requests,
+}
+
+/// One side of a [`Clash::Stay`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StaySummary {
+    pub room_type: RoomTypeId,
+    pub dates: StayDates,
+    /// With the children.
+    pub guests: u32,
+    pub total: Money,
+}

@@ -1,0 +1,87 @@
+//! The requests by which `channels` has bookings applied, and the portal's side of a reservation.
+
+use domain::{ChannelMessageId, HotelId, RatePlanId, RoomTypeId, StayDates};
+use protocol::{Access, Personal, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::channel_booking::{ChannelBooking, ChannelPayment, ChannelTouristTax, Decisions, Origin};
+use super::{Reservation, Source};
+
+/// Creates or revises the reservations of a portal's booking. It is never refused: `channels` gets the outcome as an event.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = Access::services(&["channels"]))]
+pub struct ApplyChannelBooking {
+    pub hotel: HotelId,
+    #[impersonal]
+    pub message: ChannelMessageId,
+    #[impersonal]
+    pub origin: Origin,
+    pub booking: ChannelBooking,
+    #[impersonal]
+    pub decisions: Decisions,
+    /// The member of staff who has just resolved a problem.
+    #[impersonal]
+    pub resolved_by: Option<String>,
+}
+
+/// Ends the task of a message that needed staff, and releases the rooms that the portal's side of a clash has taken.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = Access::services(&["channels"]))]
+pub struct DismissChannelBooking {
+    pub hotel: HotelId,
+    pub channel: String,
+    pub id: String,
+}
+
+/// A reservation as its portal last had it. A revision applies only its differences from this, so the desk's work stays.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
+pub struct PortalRecord {
+    /// `None` until the first message about an imported reservation.
+    #[impersonal]
+    pub owner: Option<Origin>,
+    /// In the order of [`GuestField`](super::channel_booking::GuestField).
+    pub texts: Vec<String>,
+    /// Empty if it is cancelled.
+    #[impersonal]
+    pub stays: Vec<PortalStay>,
+    /// In minor units.
+    pub cancellation_fee: Option<i64>,
+    /// The numbers of the folio's lines for the portal's cancellation.
+    pub fee_lines: Vec<u32>,
+    #[impersonal]
+    pub payment: ChannelPayment,
+    #[impersonal]
+    pub tourist_tax: ChannelTouristTax,
+    /// If it was imported: the length of its folio before the first message.
+    pub imported_lines: Option<u32>,
+    /// [`ExternalDetails::commission`](super::ExternalDetails::commission).
+    pub imported_commission: i64,
+}
+
+/// A room of a [`PortalRecord`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PortalStay {
+    /// That of its [`Stay`](super::Stay), which the desk may have cancelled.
+    pub number: u16,
+    /// [`ChannelStay::key`](super::channel_booking::ChannelStay::key).
+    pub key: Option<String>,
+    pub room_type: RoomTypeId,
+    pub rate_plan: RatePlanId,
+    pub dates: StayDates,
+    pub adults: u32,
+    pub children: Vec<u8>,
+    /// The price of each night with its taxes, in minor units of the hotel's currency.
+    pub gross: Vec<i64>,
+    /// The [prices](super::Night::price) that the nights got from these. Any other price is the desk's.
+    pub prices: Vec<i64>,
+    /// A checksum of the name of its guest: long enough to notice a change, and too short to identify anybody.
+    pub name_check: u16,
+}
+
+impl Reservation {
+    /// Whether it came from the hotel's former system, even if its portal has revised it since.
+    pub fn was_imported(&self) -> bool {
+        matches!(self.source, Source::Import { .. })
+            || self.portal.as_ref().is_some_and(|portal| portal.imported_lines.is_some())
+    }
+}
