@@ -1,143 +1,108 @@
-//! Records the bookings in a portal's feed as that portal's reservations. A feed has dates only, so they have no guest and no price
-//! until staff enters these.
+//! Applies the results of fetches, and the removal of a feed. Neither moves nor changes a stay that has a room.
 
-use contracts::reservations::{
-    CALENDAR_NIGHTS_MAX, ExternalDetails, ExternalReservation, ExternalStatus, ExternalStay, FEED_EVENTS_MAX,
-    Feed, FeedError, FeedEvent, FeedFetched, FolioItem, Guest, RecordReservations, Room, Source,
-};
-use domain::{Date, StayDates};
+use contracts::channels::RemoveFeedsOfRoom;
+use contracts::reservations::{FeedReading, ForgetFeed, NightSet, ReportFeed, Room};
+use domain::{Date, HotelId};
 use group::Turn;
 
-use crate::Reservations;
-use crate::booking::{external, find};
-use crate::rooms::{assignment, signature};
-use crate::state::{BY_EXTERNAL_ID, FEEDS, ROOMS, short_hash};
+use super::rules::{self, Moment};
+use super::{horizon, is_sold_out};
+use crate::booking::find;
+use crate::feed_state::{FeedNights, FeedState};
+use crate::inventory::calendar::Calendar;
+use crate::inventory::taken;
+use crate::rooms::segments::{self, Row};
+use crate::rooms::{assignment, closures, count_change};
+use crate::state::{FEEDS, HOTELS, ROOMS};
+use crate::{Reservations, clock, zone};
 
-pub(crate) fn fetched(turn: &mut Turn<'_, Reservations>, request: FeedFetched) {
-    let key = (request.hotel, request.feed);
-    let Some(mut feed) = turn.get(&FEEDS, &key) else { return };
-    let (Some(room), Ok(now)) = (turn.get(&ROOMS, &(feed.hotel, feed.room)), signature(turn, feed.hotel))
-    else {
+pub(crate) fn report(turn: &mut Turn<'_, Reservations>, request: ReportFeed) {
+    let ReportFeed { hotel, room, feed: id, channel, stale_at, reading, others } = request;
+    if let Some((others, stored)) = others.zip(turn.get(&ROOMS, &(hotel, room))) {
+        for feed in stored.feeds.into_iter().filter(|feed| *feed != id && !others.contains(feed)) {
+            forget(turn, &ForgetFeed { hotel, feed });
+        }
+    }
+    let (Some(mut room), Some(at)) = (turn.get(&ROOMS, &(hotel, room)), moment(turn, hotel)) else {
+        return turn.emit(hotel.0, RemoveFeedsOfRoom { hotel, room });
+    };
+    if !room.feeds.contains(&id) {
+        room.feeds.push(id);
+        turn.put(&ROOMS, &(hotel, room.id), &room);
+    }
+    let nights = turn.get(&FEEDS, &(hotel, id)).map(|known| known.nights).unwrap_or_default();
+    let (before, mut feed) =
+        (nights.closed.clone(), FeedState { id, room: room.id, channel, stale_at, nights });
+    match reading {
+        Some(reading) => judge(turn, &room, &mut feed.nights, reading, at),
+        None => feed.nights.read_at = None,
+    }
+    let opened = before.without(&feed.nights.closed);
+    let is_of_portal =
+        |((.., id, _), _): &&Row| find(turn, *id).is_some_and(|found| feed.is_source(&found.source));
+    let stays = stays_around(turn, &room, &opened.within(horizon(at.today)));
+    let dropped = opened.intersection(&stays.iter().filter(is_of_portal).map(segments::nights).collect());
+    feed.nights.dropped = feed.nights.dropped.union(&dropped);
+    turn.put(&FEEDS, &(hotel, id), &feed);
+    follow(turn, &room, &feed.nights.closed.without(&before).union(&opened), at.today);
+}
+
+pub(crate) fn forget(turn: &mut Turn<'_, Reservations>, request: &ForgetFeed) {
+    let ForgetFeed { hotel, feed: id } = *request;
+    let Some(feed) = turn.get(&FEEDS, &(hotel, id)) else { return };
+    let (Some(mut room), Some(at)) = (turn.get(&ROOMS, &(hotel, feed.room)), moment(turn, hotel)) else {
         return;
     };
-    match request.result.and_then(|events| current(events, &feed.events, now.date)) {
-        Ok(events) => {
-            // Cancellations first, because another booking may take their nights.
-            let is_gone =
-                |old: &&FeedEvent| old.check_in >= now.date && events.iter().all(|new| new.uid != old.uid);
-            let gone = feed.events.iter().filter(is_gone).map(|event| (event, ExternalStatus::Cancelled));
-            let new = events
-                .iter()
-                .filter(|event| !feed.events.contains(event))
-                .map(|event| (event, ExternalStatus::Confirmed));
-            let changes: Vec<_> = gone.chain(new).collect();
-            changes.iter().for_each(|(event, status)| record(turn, &feed, &room, **event, *status));
-            if !changes.is_empty() {
-                assignment::fill_all(turn, room.hotel, room.room_type, now.date);
-            }
-            (feed.events, feed.fetched_at, feed.error) = (events, Some(turn.now()), None);
-        }
-        Err(error) => feed.error = Some(error),
-    }
-    turn.put(&FEEDS, &key, &feed);
+    turn.remove(&FEEDS, &(hotel, id));
+    room.feeds.retain(|other| *other != id);
+    turn.put(&ROOMS, &(hotel, room.id), &room);
+    follow(turn, &room, &feed.nights.closed, at.today);
 }
 
-/// The bookings that an earlier feed with this address has left in a room, here or on the server that the hotel was imported from.
-/// They can be more than a feed may have, but a room has at most one for each night.
-pub(super) fn recorded(turn: &Turn<'_, Reservations>, room: &Room, url: &str) -> Vec<FeedEvent> {
-    let Ok(now) = signature(turn, room.hotel) else { return Vec::new() };
-    let rows = assignment::stays_in(turn, room, now.date, now.date.plus_days(CALENDAR_NIGHTS_MAX));
-    let event = |id, number| {
-        let found = find(turn, id)?;
-        let (address, uid) = found.source.external_id()?.1.split_once('-')?;
-        let (address, uid) = (u64::from_str_radix(address, 16).ok()?, u64::from_str_radix(uid, 16).ok()?);
-        // The desk may have added other rooms.
-        let stay = found.stay(number).filter(|stay| stay.is_external)?;
-        (address == short_hash(url)).then(|| FeedEvent {
-            uid,
-            check_in: stay.check_in(),
-            check_out: stay.check_out(),
-        })
-    };
-    rows.into_iter().filter_map(|((.., id, number), _)| event(id, number)).collect()
+fn moment(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Option<Moment> {
+    let hotel = turn.get(&HOTELS, &hotel)?.hotel;
+    let (zone, now) = (zone::in_turn(turn, &hotel.time_zone), clock::now(turn, hotel.id));
+    let date = zone::today(&zone, now);
+    let next_night = date.plus_days((now >= hotel.times.check_in.on(date, &zone)).into());
+    Some(Moment { now, today: hotel.times.business_date(&zone, now), next_night })
 }
 
-/// The bookings that are not over, in parts that a stay can have.
-fn current(events: Vec<FeedEvent>, known: &[FeedEvent], today: Date) -> Result<Vec<FeedEvent>, FeedError> {
-    let mut current: Vec<FeedEvent> = Vec::new();
-    for FeedEvent { mut uid, check_in, check_out } in events {
-        let (mut from, end) = (
-            check_in.max(today.plus_days(-StayDates::NIGHTS_MAX)),
-            check_out.min(today.plus_days(CALENDAR_NIGHTS_MAX)),
-        );
-        // Booking.com cuts off the nights that are over, and gives the rest a new id.
-        let is_same = |old: &&FeedEvent| old.uid == uid || old.check_out == check_out;
-        if let Some(running) = known
-            .iter()
-            .filter(|old| old.check_in < today && from <= today && old.check_out > today)
-            .find(is_same)
-        {
-            (uid, from) = (running.uid, running.check_in);
-        }
-        while from < end {
-            let until = end.min(from.plus_days(StayDates::NIGHTS_MAX));
-            if until > today && current.iter().all(|other| other.uid != uid) {
-                current.push(FeedEvent { uid, check_in: from, check_out: until });
-            }
-            (uid, from) = (uid.wrapping_add(1), until);
-        }
-        if current.len() > FEED_EVENTS_MAX {
-            return Err(FeedError::TooLarge);
-        }
-    }
-    Ok(current)
-}
-
-fn record(
-    turn: &mut Turn<'_, Reservations>,
-    feed: &Feed,
+fn judge(
+    turn: &Turn<'_, Reservations>,
     room: &Room,
-    event: FeedEvent,
-    status: ExternalStatus,
+    feed: &mut FeedNights,
+    mut reading: FeedReading,
+    at: Moment,
 ) {
-    let Ok(dates) = StayDates::new(event.check_in, event.check_out) else { return };
-    let (name, id) = (feed.channel.clone(), format!("{:016x}-{:016x}", short_hash(&feed.url), event.uid));
-    let source = |revision| Source::Channel { name: name.clone(), id: id.clone(), revision, commission: 0 };
-    // The guest and the price that staff has entered stay.
-    let known =
-        turn.get(&BY_EXTERNAL_ID, &external::key(feed.hotel, &source(0))).and_then(|id| find(turn, id));
-    let known = known.as_ref();
-    if status == ExternalStatus::Confirmed {
-        assignment::make_way(turn, room, dates, known.map(|known| known.id));
+    reading.closed = reading.closed.within(horizon(at.today));
+    let added = rules::added(feed, &reading.closed);
+    let stays = stays_around(turn, room, &added);
+    let unsaleable = added.span().map(|span| {
+        let calendar = Calendar::of_turn(turn, room.room_type, span.from, span.to);
+        let rooms = taken::inventory(turn, room.room_type).rooms;
+        let busy = closures::occupied(room, &stays).union(&room.closed);
+        let is_unsaleable = |&night: &Date| {
+            busy.contains(night) || is_sold_out(&calendar, night, rooms) || calendar.night(night).stop_sell
+        };
+        added.each().filter(is_unsaleable).collect::<NightSet>()
+    });
+    let stays: Vec<_> = stays.iter().map(segments::nights).collect();
+    rules::apply(feed, &reading, &stays, &unsaleable.unwrap_or_default(), at);
+}
+
+/// The stays in a room from the first of these nights to the last.
+fn stays_around(turn: &Turn<'_, Reservations>, room: &Room, nights: &NightSet) -> Vec<Row> {
+    nights
+        .span()
+        .map(|span| assignment::stays_in(turn, room, span.from, span.to.plus_days(1)))
+        .unwrap_or_default()
+}
+
+/// These nights were closed or reopened.
+fn follow(turn: &mut Turn<'_, Reservations>, room: &Room, changed: &NightSet, today: Date) {
+    if !changed.is_empty() {
+        closures::recount(turn, room.hotel, room.id, Some(changed));
+        count_change(turn, room.hotel);
+        assignment::fill_all(turn, room.hotel, room.room_type, today);
     }
-    let own = known.and_then(|known| known.stays.iter().find(|stay| stay.is_external));
-    let nights = known.zip(own).map(|(known, own)| known.folio.nights_of(&[own.number]));
-    let stay = ExternalStay {
-        room_type: room.room_type,
-        rate_plan: None,
-        dates,
-        adults: own.map_or(1, |own| own.adults),
-        children: own.map(|own| own.children.clone()).unwrap_or_default(),
-        total: nights.map_or(0, |nights| nights.sum(FolioItem::is_in_room_price)),
-        room: Some(room.number.clone()),
-        nightly: Vec::new(),
-        guest_name: None,
-    };
-    let reservation = ExternalReservation {
-        source: source(known.map_or(0, |known| external::revision(&known.source)).saturating_add(1)),
-        status,
-        guest: known.map_or_else(
-            || Guest { name: name.clone(), email: String::new(), phone: None },
-            |known| known.guest.clone(),
-        ),
-        country: None,
-        stays: vec![stay],
-        paid: 0,
-        details: ExternalDetails::default(),
-    };
-    // It is refused only for a room type without a rate plan, which cannot be sold here either.
-    drop(external::record_all(
-        turn,
-        RecordReservations { hotel: feed.hotel, reservations: vec![reservation], expect: None },
-    ));
 }

@@ -1,80 +1,105 @@
-//! Calendar feeds (iCalendar, RFC 5545), with which portals such as Airbnb exchange the bookings of single rooms.
+//! The closures that portals' calendar feeds (iCalendar, RFC 5545) give to single rooms.
 //!
-//! The leader [fetches](fetch) each portal's feed at intervals, and [`incoming`] records its bookings. [`outgoing`] is a room's own feed.
+//! `channels` fetches the feeds. [`incoming`] applies each result by the [`rules`], [`tasks`] lists the matters for staff, and [`book`]
+//! makes a stay of a closure. [`outgoing`] is a room's own feed.
 
-pub(crate) mod fetch;
+pub(crate) mod book;
 pub(crate) mod incoming;
 pub(crate) mod outgoing;
+mod rules;
+pub(crate) mod tasks;
+
+use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    AddFeed, EXTERNAL_ID_CHARS_MAX, FEED_INTERVAL_SECS, FEED_URL_BYTES_MAX, FEEDS_MAX, Feed, InvalidField,
-    ListFeeds, RefreshFeed, Refusal, RemoveFeed, TextField,
+    CALENDAR_NIGHTS_MAX, Closure, FeedZone, GetFeedZone, ListClosures, NightSet, Nights, Refusal, Room,
 };
-use contracts::scope;
-use domain::{FeedId, HotelId};
-use group::{Turn, View};
+use domain::{Date, HotelId, RoomTypeId};
+use group::View;
 use protocol::Principal;
 
-use crate::state::{FEEDS, ROOMS, Timer};
-use crate::{Effect, Reservations, access};
+use crate::access;
+use crate::feed_state::FeedState;
+use crate::hotel::queries::{business_date, hotel};
+use crate::inventory::calendar::{Calendar, check_bounds};
+use crate::rooms::closures;
+use crate::rooms::segments::{self, Row};
+use crate::state::{FEEDS, RESERVATIONS, ROOMS};
 
-pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddFeed) -> Result<Feed, Refusal> {
-    let AddFeed { hotel, room, channel, url } = request;
-    access::require(turn.caller(), hotel, scope::FEEDS_WRITE)?;
-    let numbered = turn.get(&ROOMS, &(hotel, room)).ok_or(Refusal::NoSuchRoom)?;
-    TextField::Channel.check(&channel, EXTERNAL_ID_CHARS_MAX).map_err(Refusal::Invalid)?;
-    TextField::Url.check(&url, FEED_URL_BYTES_MAX).map_err(Refusal::Invalid)?;
-    let feeds = turn.scan(&FEEDS, &(hotel,), FEEDS_MAX);
-    if let Some((_, known)) = feeds.iter().find(|(_, known)| (known.room, &known.url) == (room, &url)) {
-        return Ok(known.clone());
+/// The nights that feeds are read and written for.
+const fn horizon(today: Date) -> Nights {
+    Nights { from: today, to: today.plus_days(CALENDAR_NIGHTS_MAX) }
+}
+
+pub(crate) fn get_zone(view: &View<'_>, request: &GetFeedZone) -> Result<FeedZone, Refusal> {
+    view.get(&ROOMS, &(request.hotel, request.room)).ok_or(Refusal::NoSuchRoom)?;
+    let hotel = hotel(view, request.hotel)?.hotel;
+    Ok(FeedZone { today: business_date(view, &hotel), time_zone: hotel.time_zone })
+}
+
+pub(crate) fn list_closures(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListClosures,
+) -> Result<Vec<Closure>, Refusal> {
+    access::require_staff(caller, request.hotel)?;
+    hotel(view, request.hotel)?;
+    check_bounds(request.nights)?;
+    let mut found = Vec::new();
+    for (_, feed) in view.scan(&FEEDS, &(request.hotel,)) {
+        let Some(room) = view.get(&ROOMS, &(request.hotel, feed.room)) else { continue };
+        let periods = closures::listed(&feed, &feed.nights.closed, request.nights);
+        let closed: NightSet = periods.iter().map(|closure| closure.nights).collect();
+        let stays = stays_on(view, &room, &closed.without(&room.closed));
+        let booked =
+            stays.iter().filter(|row| is_of_portal(view, &feed, row)).map(segments::nights).collect();
+        found.extend(closures::listed(&feed, &closed.without(&booked), request.nights));
     }
-    if feeds.len() == FEEDS_MAX {
-        return Err(Refusal::Invalid(InvalidField::TooManyFeeds { max: FEEDS_MAX as u32 }));
+    Ok(found)
+}
+
+/// The stays in a room that have one of these nights.
+fn stays_on(view: &View<'_>, room: &Room, nights: &NightSet) -> Vec<Row> {
+    let Some(span) = nights.span() else { return Vec::new() };
+    let mut rows = segments::in_view(view, room.room_type, span.from, span.to.plus_days(1));
+    rows.retain(|row| row.1.room == Some(room.id) && !nights.within(segments::nights(row)).is_empty());
+    rows
+}
+
+fn is_of_portal(view: &View<'_>, feed: &FeedState, ((.., id, _), _): &Row) -> bool {
+    view.get(&RESERVATIONS, id).is_some_and(|found| feed.is_source(&found.source))
+}
+
+/// Whether a room type with so many rooms has none left. A portal sells one very room, so the allowance for overbooking does not apply.
+fn is_sold_out(calendar: &Calendar, night: Date, rooms: u32) -> bool {
+    calendar.free(night, domain::Inventory { rooms, overbooking_max: 0 }) == 0
+}
+
+pub(crate) fn rooms_with_feeds(view: &View<'_>, hotel: HotelId) -> Vec<Room> {
+    let ids: BTreeSet<_> = view.scan(&FEEDS, &(hotel,)).map(|(_, feed)| feed.room).collect();
+    ids.into_iter().filter_map(|room| view.get(&ROOMS, &(hotel, room))).collect()
+}
+
+/// The inventory that closures take.
+pub(crate) fn closed_rooms(rooms: &[Room], room_type: RoomTypeId, night: Date) -> u32 {
+    rooms.iter().filter(|room| room.room_type == room_type && room.closed.contains(night)).count() as u32
+}
+
+/// Rooms and feeds name each other, and the closed nights of a room are those of its feeds without a stay or an outage.
+pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
+    let mut violations = Vec::new();
+    for ((hotel, id), feed) in view.all(&FEEDS) {
+        if !view.get(&ROOMS, &(hotel, feed.room)).is_some_and(|room| room.feeds.contains(&id)) {
+            violations.push(format!("{id} is missing in its room"));
+        }
     }
-    // No writes above this line, no refusals below it.
-    let (id, by) = (FeedId(turn.fresh_id(hotel.slot())), turn.caller().effective_subject().to_owned());
-    let events = incoming::recorded(turn, &numbered, &url);
-    let feed = Feed {
-        id,
-        hotel,
-        room,
-        channel,
-        url,
-        by,
-        added_at: turn.now(),
-        fetched_at: None,
-        error: None,
-        events,
-    };
-    turn.put(&FEEDS, &(hotel, id), &feed);
-    wake(turn, hotel, id);
-    Ok(feed)
-}
-
-pub(crate) fn remove(turn: &mut Turn<'_, Reservations>, request: &RemoveFeed) -> Result<(), Refusal> {
-    access::require(turn.caller(), request.hotel, scope::FEEDS_WRITE)?;
-    turn.get(&FEEDS, &(request.hotel, request.feed)).ok_or(Refusal::NoSuchFeed)?;
-    turn.remove(&FEEDS, &(request.hotel, request.feed));
-    Ok(())
-}
-
-pub(crate) fn refresh(turn: &mut Turn<'_, Reservations>, request: &RefreshFeed) -> Result<(), Refusal> {
-    let RefreshFeed { hotel, feed } = *request;
-    access::require(turn.caller(), hotel, scope::FEEDS_WRITE)?;
-    turn.get(&FEEDS, &(hotel, feed)).ok_or(Refusal::NoSuchFeed)?;
-    turn.effect(feed.0, &Effect::FetchFeed { hotel, feed });
-    Ok(())
-}
-
-/// Fetches a feed, and sets the timer of the next fetch. Portals know nothing of test clocks, so it follows the server's time.
-pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId, feed: FeedId) {
-    if turn.has(&FEEDS, &(hotel, feed)) {
-        turn.effect(feed.0, &Effect::FetchFeed { hotel, feed });
-        turn.schedule(turn.now().plus_secs(FEED_INTERVAL_SECS), Timer::FetchFeed(hotel, feed));
+    for (_, room) in view.all(&ROOMS) {
+        let feeds = closures::feeds_in_view(view, &room);
+        let closed = closures::of_feeds(&feeds);
+        let occupied = closures::occupied(&room, &stays_on(view, &room, &closed));
+        if feeds.len() != room.feeds.len() || room.closed != closed.without(&occupied) {
+            violations.push(format!("the closed nights of {} are not those of its feeds", room.id));
+        }
     }
-}
-
-pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListFeeds) -> Result<Vec<Feed>, Refusal> {
-    access::require(caller, request.hotel, scope::FEEDS_READ)?;
-    Ok(view.scan(&FEEDS, &(request.hotel,)).map(|(_, feed)| feed).collect())
+    violations
 }

@@ -1,19 +1,23 @@
 //! A room's own feed: the nights on which portals must not sell it. It has no data about guests.
+//!
+//! A portal gets neither its own closures nor any echo, so that no night keeps itself closed.
 
 use contracts::reservations::{
-    BusyPeriod, CALENDAR_NIGHTS_MAX, FeedKey, GetFeedKey, ListBusyPeriods, Nights, Refusal, Room,
+    BusyPeriod, BusyPeriods, FeedKey, GetFeedKey, ListBusyPeriods, NightSet, Nights, RecordPublication,
+    Refusal, Room,
 };
 use contracts::scope;
 use domain::RoomId;
-use group::View;
+use group::{Turn, View};
 use icalendar::{Component as _, Event, Property};
 use protocol::{Principal, Timestamp};
 
+use super::{horizon, is_of_portal, is_sold_out, stays_on};
 use crate::documents::ics;
 use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::Calendar;
-use crate::rooms::segments;
-use crate::state::ROOMS;
+use crate::rooms::{closures, segments, signature};
+use crate::state::{FEEDS, ROOMS};
 use crate::{Reservations, access};
 
 pub(crate) fn get_key(
@@ -36,38 +40,67 @@ pub(crate) fn list_busy_periods(
     service: &Reservations,
     view: &View<'_>,
     request: &ListBusyPeriods,
-) -> Result<Vec<BusyPeriod>, Refusal> {
+) -> Result<BusyPeriods, Refusal> {
     let has_key =
         |room: &Room| service.links.verify(&key_parts(room).each_ref().map(String::as_str), &request.key);
     let room = view.get(&ROOMS, &(request.hotel, request.room)).filter(has_key).ok_or(Refusal::NoSuchRoom)?;
     let hotel = hotel(view, room.hotel)?.hotel;
-    let today = business_date(view, &hotel);
-    let nights = Nights { from: today, to: today.plus_days(CALENDAR_NIGHTS_MAX) };
-    let rows = segments::in_view(view, room.room_type, nights.from, nights.to).into_iter();
-    let stays = rows.filter(|(_, segment)| segment.room == Some(room.id));
-    let mut periods: Vec<_> = stays
-        .map(|((_, until, id, _), segment)| BusyPeriod { from: segment.from, until, reservation: Some(id) })
-        .collect();
+    let (nights, feeds) = (horizon(business_date(view, &hotel)), closures::feeds_in_view(view, &room));
+    // The portal of a feed that was removed may still sell the room, so it is served like any other reader.
+    let reader = feeds.iter().find(|feed| Some(feed.id) == request.feed);
+    let closed = match reader {
+        Some(reader) => closures::of_feeds(&feeds).without(&reader.nights.closed),
+        None => feeds.iter().fold(NightSet::default(), |all, feed| {
+            all.union(&feed.nights.closed.without(&feed.nights.doubtful))
+        }),
+    };
+    let (mut periods, stays) = (Vec::new(), stays_on(view, &room, &NightSet::of(vec![nights])));
+    let mut add = |busy: NightSet, reservation| {
+        let period = |one: &Nights| BusyPeriod { from: one.from, until: one.to.plus_days(1), reservation };
+        periods.extend(busy.periods().iter().map(period));
+    };
+    for row @ ((.., id, _), _) in &stays {
+        let seller = reader.filter(|reader| is_of_portal(view, reader, row));
+        let is_foreign =
+            |night: &domain::Date| seller.is_none_or(|seller| !seller.nights.closed.contains(*night));
+        add(segments::nights(row).each().filter(is_foreign).collect(), Some(*id));
+    }
     // Holds and stays without a room can use up the room type while this room is empty.
     let calendar = Calendar::of_view(view, room.room_type, nights.from, nights.to);
     let rooms =
         hotel.room_types.iter().find(|known| known.id == room.room_type).map_or(0, |known| known.rooms);
-    // A portal sells this very room, so the allowance for overbooking does not apply.
-    let own = domain::Inventory { rooms, overbooking_max: 0 };
-    let is_closed = |night| {
-        room.outage_on(night).is_some() || calendar.free(night, own) == 0 || calendar.night(night).stop_sell
+    let is_closed = |&night: &domain::Date| {
+        closed.contains(night)
+            || room.outage_on(night).is_some()
+            || calendar.night(night).stop_sell
+            || (is_sold_out(&calendar, night, rooms) && !room.closed.contains(night))
     };
-    let is_empty = |night| periods.iter().all(|stay| !(stay.from..stay.until).contains(&night));
-    let closed: Vec<_> = nights.each().filter(|night| is_closed(*night) && is_empty(*night)).collect();
-    for run in closed.chunk_by(|one, next| one.plus_days(1) == *next) {
-        periods.push(BusyPeriod {
-            from: run[0],
-            until: run[0].plus_days(run.len() as i32),
-            reservation: None,
-        });
-    }
+    add(
+        nights
+            .each()
+            .filter(is_closed)
+            .collect::<NightSet>()
+            .without(&stays.iter().map(segments::nights).collect()),
+        None,
+    );
     periods.sort_by_key(|period| period.from);
-    Ok(periods)
+    let nights: NightSet =
+        periods.iter().map(|one| Nights { from: one.from, to: one.until.plus_days(-1) }).collect();
+    let publication = reader
+        .filter(|reader| reader.nights.published != nights)
+        .map(|reader| RecordPublication { hotel: room.hotel, feed: reader.id, nights });
+    Ok(BusyPeriods { periods, publication })
+}
+
+pub(crate) fn record_publication(turn: &mut Turn<'_, Reservations>, request: RecordPublication) {
+    let key = (request.hotel, request.feed);
+    let (Some(mut feed), Ok(now)) = (turn.get(&FEEDS, &key), signature(turn, request.hotel)) else { return };
+    let state = &mut feed.nights;
+    if !state.echoes.intersection(&state.published).without(&request.nights).is_empty() {
+        state.withdrawn_at = now.at;
+    }
+    state.published = request.nights;
+    turn.put(&FEEDS, &key, &feed);
 }
 
 /// The feed as a file. `host` makes its ids unique.

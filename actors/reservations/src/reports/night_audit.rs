@@ -17,7 +17,7 @@ use crate::booking::lists::deadlines;
 use crate::booking::lists::stay_index::{ANY_DATE, with_status};
 use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::Calendar;
-use crate::state::{DISPUTED, FEEDS, OPEN_BALANCES, OWED_TO_GUESTS, PAYMENT_REQUESTED, ROOMS};
+use crate::state::{DISPUTED, OPEN_BALANCES, OWED_TO_GUESTS, PAYMENT_REQUESTED, ROOMS};
 
 pub(crate) fn get_night_audit(
     view: &View<'_>,
@@ -103,20 +103,25 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
     let unpaid = deadlines::overdue_deposits(view, hotel.id, today);
     tasks.extend(unpaid.into_iter().map(|id| (AuditTask::OverdueDeposit, id, None)));
     let nights = Nights { from: today, to: today.plus_days(CALENDAR_NIGHTS_MAX) };
-    let mut overbookings = Vec::new();
+    let (mut overbookings, fed) = (Vec::new(), crate::feeds::rooms_with_feeds(view, hotel.id));
     for room_type in &hotel.room_types {
         let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
         let of_night = |night| Overbooking {
             night,
             room_type: room_type.id,
-            rooms: calendar.excess(night, room_type.rooms),
+            // A closure need not be a guest, so its feed has the task.
+            rooms: calendar.excess(night, room_type.rooms).saturating_sub(crate::feeds::closed_rooms(
+                &fed,
+                room_type.id,
+                night,
+            )),
         };
         overbookings.extend(nights.each().map(of_night).filter(|overbooking| overbooking.rooms > 0));
     }
     overbookings.sort_by_key(|overbooking| overbooking.night);
-    let stale = view.scan(&FEEDS, &prefix).map(|(_, feed)| feed).filter(|feed| feed.is_stale(view.now()));
-    let stale_feeds = stale.map(|feed| (feed.room, feed.channel)).collect();
-    NightAudit { today, tasks: tasks.into_iter().collect(), overbookings, stale_feeds }
+    let feed_tasks = crate::feeds::tasks::of_hotel(view, hotel, &fed, today);
+    let waiting_messages = view.scan(&crate::state::WAITING_MESSAGES, &prefix).count() as u32;
+    NightAudit { today, waiting_messages, tasks: tasks.into_iter().collect(), overbookings, feed_tasks }
 }
 
 /// Until a later revision, or a change by staff, shows that the stay goes on.

@@ -1,5 +1,7 @@
 //! Automatic assignment. Guests see no room that can still change, so a move makes no new version of a reservation. But they
 //! see the room that a stay gets after their arrival, or in place of one that staff had chosen.
+//!
+//! A stay in a room with a portal's feed never moves for another stay: the portal knows that room as taken, and sells the others.
 
 use contracts::reservations::{
     NUMBERED_ROOMS_MAX, Night, Refusal, Reservation, Room, Stay, StayState, StayStatus,
@@ -9,8 +11,8 @@ use group::Turn;
 
 use super::board::{Block, Board, Lane};
 use super::segments::{self, Row};
-use super::{count_change, mark_dirty};
-use crate::state::{CHART_REVISIONS, RESERVATIONS, ROOMS};
+use super::{closures, count_change, mark_dirty};
+use crate::state::{CHART_REVISIONS, RESERVATIONS, ROOMS, Segment};
 use crate::{Reservations, changes, clock};
 
 /// How far around some changed nights other stays are moved or get a room, in days.
@@ -55,6 +57,7 @@ pub(crate) fn write(
         stay.room_on(stay.departure()).into_iter().for_each(|room| mark_dirty(turn, hotel, room));
     }
     changed.extend(old.into_iter().chain(new));
+    closures::follow(turn, hotel, &changed);
     let today = today(turn, &after);
     fill_around(turn, hotel, &changed, today, Some(id));
     turn.get(&RESERVATIONS, &id).unwrap_or(after)
@@ -116,8 +119,11 @@ fn continue_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservati
         wanted.room = Some(room.id);
         let others = others_in(turn, &room, segment.from, until).ok();
         let others = others.filter(|_| !own.iter().any(|row| shares_room(row, &(key, wanted))));
-        match others {
-            Some(others) if others.iter().all(|(_, other)| other.is_movable() && !segment.is_movable()) => {
+        let closed = room.closed.within(segments::nights(&(key, segment)));
+        let is_open = closed.without(&closures::of_source(turn, &room, &reservation.source)).is_empty();
+        let can_displace = !segment.is_movable() && room.feeds.is_empty();
+        match others.filter(|_| is_open) {
+            Some(others) if others.iter().all(|(_, other)| other.is_movable() && can_displace) => {
                 others.iter().for_each(|row| move_to(turn, *row, None));
                 displaced.extend(others);
                 segments::set_room(reservation, (key, segment), Some(room.id));
@@ -136,20 +142,6 @@ pub(super) fn require_movable(rows: &[Row], from: Date) -> Result<(), Refusal> {
         .map(|(_, segment)| segment.from.max(from))
         .min()
         .map_or(Ok(()), |night| Err(Refusal::RoomTaken { night }))
-}
-
-/// A portal has sold this very room: movable stays other than its `own` lose it. The caller finds them other rooms.
-pub(crate) fn make_way(
-    turn: &mut Turn<'_, Reservations>,
-    room: &Room,
-    dates: StayDates,
-    own: Option<ReservationId>,
-) {
-    for row @ ((.., id, _), segment) in stays_in(turn, room, dates.check_in(), dates.check_out()) {
-        if segment.is_movable() && Some(id) != own {
-            move_to(turn, row, None);
-        }
-    }
 }
 
 /// The stays that have got the rooms of a reservation for the nights that it has `released`.
@@ -183,6 +175,7 @@ pub(crate) fn move_to(turn: &mut Turn<'_, Reservations>, row @ ((.., id, _), _):
     segments::set_room(&mut reservation, row, room);
     segments::put(turn, &segments::of_reservation(&reservation));
     turn.put(&RESERVATIONS, &id, &reservation);
+    closures::follow(turn, reservation.hotel, &[row, (row.0, Segment { room, ..row.1 })]);
 }
 
 /// Finds rooms for the stays without one, around the nights of these rows. `saved` has a new version from this turn already.
@@ -243,6 +236,10 @@ fn fill(
     let rooms = turn.scan(&ROOMS, &(hotel,), NUMBERED_ROOMS_MAX).into_iter().map(|(_, room)| room);
     let mut rooms: Vec<_> = rooms.filter(|room| room.room_type == room_type).collect();
     rooms.sort_by_cached_key(Room::sort_key);
+    let claiming: Vec<_> = waiting.iter().map(|index| rows[*index]).collect();
+    if fill_closed(turn, &rooms, &claiming, closures::is_same_booking, saved) {
+        return fill(turn, hotel, room_type, (from, until), today, saved);
+    }
     let block = |index: usize| {
         let ((_, until, ..), segment) = rows[index];
         Block {
@@ -253,22 +250,21 @@ fn fill(
     };
     let lane = |room: &Room| {
         let mut lane = Lane::default();
-        for outage in &room.outages {
-            lane.insert(Block {
-                from: outage.nights.from,
-                until: outage.nights.to.plus_days(1),
-                movable: None,
-            });
+        for nights in room.outages.iter().map(|outage| &outage.nights).chain(room.closed.periods()) {
+            lane.insert(Block { from: nights.from, until: nights.to.plus_days(1), movable: None });
         }
-        (0..rows.len())
-            .filter(|index| rows[*index].1.room == Some(room.id))
-            .for_each(|index| lane.insert(block(index)));
+        for stay in (0..rows.len()).filter(|index| rows[*index].1.room == Some(room.id)).map(block) {
+            lane.insert(Block { movable: stay.movable.filter(|_| room.feeds.is_empty()), ..stay });
+        }
         lane
     };
     let mut board = Board { lanes: rooms.iter().map(lane).collect(), known_until: until };
     waiting.sort_by_key(|index| rows[*index].1.from);
+    let mut left = Vec::new();
     for index in waiting.into_iter().take(PLACED_MAX) {
-        board.place(block(index));
+        if !board.place(block(index)) {
+            left.push(rows[index]);
+        }
     }
     let mut visibly_moved = std::collections::BTreeSet::new();
     for (lane, room) in board.lanes.iter().zip(&rooms) {
@@ -282,6 +278,27 @@ fn fill(
         }
     }
     visibly_moved.into_iter().for_each(|id| announce_move(turn, id));
+    fill_closed(turn, &rooms, &left, closures::has_displaced, saved);
+}
+
+/// Puts stays into the closed rooms that they have a claim to, and returns whether there were any.
+fn fill_closed(
+    turn: &mut Turn<'_, Reservations>,
+    rooms: &[Room],
+    waiting: &[Row],
+    claim: closures::Claim,
+    saved: Option<ReservationId>,
+) -> bool {
+    let mut has_placed = false;
+    for row @ ((.., id, _), segment) in waiting {
+        let Some(room) = closures::claimed_room(turn, rooms, row, claim) else { continue };
+        move_to(turn, *row, Some(room));
+        if !segment.is_movable() && Some(*id) != saved {
+            announce_move(turn, *id);
+        }
+        has_placed = true;
+    }
+    has_placed
 }
 
 fn announce_move(turn: &mut Turn<'_, Reservations>, id: ReservationId) {

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use contracts::channels::RemoveFeedsOfRoom;
 use contracts::reservations::{
-    AddRooms, Condition, FEEDS_MAX, InvalidField, NUMBERED_ROOMS_MAX, ROOM_NUMBER_CHARS_MAX, Refusal,
+    AddRooms, Condition, InvalidField, NUMBERED_ROOMS_MAX, NightSet, ROOM_NUMBER_CHARS_MAX, Refusal,
     RemoveRoom, ReplaceFeedKey, Room, SetCondition, UpdateRoom,
 };
 use contracts::scope;
@@ -13,7 +14,7 @@ use group::Turn;
 
 use super::assignment::{fill_all, move_to, require_movable, stays_in};
 use super::segments::Row;
-use super::{count_change, delete, find, outages, save, save_all, signature};
+use super::{closures, count_change, delete, find, outages, save, save_all, signature};
 use crate::access::require_version;
 use crate::state::{FEEDS, ROOM_TYPES, ROOMS};
 use crate::{Reservations, access};
@@ -44,6 +45,8 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddRooms) -> Resul
             condition_set,
             outages: Vec::new(),
             feed_keys_replaced: 0,
+            feeds: Vec::new(),
+            closed: NightSet::default(),
         };
         added.push(room);
     }
@@ -70,6 +73,7 @@ pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateRoom) -> 
     let room = Room { version: room.version + 1, number, room_type, ..room };
     save(turn, &room);
     if stays.is_some() {
+        closures::recount(turn, hotel, room.id, None);
         [former_type, room_type].into_iter().for_each(|room_type| fill_all(turn, hotel, room_type, today));
     }
     Ok(room)
@@ -83,10 +87,9 @@ pub(crate) fn remove(turn: &mut Turn<'_, Reservations>, request: &RemoveRoom) ->
     // No writes above this line, no refusals below it.
     vacate(turn, &mut room, &stays);
     delete(turn, &room);
-    for (key, _) in
-        turn.scan(&FEEDS, &(room.hotel,), FEEDS_MAX).iter().filter(|(_, feed)| feed.room == room.id)
-    {
-        turn.remove(&FEEDS, key);
+    if !room.feeds.is_empty() {
+        room.feeds.iter().for_each(|feed| turn.remove(&FEEDS, &(room.hotel, *feed)));
+        turn.emit(room.hotel.0, RemoveFeedsOfRoom { hotel: room.hotel, room: room.id });
     }
     count_change(turn, room.hotel);
     fill_all(turn, room.hotel, room.room_type, today);
@@ -122,9 +125,13 @@ fn future_stays(turn: &Turn<'_, Reservations>, room: &Room, today: Date) -> Resu
     Ok(stays)
 }
 
-/// The room leaves its type: its stays lose it, and its outages no longer take that type's inventory.
+/// The room leaves its type: its stays lose it, and its outages and closures no longer take that type's inventory.
 fn vacate(turn: &mut Turn<'_, Reservations>, room: &mut Room, stays: &[Row]) {
     stays.iter().for_each(|row| move_to(turn, *row, None));
+    // The stored room has the closed nights that the stays have left.
+    let closed = turn.get(&ROOMS, &(room.hotel, room.id)).map(|stored| stored.closed).unwrap_or_default();
+    closed.periods().iter().for_each(|nights| outages::release(turn, room, *nights));
+    room.closed = NightSet::default();
     for outage in std::mem::take(&mut room.outages) {
         outages::release(turn, room, outage.nights);
     }

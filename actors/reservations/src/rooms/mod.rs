@@ -1,9 +1,11 @@
 //! Numbered rooms, and the stays in them. A room has at most one stay a night, and none while it is out of order.
 //!
 //! [`segments`] indexes the stays, [`board`] decides about rooms, and [`assignment`] keeps both in step with reservations.
+//! [`closures`] counts the nights that portals have closed.
 
 pub(crate) mod assignment;
 mod board;
+pub(crate) mod closures;
 pub(crate) mod edit;
 pub(crate) mod outages;
 pub(crate) mod queries;

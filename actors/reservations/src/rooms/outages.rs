@@ -8,7 +8,7 @@ use domain::text::is_blank;
 use group::Turn;
 
 use super::assignment::{fill_all, fill_around, move_to, require_movable, stays_in};
-use super::{find, save, signature};
+use super::{closures, find, save, signature};
 use crate::access::require_version;
 use crate::inventory::calendar::check_bounds;
 use crate::inventory::taken::{self, Taken};
@@ -42,17 +42,20 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Resu
     let (stays, rooms) =
         (stays_in(turn, &room, nights.from, nights.to.plus_days(1)), taken_by(&room, nights));
     require_movable(&stays, nights.from)?;
-    taken::check(turn, &Taken::new(), &rooms, today)?;
+    let closed = room.closed.within(nights);
+    taken::check(turn, &closures::taken_by(&room, &closed), &rooms, today)?;
     // No writes above this line, no refusals below it.
     if is_full {
         let oldest = room.outages.remove(0);
         release(turn, &room, oldest.nights);
     }
-    taken::replace(turn, hotel, &Taken::new(), &rooms, now);
+    taken::replace(turn, hotel, &closures::taken_by(&room, &closed), &rooms, now);
+    room.closed = room.closed.without(&closed);
     room.outages.push(Outage { nights, reason, signature });
     room.outages.sort_by_key(|outage| outage.nights.from);
     room.version += 1;
     save(turn, &room);
+    closures::recount(turn, room.hotel, room.id, None);
     stays.iter().for_each(|row| move_to(turn, *row, None));
     fill_around(turn, hotel, &stays, today, None);
     Ok(room)
@@ -74,6 +77,7 @@ pub(crate) fn end(turn: &mut Turn<'_, Reservations>, request: &EndOutage) -> Res
     }
     room.version += 1;
     save(turn, &room);
+    closures::recount(turn, room.hotel, room.id, None);
     fill_all(turn, room.hotel, room.room_type, today);
     Ok(room)
 }

@@ -11,6 +11,7 @@ use domain::{Date, Hotel};
 use group::View;
 use protocol::Principal;
 
+use super::closures;
 use super::segments::{self, Row};
 use crate::access;
 use crate::booking::lists::{deadlines, stay_index};
@@ -79,7 +80,8 @@ pub(crate) fn get_tape_chart(
     let mut bars: Vec<_> =
         rows(view, &hotel, nights.from, nights.to.plus_days(1)).chain(of_options).filter_map(bar).collect();
     bars.sort_by_key(|bar| bar.nights.from);
-    Ok(TapeChart { revision: view.get(&CHART_REVISIONS, &hotel.id).unwrap_or(0), rooms, bars })
+    let closures = rooms.iter().flat_map(|status| closures::on_chart(view, &status.room, nights)).collect();
+    Ok(TapeChart { revision: view.get(&CHART_REVISIONS, &hotel.id).unwrap_or(0), rooms, bars, closures })
 }
 
 /// The segments of all room types of a hotel that have a night from `from` to before `until`.

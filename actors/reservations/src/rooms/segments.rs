@@ -1,6 +1,6 @@
 //! The index of stays by room type and night: [`SEGMENTS`].
 
-use contracts::reservations::{Night, Reservation, State, StayStatus};
+use contracts::reservations::{Night, Nights, Reservation, State, StayStatus};
 use domain::{Date, ReservationId, RoomId, RoomTypeId, StayDates};
 use group::{Turn, View};
 
@@ -37,6 +37,10 @@ pub(super) fn of_stays(reservation: &Reservation) -> Vec<Row> {
         }
     }
     rows
+}
+
+pub(crate) const fn nights(((_, until, ..), segment): &Row) -> Nights {
+    Nights { from: segment.from, to: until.plus_days(-1) }
 }
 
 /// Gives the nights of a row another room.

@@ -1,0 +1,58 @@
+//! Makes a stay of a closure. The closure remains beneath it, and counts again if the stay is cancelled or moved.
+
+use contracts::reservations::{
+    BookClosure, ClosureStay, ExternalDetails, ExternalReservation, ExternalStatus, ExternalStay, Guest,
+    InvalidField, Nights, RecordReservations, Refusal, Reservation, Source,
+};
+use contracts::scope;
+use domain::StayDates;
+use group::Turn;
+
+use crate::booking::{external, find};
+use crate::inventory::calendar::check_bounds;
+use crate::state::{FEEDS, ROOMS};
+use crate::{Reservations, access};
+
+pub(crate) fn book(turn: &mut Turn<'_, Reservations>, request: BookClosure) -> Result<Reservation, Refusal> {
+    let BookClosure { hotel, feed, stay: ClosureStay { from, to, adults, amount } } = request;
+    access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
+    let feed = turn.get(&FEEDS, &(hotel, feed)).ok_or(Refusal::NoSuchFeed)?;
+    let room = turn.get(&ROOMS, &(hotel, feed.room)).ok_or(Refusal::NoSuchFeed)?;
+    check_bounds(Nights { from, to })?;
+    let too_long =
+        Refusal::Invalid(InvalidField::TooManyNights { max: StayDates::NIGHTS_MAX.unsigned_abs() });
+    let dates = StayDates::new(from, to.plus_days(1)).map_err(|_| too_long)?;
+    if !dates.nights().all(|night| feed.nights.closed.contains(night)) {
+        return Err(Refusal::Invalid(InvalidField::NotClosed));
+    }
+    if let Some(night) = dates.nights().find(|night| !room.closed.contains(*night)) {
+        return Err(Refusal::RoomTaken { night });
+    }
+    let stay = ExternalStay {
+        room_type: room.room_type,
+        rate_plan: None,
+        dates,
+        adults,
+        children: Vec::new(),
+        total: amount,
+        room: Some(room.number),
+        nightly: Vec::new(),
+        guest_name: None,
+    };
+    // A feed does not have the portal's booking number.
+    let id = format!("ical-{:016x}", turn.fresh_random() as u64);
+    let reservation = ExternalReservation {
+        source: Source::Channel { name: feed.channel.clone(), id, revision: 1, commission: 0 },
+        status: ExternalStatus::Confirmed,
+        guest: Guest { name: feed.channel, email: String::new(), phone: None },
+        country: None,
+        stays: vec![stay],
+        paid: 0,
+        details: ExternalDetails::default(),
+    };
+    match external::record_all(turn, RecordReservations { hotel, reservations: vec![reservation] }) {
+        Ok(recorded) => Ok(find(turn, recorded[0].reservation).expect("this turn has stored it")),
+        Err(Refusal::InvalidItem { why, .. }) => Err(Refusal::Invalid(why)),
+        Err(refusal) => Err(refusal),
+    }
+}

@@ -1,0 +1,91 @@
+//! Decides which nights of a feed are closed. Feeds are compared night by night, because portals cut, merge and rename their events.
+
+use contracts::reservations::{CALENDAR_NIGHTS_MAX, FeedReading, NightSet, Nights, REOPENING_SECS};
+use domain::Date;
+use protocol::Timestamp;
+
+use super::horizon;
+use crate::feed_state::FeedNights;
+
+/// The most nights that one fetch reopens at once. Nine in ten cancellations in real feeds have no more.
+const REOPENED_NIGHTS_MAX: usize = 7;
+/// How long a portal may still repeat a night after it has read that the night is free, in seconds. Then the night is its own closure.
+const ECHO_SECS: i64 = 3600;
+/// How long past closures are kept, in days. The statistics of those days are frozen by then.
+const KEPT_DAYS: i32 = CALENDAR_NIGHTS_MAX;
+
+/// The hotel's clock.
+#[derive(Clone, Copy)]
+pub(super) struct Moment {
+    pub now: Timestamp,
+    /// The business date.
+    pub today: Date,
+    /// The first night whose check-in has not begun.
+    pub next_night: Date,
+}
+
+/// The nights that are new in a feed.
+pub(super) fn added(feed: &FeedNights, listed: &NightSet) -> NightSet {
+    listed.without(&feed.closed).without(&feed.echoes)
+}
+
+/// Applies a reading of the nights from today on. `stays` are in the room, and `unsaleable` has those [`added`] nights on which it
+/// could not be sold.
+pub(super) fn apply(
+    feed: &mut FeedNights,
+    reading: &FeedReading,
+    stays: &[Nights],
+    unsaleable: &NightSet,
+    at: Moment,
+) {
+    reopen(feed, reading, at);
+    close(feed, &reading.closed, stays, unsaleable, at);
+    feed.closed = feed.closed.within(Nights { from: at.today.plus_days(-KEPT_DAYS), ..horizon(at.today) });
+    for part in [&mut feed.doubtful, &mut feed.checked] {
+        *part = part.intersection(&feed.closed);
+    }
+    for open in [&mut feed.reopened, &mut feed.dropped] {
+        *open = open.within(horizon(at.today)).without(&feed.closed);
+    }
+    (feed.read_at, feed.unreadable) = (Some(at.now), reading.unreadable);
+    feed.unreadable_seen = feed.unreadable_seen.min(reading.unreadable);
+}
+
+fn reopen(feed: &mut FeedNights, reading: &FeedReading, at: Moment) {
+    // Booking.com drops the running night at midnight, while its guests are asleep.
+    let missing = feed.closed.within(horizon(at.next_night)).without(&reading.closed);
+    let mut open = missing.without(&feed.waiting());
+    let agreed = feed.read_at.map_or(0, |last| (at.now.millis() - last.millis()).max(0));
+    let mut confirmed = NightSet::default();
+    feed.reopening.retain_mut(|(nights, millis)| {
+        (*nights, *millis) = (nights.intersection(&missing), *millis + agreed);
+        if *millis >= REOPENING_SECS * 1000 {
+            confirmed = confirmed.union(&std::mem::take(nights));
+        }
+        !nights.is_empty()
+    });
+    let is_suspicious = open.each().count() > REOPENED_NIGHTS_MAX
+        || reading.closed.is_empty()
+        || reading.unreadable > feed.unreadable;
+    if is_suspicious && !open.is_empty() {
+        feed.reopening.push((std::mem::take(&mut open), 0));
+    }
+    feed.reopened = feed.reopened.union(&confirmed);
+    feed.closed = feed.closed.without(&open.union(&confirmed));
+}
+
+fn close(feed: &mut FeedNights, listed: &NightSet, stays: &[Nights], unsaleable: &NightSet, at: Moment) {
+    // An echo repeats whole stays and nothing else. Other dates may have been sold just before the portal read our feed.
+    let is_partial =
+        |stay: &&Nights| stay.each().any(|night| night >= at.next_night && !listed.contains(night));
+    let repeatable = feed.published.without(&stays.iter().filter(is_partial).copied().collect());
+    let new = added(feed, listed);
+    let is_echo = |period: &Nights| period.each().all(|night| repeatable.contains(night));
+    feed.echoes =
+        feed.echoes.intersection(listed).union(&new.periods().iter().copied().filter(is_echo).collect());
+    if at.now >= feed.withdrawn_at.plus_secs(ECHO_SECS) {
+        feed.echoes = feed.echoes.intersection(&feed.published);
+    }
+    feed.closed = feed.closed.union(&listed.without(&feed.echoes));
+    feed.doubtful = feed.doubtful.union(unsaleable);
+}

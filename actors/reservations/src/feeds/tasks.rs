@@ -1,0 +1,98 @@
+//! The matters that feeds leave to staff. They are derived from the present state, so a task ends with its cause.
+
+use contracts::reservations::{DismissFeedTasks, FeedTask, FeedTaskKind, NightSet, Nights, Refusal, Room};
+use contracts::scope;
+use domain::{Date, Hotel, StayDates};
+use group::{Turn, View};
+
+use super::{closed_rooms, horizon, is_of_portal, stays_on};
+use crate::feed_state::FeedState;
+use crate::inventory::calendar::Calendar;
+use crate::inventory::taken;
+use crate::rooms::{closures, segments};
+use crate::state::{FEEDS, ROOMS};
+use crate::{Reservations, access};
+
+/// `rooms` are those with feeds.
+pub(crate) fn of_hotel(view: &View<'_>, hotel: &Hotel, rooms: &[Room], today: Date) -> Vec<FeedTask> {
+    let (mut tasks, coming) = (Vec::new(), horizon(today));
+    for room_type in hotel.room_types.iter().filter(|one| rooms.iter().any(|room| room.room_type == one.id)) {
+        let calendar = Calendar::of_view(view, room_type.id, coming.from, coming.to);
+        let is_short = |&night: &Date| {
+            calendar.excess(night, room_type.rooms) > 0
+                && calendar.night(night).taken > closed_rooms(rooms, room_type.id, night)
+        };
+        let short: NightSet = coming.each().filter(is_short).collect();
+        for room in rooms.iter().filter(|room| room.room_type == room_type.id) {
+            let (feeds, short) = (closures::feeds_in_view(view, room), short.intersection(&room.closed));
+            for feed in &feeds {
+                let contested = short.union(&closed_twice(feed, &feeds).intersection(&room.closed));
+                tasks.extend(of_feed(view, room, feed, &contested, coming));
+            }
+        }
+    }
+    tasks
+}
+
+/// `contested`: the nights without a stay in the room for which there may be other guests.
+fn of_feed(
+    view: &View<'_>,
+    room: &Room,
+    feed: &FeedState,
+    contested: &NightSet,
+    coming: Nights,
+) -> Vec<FeedTask> {
+    let state = &feed.nights;
+    let unchecked = state.closed.within(coming).without(&state.checked).without(&state.waiting());
+    let stays = stays_on(view, room, &unchecked.without(&room.closed).union(&state.dropped));
+    let (own, others): (Vec<_>, Vec<_>) = stays.into_iter().partition(|row| is_of_portal(view, feed, row));
+    let [own, others] = [own, others].map(|rows| rows.iter().map(segments::nights).collect::<NightSet>());
+    let about = |nights: NightSet| Some(nights.within(coming)).filter(|nights| !nights.is_empty());
+    let tasks = [
+        (FeedTaskKind::Stale, (view.now() >= feed.stale_at).then(NightSet::default)),
+        (FeedTaskKind::UnreadableEvents, (state.unreadable > state.unreadable_seen).then(NightSet::default)),
+        (FeedTaskKind::PossibleDoubleBooking, about(others.union(contested).intersection(&unchecked))),
+        (FeedTaskKind::Reopening, about(state.waiting())),
+        (FeedTaskKind::Reopened, about(state.reopened.without(&own))),
+        (FeedTaskKind::StayDropped, about(state.dropped.intersection(&own))),
+    ];
+    let task = |(kind, nights): (_, Option<NightSet>)| {
+        Some(FeedTask { kind, feed: feed.id, room: room.id, channel: feed.channel.clone(), nights: nights? })
+    };
+    tasks.into_iter().filter_map(task).collect()
+}
+
+/// The nights that a feed has closed after another. A period that is longer than any stay is a closed season or the end of the
+/// portal's booking window, which grows every day.
+fn closed_twice(feed: &FeedState, feeds: &[FeedState]) -> NightSet {
+    let bookings = |is_own: bool| -> NightSet {
+        let feeds = feeds.iter().filter(|other| (other.id == feed.id) == is_own);
+        let periods = feeds.flat_map(|feed| feed.nights.closed.periods()).copied();
+        periods.filter(|period| period.to.0 - period.from.0 < StayDates::NIGHTS_MAX).collect()
+    };
+    bookings(false).intersection(&feed.nights.doubtful).intersection(&bookings(true))
+}
+
+pub(crate) fn dismiss(turn: &mut Turn<'_, Reservations>, request: &DismissFeedTasks) -> Result<(), Refusal> {
+    let key = (request.hotel, request.feed);
+    access::require(turn.caller(), request.hotel, scope::DESK_WRITE)?;
+    let mut feed = turn.get(&FEEDS, &key).ok_or(Refusal::NoSuchFeed)?;
+    let room = turn.get(&ROOMS, &(request.hotel, feed.room)).ok_or(Refusal::NoSuchFeed)?;
+    // No writes above this line, no refusals below it.
+    let state = &mut feed.nights;
+    if let Some(span) = state.closed.span() {
+        let calendar = Calendar::of_turn(turn, room.room_type, span.from, span.to);
+        let rooms = taken::inventory(turn, room.room_type).rooms;
+        // The other nights get a task if they are contested later.
+        let is_contested = |&night: &Date| {
+            state.doubtful.contains(night)
+                || !room.closed.contains(night)
+                || calendar.excess(night, rooms) > 0
+        };
+        state.checked = state.closed.each().filter(is_contested).collect();
+    }
+    (state.reopened, state.dropped) = Default::default();
+    state.unreadable_seen = state.unreadable;
+    turn.put(&FEEDS, &key, &feed);
+    Ok(())
+}

@@ -1,0 +1,141 @@
+//! Keeps [`Room::closed`] and the inventory in step with the closures, stays and outages of a room, so that a night counts once.
+//!
+//! A closure is a fact, and takes its room even if none is left: the night then stays closed when a hold expires or a block shrinks.
+
+use contracts::reservations::{Closure, NightSet, Nights, Room, Source};
+use domain::{Date, HotelId, RoomId};
+use group::{Turn, View};
+
+use super::segments::{self, Row};
+use crate::feed_state::FeedState;
+use crate::inventory::calendar::Calendar;
+use crate::inventory::taken::{self, Taken};
+use crate::state::{FEEDS, RESERVATIONS, ROOMS};
+use crate::{Reservations, clock};
+
+pub(crate) fn feeds_in_turn(turn: &Turn<'_, Reservations>, room: &Room) -> Vec<FeedState> {
+    room.feeds.iter().filter_map(|feed| turn.get(&FEEDS, &(room.hotel, *feed))).collect()
+}
+
+pub(crate) fn feeds_in_view(view: &View<'_>, room: &Room) -> Vec<FeedState> {
+    room.feeds.iter().filter_map(|feed| view.get(&FEEDS, &(room.hotel, *feed))).collect()
+}
+
+/// The nights that any of these feeds has closed.
+pub(crate) fn of_feeds<'a>(feeds: impl IntoIterator<Item = &'a FeedState>) -> NightSet {
+    feeds.into_iter().flat_map(|feed| feed.nights.closed.periods()).copied().collect()
+}
+
+/// The nights on which the portal of a reservation has closed a room.
+pub(crate) fn of_source(turn: &Turn<'_, Reservations>, room: &Room, source: &Source) -> NightSet {
+    of_feeds(feeds_in_turn(turn, room).iter().filter(|feed| feed.is_source(source)))
+}
+
+/// The nights on which a room has one of these stays, or an outage.
+pub(crate) fn occupied(room: &Room, rows: &[Row]) -> NightSet {
+    let stays = rows.iter().filter(|(_, segment)| segment.room == Some(room.id)).map(segments::nights);
+    stays.chain(room.outages.iter().map(|outage| outage.nights)).collect()
+}
+
+fn occupied_within(turn: &Turn<'_, Reservations>, room: &Room, nights: Nights) -> NightSet {
+    occupied(room, &segments::in_turn(turn, room.room_type, nights.from, nights.to.plus_days(1)))
+        .within(nights)
+}
+
+/// The inventory that these nights of a room take.
+pub(crate) fn taken_by(room: &Room, nights: &NightSet) -> Taken {
+    nights.each().map(|night| ((room.room_type, night), 1)).collect()
+}
+
+/// Counts nights of a stored room again. `None`: all.
+pub(crate) fn recount(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: HotelId,
+    room: RoomId,
+    nights: Option<&NightSet>,
+) {
+    let is_affected = |room: &Room| !(room.feeds.is_empty() && room.closed.is_empty());
+    let Some(mut room) = turn.get(&ROOMS, &(hotel, room)).filter(is_affected) else { return };
+    let part = |all: &NightSet| nights.map_or_else(|| all.clone(), |nights| nights.intersection(all));
+    let (before, mut after) = (part(&room.closed), part(&of_feeds(&feeds_in_turn(turn, &room))));
+    if let Some(span) = after.span() {
+        after = after.without(&occupied_within(turn, &room, span));
+    }
+    if before != after {
+        let now = clock::now(turn, hotel);
+        taken::replace(turn, hotel, &taken_by(&room, &before), &taken_by(&room, &after), now);
+        taken::mark_overbooked(turn, &taken_by(&room, &after.without(&before)), Date(0));
+        room.closed = room.closed.without(&before).union(&after);
+        turn.put(&ROOMS, &(hotel, room.id), &room);
+    }
+}
+
+/// Stays have entered or left the rooms of these rows.
+pub(super) fn follow(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rows: &[Row]) {
+    for row in rows {
+        if let Some(room) = row.1.room {
+            recount(turn, hotel, room, Some(&NightSet::of(vec![segments::nights(row)])));
+        }
+    }
+}
+
+/// Whether a closed room is the right one for a stay.
+pub(super) type Claim = fn(&Turn<'_, Reservations>, &Room, &Row) -> bool;
+
+/// The closure is this very booking, which has also come by a file or a channel manager.
+pub(super) fn is_same_booking(
+    turn: &Turn<'_, Reservations>,
+    room: &Room,
+    row @ ((.., id, _), _): &Row,
+) -> bool {
+    let closed = turn.get(&RESERVATIONS, id).map(|found| of_source(turn, room, &found.source));
+    closed.is_some_and(|closed| segments::nights(row).each().all(|night| closed.contains(night)))
+}
+
+/// The closure has taken a room that was held or sold already.
+pub(super) fn has_displaced(turn: &Turn<'_, Reservations>, room: &Room, row: &Row) -> bool {
+    let (nights, own) = (segments::nights(row), taken::inventory(turn, room.room_type));
+    let calendar = Calendar::of_turn(turn, room.room_type, nights.from, nights.to);
+    nights.each().filter(|night| room.closed.contains(*night)).any(|night| {
+        let (chunk, index) = calendar.at(night);
+        chunk.taken(index) > own.limit(chunk.rooms(index))
+    })
+}
+
+/// A room that only closures keep from a stay, and that the stay has a claim to.
+pub(super) fn claimed_room(
+    turn: &Turn<'_, Reservations>,
+    rooms: &[Room],
+    row: &Row,
+    claim: Claim,
+) -> Option<RoomId> {
+    let nights = segments::nights(row);
+    let mut closed = rooms.iter().filter(|room| !room.closed.within(nights).is_empty());
+    closed
+        .find(|room| claim(turn, room, row) && occupied_within(turn, room, nights).is_empty())
+        .map(|room| room.id)
+}
+
+/// The periods of `closed` that have one of these nights.
+pub(crate) fn listed(feed: &FeedState, closed: &NightSet, nights: Nights) -> Vec<Closure> {
+    let periods =
+        closed.periods().iter().filter(|period| period.to >= nights.from && period.from <= nights.to);
+    periods
+        .map(|&nights| Closure { room: feed.room, feed: feed.id, channel: feed.channel.clone(), nights })
+        .collect()
+}
+
+/// The bars of the tape chart. A night that several portals have closed belongs to the first of them.
+pub(super) fn on_chart(view: &View<'_>, room: &Room, nights: Nights) -> Vec<Closure> {
+    let feeds = feeds_in_view(view, room);
+    let certain: Vec<_> =
+        feeds.iter().map(|feed| feed.nights.closed.without(&feed.nights.doubtful)).collect();
+    let owner = |night| {
+        let first = certain.iter().position(|closed| closed.contains(night));
+        first.or_else(|| feeds.iter().position(|feed| feed.nights.closed.contains(night)))
+    };
+    let of_feed = |(index, feed)| {
+        listed(feed, &room.closed.each().filter(|night| owner(*night) == Some(index)).collect(), nights)
+    };
+    feeds.iter().enumerate().flat_map(of_feed).collect()
+}
