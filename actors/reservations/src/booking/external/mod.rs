@@ -3,30 +3,27 @@
 
 mod details;
 pub(crate) mod moved;
+pub(crate) mod portal;
 mod quote;
-mod revised;
-pub(crate) mod rights;
 
+use contracts::channels::booking_key;
 use contracts::reservations::{
     BookingNumber, CancelledBy, CompanyRefusal, ExternalReservation, ExternalStatus, FeeKind, FolioItem,
-    Hold, InvalidField, NUMBERED_ROOMS_MAX, Owner, Quote, RECORDED_MAX, RecordOutcome, RecordReservations,
-    Recorded, Refusal, Reservation, Room, Settlement, Source, State, Status, StayChange, StayState,
+    Hold, InvalidField, NUMBERED_ROOMS_MAX, Owner, PortalRecord, RECORDED_MAX, RecordOutcome,
+    RecordReservations, Recorded, Refusal, Reservation, Room, Settlement, Source, State, StayState,
     TimelineEntry, TimelineEvent,
 };
 use contracts::scope;
 use domain::text::lower_case;
 use domain::{Date, Hotel, HotelId, ReservationId};
 use group::{Turn, View};
-use protocol::{Principal, codec};
+use protocol::Principal;
 
 use self::quote::Priced;
-use super::change::{pending, terms};
-use super::dues::collect;
-use super::{author, find, list_for_owner, list_for_staff, record, record_for, save};
-use crate::folio::refund::refund_overpayment;
-use crate::folio::{self, Posting};
+use super::{author, find, list_for_owner, list_for_staff, record, save};
+use crate::folio::Posting;
 use crate::inventory::taken::{self, Rooms};
-use crate::state::{BY_EXTERNAL_ID, BY_HOTEL, BY_NUMBER, COMPANIES, HOTELS, RESERVATIONS, ROOMS};
+use crate::state::{BY_EXTERNAL_ID, BY_NUMBER, COMPANIES, HOTELS, RESERVATIONS, ROOMS};
 use crate::{Effect, Occasion, Recipient, Reservations, access, clock, hotel, zone};
 
 pub(crate) fn record_reservations(
@@ -34,7 +31,6 @@ pub(crate) fn record_reservations(
     request: RecordReservations,
 ) -> Result<Vec<Recorded>, Refusal> {
     check(turn.caller(), &request)?;
-    rights::check_known(turn.caller(), &request, |key| find(turn, turn.get(&BY_EXTERNAL_ID, key)?))?;
     record_all(turn, request)
 }
 
@@ -58,21 +54,13 @@ pub(crate) fn record_all(
     let names_rooms =
         request.reservations.iter().flat_map(|external| &external.stays).any(|stay| stay.room.is_some());
     let rooms = turn.scan(&ROOMS, &(hotel.id,), if names_rooms { NUMBERED_ROOMS_MAX } else { 0 });
-    let recorder = Recorder {
-        hotel: &hotel,
-        rooms: rooms.into_iter().map(|(_, room)| room).collect(),
-        posting: Posting {
-            now,
-            today: hotel.times.business_date(&zone, now),
-            vat_on_fees: hotel.vat_on_fees,
-        },
-        server_date: hotel.times.business_date(&zone, turn.now()),
-    };
+    let recorder =
+        Recorder { rooms: rooms.into_iter().map(|(_, room)| room).collect(), ..Recorder::new(turn, &hotel) };
     Ok(request
         .reservations
         .into_iter()
         .zip(quotes)
-        .map(|(external, quote)| recorder.record(turn, external, quote))
+        .map(|(external, quote)| recorder.record(turn, &external, &quote))
         .collect())
 }
 
@@ -82,31 +70,23 @@ pub(crate) fn preview(
     request: &RecordReservations,
 ) -> Result<Vec<Result<RecordOutcome, InvalidField>>, Refusal> {
     check(caller, request)?;
-    rights::check_known(caller, request, |key| view.get(&RESERVATIONS, &view.get(&BY_EXTERNAL_ID, key)?))?;
     let hotel = hotel::queries::hotel(view, request.hotel)?.hotel;
     let zone = zone::named(&hotel.time_zone);
     let today = zone::today(&zone, clock::now_in(view, hotel.id));
     let outcome = |external: &ExternalReservation| {
         quote::checked(external, &hotel, &zone, today)?;
-        let known = view
-            .get(&BY_EXTERNAL_ID, &key(hotel.id, &external.source))
+        let known = keys(hotel.id, &external.source)
+            .find_map(|key| view.get(&BY_EXTERNAL_ID, &key))
             .or_else(|| Some(view.scan(&BY_NUMBER, &own_number(&external.source)?).next()?.0.1))
             .and_then(|id| view.get(&RESERVATIONS, &id))
             .filter(|known| known.hotel == hotel.id);
-        Ok(match known {
-            None => RecordOutcome::Created,
-            Some(known) if revision(&external.source) > revision(&known.source) => RecordOutcome::Updated,
-            Some(_) => RecordOutcome::Unchanged,
-        })
+        Ok(if known.is_some() { RecordOutcome::Unchanged } else { RecordOutcome::Created })
     };
     Ok(request.reservations.iter().map(outcome).collect())
 }
 
 fn check(caller: &Principal, request: &RecordReservations) -> Result<(), Refusal> {
-    let is_import =
-        request.reservations.iter().any(|external| matches!(external.source, Source::Import { .. }));
-    let needed = if is_import { scope::IMPORTS_WRITE } else { scope::CHANNEL_WRITE };
-    access::require(caller, request.hotel, needed)?;
+    access::require(caller, request.hotel, scope::IMPORTS_WRITE)?;
     if request.reservations.len() > RECORDED_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyReservations { max: RECORDED_MAX as u32 }));
     }
@@ -116,7 +96,17 @@ fn check(caller: &Principal, request: &RecordReservations) -> Result<(), Refusal
 /// The key in [`BY_EXTERNAL_ID`].
 pub(crate) fn key(hotel: HotelId, source: &Source) -> (HotelId, u128) {
     let (channel, id) = source.external_id().unwrap_or_default();
-    (hotel, codec::hash128(&[&codec::hash128(&[channel.as_bytes()]).to_be_bytes(), id.as_bytes()]))
+    (hotel, booking_key(channel, id))
+}
+
+/// The keys under which it may be known: the same file may have been imported without its sources before.
+fn keys(hotel: HotelId, source: &Source) -> impl Iterator<Item = (HotelId, u128)> {
+    let unnamed = if let Source::Import { id, name: Some(_) } = source {
+        Some((hotel, booking_key("", id)))
+    } else {
+        None
+    };
+    std::iter::once(key(hotel, source)).chain(unnamed)
 }
 
 /// The start of a key in [`BY_NUMBER`], if an import's id is a booking number: the export of this very store is imported. The ids of
@@ -124,10 +114,6 @@ pub(crate) fn key(hotel: HotelId, source: &Source) -> (HotelId, u128) {
 fn own_number(source: &Source) -> Option<(u64,)> {
     let Source::Import { id, .. } = source else { return None };
     Some((id.split('/').next()?.parse::<BookingNumber>().ok()?.0,))
-}
-
-pub(crate) const fn revision(source: &Source) -> u64 {
-    if let Source::Channel { revision, .. } = source { *revision } else { 0 }
 }
 
 /// The facts that all reservations of a request share.
@@ -140,50 +126,61 @@ struct Recorder<'a> {
     server_date: Date,
 }
 
-impl Recorder<'_> {
+impl<'a> Recorder<'a> {
+    fn new(turn: &Turn<'_, Reservations>, hotel: &'a Hotel) -> Self {
+        let (zone, now) = (zone::in_turn(turn, &hotel.time_zone), clock::now(turn, hotel.id));
+        let posting =
+            Posting { now, today: hotel.times.business_date(&zone, now), vat_on_fees: hotel.vat_on_fees };
+        Self { hotel, rooms: Vec::new(), posting, server_date: hotel.times.business_date(&zone, turn.now()) }
+    }
+
     fn record(
         &self,
         turn: &mut Turn<'_, Reservations>,
-        external: ExternalReservation,
-        priced: Priced,
+        external: &ExternalReservation,
+        priced: &Priced,
     ) -> Recorded {
-        let Posting { now, today, .. } = self.posting;
-        let key = key(self.hotel.id, &external.source);
         let own = || Some(turn.scan(&BY_NUMBER, &own_number(&external.source)?, 1).first()?.0.1);
-        let known = turn.get(&BY_EXTERNAL_ID, &key).or_else(own).and_then(|id| find(turn, id));
-        let (mut reservation, outcome) = match known.filter(|known| known.hotel == self.hotel.id) {
-            Some(known) if revision(&external.source) <= revision(&known.source) => {
-                return Recorded {
-                    reservation: known.id,
-                    outcome: RecordOutcome::Unchanged,
-                    overbooked: Vec::new(),
-                };
-            }
-            Some(mut known) => {
-                pending::end(turn, &mut known, now);
-                (known, RecordOutcome::Updated)
-            }
-            None => (self.create(turn, &external, &priced), RecordOutcome::Created),
-        };
-        let mut before = Rooms::default();
-        if outcome == RecordOutcome::Updated {
-            before = taken::of_reservation(&reservation);
-            self.revise(turn, &mut reservation, external, &priced.quote);
-        } else {
-            turn.put(&BY_EXTERNAL_ID, &key, &reservation.id);
+        let known = keys(self.hotel.id, &external.source)
+            .find_map(|key| turn.get(&BY_EXTERNAL_ID, &key))
+            .or_else(own);
+        if let Some(known) = known.and_then(|id| find(turn, id)).filter(|known| known.hotel == self.hotel.id)
+        {
+            return Recorded {
+                reservation: known.id,
+                outcome: RecordOutcome::Unchanged,
+                overbooked: Vec::new(),
+            };
         }
-        let after = taken::of_reservation(&reservation);
-        taken::exchange(turn, &reservation, &before, &after, now);
-        let mut overbooked = taken::mark_overbooked(turn, &after.taken, self.server_date);
-        overbooked.retain(|night| *night >= today);
-        let saved = save(turn, reservation, now);
+        let mut reservation = self.create(turn, external, priced);
+        // Its portal may revise it after the desk has changed it.
+        if matches!(external.status, ExternalStatus::Confirmed | ExternalStatus::CheckedIn)
+            && reservation.dates().check_out() >= self.posting.today
+            && external.source.external_id().is_some_and(|(channel, _)| !channel.is_empty())
+        {
+            let imported_commission = external.details.commission;
+            reservation.portal =
+                Some(Box::new(PortalRecord { imported_commission, ..portal::base::of(&reservation) }));
+        }
+        let (saved, overbooked) = self.save(turn, reservation);
+        Recorded { reservation: saved.id, outcome: RecordOutcome::Created, overbooked }
+    }
+
+    /// Saves a reservation that has taken its rooms, and returns it with its nights that are overbooked.
+    fn save(&self, turn: &mut Turn<'_, Reservations>, reservation: Reservation) -> (Reservation, Vec<Date>) {
+        // Saving it can put it into a room that a feed has closed for it, where both count once.
+        let saved = save(turn, reservation, self.posting.now);
+        let mut overbooked =
+            taken::mark_overbooked(turn, &taken::of_reservation(&saved).taken, self.server_date);
+        overbooked.retain(|night| *night >= self.posting.today);
         if !overbooked.is_empty() && matches!(saved.source, Source::Channel { .. }) {
             let occasion = Occasion::Overbooked { version: saved.version };
             turn.effect(saved.id.0, &Effect::Mail { reservation: saved.id, occasion, to: Recipient::Hotel });
         }
-        Recorded { reservation: saved.id, outcome, overbooked }
+        (saved, overbooked)
     }
 
+    /// Makes a reservation and takes its rooms. The caller saves it.
     fn create(
         &self,
         turn: &mut Turn<'_, Reservations>,
@@ -196,7 +193,7 @@ impl Recorder<'_> {
         let hold = Hold {
             quote: priced.quote.clone(),
             guest: external.guest.clone(),
-            requests: None,
+            requests: details.requests.clone(),
             reference: external.source.external_id().map(|(_, id)| id.to_owned()),
             admission: None,
             details: details::of_guest(external),
@@ -276,97 +273,9 @@ impl Recorder<'_> {
             Posting::link_discount(&mut reservation);
         }
         posting.paid_elsewhere(&mut reservation.folio, paid);
+        turn.put(&BY_EXTERNAL_ID, &key(self.hotel.id, &external.source), &id);
+        taken::exchange(turn, &reservation, &Rooms::default(), &taken::of_reservation(&reservation), now);
         reservation
-    }
-
-    /// Applies a later revision to the portal's stays. Once the desk has recorded the end of one, or an arrival that the revision
-    /// cancels, the desk's record stands.
-    fn revise(
-        &self,
-        turn: &mut Turn<'_, Reservations>,
-        reservation: &mut Reservation,
-        external: ExternalReservation,
-        quote: &Quote,
-    ) {
-        let posting = self.posting;
-        reservation.source = external.source;
-        if reservation.erased_at.is_some()
-            || folio::is_full(reservation)
-            || quote.currency != reservation.currency
-        {
-            return;
-        }
-        let states = || reservation.stays.iter().filter(|stay| stay.is_external).map(|stay| stay.state);
-        let (are_expected, has_ended) =
-            (states().all(|state| state == StayState::Expected), states().any(StayState::has_ended));
-        let has_added_rooms = revised::has_added_rooms(reservation);
-        match (reservation.status(), external.status) {
-            (_, ExternalStatus::Cancelled) if has_added_rooms && are_expected => {
-                self.cancel_rooms(turn, reservation);
-            }
-            (Status::Confirmed, ExternalStatus::Cancelled) if !has_added_rooms => {
-                posting.void_stay(reservation, FeeKind::Cancellation, 0);
-                posting.paid_elsewhere(&mut reservation.folio, 0);
-                reservation.state = State::Cancelled { by: Some(CancelledBy::Partner), refund: 0 };
-                collect::restart(turn, reservation);
-                let refund = refund_overpayment(turn, reservation);
-                reservation.state = State::Cancelled { by: Some(CancelledBy::Partner), refund };
-                record(reservation, posting.now, TimelineEvent::Cancelled);
-            }
-            (
-                status @ (Status::Confirmed | Status::CheckedIn | Status::Cancelled),
-                ExternalStatus::Confirmed,
-            ) if !has_ended => {
-                let Some(quote) = revised::changed(reservation, quote) else {
-                    return record(reservation, posting.now, TimelineEvent::RevisionNotApplied);
-                };
-                turn.remove(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id));
-                let is_changed = !terms::is_same(&reservation.as_quote(), &quote);
-                if status == Status::Cancelled {
-                    reservation.state = State::Confirmed;
-                    record(reservation, posting.now, TimelineEvent::Confirmed);
-                }
-                if is_changed || status == Status::Cancelled {
-                    let change: StayChange = terms::preview(reservation.booked_total(), quote);
-                    let last = reservation.last_stay_number();
-                    posting.change(reservation, &change);
-                    reservation.stays.iter_mut().for_each(|stay| stay.is_external |= stay.number > last);
-                }
-                record(
-                    reservation,
-                    posting.now,
-                    if is_changed { TimelineEvent::StayChanged } else { TimelineEvent::Changed },
-                );
-                posting.paid_elsewhere(&mut reservation.folio, external.paid);
-                refund_overpayment(turn, reservation);
-                list_for_staff(turn, reservation);
-                reservation.guest = external.guest;
-                reservation.details.country = external.country.or(reservation.details.country.take());
-            }
-            (Status::Cancelled, _) => {}
-            _ => record(reservation, posting.now, TimelineEvent::RevisionNotApplied),
-        }
-    }
-
-    /// Cancels the portal's stays beside those that the desk has added.
-    fn cancel_rooms(&self, turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
-        let posting = self.posting;
-        let stays: Vec<_> = reservation.stays.iter().filter(|stay| stay.is_external).cloned().collect();
-        if !stays.is_empty() {
-            let Some(quote) = revised::cancelled(reservation, self.hotel, posting.today) else {
-                return record(reservation, posting.now, TimelineEvent::RevisionNotApplied);
-            };
-            turn.remove(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id));
-            let change = terms::preview(reservation.booked_total(), quote);
-            posting.change(reservation, &change);
-            list_for_staff(turn, reservation);
-        }
-        for stay in stays {
-            record_for(reservation, Some(stay.number), posting.now, TimelineEvent::RoomCancelled);
-            reservation.cancelled_stays.push(stay);
-        }
-        posting.paid_elsewhere(&mut reservation.folio, 0);
-        refund_overpayment(turn, reservation);
     }
 }
 

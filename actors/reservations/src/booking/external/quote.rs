@@ -33,7 +33,9 @@ pub(super) fn checked(
     let is_name = |text: &str| !is_blank(text) && text.chars().count() <= EXTERNAL_ID_CHARS_MAX;
     let (has_names, commission) = match &external.source {
         Source::Channel { name, id, commission, .. } => (is_name(name) && is_name(id), *commission),
-        Source::Import { id, name } => (is_name(id) && name.as_deref().is_none_or(is_name), 0),
+        Source::Import { id, name } => {
+            (is_name(id) && name.as_deref().is_none_or(is_name), external.details.commission)
+        }
         Source::Website | Source::FrontDesk | Source::Partner => (false, 0),
     };
     if !has_names {
@@ -76,7 +78,7 @@ pub(super) fn checked(
     Ok(Priced { quote, charges })
 }
 
-fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Result<Quote, InvalidField> {
+pub(super) fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Result<Quote, InvalidField> {
     let room_type = hotel
         .room_types
         .iter()

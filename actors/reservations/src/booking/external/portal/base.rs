@@ -1,0 +1,55 @@
+//! A reservation in the form in which it is compared with its portal's messages.
+
+use contracts::reservations::{PortalRecord, PortalStay, Reservation, State, Stay};
+use domain::StayDates;
+use protocol::codec;
+
+/// The record of a reservation. Without one, the portal is taken to have it as it is now.
+pub(crate) fn of(reservation: &Reservation) -> PortalRecord {
+    if let Some(record) = reservation.portal.as_deref() {
+        return record.clone();
+    }
+    let stays =
+        reservation.stays.iter().filter(|own| own.is_external && reservation.state == State::Confirmed);
+    PortalRecord {
+        texts: texts(reservation).into(),
+        stays: stays.map(|own| stay(reservation, own)).collect(),
+        ..PortalRecord::default()
+    }
+}
+
+/// See [`PortalRecord::texts`].
+pub(super) fn texts(reservation: &Reservation) -> [String; 5] {
+    let Reservation { guest, details, requests, .. } = reservation;
+    let [phone, country, requests] =
+        [&guest.phone, &details.country, requests].map(|text| text.clone().unwrap_or_default());
+    [guest.name.clone(), guest.email.clone(), phone, country, requests]
+}
+
+pub(super) fn stay(reservation: &Reservation, stay: &Stay) -> PortalStay {
+    let mut gross = vec![0; stay.nights.len()];
+    for (_, line) in reservation.folio.standing() {
+        if line.stay == Some(stay.number) && line.item.is_in_room_price() {
+            // The rounding of a tax can have the date of the departure.
+            let night = (line.date.0.abs_diff(stay.check_in().0) as usize).min(gross.len() - 1);
+            gross[night] += line.amount;
+        }
+    }
+    PortalStay {
+        number: stay.number,
+        key: None,
+        room_type: stay.last_night().room_type,
+        rate_plan: stay.last_night().rate_plan,
+        dates: StayDates::new(stay.check_in(), stay.check_out())
+            .expect("stays lie within the dates of a quote"),
+        adults: stay.adults,
+        children: stay.children.clone(),
+        gross,
+        prices: stay.nights.iter().map(|night| night.price).collect(),
+        name_check: name_check(stay.guest_name.as_deref()),
+    }
+}
+
+pub(super) fn name_check(name: Option<&str>) -> u16 {
+    name.map_or(0, |name| codec::hash128(&[name.as_bytes()]) as u16)
+}

@@ -1,0 +1,287 @@
+//! The three-way merge: a value changes only if the portal's differs from the one that the portal had before, the base. If the desk has
+//! changed it to yet another, the two clash.
+
+use contracts::channels::{Clash, GuestField, Problem, Side, StaySummary};
+use contracts::reservations::{
+    InvalidField, Night, PortalRecord, PortalStay, Quote, Reservation, Status, Stay, StayState,
+};
+use domain::{Date, Money};
+
+use super::wanted::{Price, Wanted};
+use super::{Revision, base};
+
+/// The changes to the rooms of a reservation.
+#[derive(Default)]
+pub(super) struct Plan {
+    /// The new base.
+    pub base: Vec<PortalStay>,
+    /// The rooms that are new or change, by their index in `base`.
+    pub quotes: Vec<(usize, Quote)>,
+    /// The new names of guests, likewise.
+    pub names: Vec<(usize, String)>,
+    /// The numbers of the stays that are cancelled.
+    pub cancelled: Vec<u16>,
+    pub is_too_late: bool,
+}
+
+impl Revision<'_> {
+    pub(super) fn merge_texts(&mut self, reservation: &mut Reservation, record: &mut PortalRecord) {
+        let (booking, side) = (&self.request.booking, self.request.decisions.side);
+        let fields = [
+            (GuestField::Name, Some(&booking.guest.name)),
+            (GuestField::Email, Some(&booking.guest.email)),
+            (GuestField::Phone, booking.guest.phone.as_ref()),
+            (GuestField::Country, booking.country.as_ref()),
+            (GuestField::Requests, booking.requests.as_ref()),
+        ];
+        let mut texts = base::texts(reservation);
+        record.texts.resize(texts.len(), String::new());
+        for (((field, portal), desk), base) in fields.into_iter().zip(&mut texts).zip(&mut record.texts) {
+            // Portals withdraw a guest's details after a while.
+            let Some(portal) = portal.filter(|portal| !portal.is_empty() && **portal != *base) else {
+                continue;
+            };
+            if *desk == *base || *desk == *portal || side == Some(Side::Portal) {
+                desk.clone_from(portal);
+            } else if side.is_none() {
+                self.report(Problem::Clash(Clash::Text {
+                    field,
+                    desk: desk.clone(),
+                    portal: portal.clone(),
+                }));
+                continue;
+            }
+            base.clone_from(portal);
+        }
+        let [name, email, optional @ ..] = texts;
+        (reservation.guest.name, reservation.guest.email) = (name, email);
+        [reservation.guest.phone, reservation.details.country, reservation.requests] =
+            optional.map(|text| (!text.is_empty()).then_some(text));
+    }
+
+    pub(super) fn plan(
+        &mut self,
+        reservation: &Reservation,
+        record: &PortalRecord,
+        wanted: Vec<Wanted>,
+    ) -> Result<Plan, InvalidField> {
+        let (mut plan, is_cancellation) = (Plan::default(), wanted.is_empty());
+        let mut dropped: Vec<_> = record.stays.iter().collect();
+        for (base, wanted) in pair(&mut dropped, &wanted).into_iter().zip(wanted) {
+            if wanted.is_mapped {
+                self.plan_room(&mut plan, reservation, record, base, wanted)?;
+            } else {
+                plan.base.extend(base.cloned());
+            }
+        }
+        for base in dropped {
+            let Some(stay) = present(reservation, base) else { continue };
+            let desk = base::stay(reservation, stay);
+            // The portal cannot cancel nights that the desk has sold.
+            let has_own_nights = desk.dates.nights().any(|night| on(base, night).is_none());
+            let side = if stay.state != StayState::Expected {
+                plan.is_too_late = true;
+                None
+            } else if has_own_nights {
+                self.clash(Some(&desk), None)
+            } else {
+                Some(Side::Portal)
+            };
+            match side {
+                Some(Side::Portal) => plan.cancelled.push(stay.number),
+                Some(Side::Desk) => {}
+                None => plan.base.push(base.clone()),
+            }
+        }
+        // A cancellation has one fee, so it is applied whole or not at all.
+        if is_cancellation && !plan.base.is_empty() {
+            (plan.base, plan.cancelled) = (record.stays.clone(), Vec::new());
+        }
+        Ok(plan)
+    }
+
+    fn plan_room(
+        &mut self,
+        plan: &mut Plan,
+        reservation: &Reservation,
+        record: &PortalRecord,
+        base: Option<&PortalStay>,
+        mut wanted: Wanted,
+    ) -> Result<(), InvalidField> {
+        let (status, index) = (reservation.status(), plan.base.len());
+        let stay = base.and_then(|base| present(reservation, base));
+        let desk = stay.map(|stay| base::stay(reservation, stay));
+        if let Some(base) = base {
+            self.complete(&mut wanted, base);
+        }
+        let Wanted { stay: mut portal, guest_name, .. } = wanted;
+        let has_ended = matches!(status, Status::CheckedOut | Status::NoShow)
+            || stay.is_some_and(|stay| stay.state.has_ended());
+        let takes_name =
+            base.zip(desk.as_ref()).is_none_or(|(base, desk)| base.name_check == desk.name_check);
+        let name = guest_name.filter(|_| takes_name && !has_ended).map(|name| (index, name));
+        let is_retaxed =
+            record.tourist_tax != self.request.booking.tourist_tax && stay.is_some() && !has_ended;
+        let is_reinstated = status == Status::Cancelled && self.request.decisions.side == Some(Side::Portal);
+        if let Some(base) = base.filter(|base| is_same(base, &portal) && !is_retaxed && !is_reinstated) {
+            plan.base.push(PortalStay { prices: base.prices.clone(), ..portal });
+            plan.names.extend(name);
+            return Ok(());
+        }
+        if has_ended {
+            plan.is_too_late = true;
+            plan.base.extend(base.cloned());
+            return Ok(());
+        }
+        self.price(&mut portal)?;
+        let (mut merged, clashes) = match (base, stay.zip(desk.as_ref())) {
+            (Some(base), Some((stay, desk))) => {
+                let (merged, clashes) = merge(base, desk, &portal);
+                let clashes = clashes || undoes_record(stay, &merged);
+                (merged, clashes)
+            }
+            // The desk has cancelled this room, or all of them.
+            _ => {
+                (portal.clone(), base.is_some() || (status == Status::Cancelled && !record.stays.is_empty()))
+            }
+        };
+        match if clashes { self.clash(desk.as_ref(), Some(&merged)) } else { Some(Side::Portal) } {
+            Some(Side::Portal) => {
+                plan.quotes.push((index, self.price(&mut merged)?));
+                plan.names.extend(name);
+                // Beside the desk's nights, those of the portal may be rounded differently.
+                for ((night, gross), price) in
+                    portal.dates.nights().zip(&portal.gross).zip(&mut portal.prices)
+                {
+                    *price =
+                        on(&merged, night).filter(|(own, _)| own == gross).map_or(*price, |(_, net)| net);
+                }
+                plan.base.push(portal);
+            }
+            Some(Side::Desk) => plan.base.push(portal),
+            None => {
+                let is_taken = |date: Date| {
+                    stay.and_then(|stay| stay.night(date))
+                        .is_some_and(|night| night.room_type == merged.room_type)
+                };
+                let further = merged.dates.nights().filter(|night| !is_taken(*night));
+                self.claims.push(further.map(|night| (merged.room_type, night)).collect());
+                plan.base.extend(base.cloned());
+            }
+        }
+        Ok(())
+    }
+
+    /// Takes the values that a message leaves open from the base.
+    fn complete(&self, wanted: &mut Wanted, base: &PortalStay) {
+        let stay = &mut wanted.stay;
+        stay.number = base.number;
+        let mut room_types = self.recorder.hotel.room_types.iter();
+        if !wanted.has_plan
+            && room_types.any(|own| own.id == stay.room_type && own.rate_plan(base.rate_plan).is_some())
+        {
+            stay.rate_plan = base.rate_plan;
+        }
+        let is_as_before = (stay.dates, total(stay)) == (base.dates, total(base));
+        if wanted.price == Price::Unknown || (wanted.price == Price::Total && is_as_before) {
+            stay.gross =
+                stay.dates.nights().map(|night| on(base, night).map_or(0, |(gross, _)| gross)).collect();
+        }
+    }
+
+    /// The side that staff has picked. Without one, the clash is reported.
+    fn clash(&mut self, desk: Option<&PortalStay>, portal: Option<&PortalStay>) -> Option<Side> {
+        let (side, currency) = (self.request.decisions.side, self.recorder.hotel.currency);
+        let summary = |stay: &PortalStay| StaySummary {
+            room_type: stay.room_type,
+            dates: stay.dates,
+            guests: stay.adults.saturating_add(stay.children.len() as u32),
+            total: Money::new(total(stay), currency),
+        };
+        if side.is_none() {
+            self.report(Problem::Clash(Clash::Stay { desk: desk.map(summary), portal: portal.map(summary) }));
+        }
+        side
+    }
+}
+
+/// Takes the base of each wanted room out of `bases`. Rooms without keys can come in any order, so the most similar ones are paired first.
+fn pair<'a>(bases: &mut Vec<&'a PortalStay>, wanted: &[Wanted]) -> Vec<Option<&'a PortalStay>> {
+    let mut paired = vec![None; wanted.len()];
+    let distance = |base: &PortalStay, stay: &PortalStay| match (&base.key, &stay.key) {
+        (Some(one), Some(other)) => (one == other).then_some([false; 6]),
+        _ => Some([
+            true,
+            base.room_type != stay.room_type,
+            base.dates != stay.dates,
+            base.name_check != stay.name_check,
+            (base.adults, &base.children) != (stay.adults, &stay.children),
+            total(base) != total(stay),
+        ]),
+    };
+    loop {
+        let mut pairs = Vec::new();
+        for (index, one) in wanted.iter().enumerate().filter(|(index, _)| Option::is_none(&paired[*index])) {
+            pairs.extend(
+                bases
+                    .iter()
+                    .enumerate()
+                    .filter_map(|(nth, base)| Some((distance(base, &one.stay)?, index, nth))),
+            );
+        }
+        let Some((_, index, nth)) = pairs.into_iter().min() else { return paired };
+        paired[index] = Some(bases.remove(nth));
+    }
+}
+
+/// The room with the changes of both sides, and whether they clash. Where they do, it has the portal's.
+fn merge(base: &PortalStay, desk: &PortalStay, portal: &PortalStay) -> (PortalStay, bool) {
+    let mut clashes = false;
+    let mut pick = |are_equal: fn(&PortalStay, &PortalStay) -> bool| {
+        clashes |= !are_equal(portal, base) && !are_equal(desk, base) && !are_equal(desk, portal);
+        if are_equal(portal, base) { desk } else { portal }
+    };
+    let dates = pick(|one, other| one.dates == other.dates).dates;
+    let room = pick(|one, other| (one.room_type, one.rate_plan) == (other.room_type, other.rate_plan));
+    let party = pick(|one, other| (one.adults, &one.children) == (other.adults, &other.children));
+    let price = |night| match [base, desk, portal].map(|side| on(side, night)) {
+        [Some((before, quoted)), Some((own, net)), Some((new, _))] if net != quoted => {
+            clashes |= new != before && new != own;
+            if new == before { own } else { new }
+        }
+        [_, own, new] => new.or(own).map_or(0, |(gross, _)| gross),
+    };
+    let gross = dates.nights().map(price).collect();
+    (
+        PortalStay { dates, gross, adults: party.adults, children: party.children.clone(), ..room.clone() },
+        clashes,
+    )
+}
+
+/// Whether a change would undo a move to another room type within the stay, or the arrival of its guests.
+fn undoes_record(stay: &Stay, merged: &PortalStay) -> bool {
+    let room_type = stay.last_night().room_type;
+    stay.nights.iter().any(|night: &Night| night.room_type != room_type)
+        || (stay.state == StayState::InHouse
+            && (stay.check_in(), room_type) != (merged.dates.check_in(), merged.room_type))
+}
+
+/// The stay of a base, unless the desk has cancelled it.
+fn present<'a>(reservation: &'a Reservation, base: &PortalStay) -> Option<&'a Stay> {
+    reservation.stay(base.number).filter(|_| reservation.status() != Status::Cancelled)
+}
+
+/// The price of a night with its taxes, and as it is quoted.
+fn on(stay: &PortalStay, night: Date) -> Option<(i64, i64)> {
+    let index = usize::try_from(night.0.checked_sub(stay.dates.check_in().0)?).ok()?;
+    Some((*stay.gross.get(index)?, *stay.prices.get(index)?))
+}
+
+fn total(stay: &PortalStay) -> i64 {
+    stay.gross.iter().sum()
+}
+
+fn is_same(one: &PortalStay, other: &PortalStay) -> bool {
+    (one.room_type, one.rate_plan, one.dates, one.adults, &one.children, &one.gross)
+        == (other.room_type, other.rate_plan, other.dates, other.adults, &other.children, &other.gross)
+}

@@ -1,0 +1,195 @@
+//! Applies the messages of the inbox in `channels`. The part of a message that has no problem is applied at once, so that its rooms are
+//! taken while the rest waits for staff.
+
+pub(crate) mod base;
+mod merge;
+mod money;
+mod revise;
+pub(crate) mod waiting;
+mod wanted;
+
+use contracts::channels::{BookingApplied, BookingOutcome, Origin, Problem, booking_key};
+use contracts::reservations::{
+    ApplyChannelBooking, ExternalDetails, ExternalReservation, ExternalStatus, GetChannelReservation,
+    InvalidField, PortalRecord, PortalStay, Quote, Refusal, Reservation, Source,
+};
+use contracts::{scope, staff_may};
+use domain::text::is_blank;
+use group::{Turn, View};
+use jiff::tz::TimeZone;
+use protocol::Principal;
+
+use self::wanted::{Part, RESERVATIONS_MAX};
+use super::Recorder;
+use super::quote::Priced;
+use crate::booking::find;
+use crate::state::{BY_EXTERNAL_ID, Claim, HOTELS, RESERVATIONS};
+use crate::{Reservations, access, zone};
+
+/// Several channel managers can work for one hotel, and each reads only its own bookings.
+pub(crate) fn get(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetChannelReservation,
+) -> Result<Reservation, Refusal> {
+    let reads_all = staff_may(caller, request.hotel, scope::RESERVATIONS_READ);
+    if !reads_all {
+        access::require(caller, request.hotel, scope::CHANNEL_WRITE)?;
+    }
+    view.get(&BY_EXTERNAL_ID, &(request.hotel, booking_key(&request.channel, &request.id)))
+        .and_then(|id| view.get(&RESERVATIONS, &id))
+        .filter(|found| reads_all || owner(found).is_some_and(|owner| owner.is(caller.effective_subject())))
+        .ok_or(Refusal::NoSuchReservation)
+}
+
+fn owner(reservation: &Reservation) -> Option<&Origin> {
+    reservation.portal.as_ref()?.owner.as_ref()
+}
+
+pub(crate) fn apply(turn: &mut Turn<'_, Reservations>, request: &ApplyChannelBooking) {
+    let ApplyChannelBooking { hotel, message, ref booking, .. } = *request;
+    let key = (hotel, booking_key(&booking.channel, &booking.id));
+    let outcome = match turn.get(&HOTELS, &hotel) {
+        Some(managed) => {
+            let hotel = wanted::with_tourist_tax(managed.hotel, booking.tourist_tax);
+            let mut revision = Revision {
+                request,
+                recorder: Recorder::new(turn, &hotel),
+                zone: zone::in_turn(turn, &hotel.time_zone),
+                outcome: BookingOutcome::default(),
+                claims: Vec::new(),
+            };
+            let has_waited = waiting::end(turn, key);
+            revision.apply(turn, has_waited);
+            if !revision.outcome.problems.is_empty() {
+                revision.outcome.is_overbooked |=
+                    waiting::begin(turn, key, revision.claims, &revision.recorder);
+            }
+            revision.outcome
+        }
+        // Without an owner, the message is dismissed.
+        None => BookingOutcome::default(),
+    };
+    turn.emit(hotel.0, BookingApplied { hotel, message, outcome });
+}
+
+/// A message while it is applied.
+struct Revision<'a> {
+    request: &'a ApplyChannelBooking,
+    /// Its hotel has the tourist taxes as the portal collects them.
+    recorder: Recorder<'a>,
+    zone: TimeZone,
+    outcome: BookingOutcome,
+    claims: Vec<Claim>,
+}
+
+impl Revision<'_> {
+    fn apply(&mut self, turn: &mut Turn<'_, Reservations>, has_waited: bool) {
+        let ApplyChannelBooking { hotel, origin, booking, .. } = self.request;
+        // A bare number would not do: `4001/2` can be another booking.
+        let id_of = |nth| if nth == 1 { booking.id.clone() } else { format!("{}/part-{nth}", booking.id) };
+        let stored =
+            |id: &str| find(turn, turn.get(&BY_EXTERNAL_ID, &(*hotel, booking_key(&booking.channel, id)))?);
+        let known: Vec<_> = (1..=RESERVATIONS_MAX).map(id_of).map(|id| (stored(&id), id)).collect();
+        let existing = || known.iter().filter_map(|(found, _)| found.as_ref());
+        if let Some(other) = existing().filter_map(owner).find(|owner| !origin.may_revise(owner)) {
+            self.outcome.owner = Some(other.clone());
+            return;
+        }
+        let first = existing().next();
+        let present = first.and_then(owner).filter(|owner| !origin.takes_over(owner));
+        self.outcome.owner = Some(present.unwrap_or(origin).clone());
+        if let Some(first) = first {
+            (self.outcome.reservation, self.outcome.version) = (Some(first.id), first.version);
+            // A connection's revision is a time, within which a booking can change twice.
+            let may_repeat = has_waited || *origin == Origin::Connection;
+            if let (Some(_), Source::Channel { revision, .. }) = (present, &first.source)
+                && (booking.revision < *revision || (booking.revision == *revision && !may_repeat))
+            {
+                self.outcome.is_old = true;
+                return;
+            }
+        }
+        let Some(mut parts) = self.parts(first.is_some()) else { return };
+        let bases = known
+            .iter()
+            .map(|(found, _)| found.as_ref().map(|found| base::of(found).stays).unwrap_or_default());
+        wanted::keep_places(&mut parts, bases.collect());
+        for ((found, id), part) in known.into_iter().zip(parts) {
+            let result = match found {
+                Some(found) => self.revise(turn, found, id, part),
+                None => self.create(turn, id, part),
+            };
+            if let Err(why) = result {
+                self.report(Problem::Invalid(why));
+            }
+        }
+    }
+
+    fn report(&mut self, problem: Problem) {
+        if !self.outcome.problems.contains(&problem) {
+            self.outcome.problems.push(problem);
+        }
+    }
+
+    fn create(
+        &mut self,
+        turn: &mut Turn<'_, Reservations>,
+        id: String,
+        mut part: Part,
+    ) -> Result<(), InvalidField> {
+        let booking = &self.request.booking;
+        part.stays.retain(|wanted| wanted.is_mapped);
+        if part.stays.is_empty() {
+            return Ok(());
+        }
+        let quotes = part.stays.iter_mut().map(|wanted| self.price(&mut wanted.stay));
+        let quote = Quote::combine(quotes.collect::<Result<_, _>>()?)?;
+        let mut guest = booking.guest.clone();
+        if is_blank(&guest.name) {
+            guest.name.clone_from(&booking.id);
+        }
+        let (name, commission) = (booking.channel.clone(), part.commission.unwrap_or(0));
+        let external = ExternalReservation {
+            source: Source::Channel { name, id, revision: booking.revision, commission },
+            status: if booking.is_cancelled { ExternalStatus::Cancelled } else { ExternalStatus::Confirmed },
+            guest,
+            country: booking.country.clone(),
+            stays: part.stays.iter().map(|one| wanted::external(&one.stay, one.guest_name.clone())).collect(),
+            paid: 0,
+            details: ExternalDetails { requests: booking.requests.clone(), ..ExternalDetails::default() },
+        };
+        let mut reservation = self.recorder.create(turn, &external, &Priced { quote, charges: Vec::new() });
+        let stays = reservation.stays.iter().zip(part.stays).filter(|_| !booking.is_cancelled);
+        let mut record = PortalRecord {
+            owner: self.outcome.owner.clone(),
+            texts: base::texts(&reservation).into(),
+            stays: stays.map(|(own, wanted)| PortalStay { number: own.number, ..wanted.stay }).collect(),
+            payment: booking.payment,
+            tourist_tax: booking.tourist_tax,
+            cancellation_fee: part.fee,
+            ..PortalRecord::default()
+        };
+        money::replace_fee(self.recorder.posting, &mut reservation, &mut record);
+        money::post_collected(self.recorder.posting, &mut reservation, &record);
+        reservation.portal = Some(Box::new(record));
+        self.save(turn, reservation, 0);
+        Ok(())
+    }
+
+    /// The timeline's entries after the first `known` are new.
+    fn save(&mut self, turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, known: usize) {
+        let sender = match &self.request.origin {
+            Origin::Client { subject, .. } => Some(subject),
+            Origin::Connection => None,
+        };
+        for entry in &mut reservation.timeline[known..] {
+            entry.by = self.request.resolved_by.as_ref().or(sender).cloned();
+        }
+        let (saved, overbooked) = self.recorder.save(turn, reservation);
+        self.outcome.is_overbooked |= !overbooked.is_empty();
+        if *self.outcome.reservation.get_or_insert(saved.id) == saved.id {
+            self.outcome.version = saved.version;
+        }
+    }
+}

@@ -1,0 +1,46 @@
+//! The messages that need staff. They are counted here, so that the desk sees its task while `channels` is down.
+
+use contracts::channels::booking_key;
+use contracts::reservations::DismissChannelBooking;
+use domain::HotelId;
+use group::Turn;
+
+use crate::booking::external::Recorder;
+use crate::inventory::taken::{self, Taken};
+use crate::state::{Claim, WAITING_MESSAGES};
+use crate::{Reservations, clock};
+
+/// Takes the claimed rooms, and returns whether that overbooks a night.
+pub(super) fn begin(
+    turn: &mut Turn<'_, Reservations>,
+    key: (HotelId, u128),
+    claims: Vec<Claim>,
+    recorder: &Recorder<'_>,
+) -> bool {
+    turn.put(&WAITING_MESSAGES, &key, &claims);
+    let mut is_overbooked = false;
+    for rooms in claims.into_iter().map(rooms) {
+        taken::replace(turn, key.0, &Taken::new(), &rooms, recorder.posting.now);
+        is_overbooked |= !taken::mark_overbooked(turn, &rooms, recorder.server_date).is_empty();
+    }
+    is_overbooked
+}
+
+/// Releases the claimed rooms, and returns whether a message was waiting.
+pub(super) fn end(turn: &mut Turn<'_, Reservations>, key: (HotelId, u128)) -> bool {
+    let Some(claims) = turn.get(&WAITING_MESSAGES, &key) else { return false };
+    turn.remove(&WAITING_MESSAGES, &key);
+    let now = clock::now(turn, key.0);
+    for rooms in claims.into_iter().map(rooms) {
+        taken::replace(turn, key.0, &rooms, &Taken::new(), now);
+    }
+    true
+}
+
+pub(crate) fn dismiss(turn: &mut Turn<'_, Reservations>, request: &DismissChannelBooking) {
+    end(turn, (request.hotel, booking_key(&request.channel, &request.id)));
+}
+
+fn rooms(claim: Claim) -> Taken {
+    claim.into_iter().map(|place| (place, 1)).collect()
+}

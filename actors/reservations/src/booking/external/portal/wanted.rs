@@ -1,0 +1,208 @@
+//! A portal's booking in the hotel's room types and currency, divided into reservations.
+
+use contracts::channels::{
+    CHANNEL_NIGHTS_MAX, CHANNEL_STAYS_MAX, ChannelStay, ChannelTouristTax, ExchangeRate, Problem,
+};
+use contracts::reservations::{ExternalStay, InvalidField, PARTS_MAX, PortalStay, Quote};
+use domain::pricing::{allocate, round};
+use domain::tourist_tax::{Occupancy, due};
+use domain::{Date, Hotel, Money, RatePlanId, RoomType, RoomTypeId, StayDates, TaxDue, TaxKind};
+
+use super::{Revision, base};
+use crate::booking::external::quote;
+use crate::hotel::limits::AMOUNT_MAX;
+
+/// The most periods of [`StayDates::NIGHTS_MAX`] nights in a booking.
+const PERIODS_MAX: usize = (CHANNEL_NIGHTS_MAX / StayDates::NIGHTS_MAX) as usize;
+/// The most reservations of a booking.
+pub(super) const RESERVATIONS_MAX: usize = PERIODS_MAX * CHANNEL_STAYS_MAX.div_ceil(PARTS_MAX);
+
+/// The share of one reservation in a booking. Amounts are in minor units, and `None` if they are not known.
+#[derive(Clone, Default)]
+pub(super) struct Part {
+    pub stays: Vec<Wanted>,
+    pub commission: Option<i64>,
+    pub fee: Option<i64>,
+}
+
+/// A room as the message has it.
+#[derive(Clone)]
+pub(super) struct Wanted {
+    /// Without `number` and `prices`.
+    pub stay: PortalStay,
+    pub guest_name: Option<String>,
+    pub is_mapped: bool,
+    pub has_plan: bool,
+    pub price: Price,
+}
+
+/// How much of a room's price is known.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Price {
+    /// It waits for a rate of exchange.
+    Unknown,
+    Total,
+    ByNight,
+}
+
+pub(super) fn with_tourist_tax(mut hotel: Hotel, collected: ChannelTouristTax) -> Hotel {
+    match collected {
+        ChannelTouristTax::AsConfigured => {}
+        ChannelTouristTax::InTotal => hotel.tourist_taxes.iter_mut().for_each(|tax| tax.due = TaxDue::Online),
+        ChannelTouristTax::AtHotel => {
+            hotel.tourist_taxes.iter_mut().for_each(|tax| tax.due = TaxDue::AtHotel);
+        }
+        ChannelTouristTax::RemittedByChannel => {
+            hotel.tourist_taxes.clear();
+            hotel.taxes.retain(|tax| tax.kind != TaxKind::Tourist);
+        }
+    }
+    hotel
+}
+
+pub(super) fn external(stay: &PortalStay, guest_name: Option<String>) -> ExternalStay {
+    ExternalStay {
+        room_type: stay.room_type,
+        rate_plan: Some(stay.rate_plan),
+        dates: stay.dates,
+        adults: stay.adults,
+        children: stay.children.clone(),
+        total: stay.gross.iter().sum(),
+        room: None,
+        nightly: stay.gross.clone(),
+        guest_name,
+    }
+}
+
+/// Leaves rooms in the further reservations that have them, by their `bases`. An import divides a booking by the status of its rooms.
+pub(super) fn keep_places(parts: &mut [Part], mut bases: Vec<Vec<PortalStay>>) {
+    let used = parts.iter().take_while(|part| !part.stays.is_empty()).count();
+    for own in 0..used {
+        for wanted in std::mem::take(&mut parts[own].stays) {
+            let is_it = |base: &PortalStay| {
+                (base.room_type, base.dates) == (wanted.stay.room_type, wanted.stay.dates)
+            };
+            let mut places = std::iter::once(own).chain(used..bases.len());
+            let found = places.find_map(|place| Some((place, bases[place].iter().position(is_it)?)));
+            if let Some((place, nth)) = found {
+                bases[place].remove(nth);
+            }
+            parts[found.map_or(own, |(place, _)| place)].stays.push(wanted);
+        }
+    }
+}
+
+impl Revision<'_> {
+    /// [`RESERVATIONS_MAX`] parts, of which the last ones are empty. `None` if nothing can be applied.
+    pub(super) fn parts(&mut self, is_known: bool) -> Option<Vec<Part>> {
+        let booking = &self.request.booking;
+        let start = booking.stays.iter().map(|stay| stay.check_in).min().unwrap_or(Date(0));
+        let has_nights = |stay: &ChannelStay| {
+            stay.check_in < stay.check_out && stay.check_out <= start.plus_days(CHANNEL_NIGHTS_MAX)
+        };
+        let mut periods = vec![Vec::new(); PERIODS_MAX];
+        if (1..=CHANNEL_STAYS_MAX).contains(&booking.stays.len()) && booking.stays.iter().all(has_nights) {
+            for stay in booking.stays.iter().filter(|_| !(booking.is_cancelled && is_known)) {
+                self.divide(stay, start, &mut periods);
+            }
+        } else {
+            self.report(Problem::Stays);
+            if !booking.is_cancelled {
+                return None;
+            }
+        }
+        let commission = booking.commission.and_then(|money| self.convert(money));
+        let fee = booking.cancellation_fee.filter(|_| booking.is_cancelled);
+        // A cancellation needs its rooms only for a fee that has no reservation yet.
+        if booking.is_cancelled && (is_known || fee.is_none_or(|fee| fee.amount <= 0)) {
+            self.outcome.problems.clear();
+        }
+        let fee = fee.and_then(|money| self.convert(money));
+        let mut parts = vec![Part { fee: fee.and(Some(0)), ..Part::default() }; RESERVATIONS_MAX];
+        (parts[0].fee, parts[0].commission) = (fee, commission);
+        for (part, stays) in parts.iter_mut().zip(periods.iter().flat_map(|stays| stays.chunks(PARTS_MAX))) {
+            part.stays = stays.to_vec();
+        }
+        Some(parts)
+    }
+
+    /// Adds a room to each period in which it has nights. The first period begins on `start`.
+    fn divide(&mut self, stay: &ChannelStay, start: Date, periods: &mut [Vec<Wanted>]) {
+        let hotel = self.recorder.hotel;
+        let decided = self.request.decisions.rooms.iter().filter(|(room, _)| *room == stay.room);
+        let room_type: Option<&RoomType> = (stay.room_type.into_iter().chain(decided.map(|(_, id)| *id)))
+            .find_map(|id| hotel.room_types.iter().find(|known| known.id == id));
+        let named = room_type.zip(stay.rate_plan).and_then(|(room_type, plan)| room_type.rate_plan(plan));
+        let plan = named.or_else(|| room_type?.rate_plans.first());
+        if plan.is_none() {
+            self.report(Problem::UnmappedRoom { room: stay.room.clone() });
+        }
+        let night = |date: Date| date.0.abs_diff(stay.check_in.0) as usize;
+        let (total, equal) = (self.convert(stay.total), vec![1; night(stay.check_out)]);
+        let is_by_night = stay.nights.len() == equal.len()
+            && stay.nights.iter().all(|price| (0..=AMOUNT_MAX).contains(price));
+        let (weights, price) =
+            if is_by_night { (&stay.nights, Price::ByNight) } else { (&equal, Price::Total) };
+        let gross = allocate(total.unwrap_or(0), weights, hotel.currency.rounding_increment());
+        let mut children = stay.children.clone();
+        children.sort_unstable();
+        let begin = |period: i32| start.plus_days(period * StayDates::NIGHTS_MAX);
+        for (period, stays) in (0..).zip(periods) {
+            let (from, to) = (stay.check_in.max(begin(period)), stay.check_out.min(begin(period + 1)));
+            let Ok(dates) = StayDates::new(from, to) else { continue };
+            stays.push(Wanted {
+                stay: PortalStay {
+                    number: 0,
+                    key: stay.key.clone(),
+                    room_type: room_type.map_or(RoomTypeId(0), |room_type| room_type.id),
+                    rate_plan: plan.map_or(RatePlanId(0), |plan| plan.id),
+                    dates,
+                    adults: stay.adults,
+                    children: children.clone(),
+                    gross: gross[night(from)..night(to)].to_vec(),
+                    prices: Vec::new(),
+                    name_check: base::name_check(stay.guest_name.as_deref()),
+                },
+                guest_name: stay.guest_name.clone(),
+                is_mapped: plan.is_some(),
+                has_plan: named.is_some(),
+                price: if total.is_some() { price } else { Price::Unknown },
+            });
+        }
+    }
+
+    /// An amount in the hotel's currency; `None` until staff has set a rate.
+    fn convert(&mut self, money: Money) -> Option<i64> {
+        let (from, to) = (money.currency, self.recorder.hotel.currency);
+        let fits = |rate: &&ExchangeRate| (rate.from.currency, rate.to.currency) == (from, to);
+        let (times, per) = match self.request.decisions.rates.iter().find(fits) {
+            _ if from == to || money.amount <= 0 => (1, 1),
+            Some(rate) => (i128::from(rate.to.amount), i128::from(rate.from.amount.max(1))),
+            None => {
+                self.report(Problem::Currency { from, to });
+                return None;
+            }
+        };
+        Some(round((i128::from(money.amount) * times).clamp(0, i128::from(AMOUNT_MAX) * per), per, to))
+    }
+
+    /// The quote of a room, which also gets its `prices`.
+    pub(super) fn price(&self, stay: &mut PortalStay) -> Result<Quote, InvalidField> {
+        let (hotel, mut room) = (self.recorder.hotel, external(stay, None));
+        let guests = stay.adults.saturating_add(stay.children.len() as u32);
+        let people = Occupancy { nights: stay.dates.length(), guests, children: &stay.children };
+        let taxes = due(&hotel.tourist_taxes, TaxDue::Online, people, hotel.currency);
+        let per_person = taxes.iter().map(|tax| tax.amount).fold(0, i64::saturating_add);
+        let quote = if (1..per_person).contains(&room.total) {
+            // The total cannot contain them.
+            quote::of_stay(&room, &with_tourist_tax(hotel.clone(), ChannelTouristTax::AtHotel), &self.zone)?
+        } else {
+            // A dear night has no more of them than a cheap one.
+            let each = per_person / i64::from(stay.dates.length());
+            room.nightly.iter_mut().for_each(|price| *price = (*price - each).max(0));
+            quote::of_stay(&room, hotel, &self.zone)?
+        };
+        stay.prices.clone_from(&quote.nightly);
+        Ok(quote)
+    }
+}
