@@ -166,6 +166,8 @@ pub struct EventNight {
     pub closed_to_arrival: Option<bool>,
     /// No departure on this day. Only of `rates`.
     pub closed_to_departure: Option<bool>,
+    /// The further restrictions of single rate plans. Only of `rates`, and absent if there are none.
+    pub rate_plan_restrictions: Option<Vec<api_types::RatePlanRestriction>>,
 }
 
 /// The price of a room for a night.
@@ -359,6 +361,8 @@ impl From<&RatesChange> for EventObject {
                 min_stay: Some(night.min_stay.max(1).into()),
                 closed_to_arrival: Some(night.closed_to_arrival),
                 closed_to_departure: Some(night.closed_to_departure),
+                rate_plan_restrictions: (!night.restrictions.is_empty())
+                    .then(|| night.restrictions.iter().map(Into::into).collect()),
                 ..EventNight::on(rates.from.plus_days(index as i32))
             }
         });
@@ -381,6 +385,7 @@ impl EventNight {
             min_stay: None,
             closed_to_arrival: None,
             closed_to_departure: None,
+            rate_plan_restrictions: None,
         }
     }
 }

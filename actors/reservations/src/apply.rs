@@ -12,7 +12,7 @@ use crate::booking::stay::{accept_review, arrival, assign_room, departure, undo}
 use crate::booking::{cancel, change, external, modify};
 use crate::books::cash_book;
 use crate::hotel::{put, reindex};
-use crate::inventory::{calendar_history, set_calendar};
+use crate::inventory::{ari_watch, calendar_history, set_calendar};
 use crate::invoices::issue;
 use crate::rooms::{edit, outages};
 use crate::{Reservations, companies, configure, feeds, guests, test_clock};
@@ -39,6 +39,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
             stored.into()
         }
         Command::SetCalendar(request) => set_calendar::set_calendar(turn, request)?.into(),
+        Command::WatchAri(request) => ari_watch::watch(turn, &request).into(),
         Command::CheckIn(request) => arrival::check_in(turn, request)?.into(),
         Command::CheckOut(request) => {
             within_rights(turn, request.reservation, |turn| departure::check_out(turn, &request))?.into()
@@ -100,6 +101,8 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::MoveLines(request) => crate::booking::dues::payers::move_lines(turn, &request)?.into(),
         Command::SetRouting(request) => crate::booking::dues::payers::set_routing(turn, &request)?.into(),
         Command::ReverseLine(request) => postings::reverse_line(turn, &request)?.into(),
+        Command::ApplyChannelBooking(request) => external::portal::apply(turn, &request).into(),
+        Command::DismissChannelBooking(request) => external::portal::waiting::dismiss(turn, &request).into(),
         Command::RecordReservations(request) => external::record_reservations(turn, request)?.into(),
         Command::IssueInvoice(request) => issue::issue_invoice(turn, request)?.into(),
         Command::IssueCreditNote(request) => issue::issue_credit_note(turn, &request)?.into(),
@@ -111,10 +114,11 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::AddGuestNote(request) => guests::edit::add_note(turn, request)?.into(),
         Command::RemoveGuestNote(request) => guests::edit::remove_note(turn, &request)?.into(),
         Command::MergeGuests(request) => merge::merge_guests(turn, &request)?.into(),
-        Command::AddFeed(request) => feeds::add(turn, request)?.into(),
-        Command::RemoveFeed(request) => feeds::remove(turn, &request)?.into(),
-        Command::RefreshFeed(request) => feeds::refresh(turn, &request)?.into(),
-        Command::FeedFetched(request) => feeds::incoming::fetched(turn, request).into(),
+        Command::ReportFeed(request) => feeds::incoming::report(turn, request).into(),
+        Command::ForgetFeed(request) => feeds::incoming::forget(turn, &request).into(),
+        Command::RecordPublication(request) => feeds::outgoing::record_publication(turn, request).into(),
+        Command::BookClosure(request) => feeds::book::book(turn, request)?.into(),
+        Command::DismissFeedTasks(request) => feeds::tasks::dismiss(turn, &request)?.into(),
         Command::ReplaceFeedKey(request) => edit::replace_feed_key(turn, &request)?.into(),
         Command::PutBlock(request) => crate::blocks::edit::put(turn, request)?.into(),
         Command::ReleaseBlock(request) => crate::blocks::edit::release(turn, &request)?.into(),

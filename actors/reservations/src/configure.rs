@@ -4,8 +4,12 @@ use contracts::reservations::Configure;
 use group::Turn;
 
 use crate::Reservations;
+use crate::inventory::ari_watch;
 use crate::state::SETTINGS;
 
 pub(crate) fn configure(turn: &mut Turn<'_, Reservations>, request: &Configure) {
+    if turn.get(&SETTINGS, &0).unwrap_or_default().horizon_days != request.settings.horizon_days {
+        ari_watch::horizon_changed(turn);
+    }
     turn.put(&SETTINGS, &0, &request.settings);
 }

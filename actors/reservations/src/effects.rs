@@ -1,28 +1,21 @@
-//! The leader's calls to the outside world: mails, and fetches of calendar feeds.
+//! The leader's calls to the outside world: mails.
 
-use contracts::reservations::{Command, FeedFetched};
-use group::{EffectContext, EffectDescription, EffectKind, Effects, Outcome, View};
-use outbound::AddressRule;
+use contracts::reservations::Command;
+use group::{EffectContext, EffectDescription, Effects, Outcome, View};
 
-use crate::feeds::fetch::Fetcher;
 use crate::mails::{InvoiceMail, MailError, Mails};
-use crate::state::{FEEDS, HOTELS, RESERVATIONS};
+use crate::state::{HOTELS, RESERVATIONS};
 use crate::{Effect, Occasion, Recipient, Reservations};
 
 /// Performs the effects.
 #[derive(Debug)]
 pub struct ReservationEffects {
     mails: Mails,
-    feeds: Fetcher,
 }
 
 impl ReservationEffects {
-    /// `feeds` is where feeds may be fetched from.
-    ///
-    /// # Errors
-    /// When TLS is not available.
-    pub fn new(mails: Mails, feeds: AddressRule) -> Result<Self, String> {
-        Ok(Self { mails, feeds: Fetcher::new(feeds)? })
+    pub const fn new(mails: Mails) -> Self {
+        Self { mails }
     }
 }
 
@@ -33,16 +26,6 @@ impl Effects<Reservations> for ReservationEffects {
                 outcome(self.mails.send(context, reservation, occasion, to).await)
             }
             Effect::MailInvoice { invoice } => outcome(self.mails.send_invoice(context, invoice).await),
-            Effect::FetchFeed { hotel, feed } => {
-                match context.read(move |view| view.get(&FEEDS, &(hotel, feed))).await {
-                    // A failure is reported, not retried: the next fetch is scheduled already.
-                    Ok(Some(found)) => Outcome::Report(
-                        FeedFetched { hotel, feed, result: self.feeds.fetch(&found.url).await }.into(),
-                    ),
-                    Ok(None) => Outcome::Done,
-                    Err(unavailable) => Outcome::Retry(unavailable.to_string()),
-                }
-            }
         }
     }
 
@@ -76,7 +59,6 @@ impl Effects<Reservations> for ReservationEffects {
                     EffectDescription::mail(effect, mail.as_ref().map(|mail| mail.email.as_str()));
                 description.about(about.map_or_else(|| invoice.to_string(), |id| id.to_string()))
             }
-            Effect::FetchFeed { feed, .. } => EffectDescription::named(EffectKind::Other, effect).about(feed),
         }
     }
 }

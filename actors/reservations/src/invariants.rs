@@ -63,7 +63,9 @@ pub fn all(view: &View<'_>) -> Vec<String> {
             }
         }
     }
+    violations.extend(crate::feeds::violations(view));
     for (_, room) in view.all(&ROOMS) {
+        room.closed.each().for_each(|night| *reserved.entry((room.room_type, night)).or_default() += 1);
         for place in
             room.outages.iter().flat_map(|outage| outages::taken_by(&room, outage.nights).into_keys())
         {
@@ -72,6 +74,9 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     }
     for (place, rooms) in view.all(&crate::state::BLOCKS).flat_map(|(_, block)| block.blocked()) {
         *reserved.entry(place).or_default() += i64::from(rooms);
+    }
+    for place in view.all(&crate::state::WAITING_MESSAGES).flat_map(|(_, claims)| claims).flatten() {
+        *reserved.entry(place).or_default() += 1;
     }
     violations.extend(crate::blocks::invariants::all(view));
     violations.extend(a_room_has_one_stay_a_night(view, indexed));
@@ -158,7 +163,7 @@ fn a_room_has_one_stay_a_night(view: &View<'_>, expected: usize) -> Vec<String> 
     violations
 }
 
-/// The rooms taken in the calendar equal the rooms of live reservations, those that are out of order, and those that blocks keep.
+/// The rooms taken in the calendar equal the rooms of live reservations, those that are out of order or closed, and those that blocks keep.
 fn rooms_taken_are_those_of_live_reservations(view: &View<'_>, mut reserved: Rooms) -> Vec<String> {
     for ((room_type, chunk), row) in view.all(&CALENDAR) {
         for index in 0..32 {

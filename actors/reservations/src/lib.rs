@@ -33,6 +33,7 @@ mod companies;
 mod configure;
 pub mod documents;
 mod effects;
+mod feed_state;
 mod feeds;
 mod folio;
 mod going_live;
@@ -88,8 +89,6 @@ impl Reservations {
 pub enum Effect {
     /// Sends a mail about a reservation.
     Mail { reservation: domain::ReservationId, occasion: Occasion, to: Recipient },
-    /// Reads a portal's calendar feed.
-    FetchFeed { hotel: domain::HotelId, feed: domain::FeedId },
     /// Sends an invoice or a credit note to its payer.
     MailInvoice { invoice: domain::InvoiceId },
 }
@@ -193,9 +192,9 @@ impl Service for Reservations {
             Timer::SendRefund(reservation) => booking::stay::arrival::send_refund(turn, reservation),
             Timer::Collect(reservation) => booking::dues::collect::wake(turn, reservation),
             Timer::InviteToRegister(reservation) => booking::guest::register::invite(turn, reservation),
-            Timer::FetchFeed(hotel, feed) => feeds::wake(turn, hotel, feed),
             Timer::CancelTestBookings(first) => going_live::cancel_test_bookings(turn, first),
             Timer::CloseDemoHotels(first) => going_live::close_demo_hotels(turn, first),
+            Timer::Midnight(hotel) => inventory::ari_watch::time_changed(turn, hotel),
             Timer::Reindex(after) => hotel::reindex::send_next(turn, after),
             Timer::ExpireRegister(hotel) => booking::guest::register::entries::expire(turn, hotel),
             Timer::CloseDay(hotel) => {
@@ -213,6 +212,9 @@ impl Service for Reservations {
     }
 
     fn timer_secs_max(&self, turn: &Turn<'_, Self>, timer: &Timer) -> Option<i64> {
+        if matches!(timer, Timer::Midnight(_)) {
+            return Some(inventory::ari_watch::TIMER_SECS_MAX);
+        }
         booking::sale::admission::timer_secs_max(turn, timer)
     }
 
@@ -229,11 +231,13 @@ impl Service for Reservations {
         match query {
             Query::GetDayList(_)
             | Query::GetDay(_)
+            | Query::GetAri(_)
             | Query::ListStays(_)
             | Query::ListPaymentRequests(_)
             | Query::ListGuests(_)
             | Query::ListHotelReservations(_)
             | Query::GetTapeChart(_)
+            | Query::ListClosures(_)
             | Query::ListCompanies(_)
             | Query::GetAccount(_)
             | Query::GetReceivables(_)
@@ -291,7 +295,7 @@ impl Service for Reservations {
             | Query::GetGuest(_)
             | Query::FindGuestRecords(_)
             | Query::ListGuestReservations(_)
-            | Query::ListFeeds(_)
+            | Query::GetFeedZone(_)
             | Query::GetFeedKey(_)
             | Query::GetCompany(_)
             | Query::GetAccountEntry(_)

@@ -141,6 +141,7 @@ pub(crate) fn of_rates(
             min_stay: chunk.min_stay(index),
             closed_to_arrival: chunk.closed_to_arrival(index),
             closed_to_departure: chunk.closed_to_departure(index),
+            restrictions: chunk.restricted_plans(index),
         }
     };
     let rates = RatesChange {

@@ -28,6 +28,7 @@ pub(crate) fn dispatch(
             hotel::queries::list_managed_hotels(view, caller, &request).into()
         }
         Query::GetOffers(request) => offers::get_offers(view, caller, &request)?.into(),
+        Query::GetAri(request) => offers::ari::get_ari(view, caller, &request)?.into(),
         Query::GetReservation(request) => queries::visible(view, caller, request.reservation)?.into(),
         Query::GetReservationByLink(request) => {
             queries::get_reservation_by_link(service, view, &request)?.into()
@@ -87,7 +88,7 @@ pub(crate) fn dispatch(
         }
         Query::ExportRecords(request) => crate::transfer::export::list(view, caller, &request)?.into(),
         Query::PreviewRecording(request) => external::preview(view, caller, &request.record)?.into(),
-        Query::GetChannelReservation(request) => external::rights::get(view, caller, request)?.into(),
+        Query::GetChannelReservation(request) => external::portal::get(view, caller, &request)?.into(),
         Query::ListFolioLines(request) => folio_lines::list(view, caller, &request)?.into(),
         Query::GetInvoice(request) => invoices::queries::get_invoice(view, caller, &request)?.into(),
         Query::ListInvoices(request) => invoices::queries::list_of_hotel(view, caller, &request)?.into(),
@@ -110,7 +111,8 @@ pub(crate) fn dispatch(
         Query::GetReceivables(request) => companies::queries::get_receivables(view, caller, &request)?.into(),
         Query::GetStatement(request) => companies::statement::get_statement(view, caller, &request)?.into(),
         Query::GetCommission(request) => companies::statement::get_commission(view, caller, &request)?.into(),
-        Query::ListFeeds(request) => feeds::list(view, caller, &request)?.into(),
+        Query::GetFeedZone(request) => feeds::get_zone(view, &request)?.into(),
+        Query::ListClosures(request) => feeds::list_closures(view, caller, &request)?.into(),
         Query::GetFeedKey(request) => feeds::outgoing::get_key(service, view, caller, &request)?.into(),
         Query::ListBusyPeriods(request) => {
             feeds::outgoing::list_busy_periods(service, view, &request)?.into()

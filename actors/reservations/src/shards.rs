@@ -22,6 +22,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(HOTELS, |hotel| hotel.slot())
         .by_slot(ROOM_TYPES, |room_type| room_type.slot())
         .by_slot(CALENDAR, |(room_type, _)| room_type.slot())
+        .by_slot(crate::state::ARI_WATCHES, |hotel| hotel.slot())
         .by_slot(RESERVATIONS, |reservation| reservation.slot())
         .by_slot(BY_OWNER, |(_, _, reservation)| reservation.slot())
         .by_slot(BY_REFERENCE, |(_, _, _, reservation)| reservation.slot())
@@ -45,6 +46,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(SEGMENTS, |(room_type, ..)| room_type.slot())
         .by_slot(CHART_REVISIONS, |hotel| hotel.slot())
         .by_slot(OPEN_BALANCES, |(hotel, _)| hotel.slot())
+        .by_slot(crate::state::WAITING_MESSAGES, |(hotel, _)| hotel.slot())
         .by_slot(BY_EXTERNAL_ID, |(hotel, _)| hotel.slot())
         .by_slot(INVOICES, |invoice| invoice.slot())
         .by_slot(INVOICE_SEQUENCE, |(hotel, _)| hotel.slot())
@@ -66,6 +68,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(STAYS, |(hotel, ..)| hotel.slot())
         .by_slot(OCCUPIED_ROOMS, |(room, ..)| room.slot())
         .by_slot(OWED_TO_GUESTS, |(hotel, _)| hotel.slot())
+        .by_slot(crate::state::PAID_TOO_LATE, |(hotel, _)| hotel.slot())
         .by_slot(crate::state::DISPUTED, |(hotel, _)| hotel.slot())
         .by_slot(FEEDS, |(hotel, _)| hotel.slot())
         .by_slot(crate::state::BY_PERSON, |(_, reservation)| reservation.slot())
@@ -102,7 +105,6 @@ fn of_effect(effect: &Effect) -> Slot {
     match effect {
         Effect::Mail { reservation, .. } => reservation.slot(),
         Effect::MailInvoice { invoice } => invoice.slot(),
-        Effect::FetchFeed { hotel, .. } => hotel.slot(),
     }
 }
 
@@ -119,10 +121,10 @@ fn of_timer(timer: &Timer) -> Slot {
         Timer::TestClock(hotel)
         | Timer::CloseDemoHotels(hotel)
         | Timer::Reindex(hotel)
+        | Timer::Midnight(hotel)
         | Timer::CloseDay(hotel)
         | Timer::FollowBank(hotel)
-        | Timer::ExpireRegister(hotel)
-        | Timer::FetchFeed(hotel, _) => hotel.slot(),
+        | Timer::ExpireRegister(hotel) => hotel.slot(),
         Timer::CutOffBlock(block) => block.slot(),
         Timer::ForgetAdmission(key) | Timer::ForgetRefusals(key) => Slot::of(*key),
     }
@@ -138,7 +140,6 @@ fn of_reply(reply: &Reply) -> Option<Slot> {
         Reply::Rooms(rooms) => rooms.first().map(|room| room.id.slot()),
         Reply::Recorded(recorded) => recorded.first().map(|recorded| recorded.reservation.slot()),
         Reply::Invoice(status) => Some(status.invoice.content.id.slot()),
-        Reply::Feed(feed) => Some(feed.id.slot()),
         Reply::Guest(guest) => Some(guest.id.slot()),
         Reply::Block(block) => Some(block.id.slot()),
         Reply::RoomingList(booked) => booked.reservations.first().map(|reservation| reservation.slot()),

@@ -5,8 +5,7 @@
 
 use contracts::payments::Reconciled;
 use contracts::reservations::{
-    CalendarEdit, Feed, GuestRecord, Invoice, ManagedHotel, RecordedChange, Reservation, Room, Settings,
-    StayStatus,
+    CalendarEdit, GuestRecord, Invoice, ManagedHotel, RecordedChange, Reservation, Room, Settings, StayStatus,
 };
 use domain::{
     Currency, Date, DocumentNumber, FeedId, GuestId, Hotel, HotelId, HotelTimes, InvoiceId, RatePlanId,
@@ -16,6 +15,7 @@ use group::Tree;
 use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
+use crate::feed_state::FeedState;
 use crate::inventory::chunk::Chunk;
 
 /// Hotels as their staff describes them. They are never removed, only taken off sale.
@@ -109,6 +109,12 @@ pub(crate) const OPEN_BALANCES: Tree<(HotelId, ReservationId), ()> =
 pub(crate) const BY_EXTERNAL_ID: Tree<(HotelId, u128), ReservationId> =
     Tree::new(57, "reservations by external id");
 
+/// The bookings whose messages need staff in `channels`, with the keys of [`BY_EXTERNAL_ID`].
+pub(crate) const WAITING_MESSAGES: Tree<(HotelId, u128), Vec<Claim>> = Tree::new(215, "waiting messages");
+
+/// The nights of one room that only the portal's side of a clash has. They are taken until staff decides.
+pub(crate) type Claim = Vec<(RoomTypeId, Date)>;
+
 /// Invoices and credit notes.
 pub(crate) const INVOICES: Tree<InvoiceId, Invoice> = Tree::new(58, "invoices");
 
@@ -171,8 +177,8 @@ pub(crate) struct BookingListRow {
     pub block: Option<domain::BlockId>,
 }
 
-/// The calendar feeds that a hotel reads from portals.
-pub(crate) const FEEDS: Tree<(HotelId, FeedId), Feed> = Tree::new(63, "feeds");
+/// The closures of the calendar feeds that `channels` reads from portals.
+pub(crate) const FEEDS: Tree<(HotelId, FeedId), FeedState> = Tree::new(63, "feeds");
 
 /// The stays of a hotel that are no-shows, by the time at which staff has recorded that.
 pub(crate) const NO_SHOWS: Tree<(HotelId, Timestamp, ReservationId, u16), ()> = Tree::new(84, "no-shows");
@@ -413,8 +419,6 @@ pub enum Timer {
     Collect(ReservationId),
     /// A stay begins soon. By then it may have been changed, cancelled or registered.
     InviteToRegister(ReservationId),
-    /// A feed is due to be fetched, unless it was removed.
-    FetchFeed(HotelId, FeedId),
     /// The bank has changed: the reservations after this one are searched for test bookings.
     CancelTestBookings(ReservationId),
     /// The bank has changed: the hotels after this one are searched for demo hotels.
@@ -433,6 +437,20 @@ pub enum Timer {
     FollowBank(HotelId),
     /// The charges of an invoice have changed, and it can be cancelled without a decision of staff.
     CreditInvoices(ReservationId),
+    /// A hotel whose ARI is watched may have a new date.
+    Midnight(HotelId),
+}
+
+/// The hotels whose ARI `channels` watches.
+pub(crate) const ARI_WATCHES: Tree<HotelId, AriWatch> = Tree::new(227, "watches of ARI");
+
+/// See [`ARI_WATCHES`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct AriWatch {
+    /// The hotel's date when all nights were last reported.
+    pub today: Option<Date>,
+    /// The server's time of the next [`Timer::Midnight`].
+    pub wakes_at: Timestamp,
 }
 
 /// Under key 0: the kind of bank, once it is set.
@@ -462,6 +480,9 @@ pub(crate) type OccupiedKey = (RoomId, ReservationId, u16, Date);
 
 /// The reservations of a hotel that have a payment with an open dispute.
 pub(crate) const DISPUTED: Tree<(HotelId, ReservationId), ()> = Tree::new(205, "disputed reservations");
+
+/// The holds that have ended and have a payment. They are in the books, but not in [`BY_HOTEL`], so an export finds them here.
+pub(crate) const PAID_TOO_LATE: Tree<(HotelId, ReservationId), ()> = Tree::new(249, "holds paid too late");
 
 /// The reservations of a hotel of which an amount is owed to the guest.
 pub(crate) const OWED_TO_GUESTS: Tree<(HotelId, ReservationId), ()> =

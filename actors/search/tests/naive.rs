@@ -10,8 +10,9 @@ use domain::combination::{self, FreeRooms};
 use domain::party::distribute;
 use domain::tourist_tax::{self, Occupancy};
 use domain::{
-    Currency, Date, Days, Derivation, Hotel, HotelId, Percent, PriceChange, PriceRules, Rates, RoomTypeId,
-    RoomUse, SeasonFactors, SeasonalAmount, StayDates, TaxDue, TaxRule, TouristTax, pricing,
+    Currency, Date, DayRestrictions, Days, Derivation, Hotel, HotelId, Percent, PriceChange, PriceRules,
+    Rates, RoomTypeId, RoomUse, SeasonFactors, SeasonalAmount, StayDates, TaxDue, TaxRule, TouristTax,
+    pricing,
 };
 use proptest::prelude::*;
 use protocol::Timestamp;
@@ -129,6 +130,11 @@ impl Model {
             };
             let plans = room.rate_plans.iter().filter(move |plan| plan.active && (!free || is_free(plan)));
             let plans = plans.filter(move |plan| plan.rules.obstacles(stay, TODAY).next().is_none());
+            let plans = plans.filter(move |plan| {
+                DayRestrictions::allow(stay, |day| {
+                    self.night_at(hotel.id, room.id, day).restrictions_of(plan.id)
+                })
+            });
             let calendar = |plan, date| {
                 let prices = self.night_at(hotel.id, room.id, date).prices;
                 prices.iter().find(|(id, _)| *id == plan).map(|(_, price)| *price)
@@ -289,14 +295,33 @@ fn any_night(room_type: RoomTypeId) -> impl Strategy<Value = Night> {
     let prices = proptest::collection::vec((0..3u8, 1_000..30_000i64), 0..3);
     let restrictions =
         (prop::bool::weighted(0.1), 0..4u8, prop::bool::weighted(0.1), prop::bool::weighted(0.1));
-    (proptest::option::of(0..6u32), 0..4u32, prices, restrictions).prop_map(
-        move |(rooms, taken, prices, restrictions)| {
+    let of_plan =
+        (0..5, 0..4u8, proptest::option::of(1..4u8)).prop_map(|(kind, min_stay, max_stay)| DayRestrictions {
+            closed: kind == 0,
+            min_stay,
+            max_stay,
+            closed_to_arrival: kind == 1,
+            closed_to_departure: kind == 2,
+        });
+    let of_plans = proptest::collection::btree_map(0..3u8, of_plan, 0..3);
+    (proptest::option::of(0..6u32), 0..4u32, prices, restrictions, of_plans).prop_map(
+        move |(rooms, taken, prices, restrictions, of_plans)| {
             let (stop_sell, min_stay, closed_to_arrival, closed_to_departure) = restrictions;
             let id = |place| domain::RatePlanId::of_name(room_type, &format!("plan {place}"));
             let prices: BTreeMap<_, _> =
                 prices.into_iter().map(|(place, price)| (id(place), price)).collect();
             let prices = prices.into_iter().collect();
-            Night { rooms, taken, prices, stop_sell, min_stay, closed_to_arrival, closed_to_departure }
+            let restrictions = of_plans.into_iter().map(|(place, own)| (id(place), own)).collect();
+            Night {
+                rooms,
+                taken,
+                prices,
+                stop_sell,
+                min_stay,
+                closed_to_arrival,
+                closed_to_departure,
+                restrictions,
+            }
         },
     )
 }

@@ -42,7 +42,7 @@ pub(crate) fn of_period(view: &View<'_>, hotel: &Hotel, period: Nights) -> Vec<(
     days
 }
 
-/// Adds the rooms that are available and out of order. `calendar` returns one that has these days.
+/// Adds the rooms that are available, and those that are out of order or closed by a portal. `calendar` returns one that has these days.
 pub(super) fn add_rooms(
     days: &mut [(Date, Figures)],
     hotel: &Hotel,
@@ -51,8 +51,9 @@ pub(super) fn add_rooms(
 ) {
     for room_type in &hotel.room_types {
         let calendar = calendar(room_type.id);
-        let with_outages: Vec<_> =
-            rooms.iter().filter(|room| room.room_type == room_type.id && !room.outages.is_empty()).collect();
+        let is_ever_closed = |room: &&Room| !(room.outages.is_empty() && room.closed.is_empty());
+        let rooms: Vec<_> =
+            rooms.iter().filter(|room| room.room_type == room_type.id).filter(is_ever_closed).collect();
         for (night, figures) in &mut *days {
             let (chunk, index) = calendar.at(*night);
             // The rooms of a type that is off sale count as far as they are taken.
@@ -61,7 +62,10 @@ pub(super) fn add_rooms(
             } else {
                 chunk.taken(index)
             };
-            let closed = with_outages.iter().filter(|room| room.outage_on(*night).is_some()).count() as u32;
+            let closed = rooms
+                .iter()
+                .filter(|room| room.outage_on(*night).is_some() || room.closed.contains(*night))
+                .count() as u32;
             figures.add(Measure::RoomsAvailable(room_type.name.clone()), all.saturating_sub(closed).into());
             figures.add(Measure::RoomsClosed(room_type.name.clone()), closed.into());
         }

@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 use contracts::payments::BankMode;
 use contracts::reservations::{
     AccountEntry, AccountItem, EntryKind, Figures, JournalRow, LedgerAccount, Measure, Origin, PICK_UP_DAYS,
-    PaymentKind, Reservation, Source, Subject,
+    PaymentKind, Reservation, Subject,
 };
 use domain::{Date, Hotel, HotelId, ReservationId};
 use group::Turn;
@@ -65,7 +65,7 @@ pub(crate) fn update(
     for (found, sign) in before.map(|before| (before, -1)).into_iter().chain([(after, 1)]) {
         reservation::add(&mut difference, &books, found, sign);
     }
-    let entering = match (before.is_none() && matches!(after.source, Source::Import { .. }), is_moved) {
+    let entering = match (before.is_none() && after.was_imported(), is_moved) {
         (false, false) => Entering::Posted,
         (true, false) => Entering::Opening,
         (false, true) => Entering::Moved,

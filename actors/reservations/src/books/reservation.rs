@@ -31,13 +31,13 @@ pub(super) fn add(dated: &mut Dated, books: &Books, reservation: &Reservation, s
         paid_for: BTreeMap::new(),
         room_revenue: 0,
     };
-    for line in &reservation.folio.lines {
+    for (number, line) in (1..).zip(&reservation.folio.lines) {
         if line.item.is_charge() {
             for (part, reduction) in reservation.folio.parts_of(line) {
                 derivation.charge(&part, reduction);
             }
         } else {
-            derivation.money(line);
+            derivation.money(number, line);
         }
     }
     reservation.payments.iter().for_each(|payment| derivation.payment(payment));
@@ -162,9 +162,8 @@ impl Derivation<'_> {
         self.add(date, Measure::Guests(country), guests * rooms);
         self.add(date, Measure::PersonNights, guests * rooms);
         // The import is not when it was booked, unless it has brought that time along.
-        let Reservation { source, folio, created_at, .. } = self.reservation;
-        let is_imported =
-            matches!(source, Source::Import { .. }) && line.posted_at == folio.lines[0].posted_at;
+        let Reservation { folio, created_at, .. } = self.reservation;
+        let is_imported = self.reservation.was_imported() && line.posted_at == folio.lines[0].posted_at;
         if !is_imported || *created_at < line.posted_at {
             let booked_at = if is_imported { *created_at } else { line.posted_at };
             self.add(date, Measure::PickUp(period::day(booked_at)), rooms);
@@ -172,7 +171,7 @@ impl Derivation<'_> {
     }
 
     /// A payment, a refund or a chargeback.
-    fn money(&mut self, line: &FolioLine) {
+    fn money(&mut self, number: u32, line: &FolioLine) {
         let (date, amount) = (line.date, line.amount);
         let method = |id| self.reservation.payments.iter().find(|payment| payment.id == id)?.method;
         let kind = |id| method(id).map_or(PaymentKind::Online, PaymentKind::AtHotel);
@@ -188,7 +187,7 @@ impl Derivation<'_> {
             }
             _ => (
                 Subject::PaidElsewhere,
-                self.collector(),
+                self.collector(number),
                 Measure::Received(PaymentKind::Elsewhere),
                 PaymentId(0),
             ),
@@ -221,10 +220,11 @@ impl Derivation<'_> {
         rates
     }
 
-    /// The account of the money that was paid elsewhere.
-    fn collector(&self) -> LedgerAccount {
+    /// The account of the money that was paid elsewhere, by the number of its line.
+    fn collector(&self, number: u32) -> LedgerAccount {
+        let imported = self.reservation.portal.as_ref().and_then(|portal| portal.imported_lines).unwrap_or(0);
         match &self.reservation.source {
-            Source::Channel { name, .. } => LedgerAccount::Portal(name.clone()),
+            Source::Channel { name, .. } if number > imported => LedgerAccount::Portal(name.clone()),
             _ => LedgerAccount::Opening,
         }
     }
@@ -269,10 +269,13 @@ impl Derivation<'_> {
     fn commission(&mut self) {
         let (reservation, status) = (self.reservation, self.reservation.status());
         let mut due = Vec::new();
-        if let Source::Channel { name, commission, .. } = &reservation.source
-            && status.takes_rooms()
-        {
-            due.push((reservation.dates().check_in(), LedgerAccount::Portal(name.clone()), *commission));
+        let commission = match reservation.source {
+            Source::Channel { commission, .. } => commission,
+            _ => reservation.portal.as_ref().map_or(0, |portal| portal.imported_commission),
+        };
+        if commission > 0 && status.takes_rooms() {
+            let portal = LedgerAccount::Portal(reservation.source.name().to_owned());
+            due.push((reservation.dates().check_in(), portal, commission));
         }
         if let Some(agent) = reservation.company.filter(|_| status == Status::CheckedOut) {
             let exact = i128::from(self.room_revenue.max(0)) * reservation.commission.millionths();

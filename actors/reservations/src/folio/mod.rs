@@ -148,13 +148,9 @@ impl Posting {
         self.refit(reservation, since, Cause::Correction);
     }
 
-    /// Makes the money that a portal has collected this amount.
+    /// Posts money that another system has collected.
     pub fn paid_elsewhere(self, folio: &mut Folio, amount: i64) {
-        let item = FolioItem::PaidElsewhere;
-        if -folio.sum(|other| *other == item) != amount {
-            self.reverse(folio, |_, line| line.item == item);
-            self.append(folio, item, -amount, Vec::new());
-        }
+        self.append(folio, FolioItem::PaidElsewhere, -amount, Vec::new());
     }
 
     /// Opens the folio with the nights and extras of the reservation.

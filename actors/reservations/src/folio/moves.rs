@@ -1,6 +1,8 @@
 //! Moves charges to other payers. A move is a reversal and a copy with the same date, so it changes no sum of the whole folio, no tax
 //! and no report. It refunds nothing.
 
+use std::collections::BTreeMap;
+
 use contracts::reservations::{FolioLine, Payer, Reservation, Routing, Totals};
 
 use super::Posting;
@@ -32,8 +34,13 @@ impl Posting {
         let (before, since) = (reservation.totals_by_payer(), reservation.folio.lines.len());
         reservation.folio.lines.extend(new);
         self.refit(reservation, since, Cause::Correction);
+        // Moving a line needs no right to refund.
+        self.withhold_overpayment(reservation, &before);
+    }
+
+    /// Leaves the overpayment since `before` to staff. Otherwise the next change or cancellation would refund it.
+    pub fn withhold_overpayment(self, reservation: &mut Reservation, before: &BTreeMap<Payer, Totals>) {
         self.take_back_overpaid_shares(reservation);
-        // Otherwise the next change or cancellation would refund it, and moving a line needs no right to refund.
         let withheld = |(payer, after): (Payer, Totals)| {
             let amount = after.overpaid - before.get(&payer).map_or(0, |before| before.refundable);
             (amount > 0).then_some((payer, amount))

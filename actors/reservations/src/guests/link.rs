@@ -71,7 +71,7 @@ pub(super) fn has_its_links(found: &Reservation) -> bool {
         && all_stays(found).all(|stay| stay.guest_id.is_some() == (is_linked && stay.guest_name.is_some()))
 }
 
-/// Whether the name in a reservation is that of a guest. A calendar feed has only the portal's name, and an import may have none.
+/// Whether the name in a reservation is that of a guest. A stay made of a closure has only the portal's name, and an import may have none.
 pub(super) fn has_guest(reservation: &Reservation) -> bool {
     let Guest { name, email, phone } = &reservation.guest;
     let is_placeholder = [ERASED_NAME, IMPORTED_NAME, reservation.source.name()].contains(&name.as_str());

@@ -76,14 +76,19 @@ pub(crate) fn first_taken(
     nights.filter(|night| *night >= yesterday).min()
 }
 
-/// Removes the calendar's prices of rate plans that are not kept, which each hold would read.
+/// Removes the calendar's prices and restrictions of rate plans that are not kept, which each hold would read.
 pub(crate) fn remove_prices(turn: &mut Turn<'_, Reservations>, hotel: HotelId, removed: &Removed) {
     for (room_type, plan) in &removed.rate_plans {
         let mut changed = Vec::new();
         for (key, mut row) in turn.scan(&CALENDAR, &(*room_type,), CALENDAR_ROWS_MAX) {
-            let nights: Vec<u8> = (0..32).filter(|index| row.price(*plan, *index).is_some()).collect();
+            let none = domain::DayRestrictions::default();
+            let is_set = |index: &u8| {
+                row.price(*plan, *index).is_some() || row.plan_restrictions(*plan, *index) != none
+            };
+            let nights: Vec<u8> = (0..32).filter(is_set).collect();
             for index in &nights {
                 row.set_price(*plan, *index, None);
+                row.set_plan_restrictions(*plan, *index, none);
             }
             if nights.is_empty() {
                 continue;

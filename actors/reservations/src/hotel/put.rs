@@ -16,6 +16,7 @@ use group::Turn;
 use super::discontinue::Removed;
 use super::limits::CALENDAR_ROWS_MAX;
 use super::{currency, discontinue};
+use crate::inventory::ari_watch;
 use crate::inventory::chunk::night_at;
 use crate::state::{CALENDAR, HOTELS, HotelRow, ROOM_TYPES, RoomTypeFacts};
 use crate::{Reservations, access, clock, publish, zone};
@@ -164,11 +165,12 @@ pub(crate) fn take_off_sale(turn: &mut Turn<'_, Reservations>, row: HotelRow) {
     write(turn, hotel, row.version + 1);
 }
 
-/// Writes a new version of a hotel, and notifies search and the feed of events.
+/// Writes a new version of a hotel, and notifies search, the channels and the feed of events.
 fn write(turn: &mut Turn<'_, Reservations>, hotel: Hotel, version: u32) -> HotelRow {
     let row = HotelRow { version, updated_at: turn.now(), hotel };
     turn.put(&HOTELS, &row.hotel.id, &row);
     notify_search(turn, &row.hotel);
+    ari_watch::hotel_changed(turn, row.hotel.id);
     publish::publish(turn, row.hotel.id, clock::now(turn, row.hotel.id), vec![publish::of_hotel(&row)]);
     row
 }

@@ -28,7 +28,7 @@ pub(crate) fn get_managed_hotel(
     request: &GetManagedHotel,
 ) -> Result<ManagedHotel, Refusal> {
     let row = hotel(view, request.hotel)?;
-    if caller.as_service() != Some("reservations") {
+    if !matches!(caller.as_service(), Some("reservations" | "channels")) {
         access::require_staff(caller, request.hotel)?;
     }
     Ok(shown_to(caller, row))

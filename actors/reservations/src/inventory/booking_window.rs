@@ -32,6 +32,11 @@ impl BookingWindow {
         Self { today, first, last: Date(today.0.saturating_add_unsigned(horizon_days)) }
     }
 
+    /// Whether some stay with this night is on sale.
+    pub fn contains(self, night: Date) -> bool {
+        (self.first..self.last).contains(&night)
+    }
+
     /// Refuses stays that begin too early or end too late.
     pub fn check(self, stay: StayDates) -> Result<(), Refusal> {
         if stay.check_in() < self.first {

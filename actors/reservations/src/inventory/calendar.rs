@@ -3,10 +3,14 @@
 use contracts::events::{AvailabilityChange, Change, EventObject, EventType, Publish};
 use contracts::reservations::{CALENDAR_NIGHTS_MAX, InvalidField, Nights, Refusal, Restriction};
 use contracts::search::{Night, UpdateTakenRooms};
-use domain::{Currency, Date, HotelId, Inventory, RatePlanId, Rates, RoomType, RoomTypeId, StayDates};
+use domain::{
+    Currency, Date, DayRestrictions, HotelId, Inventory, Obstacle, RatePlanId, Rates, RoomType, RoomTypeId,
+    StayDates,
+};
 use group::{Turn, View};
 use protocol::Timestamp;
 
+use super::ari_watch;
 use super::chunk::{Chunk, place};
 use crate::Reservations;
 use crate::state::CALENDAR;
@@ -95,22 +99,27 @@ impl Calendar {
         chunk.night(index)
     }
 
-    /// Refuses a stay that a restriction forbids. The calendar must contain the check-out date, which is not a night of the
+    /// The restrictions that the calendar has for a rate plan on a day, or for all of them.
+    pub fn restrictions(&self, plan: Option<RatePlanId>, day: Date) -> DayRestrictions {
+        let (chunk, index) = self.at(day);
+        let of_room = chunk.room_restrictions(index);
+        plan.map_or(of_room, |plan| of_room.and(chunk.plan_restrictions(plan, index)))
+    }
+
+    /// Refuses a stay that [`Self::restrictions`] forbid. The calendar must contain the check-out date, which is not a night of the
     /// stay but can be closed to departure.
-    pub fn check_restrictions(&self, stay: StayDates) -> Result<(), Refusal> {
-        if let Some(night) = stay.nights().find(|night| self.night(*night).stop_sell) {
+    pub fn check_restrictions(&self, plan: Option<RatePlanId>, stay: StayDates) -> Result<(), Refusal> {
+        if let Some(night) = stay.nights().find(|night| self.restrictions(plan, *night).closed) {
             return Err(Refusal::StopSell { night });
         }
         let (day, last) = (stay.check_in(), stay.check_out());
-        let arrival = self.night(day);
-        let restriction = if arrival.closed_to_arrival {
-            Restriction::ClosedToArrival { day }
-        } else if self.night(last).closed_to_departure {
-            Restriction::ClosedToDeparture { day: last }
-        } else if u32::from(arrival.min_stay) > stay.length() {
-            Restriction::MinStay { day, nights: arrival.min_stay }
-        } else {
-            return Ok(());
+        let (arrival, departure) = (self.restrictions(plan, day), self.restrictions(plan, last));
+        let restriction = match DayRestrictions::obstacles(stay, arrival, departure).next() {
+            None => return Ok(()),
+            Some(Obstacle::Arrival | Obstacle::Window) => Restriction::ClosedToArrival { day },
+            Some(Obstacle::Departure) => Restriction::ClosedToDeparture { day: last },
+            Some(Obstacle::TooShort) => Restriction::MinStay { day, nights: arrival.min_stay },
+            Some(Obstacle::TooLong) => Restriction::MaxStay { day, nights: arrival.max_stay.unwrap_or(0) },
         };
         Err(Refusal::Restricted { restriction })
     }
@@ -174,7 +183,7 @@ impl Calendar {
         Change { kind: EventType::AvailabilityUpdated, object: EventObject::Availability(change) }
     }
 
-    /// Sends search the number of rooms that are taken on these nights.
+    /// Sends search the number of rooms that are taken on these nights, and notifies the channels.
     pub fn notify_search(&self, turn: &mut Turn<'_, Reservations>, hotel: HotelId, stay: StayDates) {
         let taken = |night| {
             let (chunk, index) = self.at(night);
@@ -188,6 +197,8 @@ impl Calendar {
             at: turn.now(),
         };
         turn.emit(hotel.0, update);
+        let nights = Nights { from: stay.check_in(), to: stay.check_out().plus_days(-1) };
+        ari_watch::nights_changed(turn, hotel, self.room_type, nights);
     }
 }
 

@@ -28,6 +28,11 @@ pub(super) fn replaced(calendar: &Calendar, edits: &[&CalendarEdit]) -> Vec<Cale
             old.closed_to_arrival.or(change.closed_to_arrival.map(|_| row.closed_to_arrival(index)));
         old.closed_to_departure =
             old.closed_to_departure.or(change.closed_to_departure.map(|_| row.closed_to_departure(index)));
+        for (plan, _) in &change.restrictions {
+            if old.restrictions.iter().all(|(known, _)| known != plan) {
+                old.restrictions.push((*plan, row.plan_restrictions(*plan, index).into()));
+            }
+        }
         for (plan, _) in &change.prices {
             if old.prices.iter().all(|(known, _)| known != plan) {
                 old.prices.push((*plan, row.price(*plan, index)));

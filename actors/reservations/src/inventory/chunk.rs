@@ -1,7 +1,9 @@
 //! A calendar row: 32 nights of a room type, packed so that a hold reads and writes one or two small rows.
 
+use std::collections::BTreeMap;
+
 use contracts::search::Night;
-use domain::{Date, Inventory, RatePlanId};
+use domain::{Date, DayRestrictions, Inventory, RatePlanId};
 use serde::{Deserialize, Serialize};
 
 /// The number of nights in one row.
@@ -22,6 +24,8 @@ pub(crate) struct Chunk {
     min_stay: Vec<(u8, u8)>,
     /// The rooms beyond the limit of a night: other systems have exceeded it, or the allowance for overbooking was lowered.
     overbooked: Vec<(u8, u32)>,
+    /// The further restrictions of single rate plans.
+    restrictions: BTreeMap<RatePlanId, Vec<(u8, DayRestrictions)>>,
 }
 
 /// The number of the row that contains a night, and the night's index in it.
@@ -121,6 +125,35 @@ impl Chunk {
         set(&mut self.min_stay, night, Some(nights).filter(|nights| *nights > 1));
     }
 
+    /// The restrictions of all rate plans.
+    pub fn room_restrictions(&self, night: u8) -> DayRestrictions {
+        DayRestrictions {
+            closed: self.stop_sell(night),
+            min_stay: self.min_stay(night),
+            max_stay: None,
+            closed_to_arrival: self.closed_to_arrival(night),
+            closed_to_departure: self.closed_to_departure(night),
+        }
+    }
+
+    /// The restrictions that a rate plan has in addition.
+    pub fn plan_restrictions(&self, plan: RatePlanId, night: u8) -> DayRestrictions {
+        self.restrictions.get(&plan).and_then(|nights| find(nights, night)).unwrap_or_default()
+    }
+
+    pub fn set_plan_restrictions(&mut self, plan: RatePlanId, night: u8, new: DayRestrictions) {
+        let nights = self.restrictions.entry(plan).or_default();
+        set(nights, night, Some(new).filter(|new| *new != DayRestrictions::default()));
+        if nights.is_empty() {
+            self.restrictions.remove(&plan);
+        }
+    }
+
+    /// The rate plans that have restrictions of their own on a night.
+    pub fn restricted_plans(&self, night: u8) -> Vec<(RatePlanId, DayRestrictions)> {
+        self.restrictions.iter().filter_map(|(plan, nights)| Some((*plan, find(nights, night)?))).collect()
+    }
+
     /// Whether the row is equivalent to an absent one.
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
@@ -138,6 +171,7 @@ impl Chunk {
             min_stay: self.min_stay(night),
             closed_to_arrival: self.closed_to_arrival(night),
             closed_to_departure: self.closed_to_departure(night),
+            restrictions: self.restricted_plans(night),
         }
     }
 }
@@ -183,6 +217,7 @@ mod tests {
     #[test]
     fn a_row_is_empty_once_all_values_are_reset() {
         let plan = RatePlanId(7);
+        let own = DayRestrictions { max_stay: Some(4), ..DayRestrictions::default() };
         let mut chunk = Chunk::default();
         for night in [31, 0, 5] {
             chunk.set_taken(night, 2);
@@ -192,6 +227,7 @@ mod tests {
             chunk.set_closed_to_arrival(night, true);
             chunk.set_closed_to_departure(night, true);
             chunk.set_min_stay(night, 3);
+            chunk.set_plan_restrictions(plan, night, own);
         }
         let full = Night {
             rooms: Some(0),
@@ -201,6 +237,7 @@ mod tests {
             min_stay: 3,
             closed_to_arrival: true,
             closed_to_departure: true,
+            restrictions: vec![(plan, own)],
         };
         for night in 0..32 {
             assert_eq!(
@@ -216,6 +253,7 @@ mod tests {
             chunk.set_closed_to_arrival(night, false);
             chunk.set_closed_to_departure(night, false);
             chunk.set_min_stay(night, 1);
+            chunk.set_plan_restrictions(plan, night, DayRestrictions::default());
         }
         assert!(chunk.is_empty());
     }

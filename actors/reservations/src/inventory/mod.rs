@@ -1,5 +1,6 @@
 //! The nights of room types: their rooms, prices and restrictions, and the rooms that reservations take.
 
+pub(crate) mod ari_watch;
 pub(crate) mod booking_window;
 pub(crate) mod calendar;
 pub(crate) mod calendar_history;

@@ -11,7 +11,7 @@ use domain::{Date, Hotel, RoomType, RoomTypeId};
 use group::Turn;
 
 use super::calendar::{Calendar, check_bounds};
-use super::calendar_history;
+use super::{ari_watch, calendar_history};
 use crate::state::HOTELS;
 use crate::{Reservations, access, clock, publish};
 
@@ -59,8 +59,9 @@ pub(super) fn apply(
 }
 
 fn check(edit: &CalendarEdit, room_type: &RoomType, calendar: &Calendar) -> Result<(), Refusal> {
-    let CalendarChange { prices, rooms, .. } = &edit.change;
-    if prices.iter().any(|(plan, _)| room_type.rate_plan(*plan).is_none()) {
+    let CalendarChange { prices, rooms, restrictions, .. } = &edit.change;
+    let mut plans = prices.iter().map(|(plan, _)| plan).chain(restrictions.iter().map(|(plan, _)| plan));
+    if plans.any(|plan| room_type.rate_plan(*plan).is_none()) {
         return Err(Refusal::NoSuchRatePlan);
     }
     if prices.iter().any(|(_, price)| price.is_some_and(|price| price < 0)) {
@@ -79,7 +80,7 @@ fn check(edit: &CalendarEdit, room_type: &RoomType, calendar: &Calendar) -> Resu
     })
 }
 
-/// Sends the nights to the feed of events and to search.
+/// Sends the nights to the feed of events and to search, and notifies the channels.
 fn notify(
     turn: &mut Turn<'_, Reservations>,
     hotel: &Hotel,
@@ -98,6 +99,7 @@ fn notify(
     if !changes.is_empty() {
         publish::publish(turn, hotel.id, clock::now(turn, hotel.id), changes);
     }
+    ari_watch::nights_changed(turn, hotel.id, room_type.id, nights);
     let nights = nights.each().map(|night| (night, calendar.night(night))).collect();
     turn.emit(hotel.id.0, UpdateNights { hotel: hotel.id, room_type: room_type.id, nights, at: turn.now() });
 }
@@ -105,6 +107,7 @@ fn notify(
 /// Whether the change is about more than the number of rooms that can be sold.
 fn changes_rates(change: &CalendarChange) -> bool {
     !change.prices.is_empty()
+        || !change.restrictions.is_empty()
         || change.min_stay.is_some()
         || change.closed_to_arrival.is_some()
         || change.closed_to_departure.is_some()
@@ -117,6 +120,9 @@ fn set(calendar: &mut Calendar, night: Date, change: &CalendarChange) {
     }
     for (plan, price) in &change.prices {
         chunk.set_price(*plan, index, *price);
+    }
+    for (plan, change) in &change.restrictions {
+        chunk.set_plan_restrictions(*plan, index, change.applied_to(chunk.plan_restrictions(*plan, index)));
     }
     if let Some(on) = change.stop_sell {
         chunk.set_stop_sell(index, on);

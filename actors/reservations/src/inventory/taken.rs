@@ -171,7 +171,8 @@ pub(crate) fn replace(
         let mut calendar = Calendar::of_turn(turn, room_type, *first, *last);
         // Consecutive nights with the same difference are part of one stay.
         let runs = nights.chunk_by(|one, next| one.0.plus_days(1) == next.0 && one.1 == next.1);
-        let runs = runs.filter_map(|run| {
+        // Outages and closures can be longer than a stay.
+        let runs = runs.flat_map(|run| run.chunks(StayDates::NIGHTS_MAX as usize)).filter_map(|run| {
             let ((from, more), (to, _)) = (run.first()?, run.last()?);
             Some((StayDates::new(*from, to.plus_days(1)).ok()?, *more))
         });

@@ -19,6 +19,7 @@ use crate::booking::sale::admission::hold_secs_max;
 use crate::booking::stay::arrival::send_refund;
 use crate::booking::stay::invite_to_review;
 use crate::clock::{HotelClock, plus_millis};
+use crate::inventory::ari_watch;
 use crate::state::{
     BY_HOTEL, DEADLINES, HOTEL_TIMERS, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS, TestClockRow, Timer,
 };
@@ -77,6 +78,7 @@ pub(crate) fn delete(turn: &mut Turn<'_, Reservations>, request: &DeleteTestCloc
     let is_done = turn.scan(&HOTEL_TIMERS, &(hotel,), 1).is_empty();
     if is_done {
         turn.remove(&TEST_CLOCKS, &hotel);
+        ari_watch::time_changed(turn, hotel);
         // The days that the clock has closed stay closed, and are sealed without waiting for them.
         let mut books = books::Books::current(turn, hotel);
         if books.has_work() {
@@ -93,6 +95,7 @@ pub(crate) fn delete(turn: &mut Turn<'_, Reservations>, request: &DeleteTestCloc
 pub(crate) fn end_all(turn: &mut Turn<'_, Reservations>) {
     for (hotel, _) in turn.scan(&TEST_CLOCKS, &(), usize::MAX) {
         turn.remove(&TEST_CLOCKS, &hotel);
+        ari_watch::time_changed(turn, hotel);
         turn.schedule(turn.now(), Timer::TestClock(hotel));
     }
 }
@@ -188,14 +191,15 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
             | Timer::CloseDemoHotels(_)
             | Timer::CreditInvoices(_)
             | Timer::Reindex(_)
+            | Timer::Midnight(_)
             | Timer::FollowBank(_)
-            | Timer::ExpireRegister(_)
-            | Timer::FetchFeed(..) => {}
+            | Timer::ExpireRegister(_) => {}
         }
     }
     if let Some(to) = to.filter(|_| fired < FIRED_MAX) {
         set_forward(turn, hotel, to);
     }
+    ari_watch::time_changed(turn, hotel);
     fired
 }
 

@@ -11,8 +11,8 @@ use domain::TaxAmount;
 use domain::party::{RoomParty, beds_needed, distribute};
 use domain::tourist_tax::{Occupancy, TaxDue};
 use domain::{
-    Currency, Date, Extra, Hotel, HotelId, MealPlan, Percent, RatePlanId, RoomType, RoomTypeId,
-    SeasonFactors, TaxRule, TimeOfDay, TouristTax, pricing, tourist_tax,
+    Currency, Date, DayRestrictions, Extra, Hotel, HotelId, MealPlan, Percent, RatePlanId, RoomType,
+    RoomTypeId, SeasonFactors, TaxRule, TimeOfDay, TouristTax, pricing, tourist_tax,
 };
 
 use self::rules::RuledRoom;
@@ -121,6 +121,8 @@ pub(crate) struct Plan {
     pub text: Arc<str>,
     /// Prices of the calendar, as they are charged.
     prices: Column<i64>,
+    /// Its own restrictions in the calendar.
+    restrictions: Column<DayRestrictions>,
 }
 
 /// The cheapest offer for a stay.
@@ -300,6 +302,7 @@ impl Room {
                 meal_amount: plan.meal_amount,
                 text: json::offer(profile, plan),
                 prices: Column::default(),
+                restrictions: Column::default(),
             })
             .collect();
         plans.sort_by_key(|plan| plan.amount);
@@ -341,6 +344,10 @@ impl Room {
     /// Sets a night. Returns whether its prices have changed.
     fn set_night(&mut self, date: Date, night: &Night, currency: Currency) -> bool {
         self.calendar.set(date, night);
+        for plan in &mut self.plans {
+            let own = Some(night.restrictions_of(plan.id)).filter(|own| *own != DayRestrictions::default());
+            plan.restrictions.set(date.0, own);
+        }
         if let Some(rules) = &mut self.rules {
             return rules.set_night(date, night);
         }
@@ -356,6 +363,9 @@ impl Room {
     /// Removes past nights. Returns whether prices have changed.
     fn forget(&mut self, before: Date) -> bool {
         self.calendar.forget(before);
+        for plan in &mut self.plans {
+            plan.restrictions.forget(before.0);
+        }
         if let Some(rules) = &mut self.rules {
             return rules.forget(before);
         }
@@ -368,7 +378,8 @@ impl Room {
     }
 
     fn update_is_plain(&mut self) {
-        self.is_plain = self.calendar.is_empty() && self.plans.iter().all(|plan| plan.prices.is_empty());
+        self.is_plain = self.calendar.is_empty()
+            && self.plans.iter().all(|plan| plan.prices.is_empty() && plan.restrictions.is_empty());
     }
 
     /// The compulsory charges of rooms with these guests, each with the number of such rooms.
@@ -403,7 +414,7 @@ impl Room {
         if left < query.rooms {
             return None;
         }
-        if self.rules.is_some() {
+        if self.rules.is_some() || self.plans.iter().any(|plan| !plan.restrictions.is_empty()) {
             let sold = self.plans.iter().zip(0..).filter(|(plan, _)| self.sells(query, plan));
             let (sum, plan) =
                 sold.filter_map(|(plan, place)| Some((self.sum(query, plan, currency)?, place))).min()?;

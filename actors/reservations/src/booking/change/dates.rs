@@ -76,6 +76,7 @@ pub(crate) fn open_for(
             chunk.set_stop_sell(index, false);
         }
     }
+    open_rate_plans(calendar, reservation, stay, today, by_guest);
     // Each room type has its own restrictions, and the stay has met only those of the booked one.
     if by_guest && calendar.room_type() != reservation.room_type() {
         return;
@@ -90,5 +91,34 @@ pub(crate) fn open_for(
     if in_house || stay.check_out() == old.check_out() {
         let (chunk, index) = calendar.at_mut(stay.check_out());
         chunk.set_closed_to_departure(index, false);
+    }
+}
+
+/// The part of [`open_for`] for the restrictions of single rate plans. A guest has met only those of the booked one.
+fn open_rate_plans(
+    calendar: &mut Calendar,
+    reservation: &Reservation,
+    stay: StayDates,
+    today: Date,
+    by_guest: bool,
+) {
+    let (old, in_house) = (reservation.dates(), reservation.status() == Status::CheckedIn);
+    let is_same_arrival = stay.check_in() == old.check_in();
+    for day in stay.nights().chain([stay.check_out()]) {
+        let (chunk, index) = calendar.at_mut(day);
+        for (plan, mut own) in chunk.restricted_plans(index) {
+            own.closed &= day >= today && !reservation.nights_on(day).any(|night| night.rate_plan == plan);
+            if !by_guest || plan == reservation.rate_plan() {
+                own.closed_to_arrival &= !(in_house || is_same_arrival);
+                own.closed_to_departure &= !(in_house || stay.check_out() == old.check_out());
+                if in_house || (is_same_arrival && stay.length() >= old.length()) {
+                    own.min_stay = 0;
+                }
+                if in_house || (is_same_arrival && stay.length() <= old.length()) {
+                    own.max_stay = None;
+                }
+            }
+            chunk.set_plan_restrictions(plan, index, own);
+        }
     }
 }

@@ -185,7 +185,7 @@ fn check_sold(
     } else {
         window.check(stay)?;
     }
-    if is_of_block { Ok(()) } else { calendar.check_restrictions(stay) }
+    if is_of_block { Ok(()) } else { calendar.check_restrictions(Some(quote.rate_plan), stay) }
 }
 
 /// Nothing is paid: the hold gets the new stay and total. If the payment that is cancelled here succeeds all the same, it has the

@@ -307,7 +307,6 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
             return;
         }
         Reply::Done(())
-        | Reply::Feed(_)
         | Reply::RoomingList(_)
         | Reply::AccountEntry(_)
         | Reply::CashEntry(_)

@@ -1,5 +1,6 @@
 //! Offers for a stay: the price of each room type and rate plan that fits and is available, and of different rooms together.
 
+pub(crate) mod ari;
 mod block;
 mod company;
 mod different_rooms;

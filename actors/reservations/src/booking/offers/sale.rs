@@ -67,6 +67,8 @@ pub(super) struct Stock<'a> {
     pub calendar: Calendar,
     /// The least number of available rooms on any night that is not over.
     pub rooms_left: u32,
+    /// Whether the restrictions of the calendar apply.
+    is_restricted: bool,
 }
 
 /// The sale of a hotel's rooms for some dates.
@@ -117,10 +119,10 @@ impl<'a> Sale<'a> {
                 dates::open_for(&mut calendar, &own.taken, &own.found, stay, today, own.by_guest);
             }
             let pick_up = shop.pick_up.as_ref();
-            if !shop.is_overridden
-                && !pick_up.is_some_and(|pick_up| pick_up.block.has_rooms(room_type.id, stay))
-            {
-                calendar.check_restrictions(stay).ok()?;
+            let is_restricted = !shop.is_overridden
+                && !pick_up.is_some_and(|pick_up| pick_up.block.has_rooms(room_type.id, stay));
+            if is_restricted {
+                calendar.check_restrictions(None, stay).ok()?;
             }
             let free = |night: Date| match pick_up {
                 None => calendar.free(night, room_type.inventory()),
@@ -130,7 +132,7 @@ impl<'a> Sale<'a> {
                 }
             };
             let free = stay.nights().skip(nights_over.into()).filter(is_sold).map(free);
-            Some(Stock { room_type, rooms_left: free.min().unwrap_or(ROOMS_MAX), calendar })
+            Some(Stock { room_type, rooms_left: free.min().unwrap_or(ROOMS_MAX), calendar, is_restricted })
         };
         Ok(Self {
             shop,
@@ -184,6 +186,9 @@ impl<'a> Sale<'a> {
                 })
         };
         let is_sold = |plan: &&RatePlan| {
+            if stock.is_restricted && stock.calendar.check_restrictions(Some(plan.id), self.stay).is_err() {
+                return false;
+            }
             if let Some(is_sold) =
                 self.shop.pick_up.as_ref().and_then(|block| block.offers(plan.id, self.stay))
             {

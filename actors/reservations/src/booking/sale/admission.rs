@@ -58,8 +58,7 @@ pub(crate) fn timer_secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Op
         | Timer::FollowBank(_) => 1,
         Timer::SendRefund(_) => DAY_SECS_MAX,
         Timer::TestClock(_) => DAY_SECS_MAX.max(hold_secs_max(&turn.get(&SETTINGS, &0).unwrap_or_default())),
-        Timer::ExpireRegister(_) => DAY_SECS_MAX,
-        Timer::FetchFeed(..) => contracts::reservations::FEED_INTERVAL_SECS,
+        Timer::ExpireRegister(_) | Timer::Midnight(_) => DAY_SECS_MAX,
         // The dates of the stay decide, not the time at which the timer was set.
         Timer::CutOffBlock(_)
         | Timer::CloseDay(_)

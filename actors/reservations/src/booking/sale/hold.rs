@@ -79,7 +79,7 @@ pub(crate) fn hold_for(
         // An offer promises the price, not that the hotel still sells these nights.
         let calendar = Calendar::of_turn(turn, part.room_type, stay.check_in(), stay.check_out());
         if restrictions == Restrictions::Apply {
-            calendar.check_restrictions(stay)?;
+            calendar.check_restrictions(Some(part.rate_plan), stay)?;
         }
         let own = facts.inventory();
         let is_short =

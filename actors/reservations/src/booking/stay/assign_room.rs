@@ -1,7 +1,7 @@
 //! Staff chooses the numbered room of a stay, for all its nights or from one of them on.
 
 use contracts::reservations::{
-    AssignRoom, InvalidField, Refusal, Reservation, Room, Status, Stay, StayState, TimelineEvent,
+    AssignRoom, InvalidField, Nights, Refusal, Reservation, Room, Status, Stay, StayState, TimelineEvent,
 };
 use contracts::scope;
 use domain::{Date, ReservationId};
@@ -62,7 +62,8 @@ pub(crate) fn assign_room(
     Ok(save(turn, after, now))
 }
 
-/// Refuses a room that is out of order, or has another stay than `own`, on a night from `from` to before `until`.
+/// Refuses a room that is out of order, or has another stay than `own`, on a night from `from` to before `until`. A closed room
+/// only takes a stay of the portal that has closed it.
 pub(in crate::booking) fn require_free(
     turn: &Turn<'_, Reservations>,
     room: &Room,
@@ -74,7 +75,14 @@ pub(in crate::booking) fn require_free(
         .into_iter()
         .filter(|((.., id, number), _)| Some((*id, *number)) != own);
     let out_of_order = (from.0..until.0).map(Date).find(|night| room.outage_on(*night).is_some());
-    let first = others.map(|(_, segment)| segment.from.max(from)).chain(out_of_order).min();
+    let mut closed = room.closed.within(Nights { from, to: until.plus_days(-1) });
+    if !closed.is_empty()
+        && let Some(found) = own.and_then(|(id, _)| crate::booking::find(turn, id))
+    {
+        closed = closed.without(&rooms::closures::of_source(turn, room, &found.source));
+    }
+    let first =
+        others.map(|(_, segment)| segment.from.max(from)).chain(out_of_order).chain(closed.each()).min();
     first.map_or(Ok(()), |night| Err(Refusal::RoomTaken { night }))
 }
 

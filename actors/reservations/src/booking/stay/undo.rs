@@ -66,7 +66,14 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     let wanted = taken::of_nights(released.iter());
     // By the server's time, because a hotel can come back to it.
     let server_date = times.business_date(&zone, turn.now());
-    taken::check_exchange(turn, reservation.block, &Rooms::default(), &wanted, server_date)?;
+    // A closure that has taken over a night gives it back.
+    let is_closed = |night: &&contracts::reservations::Night| {
+        let room = night.room.and_then(|room| turn.get(&crate::state::ROOMS, &(reservation.hotel, room)));
+        room.is_some_and(|room| room.room_type == night.occupied_type() && room.closed.contains(night.date))
+    };
+    let closed =
+        Rooms { taken: taken::of_nights(released.iter().filter(is_closed)).taken, ..Rooms::default() };
+    taken::check_exchange(turn, reservation.block, &closed, &wanted, server_date)?;
     // Guests who return to their room must find it free.
     let is_return = request.action == DeskAction::CheckOut;
     let successors =
@@ -79,6 +86,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     end_pending_change(turn, &mut reservation, now);
     successors.into_iter().for_each(|row| assignment::move_to(turn, row, None));
     taken::exchange(turn, &reservation, &Rooms::default(), &wanted, now);
+    taken::mark_overbooked(turn, &closed.taken, server_date);
     each(&mut reservation, &stays).for_each(|stay| stay.state = before);
     for (settlement, stays) in settlements.into_values() {
         Posting::on(now, today).restore(&mut reservation, &stays, settlement);

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use contracts::search::NightPrice;
-use domain::{Currency, Date, StayDates, pricing, tourist_tax};
+use domain::{Currency, Date, DayRestrictions, StayDates, pricing, tourist_tax};
 use protocol::Timestamp;
 
 use super::rules::RuledRoom;
@@ -76,25 +76,31 @@ impl IndexedHotel {
             let sold = room.rooms >= rooms || day.left >= rooms;
             for plan in &room.plans {
                 let rules = room.rules.as_ref().map(|rules| (rules.of_plan(plan.position), rules.today(now)));
-                night.departure |= sold
-                    && !day.closed_to_departure
-                    && rules.is_none_or(|(rules, _)| rules.allows_departure(date));
+                let of_rules = rules.map(|(rules, _)| rules.on(date)).unwrap_or_default();
+                let own = plan.restrictions_on(date).and(of_rules);
+                night.departure |= sold && !day.closed_to_departure && !own.closed_to_departure;
                 // A rate plan that is outside its advance-purchase window has no price to show.
                 let is_in_window = rules.is_none_or(|(rules, today)| rules.is_in_window(date, today));
-                let Some((_, total)) =
-                    self.price(&query, room, plan).filter(|_| day.left >= rooms && is_in_window)
+                let Some((_, total)) = self
+                    .price(&query, room, plan)
+                    .filter(|_| day.left >= rooms && is_in_window && !own.closed)
                 else {
                     continue;
                 };
                 night.price = night.price.into_iter().chain([total]).min();
-                let min_stay = day.min_stay().and_then(|least| match rules {
-                    Some((rules, _)) => rules.allows_arrival(date).then(|| least.max(rules.min_stay(date))),
-                    None => Some(least),
-                });
+                let can_arrive =
+                    |least: &u8| !own.closed_to_arrival && own.max_stay.is_none_or(|most| *least <= most);
+                let min_stay = day.min_stay().map(|least| least.max(own.min_stay)).filter(can_arrive);
                 night.min_stay = night.min_stay.into_iter().chain(min_stay).min();
             }
         }
         night
+    }
+}
+
+impl Plan {
+    fn restrictions_on(&self, day: Date) -> DayRestrictions {
+        self.restrictions.between(day.0, day.0).first().map(|(_, own)| *own).unwrap_or_default()
     }
 }
 
@@ -106,6 +112,8 @@ impl Room {
             own.is_restricted().then(|| own.obstacles(query.stay, rules.today(query.now)).next())?
         };
         self.rules.as_deref().and_then(obstacle).is_none()
+            && (plan.restrictions.is_empty()
+                || DayRestrictions::allow(query.stay, |day| plan.restrictions_on(day)))
     }
 
     /// The price of all nights and rooms; `None` if a night has none.

@@ -1,0 +1,74 @@
+//! Notifies `channels` when the ARI of a hotel that it watches may have changed. ARI follows from the calendar, the hotel, its date
+//! and the booking horizon, and each of these has a function here. For other hotels they read one absent row.
+
+use contracts::channels::AriChanged;
+use contracts::reservations::{Nights, WatchAri};
+use domain::{HotelId, RoomTypeId, TimeOfDay};
+use group::Turn;
+
+use crate::state::{ARI_WATCHES, AriWatch, HOTELS, Timer};
+use crate::{Reservations, clock, zone};
+
+/// Longer than any day.
+pub(crate) const TIMER_SECS_MAX: i64 = 2 * 86_400;
+
+pub(crate) fn watch(turn: &mut Turn<'_, Reservations>, request: &WatchAri) {
+    let WatchAri { hotel, is_on } = *request;
+    if is_on {
+        let wakes_at = turn.get(&ARI_WATCHES, &hotel).map_or(turn.now(), |watch| watch.wakes_at);
+        refresh(turn, hotel, AriWatch { today: None, wakes_at });
+    } else {
+        turn.remove(&ARI_WATCHES, &hotel);
+    }
+}
+
+/// The calendar has changed: its prices, its restrictions, or the rooms that anything takes.
+pub(crate) fn nights_changed(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: HotelId,
+    room_type: RoomTypeId,
+    nights: Nights,
+) {
+    if turn.has(&ARI_WATCHES, &hotel) {
+        turn.emit(hotel.0, AriChanged { hotel, room_type: Some(room_type), nights: Some(nights) });
+    }
+}
+
+/// The hotel has a new version, perhaps with another time zone.
+pub(crate) fn hotel_changed(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+    if let Some(watch) = turn.get(&ARI_WATCHES, &hotel) {
+        refresh(turn, hotel, AriWatch { today: None, ..watch });
+    }
+}
+
+/// It may be midnight at the hotel, or its test clock was set.
+pub(crate) fn time_changed(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+    if let Some(watch) = turn.get(&ARI_WATCHES, &hotel) {
+        refresh(turn, hotel, watch);
+    }
+}
+
+pub(crate) fn horizon_changed(turn: &mut Turn<'_, Reservations>) {
+    for (hotel, _) in turn.scan(&ARI_WATCHES, &(), usize::MAX) {
+        turn.emit(hotel.0, AriChanged { hotel, room_type: None, nights: None });
+    }
+}
+
+/// Reports all nights unless `watch` has the hotel's date, and makes sure that a timer fires by the next midnight.
+fn refresh(turn: &mut Turn<'_, Reservations>, hotel: HotelId, watch: AriWatch) {
+    let Some(row) = turn.get(&HOTELS, &hotel) else { return };
+    let (zone, now) = (zone::in_turn(turn, &row.hotel.time_zone), clock::now(turn, hotel));
+    let today = zone::today(&zone, now);
+    if watch.today != Some(today) {
+        turn.emit(hotel.0, AriChanged { hotel, room_type: None, nights: None });
+    }
+    let millis_left = TimeOfDay::MIDNIGHT.on(today.plus_days(1), &zone).millis() - now.millis();
+    // Where clocks go back across midnight, it can be in the past.
+    let midnight = clock::plus_millis(turn.now(), millis_left.max(1_000));
+    let is_set = turn.now() < watch.wakes_at && watch.wakes_at <= midnight;
+    if !is_set {
+        turn.schedule(midnight, Timer::Midnight(hotel));
+    }
+    let wakes_at = if is_set { watch.wakes_at } else { midnight };
+    turn.put(&ARI_WATCHES, &hotel, &AriWatch { today: Some(today), wakes_at });
+}
