@@ -1,15 +1,17 @@
 //! Reservations of portals and imports, and the reports that count them.
 
+use contracts::channels::{BookingOutcome, ChannelBooking, ChannelPayment, ChannelStay};
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
     AddStays, AuditTask, CheckIn, ExternalReservation, ExternalStatus, ExternalStay, GetNightAudit,
-    GetReport, Nights, PaymentKind, PaymentSucceeded, Performance, RecordOutcome, RecordReservations,
-    Recorded, Source, Status,
+    GetReport, Nights, PaymentKind, PaymentSucceeded, Performance, RecordReservations, Recorded, Source,
+    Status,
 };
 use domain::{Money, PaymentId, StayDates};
 use proptest::prelude::*;
 use reservations::{Effect, Occasion, Recipient};
 
+use crate::common::portal::{booking, room, send};
 use crate::common::*;
 
 pub fn external(
@@ -47,38 +49,53 @@ fn portal(id: &str, revision: u64) -> Source {
 
 pub fn record(bench: &ReservationBench, one: ExternalReservation) -> Recorded {
     let recorded = bench
-        .call(
-            &staff(hotel().id),
-            RecordReservations { hotel: hotel().id, reservations: vec![one], expect: None },
-        )
+        .call(&staff(hotel().id), RecordReservations { hotel: hotel().id, reservations: vec![one] })
         .unwrap()
         .remove(0);
     assert_eq!(bench.violations(), [] as [String; 0]);
     recorded
 }
 
+/// Sends a portal's reservation through the inbox.
+pub fn revise(bench: &ReservationBench, one: ExternalReservation) -> BookingOutcome {
+    let Source::Channel { name: channel, id, revision, .. } = one.source else { panic!("not a portal's") };
+    let stay =
+        |stay: &ExternalStay| ChannelStay { room_type: Some(stay.room_type), ..room(stay.dates, stay.total) };
+    let payment = if one.paid > 0 { ChannelPayment::AtChannel } else { ChannelPayment::AtHotel };
+    let is_cancelled = one.status == ExternalStatus::Cancelled;
+    send(
+        bench,
+        ChannelBooking {
+            channel,
+            id,
+            payment,
+            is_cancelled,
+            ..booking(revision, one.stays.iter().map(stay))
+        },
+    )
+}
+
 #[test]
 fn only_a_higher_revision_changes_a_portal_s_reservation() {
     use ExternalStatus::{Cancelled, Confirmed};
-    use RecordOutcome::{Created, Unchanged, Updated};
     let bench = open();
     for (revision, status, length, expected) in [
-        (2, Cancelled, 1, (Created, Status::Cancelled, 0)),
-        (1, Confirmed, 1, (Unchanged, Status::Cancelled, 0)),
-        (3, Confirmed, 2, (Updated, Status::Confirmed, 20_002)),
-        (3, Confirmed, 3, (Unchanged, Status::Confirmed, 20_002)),
-        (4, Confirmed, 3, (Updated, Status::Confirmed, 30_003)),
-        (5, Cancelled, 3, (Updated, Status::Cancelled, 0)),
+        (2, Cancelled, 1, (false, Status::Cancelled, 0)),
+        (1, Confirmed, 1, (true, Status::Cancelled, 0)),
+        (3, Confirmed, 2, (false, Status::Confirmed, 20_002)),
+        (3, Confirmed, 3, (true, Status::Confirmed, 20_002)),
+        (4, Confirmed, 3, (false, Status::Confirmed, 30_003)),
+        (5, Cancelled, 3, (false, Status::Cancelled, 0)),
     ] {
         let total = 10_001 * i64::from(length);
         let paid = if status == Confirmed { total } else { 0 };
-        let recorded = record(
+        let recorded = revise(
             &bench,
             external(portal("A", revision), status, nights("2026-12-24", length), total, paid),
         );
-        let found = read(&bench, &staff(hotel().id), recorded.reservation).unwrap();
+        let found = read(&bench, &staff(hotel().id), recorded.reservation.unwrap()).unwrap();
         assert_eq!(
-            ((recorded.outcome, found.status(), found.totals().charges), found.folio.balance()),
+            ((recorded.is_old, found.status(), found.totals().charges), found.folio.balance()),
             (expected, 0),
             "{revision}"
         );
@@ -103,7 +120,7 @@ fn a_revision_leaves_the_room_that_the_desk_has_added() {
     ] {
         let mut delivered = external(portal("A", revision), status, nights("2026-12-24", 3), 12_000, 0);
         delivered.stays = vec![delivered.stays[0].clone(); usize::max(rooms, 1)];
-        record(&bench, delivered);
+        revise(&bench, delivered);
         let found = read(&bench, &clerk, reservation).unwrap();
         assert_eq!(found.stays.iter().map(|own| own.number).collect::<Vec<_>>(), numbers, "{revision}");
         assert_eq!((found.status(), found.stay(2)), (Status::Confirmed, added.stay(2)), "{revision}");
@@ -133,9 +150,9 @@ fn an_overbooking_is_recorded_and_reported() {
 fn the_night_audit_lists_a_guest_in_the_house_whom_the_portal_has_cancelled() {
     let (bench, clerk) = (open(), staff(hotel().id));
     let deliver = |revision, status| {
-        record(&bench, external(portal("A", revision), status, nights("2026-11-24", 2), 9_000, 0))
+        revise(&bench, external(portal("A", revision), status, nights("2026-11-24", 2), 9_000, 0))
     };
-    let reservation = deliver(1, ExternalStatus::Confirmed).reservation;
+    let reservation = deliver(1, ExternalStatus::Confirmed).reservation.unwrap();
     bench.set_now(at("2026-11-24T15:00:00Z"));
     bench.call(&clerk, CheckIn::all(reservation)).unwrap();
     let tasks = || bench.call(&clerk, GetNightAudit { hotel: hotel().id }).unwrap().tasks;
