@@ -676,7 +676,6 @@ fn the_openapi_document_describes_the_operations() {
         key.mac("client-address"),
         edge::Cursors::random(),
         visitor::attempts::AttemptLimits::in_memory(),
-        outbound::AddressRule::Public,
     );
     let document: Value =
         serde_json::from_str(&poem_openapi::OpenApiService::new(api, "Reservations", "1").spec()).unwrap();

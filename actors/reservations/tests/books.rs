@@ -303,7 +303,7 @@ fn a_large_day_is_sealed_in_several_turns_while_postings_go_on() {
             one
         };
         let reservations = (batch * 170..(batch + 1) * 170).map(sold).collect();
-        bench.call(&clerk(), RecordReservations { hotel: hotel().id, reservations, expect: None }).unwrap();
+        bench.call(&clerk(), RecordReservations { hotel: hotel().id, reservations }).unwrap();
     }
     let first = date("2026-11-23");
     let before = balances(&bench, first, None).accounts;

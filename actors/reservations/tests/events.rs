@@ -86,8 +86,12 @@ fn types_of(bench: &ReservationBench, object: &str) -> Vec<&'static str> {
 
 fn record(bench: &ReservationBench, source: Source, status: ExternalStatus) -> domain::ReservationId {
     // From today on, because the guests of some have arrived.
-    let reservations = vec![external(source, status, nights("2026-11-23", 1), 9_000, 0)];
-    let request = RecordReservations { hotel: hotel().id, reservations, expect: None };
+    let one = external(source, status, nights("2026-11-23", 1), 9_000, 0);
+    if matches!(one.source, Source::Channel { .. }) {
+        return crate::external::revise(bench, one).reservation.unwrap();
+    }
+    let reservations = vec![one];
+    let request = RecordReservations { hotel: hotel().id, reservations };
     bench.call(&staff(hotel().id), request).unwrap()[0].reservation
 }
 

@@ -32,7 +32,7 @@ fn import(
         external(source, status, stay, 7_000, 0)
     };
     let record = |some: &[_]| {
-        let request = RecordReservations { hotel: hotel().id, reservations: some.to_vec(), expect: None };
+        let request = RecordReservations { hotel: hotel().id, reservations: some.to_vec() };
         bench.call(&staff(hotel().id), request).unwrap().into_iter().map(|recorded| recorded.reservation)
     };
     (0..count).map(booking).collect::<Vec<_>>().chunks(200).flat_map(record).collect()

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use contracts::channels::{ChannelBooking, ChannelStay};
 use contracts::events::{self, EventObject, Events};
 use contracts::privacy::Retention;
 use contracts::reservations::{
@@ -31,8 +32,8 @@ const EMAIL: &str = "ann@guest.example";
 const NOT_SENT: [(&str, &str); 2] = [
     (
         "they have only the hotel's own texts, and the ids of callers",
-        "AddFeed AddOutage AddRoomType AddRooms ChangeStay Configure EndAdmission ImportHotels InvoiceCompany KeepReply \
-         PaymentSucceeded PutHotel RecordCash RefundChanged UpdateRoom",
+        "AddOutage AddRoomType AddRooms ChangeStay Configure DismissChannelBooking EndAdmission ImportHotels InvoiceCompany KeepReply \
+         PaymentSucceeded PutHotel RecordCash RefundChanged ReportFeed UpdateRoom",
     ),
     (
         "an erasure lists companies and blocks as kept",
@@ -240,12 +241,21 @@ fn record_external(marking: &mut Marking) {
         let charge = ExternalCharge { date: date(day), item, amount: 500, taxes: Vec::new() };
         one.guest = person();
         one.stays[0].guest_name = text("Gus");
+        one.details.requests = text("A cot");
         one.details.charges = Some(vec![charge]);
         one
     };
     let sources = [(Source::Import { id: "A1".into(), name: None }, DAY), (portal, "2026-12-28")];
     let reservations = sources.map(booking).to_vec();
-    marking.send(&clerk(), RecordReservations { hotel: hotel().id, reservations, expect: None });
+    marking.send(&clerk(), RecordReservations { hotel: hotel().id, reservations });
+    let stay = ChannelStay { guest_name: text("Gus"), ..portal::room(nights("2026-12-30", 1), 7_000) };
+    let booking = ChannelBooking {
+        guest: person(),
+        country: text("PL"),
+        requests: text("A cot"),
+        ..portal::booking(1, [stay])
+    };
+    marking.send(&Principal::service("channels"), portal::request(booking));
 }
 
 /// Erases the two guests, renames the block and its organiser, and lets the period of documents pass.

@@ -143,11 +143,7 @@ pub fn test_api(sandbox: bool) -> TestApi {
     let services = TestServices::new();
     services.add(
         Reservations::new(links.key.clone()),
-        ReservationEffects::new(
-            reservations::Mails::new(links.clone(), from, mailer),
-            outbound::AddressRule::Public,
-        )
-        .unwrap(),
+        ReservationEffects::new(reservations::Mails::new(links.clone(), from, mailer)),
     );
     services.add(Search, NoEffects);
     services.add(Payments, NoEffects);
@@ -161,7 +157,6 @@ pub fn test_api(sandbox: bool) -> TestApi {
         key.mac("client-address"),
         edge::Cursors::random(),
         visitor::attempts::AttemptLimits::in_memory(),
-        outbound::AddressRule::Public,
     );
     let fast_path = reservations_api::fast_path(services.client(), key.seal("offers"));
     let server = edge::Server::new(edge::Settings::default())

@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use crate::common::*;
 use contracts::reservations::{
-    CalendarChange, Configure, Guest, Hold, ListBy, ListReservations, Nights, SetCalendar, Settings, Status,
+    CalendarChange, Configure, Guest, Hold, ListBy, ListReservations, Nights, RestrictionsChange,
+    SetCalendar, Settings, Status,
 };
 use reservations::Reservations;
 use store::{Batch, Memory, State as _};
@@ -26,6 +27,10 @@ fn scenario() -> ReservationBench {
         min_stay: Some(3),
         closed_to_arrival: Some(true),
         closed_to_departure: Some(true),
+        restrictions: vec![(
+            double.rate_plans[1].id,
+            RestrictionsChange { max_stay: Some(5), ..Default::default() },
+        )],
     };
     let days = Nights { from: date("2027-02-01"), to: date("2027-02-02") };
     let set = SetCalendar::one(hotel().id, double.id, days, change);

@@ -366,7 +366,7 @@ fn a_row_of_a_file_goes_to_the_account_of_its_company_unless_it_is_paid() {
         let source = Source::Import { id: id.into(), name: None };
         let mut one = external(source, ExternalStatus::Confirmed, nights(DAY, 1), 7_000, paid);
         one.details.company = Some(company);
-        let request = RecordReservations { hotel: hotel().id, reservations: vec![one], expect: None };
+        let request = RecordReservations { hotel: hotel().id, reservations: vec![one] };
         bench.call(&clerk(), request).map(|recorded| read(&bench, &clerk(), recorded[0].reservation).unwrap())
     };
     for (id, paid) in [("1", 0), ("2", 7_000)] {

@@ -1,5 +1,6 @@
 //! A hotel, callers, and short functions for requests.
 pub mod markers;
+pub mod portal;
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
