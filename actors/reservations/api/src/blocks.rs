@@ -15,7 +15,7 @@ use spreadsheets::import::Mode;
 use spreadsheets::rooming_list::{Outcome, RoomingList};
 
 use super::reservation::response::ReservationResponse;
-use super::transfer::external::ReservationImportError;
+use super::transfer::spreadsheet::ReservationImportError;
 use super::{Shared, Tag, expected_version, problem};
 
 /// How often a change without `If-Match` is applied to a block that others change at the same time.

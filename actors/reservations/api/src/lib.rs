@@ -27,7 +27,6 @@ use domain::{Hotel, HotelId};
 use edge::{ApiError, Cursors, Problem, problem_types};
 use futures::future::join_all;
 use group::{Call, Client, Credentials};
-use outbound::AddressRule;
 use poem_openapi::{OpenApi, Tags};
 use protocol::{Timestamp, Variant};
 use token::{MacKey, Seal};
@@ -145,12 +144,9 @@ struct Shared {
     /// Hashes the addresses of visitors.
     addresses: MacKey,
     attempts: AttemptLimits,
-    /// Where calendar feeds may be.
-    feeds: AddressRule,
 }
 
 /// The API. `offers` is `cluster_key.seal("offers")`, `addresses` is `cluster_key.mac("client-address")`; `credentials` issue the tokens with which documents are rendered.
-#[allow(clippy::too_many_arguments, reason = "each has a type of its own")]
 pub fn api(
     client: Client,
     credentials: Arc<dyn Credentials>,
@@ -159,9 +155,8 @@ pub fn api(
     addresses: MacKey,
     cursors: Cursors,
     attempts: AttemptLimits,
-    feeds: AddressRule,
 ) -> impl OpenApi + 'static {
-    let shared = Shared { client, credentials, offers, links, cursors, addresses, attempts, feeds };
+    let shared = Shared { client, credentials, offers, links, cursors, addresses, attempts };
     (
         offers::operations::Api(shared.clone()),
         reservation::operations::Api(shared.clone()),
@@ -170,7 +165,11 @@ pub fn api(
         reservation::find::Api(shared.clone()),
         reservation::review::Api(shared.clone()),
         properties::operations::Api(shared.clone()),
-        (properties::calendar::Api(shared.clone()), properties::price_list::Api(shared.clone())),
+        (
+            properties::calendar::Api(shared.clone()),
+            properties::ari::Api(shared.clone()),
+            properties::price_list::Api(shared.clone()),
+        ),
         (front_desk::check_in_out::Api(shared.clone()), front_desk::stay_lists::Api(shared.clone())),
         front_desk::staff_bookings::Api(shared.clone()),
         (money::collection::Api(shared.clone()), front_desk::deadlines::Api(shared.clone())),
@@ -185,8 +184,9 @@ pub fn api(
             cash_book::Api(shared.clone()),
         ),
         (
-            transfer::external::Api(shared.clone()),
+            transfer::spreadsheet::Api(shared.clone()),
             rooms::feeds::Api(shared.clone()),
+            transfer::portal::Api(shared.clone()),
             transfer::export::Api(shared.clone()),
             front_desk::register::Api(shared.clone()),
         ),
@@ -346,6 +346,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
                 .with("date", &restriction.day().to_string());
             match restriction {
                 Restriction::MinStay { nights, .. } => problem.with("min_stay", &nights),
+                Restriction::MaxStay { nights, .. } => problem.with("max_stay", &nights),
                 Restriction::ClosedToArrival { .. } | Restriction::ClosedToDeparture { .. } => problem,
             }
         }

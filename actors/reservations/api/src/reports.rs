@@ -39,8 +39,10 @@ struct NightAudit {
     tasks: Vec<NightAuditTask>,
     /// By night, from today on.
     overbookings: Vec<Overbooking>,
-    /// The rooms with a portal's calendar feed that could not be read for two hours.
-    stale_feed_room_ids: Vec<String>,
+    /// The matters that portals' calendar feeds leave to staff.
+    feed_tasks: Vec<crate::rooms::feeds::CalendarFeedTask>,
+    /// The number of messages from portals with the status `needs_staff`.
+    channel_message_count: u32,
 }
 
 /// A stay or a reservation that needs a decision.
@@ -98,8 +100,9 @@ impl From<reservations::NightAudit> for NightAudit {
         Self {
             date: api_types::date(audit.today),
             tasks: audit.tasks.into_iter().map(task).collect(),
+            channel_message_count: audit.waiting_messages,
             overbookings: audit.overbookings.into_iter().map(overbooking).collect(),
-            stale_feed_room_ids: audit.stale_feeds.iter().map(|(room, _)| room.to_string()).collect(),
+            feed_tasks: audit.feed_tasks.iter().map(Into::into).collect(),
         }
     }
 }

@@ -11,6 +11,7 @@
 
 mod bounded;
 mod buyer;
+pub mod channel_message;
 pub mod details;
 mod extra;
 mod guest;
@@ -22,6 +23,7 @@ mod payer;
 mod payment_method;
 mod price;
 mod refusal;
+mod restrictions;
 mod retry;
 mod review;
 mod schema;
@@ -42,6 +44,7 @@ pub use payer::{Payer, PayerKind};
 pub use payment_method::PaymentMethodCode;
 pub use price::{Nightly, Tax};
 pub use refusal::{refused, refused_field};
+pub use restrictions::RatePlanRestriction;
 pub use retry::{claim_key, first_value};
 pub use review::{Review, ReviewAnswer, ReviewStatus};
 pub use schema::{Creation, Members, Schema, Update, changes, invalid, read};

@@ -38,7 +38,7 @@ pub(crate) struct DeskGuest {
     language: Option<String>,
     /// The country of residence (ISO 3166-1 alpha-2), for statistics.
     #[oai(validator(min_length = 2, max_length = 2, pattern = "^[A-Z]{2}$"))]
-    pub country: Option<String>,
+    country: Option<String>,
 }
 
 /// How a guest for whom staff books pays.

@@ -1,6 +1,6 @@
 //! Operations on the calendar: rates, inventory and restrictions of single nights.
 
-use api_types::{Bounded, scope};
+use api_types::{Bounded, RatePlanRestriction, scope};
 use contracts::reservations::{
     self, CALENDAR_ROOMS_MAX, CalendarEdit, GetBlockedRooms, GetCalendar, Nights, RoomNights, SetCalendar,
 };
@@ -13,6 +13,7 @@ use poem_openapi::{Object, OpenApi};
 use crate::{Shared, Tag};
 
 type Weekday = api_types::Schema<domain::input::Weekday>;
+type StayLength = Bounded<u8, 0, { domain::StayDates::NIGHTS_MAX as usize }>;
 
 pub(crate) struct Api(pub Shared);
 
@@ -25,6 +26,24 @@ struct NightPriceUpdate {
     /// The price of a room for a night, in minor units; null: the seasonal price again.
     #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
     amount: Option<i64>,
+}
+
+/// Changes to the restrictions of one rate plan. Absent fields are unchanged.
+#[derive(Debug, Object)]
+struct RatePlanRestrictionUpdate {
+    /// The rate plan.
+    #[oai(validator(max_length = 40))]
+    rate_plan_id: String,
+    /// Whether the nights are closed for sale.
+    closed: Option<bool>,
+    /// The minimum stay of guests who arrive on these days, in nights.
+    min_stay: Option<StayLength>,
+    /// The maximum stay of guests who arrive on these days, in nights; 0 removes it.
+    max_stay: Option<StayLength>,
+    /// Whether these days are closed to arrival.
+    closed_to_arrival: Option<bool>,
+    /// Whether these days are closed to departure.
+    closed_to_departure: Option<bool>,
 }
 
 /// Changes to each night of a range. Absent fields are unchanged.
@@ -46,11 +65,14 @@ struct CalendarUpdate {
     /// Whether the nights are closed for sale.
     stop_sell: Option<bool>,
     /// The minimum stay of guests who arrive on these days, in nights.
-    min_stay: Option<Bounded<u8, 0, { domain::StayDates::NIGHTS_MAX as usize }>>,
+    min_stay: Option<StayLength>,
     /// Whether these days are closed to arrival.
     closed_to_arrival: Option<bool>,
     /// Whether these days are closed to departure.
     closed_to_departure: Option<bool>,
+    /// Restrictions of single rate plans. They apply in addition to those of the room type.
+    #[oai(validator(max_items = 100))]
+    rate_plan_restrictions: Option<Vec<RatePlanRestrictionUpdate>>,
 }
 
 /// A price of a rate plan.
@@ -88,6 +110,8 @@ pub struct CalendarNight {
     pub closed_to_arrival: bool,
     /// Whether the day is closed to departure.
     pub closed_to_departure: bool,
+    /// The further restrictions that are set for single rate plans. For all that apply, see `getAri`.
+    pub rate_plan_restrictions: Vec<RatePlanRestriction>,
 }
 
 /// The nights of a room type.
@@ -243,6 +267,18 @@ impl CalendarUpdate {
             )?;
             prices.push((plan, price.amount));
         }
+        let mut restrictions = Vec::new();
+        for (index, own) in self.rate_plan_restrictions.unwrap_or_default().into_iter().enumerate() {
+            let pointer = format!("{at}/rate_plan_restrictions/{index}/rate_plan_id");
+            let change = reservations::RestrictionsChange {
+                closed: own.closed,
+                min_stay: own.min_stay.map(|nights| nights.0),
+                max_stay: own.max_stay.map(|nights| nights.0),
+                closed_to_arrival: own.closed_to_arrival,
+                closed_to_departure: own.closed_to_departure,
+            };
+            restrictions.push((api_types::id_in_body(&own.rate_plan_id, &pointer)?, change));
+        }
         let rooms = match self.rooms {
             MaybeUndefined::Undefined => None,
             MaybeUndefined::Null => Some(None),
@@ -255,6 +291,7 @@ impl CalendarUpdate {
             min_stay: self.min_stay.map(|nights| nights.0),
             closed_to_arrival: self.closed_to_arrival,
             closed_to_departure: self.closed_to_departure,
+            restrictions,
         };
         let bits = |days: Vec<Weekday>| days.into_iter().fold(0, |bits, day| bits | 1 << day.0 as u8);
         let weekdays = self.weekdays.map_or(Days::ALL.weekdays, bits);
@@ -282,6 +319,7 @@ impl CalendarNight {
             min_stay: night.min_stay.into(),
             closed_to_arrival: night.closed_to_arrival,
             closed_to_departure: night.closed_to_departure,
+            rate_plan_restrictions: night.restrictions.iter().map(Into::into).collect(),
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Hotels with their room types and calendars, for staff. The API calls them properties.
 
+pub(super) mod ari;
 pub(super) mod calendar;
 mod entries;
 pub(super) mod import;

@@ -1,69 +1,80 @@
-//! Operations on the calendar feeds of rooms.
+//! Operations on the closures of rooms, and on their own calendar feeds.
 
-use api_types::scope;
+use api_types::{Creation, scope};
 use contracts::reservations::{
-    self, AddFeed, GetFeedKey, ListBusyPeriods, ListFeeds, RefreshFeed, RemoveFeed, ReplaceFeedKey,
+    self, BookClosure, BusyPeriods, ClosureStay, DismissFeedTasks, GetFeedKey, ListBusyPeriods, ListClosures,
+    Nights, ReplaceFeedKey,
 };
-use edge::{ApiError, Caller, CreatedUnversioned, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
+use edge::{ApiError, Caller, Created, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked};
 use poem_openapi::param::{Path, Query as Parameter};
-use poem_openapi::{Object, OpenApi};
+use poem_openapi::{Enum, Object, OpenApi};
 
-use crate::reservation::operations::line;
+use crate::reservation::response::ReservationResponse;
 use crate::{Shared, Tag, now};
 use ::reservations::feed_file;
 
 pub(crate) struct Api(pub Shared);
 
-/// A portal's feed to read.
-#[derive(Object)]
-struct CalendarFeedCreate {
-    /// The room that the portal sells.
-    #[oai(validator(max_length = 40))]
-    room_id: String,
-    /// The name of the portal, in reports: `Airbnb`.
-    #[oai(validator(min_length = 1, max_length = 100))]
-    channel: String,
-    /// The address that the portal shows for the export of its calendar: `https://` or `webcal://`.
-    #[oai(validator(min_length = 1, max_length = 2000))]
-    url: String,
-}
-
-/// A portal's feed with the bookings of one room.
-#[derive(Object)]
-#[oai(skip_serializing_if_is_none)]
-struct CalendarFeed {
-    /// `fed_…`
-    id: String,
+/// Consecutive nights on which a portal's calendar feed has closed a room.
+#[derive(Debug, Object)]
+pub(super) struct Closure {
     /// The room.
     room_id: String,
+    /// The feed.
+    feed_id: String,
     /// The name of the portal.
     channel: String,
-    /// The address of the feed.
-    url: String,
-    /// The user or client that added it.
-    by: String,
-    /// When it was last read.
-    fetched_at: Option<edge::Instant>,
-    /// Why the last attempt failed.
-    error: Option<String>,
-    /// Whether it could not be read for two hours, or not at all.
-    stale: bool,
-    /// The number of its bookings that are not over.
-    bookings: u32,
+    /// The first night.
+    from: edge::Date,
+    /// The last night, included.
+    to: edge::Date,
 }
 
-impl From<reservations::Feed> for CalendarFeed {
-    fn from(feed: reservations::Feed) -> Self {
+impl From<reservations::Closure> for Closure {
+    fn from(reservations::Closure { room, feed, channel, nights }: reservations::Closure) -> Self {
+        let (from, to) = (api_types::date(nights.from), api_types::date(nights.to));
+        Self { room_id: room.to_string(), feed_id: feed.to_string(), channel, from, to }
+    }
+}
+
+/// A matter to check at a portal. A feed has at most one of each kind.
+#[derive(Debug, Object)]
+#[oai(skip_serializing_if_is_none)]
+pub(crate) struct CalendarFeedTask {
+    /// The reason.
+    kind: CalendarFeedTaskKind,
+    /// The feed.
+    feed_id: String,
+    /// Its room.
+    room_id: String,
+    /// The first affected night. Absent if the task is about the whole feed.
+    from: Option<edge::Date>,
+    /// The last affected night.
+    to: Option<edge::Date>,
+}
+
+/// Why a calendar feed needs attention.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case", remote = "reservations::FeedTaskKind")]
+enum CalendarFeedTaskKind {
+    Stale,
+    UnreadableEvents,
+    PossibleDoubleBooking,
+    Reopening,
+    Reopened,
+    StayDropped,
+}
+
+impl From<&reservations::FeedTask> for CalendarFeedTask {
+    fn from(task: &reservations::FeedTask) -> Self {
+        let (from, to) =
+            task.nights.span().map(|span| (api_types::date(span.from), api_types::date(span.to))).unzip();
         Self {
-            id: feed.id.to_string(),
-            room_id: feed.room.to_string(),
-            stale: feed.is_stale(now()),
-            fetched_at: feed.fetched_at.map(Into::into),
-            error: feed.error.as_ref().map(wording::for_developers),
-            bookings: feed.events.len() as u32,
-            channel: feed.channel,
-            url: feed.url,
-            by: feed.by,
+            kind: task.kind.into(),
+            feed_id: task.feed.to_string(),
+            room_id: task.room.to_string(),
+            from,
+            to,
         }
     }
 }
@@ -71,103 +82,88 @@ impl From<reservations::Feed> for CalendarFeed {
 /// The address of a room's own feed.
 #[derive(Object)]
 struct RoomCalendarLink {
-    /// Secret: it needs no access token. Give it to the portals that sell the room.
+    /// Secret: it needs no access token. A portal whose feed is read here must get that feed's `calendar_url` instead.
     url: String,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Rooms")]
 impl Api {
-    /// List the portals' calendar feeds
+    /// List the closures of rooms
     ///
-    /// For managers.
-    #[oai(path = "/properties/:hotel_id/feeds", method = "get", operation_id = "listCalendarFeeds")]
-    async fn list(
+    /// The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond it. They include
+    /// neither our own nights that a portal repeats, nor the nights of that portal's reservations.
+    #[oai(path = "/properties/:hotel_id/closures", method = "get", operation_id = "listClosures")]
+    async fn closures(
         &self,
-        #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
+        #[oai(scope = "scope::ROOMS_READ", scope = "scope::FEEDS_READ")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
+        /// The first night
+        from: Parameter<edge::Date>,
+        /// The last night, included
+        to: Parameter<edge::Date>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
-    ) -> Result<Json<Page<CalendarFeed>>, ApiError> {
-        let feeds =
-            self.0.call(&caller.call(), ListFeeds { hotel: api_types::id_in_path(&hotel_id)? }).await?;
-        Ok(Json(paging.page(&self.0.cursors, limit.0, feeds, |feed| feed.id)?.map(CalendarFeed::from)))
+    ) -> Result<Json<Page<Closure>>, ApiError> {
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        let found = self.0.call(&caller.call(), ListClosures { hotel, nights }).await?;
+        Ok(Json(
+            paging
+                .page(&self.0.cursors, limit.0, found, |one| (one.feed, one.nights.from))?
+                .map(Closure::from),
+        ))
     }
 
-    /// Read a portal's calendar feed
+    /// Make a reservation of a closure
     ///
-    /// It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are cancelled when they
-    /// leave the feed. A file that cannot be read changes nothing. Repeating the request returns the same feed.
-    #[oai(path = "/properties/:hotel_id/feeds", method = "post", operation_id = "addCalendarFeed")]
-    async fn add(
-        &self,
-        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
-        /// The property
-        hotel_id: Path<String>,
-        new: Json<CalendarFeedCreate>,
-    ) -> Result<CreatedUnversioned<CalendarFeed>, ApiError> {
-        let (hotel, room) =
-            (api_types::id_in_path(&hotel_id)?, api_types::id_in_body(&new.0.room_id, "/room_id")?);
-        let url = new
-            .0
-            .url
-            .trim()
-            .strip_prefix("webcal://")
-            .map_or_else(|| new.0.url.trim().to_owned(), |rest| format!("https://{rest}"));
-        let url = outbound::check_url(&url, self.0.feeds)
-            .map_err(|why| ApiError::invalid("/url", why.to_string()))?
-            .into();
-        let channel = line(Some(new.0.channel), "/channel")?.unwrap_or_default();
-        let feed =
-            CalendarFeed::from(self.0.call(&caller.call(), AddFeed { hotel, room, channel, url }).await?);
-        Ok(CreatedUnversioned { location: format!("/v1/properties/{hotel}/feeds/{}", feed.id), value: feed })
-    }
-
-    /// Stop reading a calendar feed
-    ///
-    /// Its reservations stay.
+    /// It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you change it. Portals join
+    /// neighbouring bookings, so it may take only some of the closure's nights. 409 `room-taken` if a night has a stay already.
     #[oai(
-        path = "/properties/:hotel_id/feeds/:feed_id",
-        method = "delete",
-        operation_id = "deleteCalendarFeed"
-    )]
-    async fn remove(
-        &self,
-        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
-        /// The property
-        hotel_id: Path<String>,
-        /// The feed
-        feed_id: Path<String>,
-    ) -> Result<NoContent, ApiError> {
-        let (hotel, feed) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&feed_id)?);
-        self.0.call(&caller.call(), RemoveFeed { hotel, feed }).await?;
-        Ok(NoContent)
-    }
-
-    /// Fetch a calendar feed now
-    ///
-    /// The result is in the list of feeds within some seconds.
-    #[oai(
-        path = "/properties/:hotel_id/feeds/:feed_id/refresh",
+        path = "/properties/:hotel_id/feeds/:feed_id/reservations",
         method = "post",
-        operation_id = "refreshCalendarFeed"
+        operation_id = "createClosureReservation"
     )]
-    async fn refresh(
+    async fn book(
         &self,
-        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The feed
+        feed_id: Path<String>,
+        new: Unchecked<Creation<ClosureStay>>,
+    ) -> Result<Created<ReservationResponse>, ApiError> {
+        let (hotel, feed) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&feed_id)?);
+        let stay = api_types::read(&new)?;
+        let booked = self.0.call(&caller.call(), BookClosure { hotel, feed, stay }).await?;
+        let (location, version) = (format!("/v1/reservations/{}", booked.id), booked.version.into());
+        Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
+    }
+
+    /// Dismiss the tasks of a calendar feed
+    ///
+    /// They leave `feed_tasks` of the night audit, except for `stale` and `reopening`, which end with their cause. No closure changes.
+    #[oai(
+        path = "/properties/:hotel_id/feeds/:feed_id/dismiss",
+        method = "post",
+        operation_id = "dismissCalendarFeedTasks"
+    )]
+    async fn dismiss(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
         /// The feed
         feed_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         let (hotel, feed) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&feed_id)?);
-        self.0.call(&caller.call(), RefreshFeed { hotel, feed }).await?;
+        self.0.call(&caller.call(), DismissFeedTasks { hotel, feed }).await?;
         Ok(NoContent)
     }
 
     /// Get the address of a room's calendar feed
     ///
-    /// Portals read the nights on which the room is taken from this address. Keep it secret: it needs no access token.
+    /// It has the nights on which the room is taken. Keep it secret: it needs no access token.
     #[oai(
         path = "/properties/:hotel_id/rooms/:room_id/calendar-link",
         method = "get",
@@ -188,7 +184,7 @@ impl Api {
 
     /// Replace the address of a room's calendar feed
     ///
-    /// The earlier address stops working.
+    /// The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
     #[oai(
         path = "/properties/:hotel_id/rooms/:room_id/calendar-link",
         method = "post",
@@ -209,8 +205,8 @@ impl Api {
 
     /// Get a room's calendar feed
     ///
-    /// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is closed or sold out.
-    /// It has no data about guests.
+    /// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by another portal, or
+    /// its type is closed or sold out. It has no data about guests.
     #[oai(
         path = "/properties/:hotel_id/rooms/:room_id/calendar.ics",
         method = "get",
@@ -226,9 +222,17 @@ impl Api {
         /// The secret in the address of the feed
         #[oai(default, validator(max_length = 64))]
         key: Parameter<String>,
+        /// The feed of the portal that reads it, as in that feed's `calendar_url`
+        #[oai(validator(max_length = 64))]
+        feed_id: Parameter<Option<String>>,
     ) -> Result<edge::Calendar, ApiError> {
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
-        let periods = self.0.call(&caller.call(), ListBusyPeriods { hotel, room, key: key.0 }).await?;
+        let feed = feed_id.0.as_deref().map(api_types::id_in_path).transpose()?;
+        let BusyPeriods { periods, publication } =
+            self.0.call(&caller.call(), ListBusyPeriods { hotel, room, key: key.0, feed }).await?;
+        if let Some(publication) = publication {
+            self.0.call(&self.0.service_call().await?, publication).await?;
+        }
         let bytes = feed_file(room, &periods, self.0.links.host(), now()).into_bytes();
         Ok(edge::Calendar { name: format!("{room}.ics"), bytes })
     }

@@ -30,6 +30,8 @@ struct TapeChart {
     rooms: Vec<Room>,
     /// By their first night.
     bars: Vec<TapeChartBar>,
+    /// The nights without a stay that portals have closed, each under one feed.
+    closures: Vec<super::feeds::Closure>,
 }
 
 /// Consecutive nights of a stay in one room.
@@ -105,6 +107,7 @@ impl Api {
         Ok(Json(TapeChart {
             rooms: chart.rooms.into_iter().map(Room::from).collect(),
             bars: chart.bars.into_iter().map(TapeChartBar::from).collect(),
+            closures: chart.closures.into_iter().map(Into::into).collect(),
         }))
     }
 

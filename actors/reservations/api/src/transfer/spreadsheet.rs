@@ -1,0 +1,204 @@
+//! The import of reservations from the spreadsheet of another program.
+
+use std::collections::BTreeMap;
+
+use api_types::scope;
+use contracts::reservations::Refusal;
+use edge::{ApiError, Json, SignedIn};
+use language::Locale;
+use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::{Enum, Object, OpenApi};
+use spreadsheets::file::Table;
+use spreadsheets::import::{self, Choices, Layout, Mode, Summary};
+use spreadsheets::{LineError, Question};
+
+use crate::{Shared, Tag, problem};
+
+pub(crate) struct Api(pub Shared);
+
+/// A file of reservations, with the answers to the questions that it leaves open.
+#[derive(Object)]
+struct ReservationImport {
+    /// The file as text: headings and at most 2,000 rows, separated by commas, semicolons, tabs or bars.
+    #[oai(validator(min_length = 1, max_length = 1000000))]
+    csv: Option<String>,
+    /// In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
+    #[oai(validator(min_length = 1, max_length = 1000000))]
+    file: Option<String>,
+    /// The heading of each column that is not recognised, such as `{"check_in": "Day"}`. An empty one leaves the column out.
+    #[oai(validator(max_length = 200))]
+    columns: Option<BTreeMap<String, String>>,
+    /// The meaning of each value that is not recognised, such as `{"status:firm": "confirmed"}`. `skip` leaves out the rows of a status
+    /// or a room type, and any other value itself.
+    #[oai(validator(max_length = 200))]
+    values: Option<BTreeMap<String, String>>,
+    /// The value of a column's empty or missing cells, such as `{"status": "confirmed"}`.
+    #[oai(validator(max_length = 200))]
+    defaults: Option<BTreeMap<String, String>>,
+    /// The order in a date such as `01/02/2027`.
+    date_order: Option<DateOrder>,
+    /// The sign before the decimals, which decides the meaning of `1,200`.
+    decimal_mark: Option<DecimalMark>,
+}
+
+/// The order of day, month and year.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case")]
+enum DateOrder {
+    Dmy,
+    Mdy,
+}
+
+/// The sign before the decimals of an amount.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case", remote = "spreadsheets::DecimalMark")]
+enum DecimalMark {
+    Point,
+    Comma,
+}
+
+/// The result of an import.
+#[derive(Debug, Object)]
+struct ReservationImportResult {
+    /// Whether the rows were recorded: false for a dry run, and if there are `errors`.
+    imported: bool,
+    /// The number of valid reservations that are new.
+    created: u32,
+    /// The number of reservations that the property has already.
+    unchanged: u32,
+    /// The rows that cannot be imported.
+    errors: Vec<ReservationImportError>,
+    /// The columns, values and notations that were recognised, and the rows and values that were left out.
+    guesses: Vec<ReservationImportGuess>,
+    /// The lines whose stays have overbooked a night.
+    overbooked_lines: Vec<u64>,
+}
+
+/// An assumption about a file.
+#[derive(Debug, Object)]
+struct ReservationImportGuess {
+    /// The assumption, as a sentence.
+    detail: String,
+    /// The lines of the file that it is about; empty for all.
+    lines: Vec<u64>,
+}
+
+/// A reason why a file cannot be imported.
+#[derive(Debug, Object)]
+pub(crate) struct ReservationImportError {
+    /// The line of the file, from 1.
+    line: u64,
+    /// The column; absent if the error is about the whole line.
+    #[oai(skip_serializing_if_is_none)]
+    column: Option<String>,
+    /// The reason.
+    detail: String,
+    /// The member of the request that can settle it, such as `values` or `date_order`; absent if the file has to change.
+    #[oai(skip_serializing_if_is_none)]
+    settled_by: Option<String>,
+    /// The value that needs a meaning in `values`.
+    #[oai(skip_serializing_if_is_none)]
+    value: Option<String>,
+}
+
+impl From<LineError> for ReservationImportError {
+    fn from(LineError { line, column, detail, question }: LineError) -> Self {
+        let settled_by = question.as_ref().map(|question| question.name().to_owned());
+        let value = if let Some(Question::Value(value)) = question { Some(value) } else { None };
+        Self { line, column: (!column.is_empty()).then(|| column.to_owned()), detail, settled_by, value }
+    }
+}
+
+impl ReservationImport {
+    async fn read(self) -> Result<(Table, Choices), LineError> {
+        let wrong =
+            |detail: &str| LineError { line: 1, column: "", detail: detail.to_owned(), question: None };
+        let table = match (self.csv, self.file) {
+            (Some(text), None) => Table { text, guess: None },
+            (None, Some(file)) => {
+                let bytes = data_encoding::BASE64_MIME
+                    .decode(file.as_bytes())
+                    .map_err(|_| wrong("`file` is not in Base64"))?;
+                spreadsheets::file::read(bytes, Locale::DEFAULT).await?
+            }
+            _ => return Err(wrong("send either `csv` or `file`")),
+        };
+        let choices = Choices {
+            columns: self.columns.unwrap_or_default(),
+            values: self.values.unwrap_or_default(),
+            defaults: self.defaults.unwrap_or_default(),
+            date_order: self.date_order.map(|order| match order {
+                DateOrder::Dmy => spreadsheets::DateOrder::DayFirst,
+                DateOrder::Mdy => spreadsheets::DateOrder::MonthFirst,
+            }),
+            decimal_mark: self.decimal_mark.map(Into::into),
+        };
+        Ok((table, choices))
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+impl Api {
+    /// Import reservations
+    ///
+    /// For managers. Takes the export of a portal or of another program, or a file with the columns `reference`, `check_in`,
+    /// `check_out`, `room_type`, `adults`, `total` and `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`,
+    /// `source`, `room` and `company`. Rows with one reference are the rooms of one reservation. Headings and values are recognised where
+    /// they have one meaning, and listed in `guesses`; the others are `errors` with `settled_by`.
+    ///
+    /// No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run. Naming a company also
+    /// needs `reservations:read`.
+    #[oai(
+        path = "/properties/:hotel_id/reservations/import",
+        method = "post",
+        operation_id = "importReservations"
+    )]
+    async fn import(
+        &self,
+        #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// If true, nothing changes: the response is the result that the import would have
+        #[oai(default)]
+        dry_run: Parameter<bool>,
+        file: Json<ReservationImport>,
+    ) -> Result<Json<ReservationImportResult>, ApiError> {
+        let (call, locale) = (caller.call(), Locale::DEFAULT);
+        let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
+        let mode = if dry_run.0 { Mode::DryRun } else { Mode::Import };
+        if !dry_run.0 {
+            api_types::claim_key(&self.0.client, &call, hotel.id.slot()).await?;
+        }
+        // The retry of an interrupted import has fewer rows, so its commands are not those of the first attempt. The references
+        // of the rows keep them from being recorded twice.
+        let unkeyed = group::Call { key: None, keyed: None, ..call.clone() };
+        let read = file
+            .0
+            .read()
+            .await
+            .and_then(|(table, choices)| Ok((import::sheet(&table.text, locale)?, table.guess, choices)));
+        let (guesses, summary) = match read {
+            Ok((sheet, guess, choices)) => {
+                let layout = Layout::of(&sheet, &choices, locale);
+                let summary = import::run(&self.0.client, &unkeyed, &hotel, &layout, mode)
+                    .await
+                    .map_err(|failure| edge::api_error::<Refusal>(failure, problem))?;
+                (guess.into_iter().chain(layout.guesses()).chain(summary.guesses(locale)).collect(), summary)
+            }
+            Err(error) => (Vec::new(), Summary { errors: vec![error], ..Summary::default() }),
+        };
+        let guesses = guesses.into_iter().map(|detail| (detail, Vec::new())).chain(summary.notes);
+        let result = ReservationImportResult {
+            imported: !dry_run.0 && summary.errors.is_empty(),
+            created: summary.created,
+            unchanged: summary.unchanged,
+            errors: summary.errors.into_iter().map(Into::into).collect(),
+            guesses: guesses.map(|(detail, lines)| ReservationImportGuess { detail, lines }).collect(),
+            overbooked_lines: summary.overbooked,
+        };
+        if !result.imported {
+            return Ok(Json(result));
+        }
+        api_types::first_value(&self.0.client, &call, hotel.id.slot(), result).await.map(Json)
+    }
+}
