@@ -137,6 +137,7 @@ mod tests {
         let address = Some(AddressHash::of(email));
         let cause = reservations::ErasureCause::Request { hotel, address, account };
         Erase {
+            messages: None,
             address,
             account,
             reservations: vec![reservations::EraseGuest { reservation: ReservationId(1), cause }],

@@ -159,6 +159,7 @@ impl PersonalData {
             payments: records.stray_erasures(),
             objects: records.objects(),
             shards: self.shards("reservations")?,
+            messages: self.erasure_of(&records.messages),
         };
         // Collecting the records may have used up the caller's time.
         let caller = Call { deadline: Call::anonymous(crate::TIMEOUT).deadline, ..caller.clone() };
@@ -172,7 +173,7 @@ impl PersonalData {
 
     /// Sends the commands that the outboxes deliver anyway, so that the data is gone when the response arrives.
     async fn complete(&self, records: &Records, erase: Erase) -> Result<()> {
-        let Erase { reservations, guests, payments, shards, .. } = erase;
+        let Erase { reservations, guests, payments, shards, messages, .. } = erase;
         for erasure in reservations {
             self.call(erasure).await?;
         }
@@ -193,6 +194,9 @@ impl PersonalData {
         }
         for payment in payments {
             self.call(payment).await?;
+        }
+        if let Some(messages) = messages {
+            self.call(messages).await?;
         }
         for slot in shards {
             self.call(RequestVacuum { slot }).await?;

@@ -1,5 +1,6 @@
 //! The document with a person's data (GDPR, articles 15 and 20).
 
+use api_types::channel_message::ChannelMessage;
 use api_types::details::InvoiceAddress;
 use api_types::{Guest, Money, Review, date};
 use contracts::payments::{GuestPayment, RefundReason};
@@ -37,6 +38,19 @@ pub struct Export {
     payments: Vec<ExportedPayment>,
     /// The reviews of the stays
     reviews: Vec<Review>,
+    /// The bookings from portals that wait for a hotel's staff
+    channel_messages: Vec<ExportedMessage>,
+}
+
+/// A message from a portal in an export.
+#[derive(Object)]
+struct ExportedMessage {
+    /// The property
+    hotel_id: String,
+    /// The message
+    channel_message: ChannelMessage,
+    /// Its other personal texts, such as the address and the requests
+    other_texts: Vec<String>,
 }
 
 /// An account in an export.
@@ -213,8 +227,16 @@ impl PersonalData {
     pub async fn export(&self, caller: &Call, records: Records) -> Result<Export> {
         let caller = Call { deadline: Call::anonymous(crate::TIMEOUT).deadline, ..caller.clone() };
         self.client.call(&caller, RecordExport { account: records.user() }).await?;
-        let Records { subject, is_own, mut guests, reservations, mut payments, stray_payments, reviews } =
-            records;
+        let Records {
+            subject,
+            is_own,
+            mut guests,
+            reservations,
+            mut payments,
+            stray_payments,
+            reviews,
+            messages,
+        } = records;
         // A record with other reservations may be another person's, whom only staff can tell apart.
         guests.retain(|found| {
             found.part == RecordPart::Whole || (found.part == RecordPart::Address && !is_own)
@@ -248,6 +270,7 @@ impl PersonalData {
             former_reservation_ids: former.iter().map(|found| found.reservation.id.to_string()).collect(),
             payments: payments.into_iter().map(payment).collect(),
             reviews: reviews.into_iter().map(Review::from).collect(),
+            channel_messages: messages.into_iter().map(message).collect(),
         })
     }
 }
@@ -270,6 +293,13 @@ fn other_texts(mut texts: Vec<String>, shown: &impl ToJSON) -> Vec<String> {
     texts.dedup();
     texts.retain(|text| !shown.contains(&text.to_json_string()));
     texts
+}
+
+fn message(mut found: contracts::channels::ChannelMessage) -> ExportedMessage {
+    // Not the desk's side of a clash, which may be about another person.
+    let (texts, hotel_id) = (found.booking.texts(), found.hotel.to_string());
+    let channel_message = ChannelMessage::from(found);
+    ExportedMessage { hotel_id, other_texts: other_texts(texts, &channel_message), channel_message }
 }
 
 fn guest(mut record: GuestRecord) -> ExportedGuest {

@@ -11,6 +11,7 @@
 mod erasure;
 mod export;
 mod kept;
+mod messages;
 mod records;
 mod retention;
 

@@ -1,5 +1,6 @@
 //! Collects the records of one person from all services.
 
+use contracts::channels::{ChannelMessage, FindGuestMessages};
 use contracts::payments::{FindGuestPayments, GuestPayment, ListGuestPayments};
 use contracts::reservations::{
     FindGuestRecords, FindGuestReservations, FoundGuest, GuestReservation, RecordPart,
@@ -29,6 +30,7 @@ pub struct Records {
     /// The other payments that were made under the address.
     pub(crate) stray_payments: Vec<GuestPayment>,
     pub(crate) reviews: Vec<Review>,
+    pub(crate) messages: Vec<ChannelMessage>,
 }
 
 impl Records {
@@ -54,7 +56,8 @@ impl Records {
 
     /// Whether nothing is stored about the person.
     pub fn is_empty(&self) -> bool {
-        let has_bookings = !self.reservations.is_empty() || !self.stray_payments.is_empty();
+        let has_bookings =
+            !self.reservations.is_empty() || !self.stray_payments.is_empty() || !self.messages.is_empty();
         let is_named = !self.subject.invitations.is_empty() || self.subject.is_pending_address;
         !has_bookings && self.guests.is_empty() && !self.has_account() && !is_named
     }
@@ -92,6 +95,7 @@ impl PersonalData {
             payments: Vec::new(),
             stray_payments: Vec::new(),
             reviews: Vec::new(),
+            messages: Vec::new(),
         };
         self.find_at_hotels(&mut records, guest).await?;
         for found in records.reservations.iter().filter(|found| !found.is_former) {
@@ -108,6 +112,15 @@ impl PersonalData {
             records.payments.extend(payments);
         }
         records.stray_payments = self.find_stray_payments(&records).await?;
+        let reservations = records.reservations().map(|found| found.reservation.id).collect();
+        let request = FindGuestMessages {
+            address: records.subject.address,
+            reservations,
+            retention: None,
+            after: None,
+        };
+        let messages = self.find_messages(request).await?;
+        records.messages = messages.into_iter().filter(|message| records.covers(message.hotel)).collect();
         Ok(records)
     }
 

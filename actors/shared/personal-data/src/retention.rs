@@ -1,5 +1,6 @@
 //! Erases the data whose retention period is over.
 
+use contracts::channels::FindGuestMessages;
 use contracts::reservations::{EraseGuest, EraseGuestRecord, ErasureCause, ListPastRetention};
 use contracts::users::{ApplyRetention, Erasure, ListErasures, ListUnverified};
 
@@ -36,6 +37,17 @@ impl PersonalData {
                     break;
                 }
             }
+        }
+        let request = FindGuestMessages {
+            address: None,
+            reservations: Vec::new(),
+            retention: Some(retention),
+            after: None,
+        };
+        let messages = self.find_messages(request).await?;
+        count += messages.len();
+        if let Some(erasure) = self.erasure_of(&messages).filter(|_| count > 0) {
+            self.call(erasure).await?;
         }
         Ok(count)
     }

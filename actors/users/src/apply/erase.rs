@@ -24,12 +24,14 @@ pub(crate) fn record_export(turn: &mut Turn<'_, Users>, request: &RecordExport) 
 }
 
 pub(crate) fn erase(turn: &mut Turn<'_, Users>, request: Erase) -> Result<(), Refusal> {
-    let Erase { address, account, reservations, guests, payments, objects, shards } = request;
+    let Erase { address, account, reservations, guests, payments, objects, shards, messages } = request;
     let caller = turn.caller();
     let is_own = caller.as_service().is_some();
     let is_everywhere = is_own || caller.has_scope(scope::CLUSTER_MANAGE);
     let causes = reservations.iter().map(|one| one.cause).chain(guests.iter().map(|one| one.cause));
-    let mut hotels = causes.map(|cause| cause.hotel()).chain(payments.iter().map(|one| Some(one.hotel)));
+    let of_messages = messages.iter().flat_map(|erasure| &erasure.messages).map(|(hotel, _)| *hotel);
+    let others = payments.iter().map(|one| one.hotel).chain(of_messages);
+    let mut hotels = causes.map(|cause| cause.hotel()).chain(others.map(Some));
     let may_erase = |hotel| staff_may(caller, hotel, scope::PRIVACY_WRITE);
     if !is_everywhere && (account.is_some() || !hotels.all(|hotel| hotel.is_some_and(may_erase))) {
         return Err(Refusal::NotYourHotel);
@@ -48,6 +50,9 @@ pub(crate) fn erase(turn: &mut Turn<'_, Users>, request: Erase) -> Result<(), Re
     }
     for payment in payments {
         turn.emit(payment.reservation.0, payment);
+    }
+    if let Some(messages) = messages {
+        turn.emit(0, messages);
     }
     for slot in shards {
         turn.emit(0, RequestVacuum { slot });

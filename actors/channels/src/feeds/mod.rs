@@ -1,0 +1,119 @@
+//! Calendar feeds (iCalendar, RFC 5545), in which portals such as Airbnb publish the closed nights of single rooms.
+//!
+//! The leader [fetches](fetch) and [reads](read) each feed at intervals. `reservations` gets every result, and judges it by the hotel's clock.
+
+mod event;
+pub(crate) mod fetch;
+pub(crate) mod read;
+
+use contracts::channels::{
+    AddFeed, FEED_INTERVAL_SECS, FEEDS_MAX, Feed, FeedFetched, ListFeeds, RefreshFeed, Refusal, RemoveFeed,
+    RemoveFeedsOfRoom,
+};
+use contracts::reservations::{FeedReading, ForgetFeed, ReportFeed};
+use contracts::scope;
+use domain::{FeedId, HotelId};
+use group::{Turn, View};
+use protocol::Principal;
+
+use crate::state::FEEDS;
+use crate::{Channels, Effect, Timer, access};
+
+pub(crate) fn add(turn: &mut Turn<'_, Channels>, request: AddFeed) -> Result<Feed, Refusal> {
+    let AddFeed { hotel, room, channel, url } = request;
+    access::require(turn.caller(), hotel, scope::FEEDS_WRITE)?;
+    let feeds = turn.scan(&FEEDS, &(hotel,), FEEDS_MAX);
+    if let Some((_, known)) = feeds.iter().find(|(_, known)| (known.room, known.url.hash) == (room, url.hash))
+    {
+        return Ok(known.clone());
+    }
+    if feeds.len() == FEEDS_MAX {
+        return Err(Refusal::TooManyFeeds { max: FEEDS_MAX as u32 });
+    }
+    // No writes above this line, no refusals below it.
+    let feed = Feed {
+        id: FeedId(turn.fresh_id(hotel.slot())),
+        hotel,
+        room,
+        channel,
+        url,
+        by: turn.caller().effective_subject().to_owned(),
+        added_at: turn.now(),
+        fetched_at: None,
+        error: None,
+        closed_nights: 0,
+        unreadable_events: 0,
+    };
+    let others = feeds.iter().filter(|(_, other)| other.room == room).map(|(_, other)| other.id).collect();
+    save(turn, &feed, None, Some(others));
+    wake(turn, hotel, feed.id);
+    Ok(feed)
+}
+
+pub(crate) fn fetched(turn: &mut Turn<'_, Channels>, request: FeedFetched) {
+    let Some(mut feed) = turn.get(&FEEDS, &(request.hotel, request.feed)) else { return };
+    feed.error = request.result.as_ref().err().copied();
+    if let Ok(reading) = &request.result {
+        feed.fetched_at = Some(turn.now());
+        (feed.closed_nights, feed.unreadable_events) =
+            (reading.closed.each().count() as u32, reading.unreadable);
+    }
+    save(turn, &feed, request.result.ok(), None);
+}
+
+fn save(
+    turn: &mut Turn<'_, Channels>,
+    feed: &Feed,
+    reading: Option<FeedReading>,
+    others: Option<Vec<FeedId>>,
+) {
+    let (Feed { id, hotel, room, .. }, channel) = (feed, feed.channel.clone());
+    turn.put(&FEEDS, &(*hotel, *id), feed);
+    turn.emit(
+        hotel.0,
+        ReportFeed {
+            hotel: *hotel,
+            room: *room,
+            feed: *id,
+            channel,
+            stale_at: feed.stale_at(),
+            reading,
+            others,
+        },
+    );
+}
+
+pub(crate) fn remove(turn: &mut Turn<'_, Channels>, request: &RemoveFeed) -> Result<(), Refusal> {
+    let RemoveFeed { hotel, feed } = *request;
+    access::require(turn.caller(), hotel, scope::FEEDS_WRITE)?;
+    turn.get(&FEEDS, &(hotel, feed)).ok_or(Refusal::NoSuchFeed)?;
+    turn.remove(&FEEDS, &(hotel, feed));
+    turn.emit(hotel.0, ForgetFeed { hotel, feed });
+    Ok(())
+}
+
+pub(crate) fn remove_of_room(turn: &mut Turn<'_, Channels>, request: &RemoveFeedsOfRoom) {
+    let feeds = turn.scan(&FEEDS, &(request.hotel,), FEEDS_MAX);
+    feeds.iter().filter(|(_, feed)| feed.room == request.room).for_each(|(key, _)| turn.remove(&FEEDS, key));
+}
+
+pub(crate) fn refresh(turn: &mut Turn<'_, Channels>, request: &RefreshFeed) -> Result<(), Refusal> {
+    let RefreshFeed { hotel, feed } = *request;
+    access::require(turn.caller(), hotel, scope::FEEDS_WRITE)?;
+    turn.get(&FEEDS, &(hotel, feed)).ok_or(Refusal::NoSuchFeed)?;
+    turn.effect(feed.0, &Effect::FetchFeed { hotel, feed });
+    Ok(())
+}
+
+/// Fetches a feed, and sets the timer of the next fetch.
+pub(crate) fn wake(turn: &mut Turn<'_, Channels>, hotel: HotelId, feed: FeedId) {
+    if turn.has(&FEEDS, &(hotel, feed)) {
+        turn.effect(feed.0, &Effect::FetchFeed { hotel, feed });
+        turn.schedule(turn.now().plus_secs(FEED_INTERVAL_SECS), Timer::FetchFeed(hotel, feed));
+    }
+}
+
+pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListFeeds) -> Result<Vec<Feed>, Refusal> {
+    access::require(caller, request.hotel, scope::FEEDS_READ)?;
+    Ok(view.scan(&FEEDS, &(request.hotel,)).map(|(_, feed)| feed).collect())
+}

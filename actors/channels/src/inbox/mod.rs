@@ -1,0 +1,174 @@
+//! The inbox. A message is stored, sent to `reservations`, and then applied or left to staff. Each message has the whole booking, so the
+//! latest one replaces those before it.
+
+pub(crate) mod invariants;
+pub(crate) mod privacy;
+pub(crate) mod queries;
+pub(crate) mod resolve;
+
+use contracts::channels::{
+    BookingApplied, BookingOutcome, ChannelBooking, ChannelMessage, Decisions, DeliverBooking, Delivery,
+    MessageStatus, Origin, Refusal, booking_key,
+};
+use contracts::reservations::ApplyChannelBooking;
+use contracts::{scope, staff_may};
+use domain::{ChannelMessageId, HotelId};
+use group::{Turn, View};
+use protocol::{Personal, Timestamp, codec};
+
+use crate::state::{MESSAGE_KEYS, MESSAGES, MESSAGES_BY_STATUS, OPEN_MESSAGES, StoredMessage};
+use crate::{Channels, Timer, access};
+
+/// For this long, a connection's repeats write nothing: its polls overlap.
+const REPEAT_SECS: i64 = 15 * 60;
+const DAY_SECS: i64 = 86_400;
+/// How long a message that is no longer open is kept at least, after its receipt and after the departure. `reservations` recognises an
+/// old revision without it.
+pub(crate) const KEPT_SECS: i64 = 30 * DAY_SECS;
+
+pub(crate) fn deliver(turn: &mut Turn<'_, Channels>, request: DeliverBooking) -> Result<Delivery, Refusal> {
+    let (DeliverBooking { hotel, booking, expect }, caller) = (request, turn.caller());
+    access::require(caller, hotel, scope::CHANNEL_WRITE)?;
+    let is_desk = staff_may(caller, hotel, scope::DESK_WRITE);
+    let origin = Origin::Client { subject: caller.effective_subject().to_owned(), is_desk };
+    if let Some(StoredMessage { message, owner, .. }) = turn.get(&MESSAGES, &key(hotel, &booking)) {
+        if !origin.may_revise(&owner) {
+            return Err(Refusal::MissingScope { scope: scope::DESK_WRITE.to_owned() });
+        }
+        if expect.is_some_and(|version| {
+            message.status == MessageStatus::Pending || message.outcome.version > version
+        }) {
+            return Err(Refusal::Changed);
+        }
+    }
+    Ok(receive(turn, hotel, origin, booking))
+}
+
+/// Stores a [cleaned](ChannelBooking::cleaned) booking, and sends it to `reservations`. A repeat or an older revision is no new message.
+pub(crate) fn receive(
+    turn: &mut Turn<'_, Channels>,
+    hotel: HotelId,
+    origin: Origin,
+    booking: ChannelBooking,
+) -> Delivery {
+    let (known, digest) =
+        (turn.get(&MESSAGES, &key(hotel, &booking)), codec::hash128(&[&codec::encode(&booking)]) as u32);
+    let (mut owner, mut decisions, mut reservation) = (origin.clone(), Decisions::default(), None);
+    if let Some(mut known) = known {
+        if !origin.takes_over(&known.owner) {
+            let revision = known.message.booking.revision;
+            // A connection's revision is a time, within which a booking can change twice.
+            let differs = origin == Origin::Connection && digest != known.digest;
+            let is_newer = booking.revision > revision || (booking.revision == revision && differs);
+            let was_refused =
+                known.message.status == MessageStatus::Dismissed && known.message.outcome.problems.is_empty();
+            if !is_newer && !was_refused {
+                let is_due =
+                    origin != Origin::Connection || turn.now() >= known.sent_at.plus_secs(REPEAT_SECS);
+                // A recovery of `reservations` may have lost it. Otherwise it changes nothing there.
+                if is_due && digest == known.digest && known.message.status == MessageStatus::Applied {
+                    known.message.booking = booking;
+                    send(turn, known, None);
+                }
+                return Delivery::Repeated;
+            }
+            owner = known.owner;
+        }
+        reservation = known.message.outcome.reservation;
+        decisions = Decisions { side: None, ..known.message.decisions };
+    }
+    let message = ChannelMessage {
+        id: ChannelMessageId(turn.fresh_id(hotel.slot())),
+        hotel,
+        received_at: turn.now(),
+        origin,
+        status: MessageStatus::Pending,
+        booking,
+        decisions,
+        outcome: BookingOutcome { reservation, ..BookingOutcome::default() },
+    };
+    turn.schedule(turn.now().plus_secs(KEPT_SECS), Timer::RemoveMessage(hotel, message.id));
+    send(turn, StoredMessage { message, owner, digest, sent_at: turn.now() }, None);
+    Delivery::Stored
+}
+
+fn send(turn: &mut Turn<'_, Channels>, mut stored: StoredMessage, resolved_by: Option<String>) {
+    let ChannelMessage { id: message, hotel, origin, booking, decisions, .. } = stored.message.clone();
+    turn.emit(hotel.0, ApplyChannelBooking { hotel, message, origin, booking, decisions, resolved_by });
+    (stored.message.status, stored.sent_at) = (MessageStatus::Pending, turn.now());
+    write(turn, stored);
+}
+
+pub(crate) fn applied(turn: &mut Turn<'_, Channels>, event: BookingApplied) {
+    // A later message may have replaced it.
+    let Some(mut stored) = find(turn, event.hotel, event.message) else { return };
+    stored.owner = event.outcome.owner.clone().unwrap_or(stored.owner);
+    let message = &mut stored.message;
+    message.status = if event.outcome.owner.is_none() || !message.origin.may_revise(&stored.owner) {
+        MessageStatus::Dismissed
+    } else if event.outcome.problems.is_empty() {
+        MessageStatus::Applied
+    } else {
+        MessageStatus::NeedsStaff
+    };
+    // Staff has picked a side only of the clashes that it has seen.
+    (message.outcome, message.decisions.side) = (event.outcome, None);
+    write(turn, stored);
+}
+
+/// Removes a message that is no longer needed, or looks again later.
+pub(crate) fn remove_if_over(turn: &mut Turn<'_, Channels>, hotel: HotelId, id: ChannelMessageId) {
+    let Some(StoredMessage { message, .. }) = find(turn, hotel, id) else { return };
+    if message.status.is_open() || turn.now() < over_at(&message).plus_secs(KEPT_SECS) {
+        return turn.schedule(turn.now().plus_secs(KEPT_SECS), Timer::RemoveMessage(hotel, id));
+    }
+    unlist(turn, &message);
+    turn.remove(&MESSAGES, &key(hotel, &message.booking));
+}
+
+/// Whether no message of the hotel is on its way to `reservations`.
+pub(crate) fn is_settled(view: &View<'_>, hotel: HotelId) -> bool {
+    view.scan(&MESSAGES_BY_STATUS, &(hotel, MessageStatus::Pending as u8)).next().is_none()
+}
+
+/// [`is_settled`], in a turn.
+pub(crate) fn is_settled_in(turn: &Turn<'_, Channels>, hotel: HotelId) -> bool {
+    turn.scan(&MESSAGES_BY_STATUS, &(hotel, MessageStatus::Pending as u8), 1).is_empty()
+}
+
+/// The last departure, or the receipt if that is later.
+fn over_at(message: &ChannelMessage) -> Timestamp {
+    let days = message.booking.stays.iter().map(|stay| i64::from(stay.check_out.0));
+    days.map(|day| Timestamp::default().plus_secs(day * DAY_SECS)).fold(message.received_at, Ord::max)
+}
+
+fn key(hotel: HotelId, booking: &ChannelBooking) -> (HotelId, u128) {
+    (hotel, booking_key(&booking.channel, &booking.id))
+}
+
+fn find(turn: &Turn<'_, Channels>, hotel: HotelId, id: ChannelMessageId) -> Option<StoredMessage> {
+    turn.get(&MESSAGES, &(hotel, turn.get(&MESSAGE_KEYS, &(hotel, id))?))
+}
+
+fn write(turn: &mut Turn<'_, Channels>, mut stored: StoredMessage) {
+    let ChannelMessage { id, hotel, status, .. } = stored.message;
+    let key = key(hotel, &stored.message.booking);
+    if let Some(before) = turn.get(&MESSAGES, &key) {
+        unlist(turn, &before.message);
+    }
+    if status.is_open() {
+        turn.put(&OPEN_MESSAGES, &id, &key);
+    } else {
+        // From now on, only the reservation has the guest's data.
+        stored.message.erase();
+    }
+    turn.put(&MESSAGE_KEYS, &(hotel, id), &key.1);
+    turn.put(&MESSAGES_BY_STATUS, &(hotel, status as u8, id), &key.1);
+    turn.put(&MESSAGES, &key, &stored);
+}
+
+fn unlist(turn: &mut Turn<'_, Channels>, message: &ChannelMessage) {
+    turn.remove(&MESSAGE_KEYS, &(message.hotel, message.id));
+    turn.remove(&MESSAGES_BY_STATUS, &(message.hotel, message.status as u8, message.id));
+    turn.remove(&OPEN_MESSAGES, &message.id);
+}

@@ -1,0 +1,40 @@
+//! Export, erasure and retention. Only open messages have personal data.
+
+use contracts::channels::{ChannelMessage, EraseMessages, FindGuestMessages};
+use contracts::privacy::{Retention, Scanned};
+use domain::ChannelMessageId;
+use group::{Turn, View};
+use protocol::Personal;
+
+use crate::Channels;
+use crate::state::{MESSAGES, OPEN_MESSAGES};
+
+pub(crate) fn find(view: &View<'_>, request: &FindGuestMessages) -> Scanned<ChannelMessage> {
+    let is_wanted = |message: &ChannelMessage| {
+        request.address.is_some_and(|address| address.matches(&message.booking.guest.email))
+            || message.outcome.reservation.is_some_and(|id| request.reservations.contains(&id))
+            || request
+                .retention
+                .is_some_and(|kept| Retention::is_over(kept.stay_days, super::over_at(message), view.now()))
+    };
+    let after = ChannelMessageId(request.after.unwrap_or(0));
+    Scanned::of(view.all_after(&OPEN_MESSAGES, &after).map(|(id, key)| (id.0, key)), |key| {
+        Some(view.get(&MESSAGES, &key)?.message).filter(|message| is_wanted(message) && !is_erased(message))
+    })
+}
+
+pub(crate) fn erase(turn: &mut Turn<'_, Channels>, request: EraseMessages) {
+    for (hotel, id) in request.messages {
+        if let Some(mut stored) = super::find(turn, hotel, id) {
+            stored.message.erase();
+            super::write(turn, stored);
+        }
+    }
+    turn.request_vacuum();
+}
+
+pub(super) fn is_erased(message: &ChannelMessage) -> bool {
+    let mut erased = message.clone();
+    erased.erase();
+    erased == *message
+}

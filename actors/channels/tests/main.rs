@@ -1,0 +1,3 @@
+//! Tests at the command boundary.
+mod feeds;
+mod inbox;
