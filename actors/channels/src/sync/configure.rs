@@ -1,0 +1,169 @@
+//! The commands of staff.
+
+use std::collections::BTreeSet;
+
+use contracts::channels::{
+    Connect, Connection, Disconnect, MAPPED_ROOMS_MAX, Mapping, Refusal, UpdateConnection,
+};
+use contracts::events::{RecordSecurityEntry, SecurityKind};
+use contracts::reservations::WatchAri;
+use contracts::scope::CONNECTIONS_WRITE;
+use domain::HotelId;
+use group::Turn;
+
+use super::{schedule, status};
+use crate::link::Link;
+use crate::state::{DIFFERENCES, FAILING, LINKS, PROPERTIES, PROPERTY_HOTELS, SEEN, SENT};
+use crate::{Channels, Effect, access};
+
+type T<'a> = Turn<'a, Channels>;
+
+pub(crate) fn connect(turn: &mut T<'_>, request: Connect) -> Result<Box<Connection>, Refusal> {
+    let Connect { hotel, provider, sealed_code } = request;
+    access::require(turn.caller(), hotel, CONNECTIONS_WRITE)?;
+    let mut link = turn.get(&LINKS, &hotel).unwrap_or_default();
+    schedule::end(&mut link, 0, turn.now());
+    (link.provider, link.code, link.credits) = (provider, Some(sealed_code), None);
+    link.version += 1;
+    audit(turn, hotel);
+    Ok(restart(turn, hotel, link))
+}
+
+pub(crate) fn update(turn: &mut T<'_>, request: UpdateConnection) -> Result<Box<Connection>, Refusal> {
+    let UpdateConnection { hotel, mapping, is_on, expect } = request;
+    let mut link = find(turn, hotel, expect)?;
+    if let Some(mapping) = &mapping {
+        check(turn, hotel, &link, mapping)?;
+    }
+    let is_on = is_on.unwrap_or(link.is_on);
+    if is_on && !link.is_on && mapping.as_ref().map_or(link.mapped(), |mapping| &mapping.rooms).is_empty() {
+        return Err(Refusal::NothingMapped);
+    }
+    if is_on == link.is_on && (mapping.is_none() || mapping == link.mapping) {
+        return Ok(reply(turn, hotel, link));
+    }
+
+    if let Some(mapping) = mapping {
+        remap(turn, hotel, &mut link, mapping);
+    }
+    if link.is_on && !is_on {
+        turn.emit(hotel.0, WatchAri { hotel, is_on });
+    }
+    link.is_on = is_on;
+    link.version += 1;
+    if is_on {
+        return Ok(restart(turn, hotel, link));
+    }
+    interrupt(turn, hotel, &mut link);
+    Ok(reply(turn, hotel, link))
+}
+
+pub(crate) fn compare(turn: &mut T<'_>, hotel: HotelId) -> Result<Box<Connection>, Refusal> {
+    let link = find(turn, hotel, None)?;
+    Ok(restart(turn, hotel, link))
+}
+
+pub(crate) fn disconnect(turn: &mut T<'_>, Disconnect { hotel, expect }: Disconnect) -> Result<(), Refusal> {
+    let mut link = find(turn, hotel, expect)?;
+    forget_property(turn, hotel, &mut link);
+    turn.remove(&LINKS, &hotel);
+    turn.remove(&PROPERTIES, &hotel);
+    turn.remove(&FAILING, &hotel);
+    if link.is_on {
+        turn.emit(hotel.0, WatchAri { hotel, is_on: false });
+    }
+    if let Some(credential) = link.credential {
+        turn.effect(schedule::effect_key(hotel), &Effect::Revoke { provider: link.provider, credential });
+    }
+    audit(turn, hotel);
+    Ok(())
+}
+
+fn find(turn: &T<'_>, hotel: HotelId, expect: Option<u32>) -> Result<Link, Refusal> {
+    access::require(turn.caller(), hotel, CONNECTIONS_WRITE)?;
+    let link = turn.get(&LINKS, &hotel).ok_or(Refusal::NoConnection)?;
+    if expect.is_some_and(|version| version != link.version) { Err(Refusal::Changed) } else { Ok(link) }
+}
+
+fn check(turn: &T<'_>, hotel: HotelId, link: &Link, mapping: &Mapping) -> Result<(), Refusal> {
+    let properties = turn.get(&PROPERTIES, &hotel).unwrap_or_default();
+    let property =
+        properties.iter().find(|one| one.id == mapping.property).ok_or(Refusal::UnknownAtProvider)?;
+    if link.is_on && link.mapping.as_ref().is_some_and(|old| old.property != mapping.property) {
+        return Err(Refusal::ConnectionIsOn);
+    }
+    if turn
+        .get(&PROPERTY_HOTELS, &(link.provider as u8, property.id.clone()))
+        .is_some_and(|other| other != hotel)
+    {
+        return Err(Refusal::PropertyTaken);
+    }
+    let (mut rooms, mut room_types, mut prices) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    for one in &mapping.rooms {
+        let room = property.room(&one.room).ok_or(Refusal::UnknownAtProvider)?;
+        // No hotel has so many room types.
+        if !rooms.insert(&one.room) || !room_types.insert(one.room_type) || rooms.len() > MAPPED_ROOMS_MAX {
+            return Err(Refusal::MappedTwice);
+        }
+        for rate in &one.rates {
+            if !room.prices.iter().any(|price| price.id == rate.price && !price.is_linked) {
+                return Err(Refusal::UnknownAtProvider);
+            }
+            if !prices.insert((&one.room, &rate.price)) {
+                return Err(Refusal::MappedTwice);
+            }
+        }
+    }
+    Ok(())
+}
+
+fn remap(turn: &mut T<'_>, hotel: HotelId, link: &mut Link, mapping: Mapping) {
+    if link.mapping.as_ref().is_some_and(|old| old.property != mapping.property) {
+        forget_property(turn, hotel, link);
+    }
+    link.retired = link.rooms();
+    link.retired.retain(|room| {
+        mapping.rooms.iter().all(|one| one.room != *room)
+            && (link.is_on || turn.has(&SENT, &(hotel, room.clone())))
+    });
+    turn.put(&PROPERTY_HOTELS, &(link.provider as u8, mapping.property.clone()), &hotel);
+    link.mapping = Some(mapping);
+}
+
+fn forget_property(turn: &mut T<'_>, hotel: HotelId, link: &mut Link) {
+    link.rooms().into_iter().for_each(|room| turn.remove(&SENT, &(hotel, room)));
+    for (key, seen) in turn.scan(&SEEN, &hotel, usize::MAX) {
+        super::record::forget_booking(turn, key, seen);
+    }
+    turn.remove(&DIFFERENCES, &hotel);
+    if let Some(mapping) = link.mapping.take() {
+        turn.remove(&PROPERTY_HOTELS, &(link.provider as u8, mapping.property));
+    }
+    link.retired.clear();
+    (link.cursor, link.scan, link.compared_at) = (None, None, None);
+}
+
+/// Makes the running exchange obsolete, unless it redeems an invite code, which works only once.
+fn interrupt(turn: &mut T<'_>, hotel: HotelId, link: &mut Link) {
+    if link.code.is_none() {
+        schedule::end(link, 0, turn.now());
+    }
+    (link.failure, link.failures, link.routine_at) = (None, 0, turn.now());
+    turn.remove(&FAILING, &hotel);
+}
+
+fn restart(turn: &mut T<'_>, hotel: HotelId, mut link: Link) -> Box<Connection> {
+    interrupt(turn, hotel, &mut link);
+    link.compare_at = turn.now();
+    reply(turn, hotel, link)
+}
+
+fn reply(turn: &mut T<'_>, hotel: HotelId, mut link: Link) -> Box<Connection> {
+    schedule::advance(turn, hotel, &mut link);
+    status::describe(hotel, link, turn.get(&PROPERTIES, &hotel), turn.get(&DIFFERENCES, &hotel), turn.now())
+}
+
+fn audit(turn: &mut T<'_>, hotel: HotelId) {
+    let entry = RecordSecurityEntry::new(SecurityKind::ConnectionChanged, turn.caller(), turn.now());
+    turn.audit(hotel.0, RecordSecurityEntry { hotel: Some(hotel), ..entry });
+}

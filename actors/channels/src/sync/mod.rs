@@ -1,0 +1,21 @@
+//! Keeps a channel manager's calendar equal to a hotel's ARI, and brings its bookings into the inbox.
+//!
+//! A connection has one exchange at a time. A turn chooses its steps (`schedule`), an effect performs them (`exchange`), and a turn
+//! stores the results (`record`). The state holds the nights that may differ, never messages, so any step can be lost or repeated.
+//!
+//! Deliberately absent: the types of any channel manager, which are behind [`Adapter`](adapter::Adapter).
+
+pub(crate) mod adapter;
+mod bookings;
+mod calendar;
+mod configure;
+mod exchange;
+mod record;
+mod schedule;
+mod status;
+
+pub(crate) use configure::{compare, connect, disconnect, update};
+pub(crate) use exchange::{perform, revoke};
+pub(crate) use record::{announce, exchanged};
+pub(crate) use schedule::{COMPARE_SECS, ari_changed, fire, poke, resume};
+pub(crate) use status::{attention, get, is_final, violations};
