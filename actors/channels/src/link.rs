@@ -1,0 +1,146 @@
+//! The stored record of a connection to a channel manager.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use contracts::channels::{
+    BookingScan, ConnectionFailure, Credits, Mapping, Provider, RoomMapping, SENT_NIGHTS,
+};
+use contracts::reservations::Nights;
+use domain::{Currency, Date};
+use protocol::Timestamp;
+use serde::{Deserialize, Serialize};
+
+pub(crate) const ALL_NIGHTS: Nights = Nights { from: Date(i32::MIN), to: Date(i32::MAX) };
+
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Link {
+    pub provider: Provider,
+    pub version: u32,
+    /// The group's generation in which the values at the channel manager were known.
+    pub generation: u32,
+    /// An invite code that is not exchanged yet, sealed.
+    pub code: Option<String>,
+    /// The adapter's tokens, sealed.
+    pub credential: Option<String>,
+    /// Whether the properties were read with these tokens, which shows that they have all scopes.
+    pub is_verified: bool,
+    pub mapping: Option<Mapping>,
+    /// Rooms that have left the mapping, until they are closed.
+    pub retired: BTreeSet<String>,
+    pub is_on: bool,
+    /// The last known date and currency of the hotel.
+    pub today: Option<Date>,
+    pub currency: Option<Currency>,
+
+    pub running: Option<Running>,
+    /// The changes since the last exchange began.
+    pub changed: Spans,
+    /// Earlier changes that are not sent yet.
+    pub backlog: Spans,
+    /// The rooms whose backlog may close a night.
+    pub urgent: BTreeSet<String>,
+    /// The nights to read back.
+    pub unverified: Spans,
+    /// Whether that is done before the next routine exchange.
+    pub verifies_now: bool,
+    /// The nights of writes that may still arrive, late or a second time, by the time until which they are read back.
+    pub doubted: BTreeMap<Timestamp, Spans>,
+
+    /// All changes of bookings before this time of the channel manager were read.
+    pub cursor: Option<Timestamp>,
+    /// A list of bookings with unread pages.
+    pub scan: Option<BookingScan>,
+    /// A poll before the next routine exchange.
+    pub poll_at: Option<Timestamp>,
+    /// The polls for webhooks since a poll last found a change.
+    pub idle_pokes: u32,
+
+    /// The parts of a comparison that remain.
+    pub reads_properties: bool,
+    pub lists_bookings: bool,
+    pub uncompared: BTreeSet<String>,
+
+    pub routine_at: Timestamp,
+    pub compare_at: Timestamp,
+    /// The one timer that is not obsolete.
+    pub timer_at: Option<Timestamp>,
+    pub credits: Option<Credits>,
+    pub failure: Option<ConnectionFailure>,
+    /// Failed exchanges since the last routine one that succeeded.
+    pub failures: u32,
+    pub exchanged_at: Option<Timestamp>,
+    pub compared_at: Option<Timestamp>,
+    pub differences_omitted: u32,
+}
+
+/// The exchange in the outbox.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Running {
+    pub id: u128,
+    pub steps: Steps,
+    /// The writes that were announced, in all its attempts, and their nights.
+    pub writes: u32,
+    pub written: Spans,
+}
+
+/// The work of an exchange besides closing nights.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Steps {
+    /// It is the periodic one, or a retry.
+    pub is_routine: bool,
+    pub verifies: bool,
+    pub polls: bool,
+    pub sends: bool,
+}
+
+/// One range of nights for each room, by its id at the channel manager.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Spans(pub BTreeMap<String, Nights>);
+
+impl Spans {
+    pub fn add(&mut self, room: &str, nights: Nights) {
+        self.0.entry(room.to_owned()).and_modify(|span| *span = span.span(nights)).or_insert(nights);
+    }
+
+    pub fn add_all(&mut self, other: &Self) {
+        other.0.iter().for_each(|(room, nights)| self.add(room, *nights));
+    }
+
+    pub fn get(&self, room: &str) -> Option<Nights> {
+        self.0.get(room).copied()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+impl Link {
+    pub fn mapped(&self) -> &[RoomMapping] {
+        self.mapping.as_ref().map_or(&[], |mapping| &mapping.rooms)
+    }
+
+    /// The rooms whose calendars are written.
+    pub fn rooms(&self) -> BTreeSet<String> {
+        self.mapped().iter().map(|one| &one.room).chain(&self.retired).cloned().collect()
+    }
+
+    pub fn is_comparing(&self) -> bool {
+        self.is_on && (self.lists_bookings || !self.uncompared.is_empty())
+    }
+
+    /// The date at the hotel, or else in UTC.
+    pub fn today(&self, now: Timestamp) -> Date {
+        self.today.unwrap_or_else(|| utc_date(now))
+    }
+}
+
+pub(crate) fn utc_date(at: Timestamp) -> Date {
+    Date(i32::try_from(at.seconds() / 86_400).unwrap_or_default())
+}
+
+/// The part of `nights` that is sent on the hotel's date `today`.
+pub(crate) fn within_horizon(nights: Nights, today: Date) -> Option<Nights> {
+    let (from, to) = (nights.from.max(today), nights.to.min(today.plus_days(SENT_NIGHTS - 1)));
+    (from <= to).then_some(Nights { from, to })
+}
