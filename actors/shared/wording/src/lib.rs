@@ -3,6 +3,7 @@
 //! Messages in `common.ftl` and `refusals.ftl` can be shown to guests, and are in all languages. Those in `hints.ftl` are for
 //! developers, in English. The others are in English and German.
 
+mod channels;
 mod companies;
 mod payments;
 mod reservations;

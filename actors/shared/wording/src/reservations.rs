@@ -2,8 +2,7 @@
 
 use contracts::payments::NotPayable;
 use contracts::reservations::{
-    CASH_REASON_CHARS_MAX, CancelledBy, CashRefusal, CurrencyUse, FeedError, InvalidField, Refusal,
-    Restriction,
+    CASH_REASON_CHARS_MAX, CancelledBy, CashRefusal, CurrencyUse, InvalidField, Refusal, Restriction,
 };
 use domain::party::{PartyError, ROOMS_MAX};
 use domain::{Money, StayDates, StayError};
@@ -184,6 +183,7 @@ impl Coded for Restriction {
             Self::ClosedToArrival { day: date } => code!(locale, "refused-arrival", date),
             Self::ClosedToDeparture { day: date } => code!(locale, "refused-departure", date),
             Self::MinStay { day: date, nights } => code!(locale, "refused-min-stay", date, nights),
+            Self::MaxStay { day: date, nights } => code!(locale, "refused-max-stay", date, nights),
         }
     }
 }
@@ -296,7 +296,7 @@ impl Coded for InvalidField {
             Self::DayUse => Code::new("invalid-day-use"),
             Self::DayUseFixed => Code::new("invalid-day-use-fixed"),
             Self::CalendarEdits { max } => code!(locale, "invalid-calendar-edits", max),
-            Self::TooManyFeeds { max } => code!(locale, "invalid-too-many-feeds", max),
+            Self::NotClosed => Code::new("invalid-not-closed"),
             Self::ExternalDetails { charges_max: max } => code!(locale, "invalid-external-details", max),
             Self::RecordChanged => Code::new("invalid-record-changed"),
             Self::RecordOutOfOrder => Code::new("invalid-record-out-of-order"),
@@ -346,18 +346,6 @@ impl Coded for StayError {
         match self {
             Self::Backwards => Code::new("invalid-stay-backwards"),
             Self::TooLong => code!(locale, "invalid-stay-too-long", nights = StayDates::NIGHTS_MAX),
-        }
-    }
-}
-
-impl Coded for FeedError {
-    fn code(&self, locale: Locale) -> Code {
-        match self {
-            Self::ForbiddenAddress => Code::new("feed-forbidden-address"),
-            Self::Unreachable => Code::new("feed-unreachable"),
-            Self::Status(status) => code!(locale, "feed-status", status),
-            Self::TooLarge => Code::new("feed-too-large"),
-            Self::Malformed => Code::new("feed-malformed"),
         }
     }
 }

@@ -17,6 +17,7 @@ fn of_guests() -> Vec<Refusal> {
         Restriction::ClosedToArrival { day: DAY },
         Restriction::ClosedToDeparture { day: DAY },
         Restriction::MinStay { day: DAY, nights: 3 },
+        Restriction::MaxStay { day: DAY, nights: 3 },
     ];
     let fields = [
         PartyError::Rooms.into(),

@@ -21,6 +21,7 @@ refused-unpaid-limit = لا يمكن حجز المزيد من الغرف عبر 
 refused-arrival = لا يمكن الوصول في { $date }. يُرجى اختيار يوم وصول آخر.
 refused-departure = لا يمكن المغادرة في { $date }. يُرجى اختيار يوم مغادرة آخر.
 refused-min-stay = عند الوصول في { $date }، الحد الأدنى للإقامة هو { count-nights }.
+refused-max-stay = عند الوصول في { $date }، الحد الأقصى للإقامة هو { count-nights }.
 invalid-promo-code = هذا الرمز الترويجي غير صالح في هذا الفندق.
 invalid-promo-code-stay = هذا الرمز الترويجي غير صالح لهذه التواريخ أو لمدة الإقامة هذه.
 invalid-rooms-apart = لا يتجاوز الحجز الواحد 60 ليلة من أول وصول إلى آخر مغادرة. يُرجى إجراء حجز منفصل لهذه التواريخ.

@@ -28,6 +28,7 @@ permission-reports-read = Belegung und Umsatz Ihrer Hotels sehen
 permission-books-read = Rechnungen, Zahlungen und Berichte Ihrer Hotels sehen
 permission-channel-write = Preise und Verfügbarkeit sehen und Buchungen von Portalen übermitteln
 permission-feeds-read = Kalender-Feeds und deren geheime Adressen sehen
+permission-connections-write = Einen Channel-Manager verbinden
 permission-feeds-write = Kalender-Feeds hinzufügen und entfernen
 permission-exports-read = Alle Daten Ihrer Hotels und ihrer Gäste exportieren
 permission-imports-write = Buchungen und Rechnungen importieren

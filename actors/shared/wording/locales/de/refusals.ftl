@@ -21,6 +21,7 @@ refused-unpaid-limit = Ohne Zahlung können online keine weiteren Zimmer gebucht
 refused-arrival = Am { $date } ist keine Anreise möglich. Bitte wählen Sie einen anderen Anreisetag.
 refused-departure = Am { $date } ist keine Abreise möglich. Bitte wählen Sie einen anderen Abreisetag.
 refused-min-stay = Bei Anreise am { $date } beträgt der Mindestaufenthalt { count-nights }.
+refused-max-stay = Bei Anreise am { $date } beträgt der Höchstaufenthalt { count-nights }.
 invalid-promo-code = Dieser Aktionscode gilt in diesem Hotel nicht.
 invalid-promo-code-stay = Dieser Aktionscode gilt nicht für diese Reisedaten oder diese Aufenthaltsdauer.
 invalid-rooms-apart = Eine Buchung umfasst von der ersten Anreise bis zur letzten Abreise höchstens 60 Nächte. Bitte buchen Sie diese Tage separat.

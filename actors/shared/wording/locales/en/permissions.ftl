@@ -29,6 +29,7 @@ permission-reports-read = See the occupancy and revenue of your hotels
 permission-books-read = See the invoices, payments and reports of your hotels
 permission-channel-write = See prices and availability, and deliver bookings from portals
 permission-feeds-read = See calendar feeds and their secret addresses
+permission-connections-write = Connect a channel manager
 permission-feeds-write = Add and remove calendar feeds
 permission-exports-read = Export all data of your hotels and their guests
 permission-imports-write = Import bookings and invoices

@@ -23,6 +23,7 @@ refused-unpaid-limit = No more rooms can be booked online without a payment. Ple
 refused-arrival = Guests cannot arrive on { $date }. Please choose another arrival date.
 refused-departure = Guests cannot depart on { $date }. Please choose another departure date.
 refused-min-stay = For an arrival on { $date }, the minimum stay is { count-nights }.
+refused-max-stay = For an arrival on { $date }, the maximum stay is { count-nights }.
 invalid-promo-code = This promotion code is not valid at this hotel.
 invalid-promo-code-stay = This promotion code is not valid for these dates or this length of stay.
 invalid-rooms-apart = A booking covers at most 60 nights from the first arrival to the last departure. Please make a separate booking for these dates.

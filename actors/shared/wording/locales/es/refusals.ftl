@@ -21,6 +21,7 @@ refused-unpaid-limit = No se pueden reservar más habitaciones en línea sin pag
 refused-arrival = No se puede llegar el { $date }. Elija otro día de entrada.
 refused-departure = No se puede salir el { $date }. Elija otro día de salida.
 refused-min-stay = Para una entrada el { $date }, la estancia mínima es de { count-nights }.
+refused-max-stay = Para una entrada el { $date }, la estancia máxima es de { count-nights }.
 invalid-promo-code = Este código promocional no es válido en este hotel.
 invalid-promo-code-stay = Este código promocional no es válido para estas fechas o esta duración de la estancia.
 invalid-rooms-apart = Una reserva abarca como máximo 60 noches entre la primera llegada y la última salida. Haga otra reserva para estas fechas.

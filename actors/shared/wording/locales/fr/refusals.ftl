@@ -21,6 +21,7 @@ refused-unpaid-limit = Il n’est plus possible de réserver de chambres en lign
 refused-arrival = Il n’est pas possible d’arriver le { $date }. Choisissez un autre jour d’arrivée.
 refused-departure = Il n’est pas possible de partir le { $date }. Choisissez un autre jour de départ.
 refused-min-stay = Pour une arrivée le { $date }, le séjour minimum est de { count-nights }.
+refused-max-stay = Pour une arrivée le { $date }, le séjour maximum est de { count-nights }.
 invalid-promo-code = Ce code promo n’est pas valable dans cet hôtel.
 invalid-promo-code-stay = Ce code promo n’est pas valable pour ces dates ou cette durée de séjour.
 invalid-rooms-apart = Une réservation couvre au plus 60 nuits entre la première arrivée et le dernier départ. Faites une réservation distincte pour ces dates.

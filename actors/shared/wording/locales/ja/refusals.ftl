@@ -21,6 +21,7 @@ refused-unpaid-limit = お支払いなしでオンライン予約できる客室
 refused-arrival = { $date }はチェックインできません。別の日をお選びください。
 refused-departure = { $date }はチェックアウトできません。別の日をお選びください。
 refused-min-stay = { $date }にチェックインの場合は、{ count-nights }以上でご予約ください。
+refused-max-stay = { $date }にチェックインの場合は、{ count-nights }以内でご予約ください。
 invalid-promo-code = このプロモーションコードは当ホテルではご利用いただけません。
 invalid-promo-code-stay = このプロモーションコードはご指定の日程または泊数ではご利用いただけません。
 invalid-rooms-apart = 1件の予約は、最初の到着から最後の出発まで60泊以内です。この日程は別にご予約ください。

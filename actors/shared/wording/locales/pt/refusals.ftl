@@ -21,6 +21,7 @@ refused-unpaid-limit = Não é possível reservar mais quartos online sem pagame
 refused-arrival = Não é possível chegar em { $date }. Escolha outro dia de entrada.
 refused-departure = Não é possível sair em { $date }. Escolha outro dia de saída.
 refused-min-stay = Para chegada em { $date }, a estadia mínima é de { count-nights }.
+refused-max-stay = Para chegada em { $date }, a estadia máxima é de { count-nights }.
 invalid-promo-code = Este código promocional não é válido neste hotel.
 invalid-promo-code-stay = Este código promocional não é válido para estas datas ou esta duração da estadia.
 invalid-rooms-apart = Uma reserva abrange no máximo 60 noites entre a primeira chegada e a última saída. Faça outra reserva para essas datas.
