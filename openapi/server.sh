@@ -16,7 +16,8 @@ start_server() {
     local address
     address="$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print("127.0.0.1:%d" % s.getsockname()[1])')"
     url="http://$address"
-    "$program" serve --data "$data" --http "$address" >"$files/log" 2>&1 &
+    # Generated invite codes must not reach the live service.
+    AUBERGE_CHANNELS__BEDS24_URL=http://127.0.0.1:1 "$program" serve --data "$data" --http "$address" >"$files/log" 2>&1 &
     server=$!
 }
 

@@ -132,7 +132,8 @@ def short_name(operation_id: str, resource: str) -> str:
 
 
 def item_of(document: dict, schema: dict) -> dict | None:
-    return resolve(document, schema).get("properties", {}).get("items", {}).get("items")
+    members = resolve(document, schema).get("properties", {})
+    return members.get("items", {}).get("items") if "next_cursor" in members else None
 
 
 def resolve(document: dict, schema: dict) -> dict:

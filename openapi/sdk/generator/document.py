@@ -91,7 +91,7 @@ def prepare(operation, known, document):
     elif known.result_type:
         operation["x-bytes"] = True
         response["content"] = {"application/octet-stream": {"schema": {"type": "string", "format": "binary"}}}
-    operation["responses"] = {code: response}
+    operation["responses"] = {code.replace("XX", "00"): response}
 
 
 def describe(name, schema, schemas):

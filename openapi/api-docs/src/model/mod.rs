@@ -23,6 +23,7 @@ const GROUPS: [(&str, &[&str]); 4] = [
             "Guests",
             "Companies",
             "Blocks",
+            "Channels",
             "Cash book",
             "Books",
             "Exports",

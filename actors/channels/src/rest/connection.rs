@@ -1,0 +1,222 @@
+//! A hotel's connection to a channel manager, and the webhook that the channel manager calls.
+
+mod mapping;
+mod status;
+
+use api_types::{Creation, expected_version, id_in_path, scope};
+use contracts::channels::{
+    CompareConnection, Connection, Disconnect, GetConnection, PokeConnection, Refusal, UpdateConnection,
+};
+use contracts::reservations::{self, GetManagedHotel};
+use domain::{Hotel, HotelId};
+use edge::{
+    ApiError, Caller, IfMatch, Json, MergePatch, NoContent, SignedIn, Unchecked, WithETag, problem_types,
+};
+use group::{Call, Failure};
+use poem_openapi::OpenApi;
+use poem_openapi::param::{Header, Path, Query};
+use use_cases::connection::{self, ChannelConnectionCreate, suggestions};
+
+use self::mapping::{ChannelConnectionUpdate, ChannelPreview};
+use self::status::ChannelConnection;
+use super::{Dependencies, Tag, problem};
+
+/// The operations.
+pub struct Api {
+    pub(super) shared: Dependencies,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Channels")]
+impl Api {
+    /// Connect a channel manager
+    ///
+    /// Exchanges an invite code of Beds24 for tokens, and reads the account's properties. If that takes more than a few seconds, the
+    /// `status` is still `connecting`. A refused code is the connection's `failure`. An existing connection keeps its mapping.
+    /// The connection has not been tried against the live service of Beds24.
+    #[oai(
+        path = "/properties/:hotel_id/channel-connection",
+        method = "put",
+        operation_id = "setChannelConnection"
+    )]
+    async fn set(
+        &self,
+        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        access: Unchecked<Creation<ChannelConnectionCreate>>,
+    ) -> Result<WithETag<ChannelConnection>, ApiError> {
+        let (access, call) = (api_types::read::<ChannelConnectionCreate>(&access)?, caller.call());
+        let (client, expect) = (&self.shared.client, expected_version(if_match.0.as_ref())?);
+        // A token for all hotels also admits an id that none has.
+        let hotel = self.hotel(&call, id_in_path(&hotel_id)?).await?.id;
+        if let Some(expected) = expect {
+            match client.call(&call, GetConnection { hotel, waits: false }).await {
+                Ok(stored) if stored.version == expected => {}
+                Ok(_) | Err(Failure::Refused(Refusal::NoConnection)) => {
+                    return Err(problem(Refusal::Changed).into());
+                }
+                Err(failure) => return Err(edge::api_error(failure, problem)),
+            }
+        }
+        let connected = connection::connect(client, &call, &self.shared.secrets, hotel, &access).await;
+        Ok(self.shown(*connected.map_err(|failure| edge::api_error(failure, problem))?))
+    }
+
+    /// Get the connection to a channel manager
+    ///
+    /// With the channel manager's properties, the mapping, the backlog, the differences and any failure. Tokens are never returned.
+    #[oai(
+        path = "/properties/:hotel_id/channel-connection",
+        method = "get",
+        operation_id = "getChannelConnection"
+    )]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+    ) -> Result<WithETag<ChannelConnection>, ApiError> {
+        let request = GetConnection { hotel: id_in_path(&hotel_id)?, waits: false };
+        Ok(self.shown(*self.shared.call(&caller.call(), request).await?))
+    }
+
+    /// Map rooms and rates, or switch the connection
+    ///
+    /// While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel manager, and its
+    /// bookings become reservations. A room that leaves the mapping is closed there.
+    #[oai(
+        path = "/properties/:hotel_id/channel-connection",
+        method = "patch",
+        operation_id = "updateChannelConnection"
+    )]
+    async fn update(
+        &self,
+        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        change: MergePatch<ChannelConnectionUpdate>,
+    ) -> Result<WithETag<ChannelConnection>, ApiError> {
+        let (hotel, call) = (id_in_path(&hotel_id)?, caller.call());
+        let (change, expect) = (change.0, expected_version(if_match.0.as_ref())?);
+        let mapping = match change.mapping {
+            Some(mapping) => Some(mapping.checked(&self.hotel(&call, hotel).await?)?),
+            None => None,
+        };
+        let request = UpdateConnection { hotel, mapping, is_on: change.active, expect };
+        Ok(self.shown(*self.shared.call(&call, request).await?))
+    }
+
+    /// Disconnect the channel manager
+    ///
+    /// Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last values.
+    #[oai(
+        path = "/properties/:hotel_id/channel-connection",
+        method = "delete",
+        operation_id = "deleteChannelConnection"
+    )]
+    async fn remove(
+        &self,
+        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        let request =
+            Disconnect { hotel: id_in_path(&hotel_id)?, expect: expected_version(if_match.0.as_ref())? };
+        self.shared.call(&caller.call(), request).await?;
+        Ok(NoContent)
+    }
+
+    /// Preview what the channel manager gets
+    ///
+    /// 14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is suggested by names.
+    /// 404 until a property of the channel manager has been read.
+    #[oai(
+        path = "/properties/:hotel_id/channel-connection/preview",
+        method = "get",
+        operation_id = "previewChannelConnection"
+    )]
+    async fn preview(
+        &self,
+        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The first night; today by default. The preview stays within the nights that are sent.
+        from: Query<Option<edge::Date>>,
+    ) -> Result<Json<ChannelPreview>, ApiError> {
+        let (hotel, call) = (id_in_path(&hotel_id)?, caller.call());
+        let stored = self.shared.call(&call, GetConnection { hotel, waits: false }).await?;
+        let hotel = self.hotel(&call, hotel).await?;
+        let (property, mapping) = match connection::mapped(&stored) {
+            Some((property, mapping)) => (property, mapping.clone()),
+            None => suggestions::property(&hotel, &stored.properties)
+                .map(|property| (property, suggestions::mapping(&hotel, property)))
+                .ok_or_else(|| ApiError::not_found("No property of the channel manager has been read."))?,
+        };
+        let from = from.0.map(api_types::contract_date);
+        let rooms = connection::preview(&self.shared.client, &call, &hotel, (property, &mapping), from).await;
+        Ok(Json(ChannelPreview::new(&hotel, &mapping, rooms.map_err(unknown_hotel)?)))
+    }
+
+    /// Compare with the channel manager now
+    ///
+    /// Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are daily.
+    /// The result is in the connection once `comparing` is false.
+    #[oai(
+        path = "/properties/:hotel_id/channel-connection/compare",
+        method = "post",
+        operation_id = "compareChannelConnection"
+    )]
+    async fn compare(
+        &self,
+        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        self.shared.call(&caller.call(), CompareConnection { hotel: id_in_path(&hotel_id)? }).await?;
+        Ok(NoContent)
+    }
+
+    /// Receive an event of a channel manager
+    ///
+    /// For the channel manager only, at the connection's `webhook_url`. The body is ignored: the call only has new bookings read
+    /// sooner, so it cannot forge one.
+    #[oai(path = "/webhooks/channels/:hotel_id", method = "post", operation_id = "receiveChannelEvent")]
+    async fn webhook(
+        &self,
+        caller: Caller,
+        /// The property
+        hotel_id: Path<String>,
+        /// The secret in the address of the webhook
+        #[oai(default, validator(max_length = 64))]
+        key: Query<String>,
+        _body: Vec<u8>,
+    ) -> Result<NoContent, ApiError> {
+        let hotel = id_in_path(&hotel_id)?;
+        if !connection::is_webhook_key(&self.shared.webhooks, hotel, &key.0) {
+            return Err(ApiError::not_found("There is no webhook at this address."));
+        }
+        let token = self.shared.credentials.service_token("channels", None).await;
+        let token = token.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))?;
+        self.shared.call(&Call { token: Some(token), ..caller.call() }, PokeConnection { hotel }).await?;
+        Ok(NoContent)
+    }
+}
+
+impl Api {
+    async fn hotel(&self, call: &Call, hotel: HotelId) -> Result<Hotel, ApiError> {
+        Ok(self.shared.client.call(call, GetManagedHotel { hotel }).await.map_err(unknown_hotel)?.hotel)
+    }
+
+    fn shown(&self, stored: Connection) -> WithETag<ChannelConnection> {
+        let webhook_url =
+            connection::webhook_url(&self.shared.public_url, &self.shared.webhooks, stored.hotel);
+        WithETag::new(stored.version.into(), ChannelConnection::new(stored, webhook_url))
+    }
+}
+
+fn unknown_hotel(failure: Failure<reservations::Refusal>) -> ApiError {
+    edge::api_error(failure, |refusal| api_types::refused(&problem_types::NOT_FOUND, &refusal))
+}

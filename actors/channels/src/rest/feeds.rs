@@ -1,0 +1,149 @@
+//! Operations on the calendar feeds of portals.
+
+use api_types::{Creation, scope};
+use contracts::channels::{Feed, RefreshFeed, Refusal, RemoveFeed};
+use edge::{ApiError, CreatedUnversioned, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked};
+use group::Failure;
+use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
+use protocol::Timestamp;
+use use_cases::feeds::{self, NewFeed};
+
+use super::{Dependencies, Tag, problem};
+
+pub(super) struct Api {
+    pub(super) shared: Dependencies,
+}
+
+/// A portal's feed with the closed nights of one room.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+struct CalendarFeed {
+    /// `fed_…`
+    id: String,
+    /// The room.
+    room_id: String,
+    /// The name of the portal.
+    channel: String,
+    /// The address of the feed.
+    url: String,
+    /// Secret: the address of the room's own feed for this portal, without the portal's closures.
+    calendar_url: String,
+    /// The user or client that added it.
+    by: String,
+    /// When it was last read.
+    fetched_at: Option<edge::Instant>,
+    /// Why the last attempt failed.
+    error: Option<String>,
+    /// Whether it could not be read for two hours, or not at all.
+    stale: bool,
+    /// The number of its nights that were not over when it was last read.
+    closed_nights: u32,
+    /// The number of its events that could not be read. The others count.
+    unreadable_events: u32,
+}
+
+impl Api {
+    fn response(&self, (feed, path): (Feed, String)) -> CalendarFeed {
+        let now = Timestamp::wall_clock();
+        CalendarFeed {
+            id: feed.id.to_string(),
+            room_id: feed.room.to_string(),
+            url: self.shared.secrets.open::<String>(&feed.url.sealed, now).unwrap_or_default(),
+            calendar_url: format!("{}{path}", self.shared.public_url),
+            stale: now >= feed.stale_at(),
+            fetched_at: feed.fetched_at.map(Into::into),
+            error: feed.error.as_ref().map(wording::for_developers),
+            closed_nights: feed.closed_nights,
+            unreadable_events: feed.unreadable_events,
+            channel: feed.channel,
+            by: feed.by,
+        }
+    }
+}
+
+fn failed(failure: Failure<Refusal>) -> ApiError {
+    edge::api_error(failure, problem)
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Channels")]
+impl Api {
+    /// List the portals' calendar feeds
+    ///
+    /// For managers.
+    #[oai(path = "/properties/:hotel_id/feeds", method = "get", operation_id = "listCalendarFeeds")]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<CalendarFeed>>, ApiError> {
+        let (call, hotel) = (caller.call(), api_types::id_in_path(&hotel_id)?);
+        let listed = feeds::list(&self.shared.client, &call, hotel).await.map_err(failed)?;
+        let page = paging.page(&self.shared.cursors, limit.0, listed, |(feed, _)| feed.id)?;
+        Ok(Json(page.map(|listed| self.response(listed))))
+    }
+
+    /// Read a portal's calendar feed
+    ///
+    /// It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the `calendar_url` in
+    /// return. A file that cannot be read changes nothing. Repeating the request returns the same feed.
+    #[oai(path = "/properties/:hotel_id/feeds", method = "post", operation_id = "addCalendarFeed")]
+    async fn add(
+        &self,
+        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        new: Unchecked<Creation<NewFeed>>,
+    ) -> Result<CreatedUnversioned<CalendarFeed>, ApiError> {
+        let (hotel, new) = (api_types::id_in_path(&hotel_id)?, api_types::read(&new)?);
+        let Dependencies { client, secrets, rule, .. } = &self.shared;
+        let feed = self
+            .response(feeds::add(client, &caller.call(), secrets, *rule, hotel, new).await.map_err(failed)?);
+        Ok(CreatedUnversioned { location: format!("/v1/properties/{hotel}/feeds/{}", feed.id), value: feed })
+    }
+
+    /// Stop reading a calendar feed
+    ///
+    /// Its closures end. The reservations that were made of them stay.
+    #[oai(
+        path = "/properties/:hotel_id/feeds/:feed_id",
+        method = "delete",
+        operation_id = "deleteCalendarFeed"
+    )]
+    async fn remove(
+        &self,
+        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The feed
+        feed_id: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        let (hotel, feed) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&feed_id)?);
+        self.shared.call(&caller.call(), RemoveFeed { hotel, feed }).await?;
+        Ok(NoContent)
+    }
+
+    /// Fetch a calendar feed now
+    ///
+    /// The result is in the list of feeds within some seconds.
+    #[oai(
+        path = "/properties/:hotel_id/feeds/:feed_id/refresh",
+        method = "post",
+        operation_id = "refreshCalendarFeed"
+    )]
+    async fn refresh(
+        &self,
+        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The feed
+        feed_id: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        let (hotel, feed) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&feed_id)?);
+        self.shared.call(&caller.call(), RefreshFeed { hotel, feed }).await?;
+        Ok(NoContent)
+    }
+}
