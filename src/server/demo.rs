@@ -51,12 +51,8 @@ async fn open_inn(client: &Client, credentials: &dyn Credentials) -> anyhow::Res
     }
     let today = send(client, credentials, GetNightAudit { hotel: inn.id }).await?.today;
     for reservations in demo::inn::reservations(&inn, today).chunks(BATCH) {
-        send(
-            client,
-            credentials,
-            RecordReservations { hotel: inn.id, reservations: reservations.to_vec(), expect: None },
-        )
-        .await?;
+        send(client, credentials, RecordReservations { hotel: inn.id, reservations: reservations.to_vec() })
+            .await?;
     }
     Ok(())
 }

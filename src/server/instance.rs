@@ -29,7 +29,7 @@ const RETRY_MAX: Duration = Duration::from_secs(30);
 /// The longest pause between two checks, most of which do not read the bank.
 const CHECK_EVERY_MAX: Duration = Duration::from_secs(3);
 /// The services that take no commands from people and clients of an instance that was replaced.
-const SELLING: &[&str] = &["payments", "reservations"];
+const SELLING: &[&str] = &["channels", "payments", "reservations"];
 const TAKE_OVER: &str = "`auberge restore --take-over --running`";
 
 /// The part of `node.json` about the instances of the store. It decides while the bank is unavailable.

@@ -5,6 +5,7 @@
 #![cfg_attr(
     not(all(
         feature = "auth",
+        feature = "channels",
         feature = "events",
         feature = "payments",
         feature = "pdf",
@@ -256,8 +257,15 @@ impl Server {
         let brand_name = settings.brand.name.clone();
         let reconcile_every = settings.payments.reconcile_every.0;
         let review_invitations = settings.reservations.review_invitations;
-        let dependencies =
-            ServiceDependencies { apis, mailer, from, brand_name, reconcile_every, review_invitations };
+        let dependencies = ServiceDependencies {
+            apis,
+            mailer,
+            from,
+            brand_name,
+            reconcile_every,
+            review_invitations,
+            beds24_url: settings.channels.beds24_url.clone(),
+        };
         let dependencies = Arc::new(dependencies);
         Ok(Self {
             _clock: clock::Watch::start(&data.path),

@@ -4,6 +4,7 @@
 #![cfg_attr(
     not(all(
         feature = "auth",
+        feature = "channels",
         feature = "events",
         feature = "payments",
         feature = "pdf",
@@ -44,7 +45,8 @@ use documents::ReservationDocuments;
 pub use stored::{StoredService, stored, stored_with_key};
 
 /// The names of all services.
-pub const NAMES: [&str; 8] = ["auth", "events", "payments", "pdf", "reservations", "search", "ui", "users"];
+pub const NAMES: [&str; 9] =
+    ["auth", "channels", "events", "payments", "pdf", "reservations", "search", "ui", "users"];
 
 /// The services that this program was built without. Their groups run on other nodes.
 pub fn missing() -> Vec<&'static str> {
@@ -60,6 +62,8 @@ pub fn versions() -> BTreeMap<String, Version> {
     let built = [
         #[cfg(feature = "auth")]
         ("auth", Version::supported::<auth::Auth>()),
+        #[cfg(feature = "channels")]
+        ("channels", Version::supported::<channels::Channels>()),
         #[cfg(feature = "events")]
         ("events", Version::supported::<events::Events>()),
         #[cfg(feature = "payments")]
@@ -91,6 +95,8 @@ pub struct ServiceDependencies {
     pub reconcile_every: Duration,
     /// Whether guests are invited to review their stays.
     pub review_invitations: bool,
+    /// The address of Beds24's API.
+    pub beds24_url: String,
 }
 
 /// The dependencies of the APIs and pages.
@@ -143,6 +149,10 @@ mod purpose {
     pub const GUESTS_AT_BANK: &str = "guest-at-bank";
     /// The keys and webhook secrets of hotels' own accounts at the bank.
     pub const BANK_ACCOUNTS: &str = "bank-account";
+    /// The addresses of calendar feeds, and the tokens of channel managers.
+    pub const CHANNEL_SECRETS: &str = "channel-secret";
+    /// The keys in the addresses of channel managers' webhooks.
+    pub const CHANNEL_WEBHOOKS: &str = "channel-webhook";
     /// Names this store in the metadata of the bank's payments.
     pub const INSTALLATION: &str = "installation";
 }
@@ -165,8 +175,15 @@ pub fn register_all(
     dependencies: &ServiceDependencies,
     registry: &mut impl ServiceRegistry,
 ) -> anyhow::Result<()> {
-    let ServiceDependencies { apis, mailer, from, brand_name, reconcile_every, review_invitations } =
-        dependencies;
+    let ServiceDependencies {
+        apis,
+        mailer,
+        from,
+        brand_name,
+        reconcile_every,
+        review_invitations,
+        beds24_url,
+    } = dependencies;
     let booking_links = apis.key.booking_link_mac(purpose::BOOKING_LINKS);
     let account_links = apis.key.fixed_mac(purpose::ACCOUNT_LINKS);
 
@@ -175,6 +192,13 @@ pub fn register_all(
         let (key, issuer) = (apis.key.clone(), apis.public_url.clone());
         let effects = Arc::new(auth::AuthEffects::new(apis.key.clone()));
         registry.register(move || auth::Auth::new(key.clone(), issuer.clone()), effects);
+    }
+    #[cfg(feature = "channels")]
+    {
+        let beds24 = Arc::new(channels::Http::new(beds24_url).map_err(anyhow::Error::msg)?);
+        let secrets = apis.key.stored_seal(purpose::CHANNEL_SECRETS);
+        let effects = channels::ChannelEffects::new(secrets, apis.outbound_addresses(), beds24);
+        registry.register(|| channels::Channels, Arc::new(effects.map_err(anyhow::Error::msg)?));
     }
     #[cfg(feature = "events")]
     {
@@ -211,8 +235,7 @@ pub fn register_all(
     {
         let mails = reservations::Mails::new(apis.booking_links(), from.clone(), mailer.clone())
             .invite_to_review(*review_invitations);
-        let effects = reservations::ReservationEffects::new(mails, apis.outbound_addresses())
-            .map_err(anyhow::Error::msg)?;
+        let effects = reservations::ReservationEffects::new(mails);
         let make = move || reservations::Reservations::new(booking_links.clone());
         registry.register(make, Arc::new(effects));
     }
@@ -271,6 +294,9 @@ pub fn site(
         credentials: Arc::clone(credentials),
         sessions: apis.key.seal(purpose::SESSIONS),
         offers: apis.key.seal(purpose::OFFERS),
+        feed_addresses: apis.outbound_addresses(),
+        channel_secrets: apis.key.stored_seal(purpose::CHANNEL_SECRETS),
+        channel_webhooks: apis.key.fixed_mac(purpose::CHANNEL_WEBHOOKS),
         links: apis.key.booking_link_mac(purpose::BOOKING_LINKS),
         account_links: apis.key.mac(purpose::ACCOUNT_LINK_SIGNATURES),
         forms: apis.key.mac(purpose::FORMS),
@@ -390,13 +416,28 @@ pub fn mount_apis(
                 addresses,
                 cursors(),
                 limits,
-                apis.outbound_addresses(),
             ),
         )
         .fast_path(reservations_api::LIST_OFFERS, reservations_api::fast_path(client(), offers()))
         .body_limit(reservations_api::IMPORT_PATHS[0], reservations_api::IMPORT_BYTES_MAX)
         .body_limit(reservations_api::IMPORT_PATHS[1], reservations_api::IMPORT_BYTES_MAX)
         .problems(reservations_api::PROBLEMS);
+    #[cfg(feature = "channels")]
+    let server = server
+        .service(
+            "channels",
+            "Auberge channels",
+            channels::rest::api(channels::rest::Dependencies {
+                client: client(),
+                credentials: credentials(),
+                cursors: cursors(),
+                secrets: apis.key.stored_seal(purpose::CHANNEL_SECRETS),
+                webhooks: apis.key.fixed_mac(purpose::CHANNEL_WEBHOOKS),
+                rule: apis.outbound_addresses(),
+                public_url: apis.public_url.clone(),
+            }),
+        )
+        .problems(channels::rest::ALL);
     #[cfg(feature = "events")]
     let server = server
         .service(
@@ -505,7 +546,6 @@ impl ApiDependencies {
         events::Keys::new(self.key.clone(), purpose::WEBHOOK_SECRETS)
     }
 
-    #[cfg(any(feature = "events", feature = "reservations"))]
     fn outbound_addresses(&self) -> outbound::AddressRule {
         if self.private_webhooks { outbound::AddressRule::Any } else { outbound::AddressRule::Public }
     }

@@ -48,6 +48,8 @@ pub fn stored_with_key(service: &str, key: &ClusterKey) -> Option<StoredService>
     Some(match service {
         #[cfg(feature = "auth")]
         "auth" => StoredService::of(auth::Auth::new(key.clone(), "")),
+        #[cfg(feature = "channels")]
+        "channels" => StoredService::of(channels::Channels),
         #[cfg(feature = "events")]
         "events" => StoredService::of(events::Events),
         #[cfg(feature = "payments")]

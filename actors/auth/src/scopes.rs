@@ -6,8 +6,9 @@ use contracts::scope;
 ///
 /// `setup` is the bootstrap of a cluster, which imports demo hotels and creates the administrator. `node` is not listed:
 /// nodes use credentials derived from the cluster key.
-const SERVICES: [(&str, &[&str]); 11] = [
+const SERVICES: [(&str, &[&str]); 12] = [
     ("auth", &[]),
+    ("channels", &[]),
     ("cluster", &[scope::CLUSTER_READ, scope::CLUSTER_MANAGE]),
     // Calls nodes only, never services.
     ("directory", &[]),

@@ -46,6 +46,7 @@ pub struct Settings {
     pub payments: Payments,
     pub backups: Backups,
     pub reservations: Reservations,
+    pub channels: Channels,
     pub webhooks: Webhooks,
     pub traces: Traces,
     pub accounts: Accounts,
@@ -202,6 +203,20 @@ impl From<Reservations> for contracts::reservations::Settings {
             guest_unpaid_room_nights_max: settings.guest_unpaid_room_nights_max,
             unguaranteed_rooms_percent: settings.unguaranteed_rooms_percent,
         }
+    }
+}
+
+/// `[channels]`: channel managers.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Channels {
+    /// The address of Beds24's API V2.
+    pub beds24_url: String,
+}
+
+impl Default for Channels {
+    fn default() -> Self {
+        Self { beds24_url: "https://beds24.com/api/v2".to_owned() }
     }
 }
 

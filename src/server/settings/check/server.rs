@@ -25,6 +25,7 @@ pub(super) fn check(settings: &Settings, findings: &mut Findings<'_>) {
     check_reservations(settings, findings);
     check_limits(settings, findings);
     check_traces(settings, findings);
+    check_channels(settings, findings);
     check_map(settings, findings);
 }
 
@@ -371,6 +372,19 @@ fn check_reservations(settings: &Settings, findings: &mut Findings<'_>) {
             "reservations",
             "address_property_rooms_max",
             "must be at most `address_rooms_max`, which counts the rooms of all properties",
+        );
+    }
+}
+
+fn check_channels(settings: &Settings, findings: &mut Findings<'_>) {
+    let url = &settings.channels.beds24_url;
+    if let Err(why) = check_url(url) {
+        findings.add("channels", "beds24_url", why);
+    } else if url.starts_with("http://") && !crate::settings::is_on_loopback(url) {
+        findings.add(
+            "channels",
+            "beds24_url",
+            "must begin with https://, because it gets the hotels' tokens",
         );
     }
 }

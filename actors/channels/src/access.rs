@@ -1,0 +1,16 @@
+//! The rights of staff at their hotels. The contract has checked the token's scopes.
+
+use contracts::channels::Refusal;
+use contracts::{role_at, staff_may};
+use domain::HotelId;
+use protocol::Principal;
+
+/// Refuses callers who lack the scope at this hotel.
+pub(crate) fn require(caller: &Principal, hotel: HotelId, scope: &str) -> Result<(), Refusal> {
+    role_at(caller, hotel).ok_or(Refusal::NotYourHotel)?;
+    if staff_may(caller, hotel, scope) {
+        Ok(())
+    } else {
+        Err(Refusal::MissingScope { scope: scope.to_owned() })
+    }
+}

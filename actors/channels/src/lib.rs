@@ -1,0 +1,160 @@
+//! Channels: calendar feeds, the inbox of portals' bookings, and connections to channel managers.
+//!
+//! It reaches `reservations` only through that service's contract, so guests book as before while this one is down.
+//!
+//! Invariants:
+//! - a portal's message is stored before it is acknowledged, and is applied or waits for staff;
+//! - a channel manager's bookings are read before its availability is raised;
+//! - the addresses of feeds and the tokens of connections are stored sealed.
+//!
+//! Subjects, each built on those before it: `feeds`, `inbox`, `sync`, and its adapter `beds24`.
+//!
+//! Deliberately absent: inventory, prices and the hotels' clocks, which belong to `reservations`; card numbers.
+
+mod access;
+mod beds24;
+mod effects;
+mod feeds;
+mod inbox;
+mod link;
+pub mod rest;
+mod state;
+mod sync;
+mod transport;
+
+pub use effects::ChannelEffects;
+pub use feeds::read::read as read_feed;
+pub use transport::{Http, HttpRequest, HttpResponse, Transport};
+
+use contracts::channels::{Answer, Command, Provider, Query, Refusal, Reply};
+use group::{Service, Turn, View};
+use protocol::Principal;
+use serde::{Deserialize, Serialize};
+
+/// The state machine.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Channels;
+
+/// An action of the leader outside the state. Stored in the outbox: variants are only appended.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Effect {
+    /// Reads a portal's calendar feed.
+    FetchFeed { hotel: domain::HotelId, feed: domain::FeedId },
+    /// Reads and writes at a channel manager, if this is still the current exchange.
+    Exchange { hotel: domain::HotelId, provider: Provider, id: u128 },
+    /// Revokes sealed tokens.
+    Revoke { provider: Provider, credential: String },
+}
+
+/// The timers of the service. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Timer {
+    /// A feed is due to be fetched, unless it was removed.
+    FetchFeed(domain::HotelId, domain::FeedId),
+    /// An exchange with a channel manager may be due.
+    Exchange {
+        hotel: domain::HotelId,
+        at: protocol::Timestamp,
+    },
+    RemoveMessage(domain::HotelId, domain::ChannelMessageId),
+}
+
+impl Service for Channels {
+    type Contract = contracts::channels::Channels;
+    type Effect = Effect;
+    type Timer = Timer;
+    type Note = ();
+
+    fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
+        match command {
+            Command::AddFeed(request) => return feeds::add(turn, request).map(Reply::from),
+            Command::RemoveFeed(request) => return feeds::remove(turn, &request).map(Reply::from),
+            Command::RemoveFeedsOfRoom(request) => feeds::remove_of_room(turn, &request),
+            Command::RefreshFeed(request) => return feeds::refresh(turn, &request).map(Reply::from),
+            Command::FeedFetched(request) => feeds::fetched(turn, request),
+            Command::Connect(request) => return sync::connect(turn, request).map(Reply::from),
+            Command::UpdateConnection(request) => return sync::update(turn, request).map(Reply::from),
+            Command::Disconnect(request) => return sync::disconnect(turn, request).map(Reply::from),
+            Command::CompareConnection(request) => {
+                return sync::compare(turn, request.hotel).map(Reply::from);
+            }
+            Command::PokeConnection(request) => sync::poke(turn, request.hotel),
+            Command::AriChanged(request) => sync::ari_changed(turn, request),
+            Command::AnnounceWrite(request) => return sync::announce(turn, request).map(Reply::from),
+            Command::Exchanged(request) => sync::exchanged(turn, request),
+            Command::DeliverBooking(request) => return inbox::deliver(turn, request).map(Reply::from),
+            Command::ResolveMessage(request) => {
+                return inbox::resolve::resolve(turn, request).map(Reply::from);
+            }
+            Command::BookingApplied(event) => {
+                let hotel = event.hotel;
+                inbox::applied(turn, event);
+                sync::resume(turn, hotel);
+            }
+            Command::EraseMessages(request) => inbox::privacy::erase(turn, request),
+        }
+        Ok(Reply::Done(()))
+    }
+
+    fn fire(&self, turn: &mut Turn<'_, Self>, timer: Timer) {
+        match timer {
+            Timer::FetchFeed(hotel, feed) => feeds::wake(turn, hotel, feed),
+            Timer::Exchange { hotel, at } => sync::fire(turn, hotel, at),
+            Timer::RemoveMessage(hotel, message) => inbox::remove_if_over(turn, hotel, message),
+        }
+    }
+
+    fn timer_secs_max(&self, _turn: &Turn<'_, Self>, timer: &Timer) -> Option<i64> {
+        Some(match timer {
+            Timer::FetchFeed(..) => contracts::channels::FEED_INTERVAL_SECS,
+            Timer::Exchange { .. } => sync::COMPARE_SECS,
+            Timer::RemoveMessage(..) => inbox::KEPT_SECS,
+        })
+    }
+
+    fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
+        match query {
+            Query::ListFeeds(request) => feeds::list(view, caller, &request).map(Answer::from),
+            Query::GetConnection(request) => sync::get(view, caller, request.hotel).map(Answer::from),
+            Query::AwaitBooking(request) => {
+                inbox::queries::of_booking(view, caller, &request).map(Answer::from)
+            }
+            Query::GetMessage(request) => inbox::queries::get(view, caller, &request).map(Answer::from),
+            Query::ListMessages(request) => inbox::queries::list(view, caller, &request).map(Answer::from),
+            Query::FindGuestMessages(request) => Ok(inbox::privacy::find(view, &request).into()),
+        }
+    }
+
+    fn cost(query: &Query) -> group::Cost {
+        if matches!(query, Query::FindGuestMessages(_)) { group::Cost::Heavy } else { group::Cost::Disk }
+    }
+
+    fn long_poll(query: &Query) -> Option<group::IsFinal<Self>> {
+        match query {
+            Query::AwaitBooking(request) if request.waits => {
+                Some(|_, answer| inbox::queries::is_final(answer))
+            }
+            Query::GetConnection(request) if request.waits => Some(sync::is_final),
+            Query::GetMessage(request) if request.waits => Some(|_, answer| inbox::queries::is_final(answer)),
+            _ => None,
+        }
+    }
+
+    fn polled_row(query: &Query) -> Option<group::RowKey> {
+        match query {
+            Query::AwaitBooking(request) => Some(state::MESSAGES.key(&inbox::queries::row(request))),
+            _ => None,
+        }
+    }
+
+    fn violations(&self, view: &View<'_>) -> Vec<String> {
+        let mut violations = Vec::new();
+        violations.extend(sync::violations(view));
+        violations.extend(inbox::invariants::violations(view));
+        violations
+    }
+
+    fn attention(&self, view: &View<'_>) -> Vec<String> {
+        sync::attention(view)
+    }
+}
