@@ -1,0 +1,117 @@
+//! Files in each format, and hostile ones.
+
+use std::io::{Cursor, Write};
+
+use super::xls::{BOF, BOUND_SHEET, LABEL_SST};
+use super::*;
+
+fn text_of(file: &[u8]) -> Result<String, Fault> {
+    table(file, Locale::DEFAULT).map(|table| table.text)
+}
+
+/// A workbook with one shared text, and a worksheet of notes before the `rows`. The style 1 is that of a date.
+fn xlsx(shared: &str, styles: &str, rows: &str) -> Vec<u8> {
+    let link = |kind: &str, name: &str| {
+        format!(r#"<Relationship Id="{name}" Type="/relationships/{kind}" Target="{name}.xml"/>"#)
+    };
+    let sheet = |rows: &str| {
+        format!(r#"<worksheet><dimension ref="A1:XFD1048576"/><sheetData>{rows}</sheetData></worksheet>"#)
+    };
+    let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, xml) in [
+        ("_rels/.rels", format!("<Relationships>{}</Relationships>", link("officeDocument", "xl/workbook"))),
+        ("xl/_rels/workbook.xml.rels", format!("<Relationships>{}{}</Relationships>", link("worksheet", "a"), link("worksheet", "b"))),
+        ("xl/workbook.xml", r#"<workbook><sheets><sheet name="Notes" r:id="a"/><sheet name="List" r:id="b"/></sheets></workbook>"#.to_owned()),
+        ("xl/styles.xml", format!(r#"<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs>{styles}</styleSheet>"#)),
+        ("xl/sharedStrings.xml", format!("<sst><si><t>{shared}</t></si></sst>")),
+        ("xl/a.xml", sheet("<row><c><v>1</v></c></row>")),
+        ("xl/b.xml", sheet(rows)),
+    ] {
+        archive.start_file(name, zip::write::SimpleFileOptions::default().compression_level(Some(1))).unwrap();
+        archive.write_all(xml.as_bytes()).unwrap();
+    }
+    archive.finish().unwrap().into_inner()
+}
+
+/// A workbook whose cells, by row and column, all have one shared text.
+fn xls(shared: &str, cells: impl IntoIterator<Item = (u16, u16)>) -> Vec<u8> {
+    let record = |kind: u16, numbers: &[u16], rest: &[u8]| -> Vec<u8> {
+        let head = [kind, (2 * numbers.len() + rest.len()) as u16];
+        head.iter()
+            .chain(numbers)
+            .flat_map(|number| number.to_le_bytes())
+            .chain(rest.iter().copied())
+            .collect()
+    };
+    let (begin, end) = (|kind| record(BOF, &[0x600, kind], &[0; 12]), record(0x0a, &[], &[]));
+    let texts = record(0xfc, &[1, 0, 1, 0, shared.len() as u16], format!("\0{shared}").as_bytes());
+    let globals =
+        |start| [begin(5), record(BOUND_SHEET, &[start, 0, 0, 1], b"A"), texts.clone(), end.clone()].concat();
+    let cells = cells.into_iter().flat_map(|(row, column)| record(LABEL_SST, &[row, column, 0, 0, 0], &[]));
+    xls::packed(&[globals(globals(0).len() as u16), begin(0x10), cells.collect(), end.clone()].concat())
+        .unwrap()
+}
+
+#[test]
+fn text_is_read_in_any_common_encoding() {
+    for (name, encoding) in [
+        ("Jürgen Weiß;240 €", encoding_rs::WINDOWS_1252),
+        ("João Conceição", encoding_rs::WINDOWS_1252),
+        ("Małgorzata Wiśniewska", encoding_rs::WINDOWS_1250),
+        ("Наталья Кузнецова", encoding_rs::WINDOWS_1251),
+        ("山田さくら", encoding_rs::SHIFT_JIS),
+        ("Żółć", UTF_8),
+    ] {
+        let text = format!("id;name\n1;{name}\n");
+        assert_eq!(text_of(&encoding.encode(&text.replace('\n', "\r")).0).as_ref(), Ok(&text));
+        for (mark, bytes) in ["", "\u{feff}"]
+            .into_iter()
+            .flat_map(|mark| [u16::to_le_bytes, u16::to_be_bytes].map(|bytes| (mark, bytes)))
+        {
+            let file: Vec<_> = format!("{mark}{text}").encode_utf16().flat_map(bytes).collect();
+            assert_eq!(text_of(&file).as_ref(), Ok(&text));
+        }
+    }
+    assert_eq!(text_of(b"<html><table>"), Err(Fault::Unreadable));
+}
+
+#[test]
+fn the_rows_of_a_workbook_keep_their_numbers() {
+    let cells = r#"<c t="s"><v>0</v></c><c s="1"><v>46539.5</v></c><c><v>4000000001</v></c><c><f>1+1</f><v>1.125</v></c>"#;
+    let read =
+        table(&xlsx("Roe,\nJo", "", &format!(r#"<row r="3">{cells}</row>"#)), Locale::DEFAULT).unwrap();
+    assert_eq!(read.text, "\n\n\"Roe, Jo\",2027-06-01,4000000001,1.1250\r\n");
+    assert!(read.guess.unwrap().contains("List"));
+    assert_eq!(text_of(&xls("ok", [(1, 1), (3, 0), (3, 2)])).unwrap(), "\n,ok,\r\n\nok,,ok\r\n");
+}
+
+#[test]
+fn a_small_workbook_cannot_take_much_memory() {
+    let long = "a".repeat(30_000);
+    let styles = format!(
+        r#"<numFmts><numFmt numFmtId="200" formatCode="{long}"/></numFmts><cellXfs>{}</cellXfs>"#,
+        r#"<xf numFmtId="200"/>"#.repeat(1_000)
+    );
+    for (name, file) in [
+        ("bomb", xlsx(&long.repeat(600), "", "")),
+        ("corners", xlsx("", "", r#"<row><c r="A1"><v>1</v></c><c r="XFD1048576"><v>1</v></c></row>"#)),
+        ("styles", xlsx("", &styles, "")),
+        ("repeats", xlsx(&long, "", &r#"<row><c t="s"><v>0</v></c></row>"#.repeat(1_000))),
+        ("old repeats", xls(&long, (0..1_000).map(|row| (row, 0)))),
+        ("old corners", xls("a", [(0, 0), (u16::MAX, u16::MAX)])),
+    ] {
+        assert_eq!(text_of(&file).map(drop), Err(Fault::TooLarge), "{name}");
+    }
+}
+
+#[tokio::test]
+async fn a_damaged_workbook_is_read_or_refused() {
+    for file in [xlsx("a", "", "<row><c><v>1</v></c></row>"), xls("a", [(0, 0), (1, 1)])] {
+        assert!(read(file[..file.len() / 2].to_vec(), Locale::DEFAULT).await.is_err());
+        for at in (0..file.len()).filter(|at| !matches!(file[*at], 0 | 0xff)).step_by(5) {
+            let mut damaged = file.clone();
+            damaged[at] = 0xfd;
+            read(damaged, Locale::DEFAULT).await.ok();
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! Workbooks of Excel 97 to 2003, which Booking.com exports.
+//!
+//! calamine reads such a file at once. It copies a shared text into each of its cells, and spells out each formula, so one megabyte
+//! could take gigabytes. It therefore gets a copy without formulas, in which no shared text is used twice.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{Cursor, Read, Write};
+
+use calamine::{Reader, SheetVisible, Xls, XlsError, XlsOptions};
+use cfb::CompoundFile;
+
+use super::grid::{Budget, CELL_BYTES, Fault, Grid, WORKSHEETS_MAX};
+
+// The types of records, as [MS-XLS] names them.
+pub(super) const BOF: u16 = 0x0809;
+pub(super) const BOUND_SHEET: u16 = 0x0085;
+pub(super) const LABEL_SST: u16 = 0x00fd;
+const FORMULA: u16 = 0x0006;
+const LBL: u16 = 0x0018;
+/// No record has this type.
+const IGNORED: [u8; 2] = [0xff; 2];
+
+/// The index of a worksheet, a row and a column.
+type Place = (usize, (u32, u32));
+
+/// The name and the CSV of each visible worksheet.
+pub(super) fn read(file: &[u8], budget: &mut Budget) -> Result<Vec<(String, String)>, Fault> {
+    let (mut compound, mut records) = (CompoundFile::open(Cursor::new(file))?, Vec::new());
+    let stream = compound.open_stream("Workbook").or_else(|_| compound.open_stream("Book"))?;
+    stream.take(file.len() as u64).read_to_end(&mut records)?;
+    let repeats = simplify(&mut records).ok_or(Fault::Unreadable)?;
+    let mut options = XlsOptions::default();
+    options.max_cells = budget.0 / CELL_BYTES;
+    let mut workbook = match Xls::new_with_options(Cursor::new(packed(&records)?), options) {
+        Err(XlsError::CellLimitExceeded { .. }) => return Err(Fault::TooLarge),
+        workbook => workbook?,
+    };
+    let (sheets, mut ranges) = (workbook.sheets_metadata().to_vec(), Vec::new());
+    if BTreeSet::from_iter(sheets.iter().map(|sheet| &sheet.name)).len() < sheets.len() {
+        return Err(Fault::Unreadable);
+    }
+    for sheet in &sheets {
+        ranges.push(workbook.worksheet_range(&sheet.name)?);
+    }
+    let mut read = Vec::new();
+    for (index, sheet) in
+        sheets.into_iter().enumerate().filter(|(_, sheet)| sheet.visible == SheetVisible::Visible)
+    {
+        let (mut grid, (top, left)) = (Grid::default(), ranges[index].start().unwrap_or_default());
+        for (row, column, value) in ranges[index].used_cells() {
+            grid.set((top + row as u32, left + column as u32), value, budget)?;
+        }
+        for ((_, position), first) in repeats.iter().filter(|((sheet, _), _)| *sheet == index) {
+            let value = ranges.get(first.0).and_then(|range| range.get_value(first.1));
+            grid.set(*position, value.ok_or(Fault::Unreadable)?, budget)?;
+        }
+        read.push((sheet.name, grid.into_csv(budget)?));
+    }
+    Ok(read)
+}
+
+/// Removes formulas, but not their results, and the cells that repeat a shared text. Returns these, each with the first cell of its text.
+fn simplify(records: &mut [u8]) -> Option<Vec<(Place, Place)>> {
+    let number = |bytes: &[u8]| bytes.iter().rev().fold(0, |number, byte| number << 8 | u32::from(*byte));
+    let (mut starts, mut begun, mut sheet) = (Vec::new(), 0, None);
+    let (mut firsts, mut repeats, mut at) = (BTreeMap::new(), Vec::new(), 0);
+    while let Some(length) = records.get(at + 2..at + 4).map(number)
+        && let Some(record) = records.get_mut(at..at + 4 + length as usize)
+    {
+        let (head, data) = record.split_at_mut(4);
+        match number(&head[..2]) as u16 {
+            BOUND_SHEET if starts.len() == WORKSHEETS_MAX => return None,
+            BOUND_SHEET => starts.push(number(data.get(..4)?) as usize),
+            BOF if starts.contains(&at) => {
+                (begun, sheet) = (begun + 1, starts.iter().position(|start| *start == at));
+            }
+            FORMULA => data.get_mut(20..)?.fill(0),
+            LBL => head[..2].copy_from_slice(&IGNORED),
+            LABEL_SST => {
+                let text = number(data.get(6..10)?);
+                let place = (sheet?, (number(&data[..2]), number(&data[2..4])));
+                if let Some(first) = firsts.get(&text) {
+                    repeats.push((place, *first));
+                    head[..2].copy_from_slice(&IGNORED);
+                } else {
+                    firsts.insert(text, place);
+                }
+            }
+            _ => {}
+        }
+        at += record.len();
+    }
+    // A worksheet that begins inside a record has not been simplified.
+    (begun == starts.len()).then_some(repeats)
+}
+
+/// A file with these records.
+pub(super) fn packed(records: &[u8]) -> std::io::Result<Vec<u8>> {
+    let mut compound = CompoundFile::create(Cursor::new(Vec::new()))?;
+    let mut stream = compound.create_stream("Workbook")?;
+    stream.write_all(records)?;
+    stream.flush()?;
+    drop(stream);
+    Ok(compound.into_inner().into_inner())
+}

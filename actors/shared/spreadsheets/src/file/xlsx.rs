@@ -1,0 +1,76 @@
+//! Workbooks of Excel 2007 and later.
+
+use std::io::{Cursor, Read, Write};
+
+use calamine::{Reader, SheetType, SheetVisible, Xlsx};
+use quick_xml::events::Event;
+use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, ZipArchive, ZipWriter};
+
+use super::grid::{Budget, Fault, Grid, WORKSHEETS_MAX};
+
+/// The memory of a style without its texts.
+const STYLE_BYTES: usize = 500;
+
+/// The name and the CSV of each visible worksheet.
+pub(super) fn read(file: &[u8], budget: &mut Budget) -> Result<Vec<(String, String)>, Fault> {
+    let unpacked = unpacked(file)?;
+    // Several worksheets can name the same part, so the cells that are read count too, even empty ones.
+    let mut work = Budget(unpacked.len());
+    let mut workbook = Xlsx::new(Cursor::new(unpacked))?;
+    let mut sheets = workbook.sheets_metadata().to_vec();
+    sheets.retain(|sheet| sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible);
+    if sheets.len() > WORKSHEETS_MAX {
+        return Err(Fault::TooLarge);
+    }
+    let mut read = Vec::new();
+    for sheet in sheets {
+        // One by one: a range has all cells between its corners.
+        let (mut cells, mut grid) = (workbook.worksheet_cells_reader(&sheet.name)?, Grid::default());
+        while let Some(cell) = cells.next_cell()? {
+            work.spend("<c/>".len())?;
+            grid.set(cell.get_position(), &cell.get_value().clone().into(), budget)?;
+        }
+        read.push((sheet.name, grid.into_csv(budget)?));
+    }
+    Ok(read)
+}
+
+/// The archive with only its XML, not compressed. The sizes that it states are not trusted.
+fn unpacked(file: &[u8]) -> Result<Vec<u8>, Fault> {
+    let (mut archive, mut copy) =
+        (ZipArchive::new(Cursor::new(file))?, ZipWriter::new(Cursor::new(Vec::new())));
+    let (mut budget, mut styles, mut longest) = (Budget::of(file), 0_usize, 0);
+    for index in 0..archive.len() {
+        let part = archive.by_index(index)?;
+        let (name, mut xml) = (part.name()?.into_owned(), Vec::new());
+        if !name.ends_with(".xml") && !name.ends_with(".rels") {
+            continue;
+        }
+        part.take(budget.0 as u64 + 1).read_to_end(&mut xml)?;
+        budget.spend(xml.len())?;
+        // Office adds parts in UTF-16, which have no cells.
+        if xml.contains(&0) {
+            continue;
+        }
+        let mut reader = quick_xml::Reader::from_reader(&xml[..]);
+        let has_styles = name.to_ascii_lowercase().ends_with("styles.xml");
+        loop {
+            match reader.read_event()? {
+                Event::Eof => break,
+                Event::Start(tag) | Event::Empty(tag) => {
+                    let is_style =
+                        matches!(tag.local_name().as_ref(), b"xf" | b"font" | b"fill" | b"border" | b"sheet");
+                    (styles, longest) = (styles + usize::from(is_style), longest.max(tag.len()));
+                }
+                text if has_styles => longest = longest.max(text.len()),
+                _ => {}
+            }
+        }
+        copy.start_file(name, SimpleFileOptions::default().compression_method(CompressionMethod::Stored))?;
+        copy.write_all(&xml)?;
+    }
+    // calamine copies a format and a font into each style, and a path into each worksheet.
+    Budget::of(file).spend(styles.saturating_mul(STYLE_BYTES + longest))?;
+    Ok(copy.finish()?.into_inner())
+}
