@@ -1,0 +1,149 @@
+//! The rows with one number, as one reservation. Rooms that do not fit into it go into further ones, with the ids `ID/part-2`, `ID/part-3` and so on.
+
+use std::collections::BTreeMap;
+
+use contracts::reservations::{
+    ExternalDetails, ExternalReservation, ExternalStatus, ExternalStay, Guest, IMPORTED_NAME, PARTS_MAX,
+    Source,
+};
+use domain::StayDates;
+use domain::pricing::allocate;
+
+use super::cells::Cells;
+use super::row::{self, Entry, takes_place};
+use super::{Destination, Layout, ROWS_MAX, Summary};
+use crate::words::words;
+use crate::{LineError, Row};
+
+/// A room for at most [`StayDates::NIGHTS_MAX`] nights.
+struct Piece {
+    stay: ExternalStay,
+    status: ExternalStatus,
+    is_day_use: bool,
+    paid: i64,
+}
+
+/// `None` if a row has an error, or all are left out.
+pub(super) fn read(
+    layout: &Layout<'_>,
+    to: &Destination<'_>,
+    rows: &[&Row],
+    summary: &mut Summary,
+) -> Option<Vec<ExternalReservation>> {
+    let (line, errors) = (rows[0].0, summary.errors.len());
+    let mut entries: Vec<_> =
+        rows.iter().filter_map(|row| row::read(&mut Cells { layout, to, row, rows, summary })).collect();
+    if entries.iter().map(|entry| entry.rooms.len()).sum::<usize>() > ROWS_MAX {
+        let why = words(layout.locale, "many-rooms", &[("value", &ROWS_MAX.to_string())]);
+        summary.errors.push(LineError::new(line, "rooms", why));
+    }
+    if summary.errors.len() > errors {
+        return None;
+    }
+    // The portal revises the rooms that take place, so these get its number.
+    entries.sort_by_key(|entry| !takes_place(entry.status));
+    let first = |text: fn(&Entry) -> &Option<String>| entries.iter().find_map(|entry| text(entry).clone());
+    let guest = Guest {
+        name: first(|entry| &entry.name).unwrap_or_else(|| IMPORTED_NAME.to_owned()),
+        email: first(|entry| &entry.email).unwrap_or_default(),
+        phone: first(|entry| &entry.phone),
+    };
+    let details = ExternalDetails {
+        booked_at: entries.iter().find_map(|entry| entry.details.booked_at),
+        company: entries.iter().find_map(|entry| entry.details.company),
+        requests: first(|entry| &entry.details.requests),
+        ..ExternalDetails::default()
+    };
+    let mut commission = entries.iter().map(|entry| entry.details.commission).fold(0, i64::saturating_add);
+    let ((name, id), groups, mut all) =
+        (layout.identity(rows[0]), grouped(&entries, &guest, to)?, Vec::new());
+    for pieces in groups.iter().flat_map(|pieces| pieces.chunks(PARTS_MAX)) {
+        let id = if all.is_empty() { id.clone() } else { format!("{id}/part-{}", all.len() + 1) };
+        all.push(ExternalReservation {
+            source: Source::Import { id, name: name.clone() },
+            status: pieces[0].status,
+            guest: guest.clone(),
+            country: first(|entry| &entry.country),
+            stays: pieces.iter().map(|piece| piece.stay.clone()).collect(),
+            paid: pieces.iter().map(|piece| piece.paid).sum(),
+            details: ExternalDetails {
+                is_day_use: pieces[0].is_day_use,
+                commission: std::mem::take(&mut commission),
+                ..details.clone()
+            },
+        });
+    }
+    if entries.len() > 1 {
+        rows.iter().for_each(|row| summary.note(row.0, words(layout.locale, "note-joined", &[])));
+    }
+    if all.len() > 1 {
+        summary.note(line, words(layout.locale, "note-divided", &[]));
+    }
+    Some(all)
+}
+
+/// The pieces that can share a reservation. As for a channel's booking, periods of nights are counted from the first arrival.
+fn grouped(entries: &[Entry], guest: &Guest, to: &Destination<'_>) -> Option<Vec<Vec<Piece>>> {
+    const PERIOD: i32 = StayDates::NIGHTS_MAX;
+    let start = entries.iter().min_by_key(|entry| (!takes_place(entry.status), entry.check_in))?.check_in;
+    let (mut groups, increment) = (BTreeMap::<_, Vec<Piece>>::new(), to.hotel.currency.rounding_increment());
+    for entry in entries {
+        let [first, last] =
+            [entry.check_in.0, entry.check_out.0 - 1].map(|night| (night - start.0).div_euclid(PERIOD));
+        let within = |period: i32| {
+            let from = start.plus_days(period * PERIOD);
+            Some((
+                period,
+                StayDates::new(entry.check_in.max(from), entry.check_out.min(from.plus_days(PERIOD))).ok()?,
+            ))
+        };
+        let periods: Vec<_> = (first..=last).filter_map(within).collect();
+        let nights: Vec<_> = periods.iter().map(|(_, dates)| i64::from(dates.length())).collect();
+        let totals: Vec<_> =
+            entry.rooms.iter().flat_map(|room| allocate(room.total, &nights, increment)).collect();
+        let paid = entry.paid.map(|paid| allocate(paid, &totals, 1));
+        let places = entry.rooms.iter().flat_map(|room| periods.iter().map(move |period| (room, *period)));
+        for (nth, (room, (period, dates))) in places.enumerate() {
+            let is_later = period > first && dates.check_in() > to.today;
+            let status = match entry.status {
+                ExternalStatus::CheckedIn if is_later => ExternalStatus::Confirmed,
+                ExternalStatus::CheckedIn if period < last && dates.check_out() <= to.today => {
+                    ExternalStatus::CheckedOut
+                }
+                ExternalStatus::NoShow if is_later => ExternalStatus::Cancelled,
+                status => status,
+            };
+            let stay = ExternalStay {
+                room_type: room.room_type,
+                rate_plan: None,
+                dates,
+                adults: room.adults,
+                children: room.children.clone(),
+                total: totals[nth],
+                room: room.number.clone(),
+                nightly: Vec::new(),
+                guest_name: entry.name.clone().filter(|name| *name != guest.name),
+            };
+            let assumed = if entry.status == ExternalStatus::CheckedOut { stay.total } else { 0 };
+            let (paid, is_day_use) =
+                (paid.as_ref().map_or(assumed, |paid| paid[nth]), entry.details.is_day_use);
+            // A reservation that is checked in can have rooms that arrive later.
+            let has_begun = || {
+                entries
+                    .iter()
+                    .any(|other| other.status == ExternalStatus::CheckedIn && !other.details.is_day_use)
+            };
+            let follows = status == ExternalStatus::Confirmed
+                && !is_day_use
+                && dates.check_in() > to.today
+                && has_begun();
+            let kind = if follows { ExternalStatus::CheckedIn } else { status };
+            let key = (!takes_place(status), period, is_day_use.then_some(entry.check_in), kind as u8);
+            groups.entry(key).or_default().push(Piece { stay, status, is_day_use, paid });
+        }
+    }
+    groups
+        .values_mut()
+        .for_each(|pieces| pieces.sort_by_key(|piece| piece.status == ExternalStatus::Confirmed));
+    Some(groups.into_values().collect())
+}

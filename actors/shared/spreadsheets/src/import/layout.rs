@@ -1,0 +1,390 @@
+//! The facts about a file that need all its rows, and no hotel: its columns, its notation, its portal and the rows of each booking.
+
+use std::collections::BTreeMap;
+
+use contracts::channels::booking_key;
+use language::Locale;
+
+use super::Choices;
+use crate::values::{self, date_in, is_date};
+use crate::words::{one_line, words};
+use crate::{COLUMNS, Column, DateOrder, DecimalMark, LineError, Question, Row, Sheet, formula, vocabulary};
+
+/// Other programs write these into an empty cell.
+const BLANKS: [&str; 8] = ["-", "--", "–", "—", "n/a", "#n/a", "null", "none"];
+/// The values by which the content of a column is judged.
+const SAMPLES: usize = 50;
+
+/// How a file is read.
+#[derive(Debug)]
+pub struct Layout<'a> {
+    /// If there is one, it is pointless to read the rows.
+    pub errors: Vec<LineError>,
+    /// See [`Summary::notes`](super::Summary::notes).
+    pub notes: BTreeMap<String, Vec<u64>>,
+    /// The rows of each, of which there is at least one.
+    pub bookings: Vec<Vec<&'a Row>>,
+    /// Given or recognised. `None` if they make no difference, or have to be asked for.
+    pub date_order: Option<DateOrder>,
+    pub decimal_mark: Option<DecimalMark>,
+    /// The portal whose export this is.
+    pub portal: Option<&'static str>,
+    /// That of the errors and notes.
+    pub(super) locale: Locale,
+    /// See [`Sheet::is_own`].
+    pub(super) is_own: bool,
+    sheet: &'a Sheet,
+    choices: &'a Choices,
+    /// [`Choices::values`] in lower case.
+    values: BTreeMap<String, &'a str>,
+    positions: BTreeMap<&'static str, usize>,
+}
+
+impl<'a> Layout<'a> {
+    pub fn of(sheet: &'a Sheet, choices: &'a Choices, locale: Locale) -> Self {
+        let mut layout = Self {
+            errors: Vec::new(),
+            notes: BTreeMap::new(),
+            bookings: Vec::new(),
+            date_order: choices.date_order,
+            decimal_mark: choices.decimal_mark,
+            portal: None,
+            locale,
+            is_own: sheet.is_own(),
+            sheet,
+            choices,
+            values: choices
+                .values
+                .iter()
+                .map(|(value, meaning)| (one_line(value).to_lowercase(), meaning.as_str()))
+                .collect(),
+            positions: BTreeMap::new(),
+        };
+        layout.take_choices();
+        layout.find_columns();
+        layout.find_portal();
+        layout.find_bookings();
+        layout.date_order = choices.date_order.or_else(|| layout.find_date_order());
+        layout.decimal_mark = choices.decimal_mark.or_else(|| layout.find_decimal_mark());
+        layout
+    }
+
+    /// The heading under which a column is read.
+    pub fn heading(&self, column: &str) -> Option<&'a str> {
+        Some(&self.sheet.headings[*self.positions.get(column)?])
+    }
+
+    /// The columns and the notation that were guessed, as sentences.
+    pub fn guesses(&self) -> Vec<String> {
+        let columns = COLUMNS.iter().filter(|column| !self.choices.columns.contains_key(column.name));
+        let columns = columns.filter_map(|Column { name, .. }| {
+            let heading =
+                self.heading(name).filter(|heading| vocabulary::plain(heading) != vocabulary::plain(name))?;
+            Some(words(self.locale, "guess-column", &[("column", name), ("heading", heading)]))
+        });
+        let notation = [
+            self.date_order.filter(|_| self.choices.date_order.is_none()).map(DateOrder::name),
+            self.decimal_mark.filter(|_| self.choices.decimal_mark.is_none()).map(DecimalMark::name),
+        ];
+        columns
+            .chain(
+                notation.into_iter().flatten().map(|name| words(self.locale, &format!("guess-{name}"), &[])),
+            )
+            .collect()
+    }
+
+    /// The choices with which any part of the file is read like the whole.
+    pub fn settled(&self) -> Choices {
+        let heading =
+            |Column { name, .. }| (name.to_owned(), self.heading(name).unwrap_or_default().to_owned());
+        Choices {
+            columns: COLUMNS.map(heading).into(),
+            date_order: self.date_order,
+            decimal_mark: self.decimal_mark,
+            ..self.choices.clone()
+        }
+    }
+
+    /// A cell as the file has it.
+    pub(super) fn written(&self, row: &Row, column: &str) -> String {
+        let text = self.positions.get(column).and_then(|at| row.1.get(*at)).map_or("", String::as_str);
+        match self.is_own {
+            true => formula::restored(text),
+            false if BLANKS.iter().any(|blank| text.eq_ignore_ascii_case(blank)) => String::new(),
+            // `="007"` keeps Excel from dropping the zeros.
+            false => one_line(&formula::restored(
+                text.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"')).unwrap_or(text),
+            )),
+        }
+    }
+
+    /// The text that the choices put in the place of a value.
+    pub(super) fn chosen(&self, column: &str, value: &str) -> Option<&'a str> {
+        match value {
+            "" => self.choices.defaults.get(column).map(String::as_str),
+            _ if self.values.is_empty() => None,
+            _ => self.values.get(&one_line(&format!("{column}:{value}")).to_lowercase()).copied(),
+        }
+    }
+
+    fn text(&self, row: &Row, column: &str) -> String {
+        let written = self.written(row, column);
+        self.chosen(column, &written).map_or(written, str::to_owned)
+    }
+
+    pub(super) fn has_values(&self, column: &str) -> bool {
+        self.rows().any(|row| !self.text(row, column).is_empty())
+    }
+
+    /// The source of a row and its number there. The portal's own number is preferred: later revisions come with it.
+    pub(super) fn identity(&self, row: &Row) -> (Option<String>, String) {
+        let [source, own, at_portal] =
+            ["source", "reference", "portal_reference"].map(|column| self.text(row, column));
+        let portal = self.portal.or_else(|| vocabulary::portal(&source));
+        let id = if own.is_empty() || (portal.is_some() && !matches!(&*at_portal, "" | "0")) {
+            at_portal
+        } else {
+            own
+        };
+        let source = portal.filter(|_| !self.is_own).map_or(source, str::to_owned);
+        // Our export has `import` for a reservation that came without a source.
+        (Some(source).filter(|source| !matches!(&**source, "" | "import" | super::SKIP)), id)
+    }
+
+    fn rows(&self) -> impl Iterator<Item = &'a Row> {
+        self.bookings.iter().flatten().copied()
+    }
+
+    fn error(&self, column: &'static str, key: &str, value: &str) -> LineError {
+        LineError::new(self.sheet.line, column, words(self.locale, key, &[("value", value)]))
+    }
+
+    fn take_choices(&mut self) {
+        let Choices { columns, values, defaults, .. } = self.choices;
+        let of_values = values.keys().map(|key| key.split_once(':').map_or(&**key, |(column, _)| column));
+        for name in columns.keys().chain(defaults.keys()).map(String::as_str).chain(of_values) {
+            if Column::named(name).is_none() {
+                self.errors.push(self.error("", "unknown-column", name));
+            }
+        }
+        for Column { name, .. } in COLUMNS {
+            if name.ends_with("reference") && defaults.contains_key(name) {
+                self.errors.push(self.error(name, "no-default", ""));
+            }
+            let Some(heading) = columns.get(name).filter(|heading| !heading.is_empty()) else { continue };
+            match self.sheet.position(heading) {
+                Some(position) => _ = self.positions.insert(name, position),
+                None => {
+                    self.errors.push(self.error(name, "unknown-heading", heading).asking(Question::Column));
+                }
+            }
+        }
+    }
+
+    fn find_columns(&mut self) {
+        let (sheet, mut candidates) = (self.sheet, Vec::new());
+        // `Zimmer` is also a plural, and Booking.com has no room numbers.
+        let counts_rooms = vocabulary::exporter(&sheet.headings) == Some("Booking.com");
+        for (position, heading) in sheet.headings.iter().enumerate() {
+            for (column, rank) in vocabulary::columns(heading) {
+                let column =
+                    if counts_rooms && column == "room" && heading == "Zimmer" { "rooms" } else { column };
+                let cells = sheet.rows.iter().filter_map(|(_, values)| values.get(position));
+                let samples: Vec<_> = cells.filter(|text| !text.is_empty()).take(SAMPLES).collect();
+                let fits = heading == column || samples.iter().any(|text| can_be(column, text));
+                let is_required = Column::named(column).is_some_and(|column| column.is_required);
+                if !self.choices.columns.contains_key(column) && (fits || is_required || column == "children")
+                {
+                    candidates.push(((!fits, rank), position, column, is_required));
+                }
+            }
+        }
+        candidates.sort_unstable();
+        candidates.dedup();
+        for &(rank, position, column, is_required) in &candidates {
+            let is_free = |position: usize| !self.positions.values().any(|taken| *taken == position);
+            if self.positions.contains_key(column) || self.is_asked(column) || !is_free(position) {
+                continue;
+            }
+            let differs =
+                |other: usize| sheet.rows.iter().any(|(_, values)| values.get(other) != values.get(position));
+            let mut equals =
+                candidates.iter().filter(|other| is_required && (other.0, other.2) == (rank, column));
+            match equals.find(|other| is_free(other.1) && differs(other.1)) {
+                Some(other) => {
+                    let headings =
+                        [("one", &*sheet.headings[position]), ("other", &*sheet.headings[other.1])];
+                    let why = words(self.locale, "two-headings", &headings);
+                    self.errors.push(LineError::new(sheet.line, column, why).asking(Question::Column));
+                }
+                None => _ = self.positions.insert(column, position),
+            }
+        }
+        // A hotel with one room type needs no column for it, so the rows decide about that one.
+        for column in COLUMNS.iter().filter(|column| column.is_required && column.name != "room_type") {
+            let has = |name: &&str| self.positions.contains_key(name) || self.chosen(name, "").is_some();
+            if !has(&column.name) && !column.substitutes.iter().any(has) && !self.is_asked(column.name) {
+                self.errors.push(self.error(column.name, "missing-column", "").asking(Question::Column));
+            }
+        }
+    }
+
+    fn is_asked(&self, column: &str) -> bool {
+        self.errors.iter().any(|error| error.column == column)
+    }
+
+    fn find_portal(&mut self) {
+        let is_open = !self.is_own && self.heading("source").is_none();
+        let agrees = |portal: &&str| {
+            self.chosen("source", "").is_none_or(|chosen| vocabulary::portal(chosen) == Some(*portal))
+        };
+        self.portal = vocabulary::exporter(&self.sheet.headings).filter(|portal| is_open && agrees(portal));
+        if let Some(name) = self.portal {
+            self.notes.insert(words(self.locale, "note-portal", &[("name", name)]), Vec::new());
+        }
+    }
+
+    fn find_bookings(&mut self) {
+        let (mut left_out, mut by_key, mut by_id) =
+            (self.sheet.titles.clone(), BTreeMap::new(), BTreeMap::new());
+        for row in &self.sheet.rows {
+            if self.heading("check_in").is_some() && self.is_decoration(row) {
+                left_out.push(row.0);
+                continue;
+            }
+            let ((source, id), next) = (self.identity(row), self.bookings.len());
+            let index = match source {
+                _ if id.is_empty() => next,
+                Some(source) => *by_key.entry(booking_key(&source, &id)).or_insert(next),
+                // Only the first row of a booking needs its source.
+                None => by_id.get(&id).copied().unwrap_or(next),
+            };
+            by_id.insert(id, index);
+            match self.bookings.get_mut(index) {
+                Some(rows) => rows.push(row),
+                None => self.bookings.push(vec![row]),
+            }
+        }
+        if !left_out.is_empty() {
+            self.notes.insert(words(self.locale, "note-no-booking", &[]), left_out);
+        }
+    }
+
+    /// Whether a row is a title, a total or the headings again.
+    fn is_decoration(&self, row: &Row) -> bool {
+        let has_date = |column| {
+            let text = self.written(row, column);
+            // A sum can look like the number of a day.
+            is_date(&text) && text.parse::<u32>().is_err()
+        };
+        let filled: Vec<_> = row.1.iter().filter(|text| !text.is_empty()).collect();
+        let is_total = || {
+            let first = filled.first().and_then(|text| vocabulary::split(text).into_iter().next());
+            first.is_some_and(|word| vocabulary::meaning("word", &word) == Some("total"))
+        };
+        let is_anonymous = || {
+            ["reference", "name", "last_name", "check_in"]
+                .iter()
+                .all(|column| self.written(row, column).is_empty())
+        };
+        (!self.is_own && filled.len() == 1)
+            || (!has_date("check_in")
+                && !has_date("check_out")
+                && (is_total()
+                    || is_anonymous()
+                    || self.heading("check_in") == Some(&self.written(row, "check_in"))))
+    }
+
+    /// The only order that the file allows. An order that is merely more likely is not taken.
+    fn find_date_order(&mut self) -> Option<DateOrder> {
+        // For each order: an arrival or departure, the length of a stay, or the date of a booking is possible only in this one.
+        let (mut proofs, mut open, mut matters) = ([[false; 2]; 3], None, false);
+        for row in self.rows() {
+            let texts =
+                ["check_in", "check_out", "last_night", "booked_on"].map(|column| self.text(row, column));
+            let nights = values::count(&self.text(row, "nights"));
+            let dates = DateOrder::ALL.map(|order| texts.each_ref().map(|text| date_in(text, order)));
+            if dates[0] == dates[1] {
+                continue;
+            }
+            matters = true;
+            let scores = dates.map(|dates| {
+                let length = dates[0].zip(dates[1]).and_then(|(from, to)| u32::try_from(to.0 - from.0).ok());
+                let is_stay = length.is_some_and(|length| nights.is_none_or(|nights| nights == length));
+                [dates[..3].iter().flatten().count(), is_stay.into(), dates[3].is_some().into()]
+            });
+            let ambiguous =
+                texts[..3].iter().find(|text| values::date(text, None) == Err(values::Unread::Ambiguous));
+            if let Some(text) = ambiguous {
+                open.get_or_insert((row.0, text.clone()));
+            }
+            for (kind, proof) in proofs.iter_mut().enumerate() {
+                *proof = [
+                    proof[0] || scores[0][kind] > scores[1][kind],
+                    proof[1] || scores[1][kind] > scores[0][kind],
+                ];
+            }
+        }
+        match (proofs.into_iter().find(|proof| proof.contains(&true)), open) {
+            (Some([true, false]), _) => Some(DateOrder::DayFirst),
+            (Some([false, true]), Some(_)) => Some(DateOrder::MonthFirst),
+            (_, Some((line, text))) => {
+                self.errors.push(LineError {
+                    line,
+                    ..self.error("check_in", "which-date", &text).asking(Question::DateOrder)
+                });
+                None
+            }
+            // The stays have full stops, so a month first would be a typing error; or only the dates of booking depend on the order.
+            (proof, None) if matters => {
+                let is_dotted = self.rows().any(|row| self.text(row, "check_in").matches('.').count() >= 2);
+                if is_dotted {
+                    Some(DateOrder::DayFirst)
+                } else {
+                    (proof == Some([false, true])).then_some(DateOrder::MonthFirst)
+                }
+            }
+            (_, None) => None,
+        }
+    }
+
+    /// The mark of the other amounts, if there is one such as `1,200`.
+    fn find_decimal_mark(&mut self) -> Option<DecimalMark> {
+        let (mut has_point, mut has_comma, mut open) = (false, false, None);
+        for (row, column) in
+            self.rows().flat_map(|row| ["total", "paid", "balance", "commission"].map(|column| (row, column)))
+        {
+            let text = self.text(row, column);
+            let Some((number, _)) = values::number(&text) else { continue };
+            match DecimalMark::ALL.map(|mark| mark.split(number)) {
+                [Some(_), None] => has_point = true,
+                [None, Some(_)] => has_comma = true,
+                [one, other] if one != other && open.is_none() => {
+                    open = Some(LineError { line: row.0, ..self.error(column, "which-amount", &text) });
+                }
+                _ => {}
+            }
+        }
+        let open = open?;
+        match (has_point, has_comma) {
+            (true, false) => return Some(DecimalMark::Point),
+            (false, true) => return Some(DecimalMark::Comma),
+            (true, true) => self.errors.push(open.asking(Question::DecimalMark)),
+            // The currency may still decide.
+            (false, false) => {}
+        }
+        None
+    }
+}
+
+/// Whether a value speaks for a column. Under `Check-in` there can be times, under `Rooms` names, and under `State` Texas.
+fn can_be(column: &str, text: &str) -> bool {
+    match column {
+        "check_in" | "check_out" | "last_night" | "booked_on" => is_date(text),
+        "adults" | "children" | "infants" | "guests" | "nights" => values::count(text).is_some(),
+        "rooms" => values::count(text).is_some_and(|rooms| rooms < 10),
+        "total" | "balance" | "commission" => values::number(text).is_some() && !text.contains('%'),
+        "status" => vocabulary::status(text).is_some(),
+        _ => true,
+    }
+}

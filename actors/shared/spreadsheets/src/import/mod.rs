@@ -1,0 +1,213 @@
+//! Imports the reservations of a file: recognises its [`Layout`], reads its rows, joins them to bookings, checks all, and then records them.
+
+mod booking;
+mod cells;
+mod layout;
+mod row;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+
+use contracts::reservations::{
+    Company, ExternalReservation, GetHotelTime, InvalidField, ListCompanies, ListRooms, PreviewRecording,
+    RECORDED_MAX, RecordOutcome, RecordReservations, Refusal, Room,
+};
+use domain::{Date, Hotel};
+use group::{Call, Client, Failure};
+use jiff::tz::TimeZone;
+use language::Locale;
+
+pub use self::cells::{STATUSES, status_title};
+pub use self::layout::Layout;
+use crate::words::words;
+use crate::{Column, DateOrder, DecimalMark, LineError};
+
+/// The most rows that one request imports. The command line sends a larger file in parts.
+pub const ROWS_MAX: usize = 2_000;
+/// A row can stand for many rooms and nights.
+const STAYS_MAX: usize = 5 * ROWS_MAX;
+/// As the meaning of a status or a room type, it leaves the row out; in another column, the value.
+pub const SKIP: &str = "skip";
+
+/// Whether an import changes anything.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Mode {
+    DryRun,
+    Import,
+}
+
+/// The answers to [questions](crate::Question). They also replace guesses.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Choices {
+    /// The heading of a column. An empty one leaves the column out.
+    pub columns: BTreeMap<String, String>,
+    /// By `COLUMN:VALUE`, the text that is read in its place, or [`SKIP`].
+    pub values: BTreeMap<String, String>,
+    /// By column, the text of its empty cells.
+    pub defaults: BTreeMap<String, String>,
+    pub date_order: Option<DateOrder>,
+    pub decimal_mark: Option<DecimalMark>,
+}
+
+/// The result of an import, or the result that it would have.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Summary {
+    pub created: u32,
+    /// Reservations that the hotel has already.
+    pub unchanged: u32,
+    /// By line. If there is one, nothing was imported.
+    pub errors: Vec<LineError>,
+    /// The lines that have overbooked a night. A dry run does not find them.
+    pub overbooked: Vec<u64>,
+    /// Assumptions and omissions, each with its lines unless it is about the whole file.
+    pub notes: BTreeMap<String, Vec<u64>>,
+    /// The meanings that were guessed, by column and value.
+    pub meanings: BTreeMap<(&'static str, String), String>,
+    /// Each with its first line.
+    pub reservations: Vec<(u64, ExternalReservation)>,
+}
+
+impl Summary {
+    /// The [meanings](Self::meanings) as sentences.
+    pub fn guesses(&self, locale: Locale) -> impl Iterator<Item = String> {
+        self.meanings.iter().map(move |((column, value), meaning)| {
+            words(locale, "guess-value", &[("column", column), ("value", value), ("meaning", meaning)])
+        })
+    }
+
+    fn note(&mut self, line: u64, text: String) {
+        let lines = self.notes.entry(text).or_default();
+        if let Err(position) = lines.binary_search(&line) {
+            lines.insert(position, line);
+        }
+    }
+}
+
+/// The first few lines of a note or an error.
+pub fn some_lines(lines: &[u64]) -> String {
+    const SHOWN: usize = 8;
+    let more = (lines.len() > SHOWN).then(|| format!("… ({})", lines.len()));
+    lines.iter().take(SHOWN).map(u64::to_string).chain(more).collect::<Vec<_>>().join(", ")
+}
+
+/// The hotel that takes the reservations.
+struct Destination<'a> {
+    hotel: &'a Hotel,
+    zone: TimeZone,
+    /// Its business date.
+    today: Date,
+    /// These two are empty unless the file needs them.
+    companies: Vec<Company>,
+    rooms: Vec<Room>,
+}
+
+/// Imports a file. If it is interrupted, a second run completes it.
+///
+/// # Errors
+/// If the caller does not manage the hotel, or `reservations` is unavailable.
+pub async fn run(
+    client: &Client,
+    call: &Call,
+    hotel: &Hotel,
+    layout: &Layout<'_>,
+    mode: Mode,
+) -> Result<Summary, Failure<Refusal>> {
+    let zone = TimeZone::get(&hotel.time_zone).unwrap_or(TimeZone::UTC);
+    let today = hotel.times.business_date(&zone, client.call(call, GetHotelTime { hotel: hotel.id }).await?);
+    let mut to = Destination { hotel, zone, today, companies: Vec::new(), rooms: Vec::new() };
+    // Only a file that names a company needs the right to read them.
+    if layout.has_values("company") {
+        to.companies = client.call(call, ListCompanies { hotel: hotel.id }).await?;
+    }
+    if layout.has_values("room") {
+        to.rooms = client
+            .call(call, ListRooms { hotel: hotel.id })
+            .await?
+            .into_iter()
+            .map(|status| status.room)
+            .collect();
+    }
+    let mut summary = read(layout, &to);
+    let request = |rows: &[(u64, _)]| RecordReservations {
+        hotel: hotel.id,
+        reservations: rows.iter().cloned().map(|(_, row)| row).collect(),
+    };
+    let mut new = Vec::new();
+    for rows in summary.reservations.chunks(RECORDED_MAX) {
+        for (row, outcome) in
+            rows.iter().zip(client.call(call, PreviewRecording { record: request(rows) }).await?)
+        {
+            match outcome {
+                Ok(RecordOutcome::Created) => new.push(row.clone()),
+                Ok(RecordOutcome::Unchanged) => summary.unchanged += 1,
+                Err(why) => summary.errors.push(LineError::new(
+                    row.0,
+                    column_of(why),
+                    wording::for_staff(layout.locale, &why),
+                )),
+            }
+        }
+    }
+    summary.created = new.len() as u32;
+    summary.errors.sort_by_key(|error| error.line);
+    summary.errors.dedup();
+    if mode == Mode::Import && summary.errors.is_empty() {
+        // Rooms that the file names are taken before others are assigned.
+        new.sort_by_key(|(_, row)| row.stays.iter().all(|stay| stay.room.is_none()));
+        for rows in new.chunks(RECORDED_MAX) {
+            let recorded = rows.iter().zip(client.call(call, request(rows)).await?);
+            summary.overbooked.extend(
+                recorded.filter(|(_, recorded)| !recorded.overbooked.is_empty()).map(|((line, _), _)| line),
+            );
+        }
+        summary.overbooked.sort_unstable();
+        summary.overbooked.dedup();
+    }
+    Ok(summary)
+}
+
+/// The reservations of a file, before `reservations` has checked them.
+fn read(layout: &Layout<'_>, to: &Destination<'_>) -> Summary {
+    let mut summary =
+        Summary { errors: layout.errors.clone(), notes: layout.notes.clone(), ..Summary::default() };
+    if !summary.errors.is_empty() {
+        return summary;
+    }
+    let mut stays = 0;
+    for rows in &layout.bookings {
+        let reservations = booking::read(layout, to, rows, &mut summary).unwrap_or_default();
+        stays += reservations.iter().map(|one| one.stays.len()).sum::<usize>();
+        if stays > STAYS_MAX {
+            summary.errors.push(LineError::new(rows[0].0, "", words(layout.locale, "too-large", &[])));
+            break;
+        }
+        summary.reservations.extend(reservations.into_iter().map(|one| (rows[0].0, one)));
+    }
+    summary
+}
+
+/// [Reads](crate::Sheet::read) the file of a request.
+///
+/// # Errors
+/// Also if it has more than [`ROWS_MAX`] rows.
+pub fn sheet(text: &str, locale: Locale) -> Result<crate::Sheet, LineError> {
+    let sheet = crate::Sheet::read(text, locale)?;
+    match sheet.rows.get(ROWS_MAX) {
+        Some((line, _)) => {
+            Err(LineError::new(*line, "", words(locale, "many-rows", &[("max", &ROWS_MAX.to_string())])))
+        }
+        None => Ok(sheet),
+    }
+}
+
+/// The column that a refusal of `reservations` is about.
+fn column_of(why: InvalidField) -> &'static str {
+    match why {
+        InvalidField::Country => "country",
+        InvalidField::Party(_) => "adults",
+        InvalidField::NightOutOfRange => "check_in",
+        InvalidField::UnknownRatePlan => "room_type",
+        _ => Column::named(why.field()).map_or("", |column| column.name),
+    }
+}
