@@ -31,7 +31,7 @@ mod user;
 
 use clap::Parser;
 
-/// A booking platform for a hotel group: eight services in one binary.
+/// A booking platform for a hotel group: nine services in one binary.
 #[derive(Debug, Parser)]
 #[command(name = "auberge", version, max_term_width = 80, styles = output::HELP)]
 pub enum Command {

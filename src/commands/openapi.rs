@@ -9,7 +9,7 @@ use server::openapi;
 /// Print a service's OpenAPI document, or the combined one.
 #[derive(Debug, Args)]
 pub struct Arguments {
-    /// auth, users, search, reservations, payments, pdf, events or cluster.
+    /// auth, users, search, reservations, payments, pdf, events, channels or cluster.
     service: Option<String>,
     /// Write all documents to this directory instead.
     #[arg(long, value_name = "DIR", conflicts_with = "service")]

@@ -192,9 +192,11 @@ impl Import<'_> {
     async fn calendar(&mut self, calendars: &[Value]) -> anyhow::Result<()> {
         for calendar in calendars {
             let (old, new) = self.room_type(&calendar["room_type_id"]);
-            let price = |price: &Value| {
-                let name = &find(&old["rate_plans"], "id", &price["rate_plan_id"])["name"];
-                json!({ "rate_plan_id": find(&new["rate_plans"], "name", name)["id"], "amount": price["amount"] })
+            let with_new_id = |of_plan: &Value| {
+                let name = &find(&old["rate_plans"], "id", &of_plan["rate_plan_id"])["name"];
+                let mut of_plan = of_plan.clone();
+                of_plan["rate_plan_id"] = find(&new["rate_plans"], "name", name)["id"].clone();
+                of_plan
             };
             let update = |night: &Value| {
                 let mut update = json!({});
@@ -205,8 +207,12 @@ impl Import<'_> {
                 names
                     .chain((night["min_stay"].as_u64() > Some(1)).then_some("min_stay"))
                     .for_each(|name| update[name] = night[name].clone());
-                if is_set(&"own_prices") {
-                    update["prices"] = items(&night["own_prices"]).iter().map(price).collect();
+                for (from, to) in
+                    [("own_prices", "prices"), ("rate_plan_restrictions", "rate_plan_restrictions")]
+                {
+                    if is_set(&from) {
+                        update[to] = items(&night[from]).iter().map(with_new_id).collect();
+                    }
                 }
                 let is_empty = update == json!({});
                 (update["from"], update["to"]) = (night["date"].clone(), night["date"].clone());

@@ -12,8 +12,9 @@ pub enum Arguments {
     /// Import hotels, room types, rate plans and inventory: one JSON object per line, upserted by `reference`. An interrupted
     /// import can be run again: hotels that were imported are left unchanged.
     Hotels(hotels::Arguments),
-    /// Import a hotel's reservations from a CSV file, with the columns reference, check_in, check_out, room_type, adults, total and
-    /// status, and optionally children, name, email, phone, country, paid, source, room and company. No mail is sent and nothing is
+    /// Import a hotel's reservations from the export of a portal or another program, or from a file with the columns reference,
+    /// check_in, check_out, room_type, adults, total and status. Headings and values that have one meaning are recognised; for any
+    /// other, the error names an option. No mail is sent and nothing is
     /// charged. A file with an error changes nothing, and neither does a second run.
     Reservations(reservations::Arguments),
     /// Import a folder of `auberge export`: the hotel with its calendar, rooms, guests, companies, blocks, reservations, invoices, feeds

@@ -1,5 +1,6 @@
-//! `auberge import reservations FILE.csv --hotel ID`.
+//! `auberge import reservations FILE --hotel ID`.
 
+use std::collections::BTreeSet;
 use std::io::IsTerminal;
 use std::path::PathBuf;
 
@@ -8,25 +9,40 @@ use anyhow::{Context, bail};
 use clap::Args;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use spreadsheets::{LineError, Mapping, Sheet};
+use spreadsheets::import::{Choices, Layout, some_lines};
+use spreadsheets::{DateOrder, DecimalMark, LineError, Locale, Row, Sheet};
 
-/// The rows of one request.
+/// A request takes further bookings until it has so many rows or bytes.
 const ROWS: usize = 400;
+const BYTES: usize = 400_000;
 /// The most errors that are printed without `--json`.
 const ERRORS_SHOWN: usize = 50;
 
 /// The arguments of the command.
 #[derive(Debug, Args)]
 pub struct Arguments {
-    /// The file. Its values are separated by commas, semicolons or tabs.
+    /// The file: XLS, XLSX, or CSV in any common encoding.
     file: PathBuf,
     /// The id of the hotel.
     #[arg(long, value_name = "ID")]
     hotel: String,
-    /// The heading of a column that the file names differently, such as check_in=Arrival. Can be repeated.
+    /// The heading of a column, such as check_in=Arrival. An empty one leaves the column out. Can be repeated.
     #[arg(long = "column", value_name = "COLUMN=HEADING", value_parser = pair)]
     columns: Vec<(String, String)>,
-    /// Check the file, and change nothing.
+    /// The meaning of a value, such as status:ok=confirmed. The meaning `skip` leaves out the rows of a status or a room type. Can be
+    /// repeated.
+    #[arg(long = "value", value_name = "COLUMN:VALUE=MEANING", value_parser = meaning)]
+    values: Vec<(String, String)>,
+    /// The value of a column's empty or missing cells, such as status=confirmed. Can be repeated.
+    #[arg(long = "default", value_name = "COLUMN=VALUE", value_parser = pair)]
+    defaults: Vec<(String, String)>,
+    /// Whether the day or the month comes first in 01/02/2027.
+    #[arg(long, value_name = "dmy|mdy")]
+    date_order: Option<DateOrder>,
+    /// The sign before the decimals, which decides the meaning of 1,200.
+    #[arg(long, value_name = "point|comma")]
+    decimal_mark: Option<DecimalMark>,
+    /// Check the file, show the guesses, and change nothing.
     #[arg(long)]
     dry_run: bool,
     /// Print the result as JSON.
@@ -37,9 +53,16 @@ pub struct Arguments {
 }
 
 fn pair(text: &str) -> Result<(String, String), &'static str> {
-    text.split_once('=')
-        .map(|(column, heading)| (column.to_owned(), heading.to_owned()))
-        .ok_or("expected COLUMN=HEADING")
+    let (column, text) = text.split_once('=').ok_or("expected a column, `=` and a text")?;
+    Ok((column.to_owned(), text.to_owned()))
+}
+
+fn meaning(text: &str) -> Result<(String, String), &'static str> {
+    let (value, meaning) = text
+        .rsplit_once('=')
+        .filter(|(value, _)| value.contains(':'))
+        .ok_or("expected COLUMN:VALUE=MEANING")?;
+    Ok((value.to_owned(), meaning.to_owned()))
 }
 
 /// The result of a request, or of all.
@@ -49,7 +72,14 @@ struct Outcome {
     created: u64,
     unchanged: u64,
     errors: Vec<RowError>,
+    guesses: Vec<Guess>,
     overbooked_lines: Vec<u64>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+struct Guess {
+    detail: String,
+    lines: Vec<u64>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -58,86 +88,173 @@ struct RowError {
     #[serde(default)]
     column: String,
     detail: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    settled_by: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    value: Option<String>,
 }
 
-impl From<Vec<LineError>> for Outcome {
-    fn from(errors: Vec<LineError>) -> Self {
-        let error = |LineError { line, column, detail }| RowError { line, column: column.to_owned(), detail };
-        Self { errors: errors.into_iter().map(error).collect(), ..Self::default() }
+impl From<LineError> for RowError {
+    fn from(LineError { line, column, detail, question }: LineError) -> Self {
+        let settled_by = question.map(|question| question.name().to_owned());
+        Self { line, column: column.to_owned(), detail, settled_by, value: None }
+    }
+}
+
+impl RowError {
+    /// The option that settles it.
+    fn remedy(&self) -> Option<String> {
+        let column = &self.column;
+        let value = match column.as_str() {
+            "status" => "confirmed|checked_in|checked_out|cancelled|no_show|skip",
+            "room_type" => "NAME|skip",
+            "country" => "CODE|skip",
+            _ => "VALUE",
+        };
+        Some(match self.settled_by.as_deref()? {
+            "columns" if matches!(column.as_str(), "status" | "room_type" | "adults" | "total") => {
+                format!("--column {column}=HEADING or --default {column}=VALUE")
+            }
+            "columns" => format!("--column {column}=HEADING"),
+            "defaults" => format!("--default '{column}={value}'"),
+            "values" => format!("--value '{column}:{}={value}'", self.value.as_ref()?.replace('\'', r"'\''")),
+            "date_order" => "--date-order dmy or --date-order mdy".to_owned(),
+            "decimal_mark" => "--decimal-mark point or --decimal-mark comma".to_owned(),
+            _ => return None,
+        })
     }
 }
 
 /// Runs the command. The server checks the whole file before it records the first row.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
-    let Arguments { file, hotel, columns, dry_run, json, target } = arguments;
-    let text = edge::text_file::read(&file).with_context(|| format!("reading {}", file.display()))?;
-    let (mapping, path) =
-        (Mapping::from_iter(columns), format!("/v1/properties/{hotel}/reservations/import"));
-    let outcome = match Sheet::read(&text).map(|sheet| (sheet.check(&mapping), sheet)) {
-        Err(error) => vec![error].into(),
-        Ok((errors, _)) if errors.iter().any(LineError::is_of_file) => errors.into(),
-        Ok((repeats, sheet)) => {
-            let mut server = RetryingClient::sign_in(&target).await?;
-            let mut checked = send(&mut server, &path, &sheet, &mapping, true).await?;
-            // The server finds a reference twice only within one part of the file.
-            checked.errors.extend(Outcome::from(repeats).errors);
-            checked.errors.sort_by_key(|error| (error.line, error.column.clone()));
-            checked.errors.dedup_by_key(|error| (error.line, error.column.clone()));
-            if dry_run || !checked.errors.is_empty() || checked.created == 0 {
-                Outcome { imported: !dry_run && checked.errors.is_empty(), ..checked }
-            } else {
-                send(&mut server, &path, &sheet, &mapping, false)
-                    .await
-                    .context("the import is incomplete; run it again")?
-            }
-        }
+    let file = &arguments.file;
+    let bytes = std::fs::read(file).with_context(|| format!("reading {}", file.display()))?;
+    let table = spreadsheets::file::read(bytes, Locale::DEFAULT).await;
+    let outcome = match table.and_then(|table| Ok((Sheet::read(&table.text, Locale::DEFAULT)?, table.guess)))
+    {
+        Ok((sheet, guess)) => import(&arguments, &sheet, guess).await?,
+        Err(error) => Outcome { errors: vec![error.into()], ..Outcome::default() },
     };
-    if json {
+    if arguments.json {
         println!("{}", serde_json::to_string(&outcome)?);
     } else {
-        print(&outcome, dry_run);
+        print(&outcome, arguments.dry_run);
     }
-    match outcome.errors.len() {
-        0 => Ok(()),
-        count => bail!(
-            "{}, so nothing was imported; correct the file and run the import again",
-            render::plural(count as i64, "error", None)
-        ),
+    if outcome.errors.is_empty() {
+        return Ok(());
     }
+    let are_questions = outcome.errors.iter().all(|error| error.settled_by.is_some());
+    bail!(
+        "{}, so nothing was imported; {} and run the import again",
+        render::plural(outcome.errors.len() as i64, "error", None),
+        if are_questions { "add the missing options" } else { "correct the file" }
+    )
+}
+
+async fn import(arguments: &Arguments, sheet: &Sheet, guess: Option<String>) -> anyhow::Result<Outcome> {
+    let choices = Choices {
+        columns: arguments.columns.iter().cloned().collect(),
+        values: arguments.values.iter().cloned().collect(),
+        defaults: arguments.defaults.iter().cloned().collect(),
+        date_order: arguments.date_order,
+        decimal_mark: arguments.decimal_mark,
+    };
+    // The server gets parts of the file, so the facts that need all rows are settled here.
+    let layout = Layout::of(sheet, &choices, Locale::DEFAULT);
+    let mut outcome =
+        Outcome { errors: layout.errors.iter().cloned().map(Into::into).collect(), ..Outcome::default() };
+    if outcome.errors.is_empty() {
+        let mut server = RetryingClient::sign_in(&arguments.target).await?;
+        outcome = send(&mut server, &arguments.hotel, sheet, &layout, true).await?;
+        if !arguments.dry_run && outcome.errors.is_empty() && outcome.created > 0 {
+            outcome = send(&mut server, &arguments.hotel, sheet, &layout, false)
+                .await
+                .context("the import is incomplete; run it again")?;
+        }
+        outcome.imported = !arguments.dry_run && outcome.errors.is_empty();
+    }
+    outcome.guesses.retain(|guess| !layout.notes.contains_key(&guess.detail));
+    let own =
+        guess.into_iter().chain(layout.guesses()).map(|detail| (detail, Vec::new())).chain(layout.notes);
+    outcome.guesses.splice(..0, own.map(|(detail, lines)| Guess { detail, lines }));
+    Ok(outcome)
+}
+
+/// The rows of each request. Those of a booking stay together.
+fn parts<'a>(layout: &Layout<'a>) -> Vec<Vec<&'a Row>> {
+    let (mut parts, mut bytes) = (Vec::<Vec<&Row>>::new(), 0);
+    for rows in &layout.bookings {
+        match parts.last_mut().filter(|part| part.len() < ROWS && bytes < BYTES) {
+            Some(part) => part.extend(rows),
+            None => {
+                parts.push(rows.clone());
+                bytes = 0;
+            }
+        }
+        bytes += rows.iter().flat_map(|(_, values)| values).map(|value| value.len() + 1).sum::<usize>();
+    }
+    parts
 }
 
 async fn send(
     server: &mut RetryingClient<'_>,
-    path: &str,
+    hotel: &str,
     sheet: &Sheet,
-    mapping: &Mapping,
+    layout: &Layout<'_>,
     dry_run: bool,
 ) -> anyhow::Result<Outcome> {
+    let path = format!("/v1/properties/{hotel}/reservations/import?dry_run={dry_run}");
     let step = if dry_run { "rows checked" } else { "rows imported" };
     let progress = admin_client::progress::bar(sheet.rows.len() as u64, step);
-    let mut all = Outcome { imported: !dry_run, ..Outcome::default() };
-    for (index, rows) in sheet.rows.chunks(ROWS).enumerate() {
-        let body = json!({ "csv": sheet.part(rows), "columns": mapping });
-        let part: Outcome = server.post_idempotent(&format!("{path}?dry_run={dry_run}"), &body).await?;
+    let Choices { columns, values, defaults, date_order, decimal_mark } = layout.settled();
+    let mut body = json!({ "columns": columns, "values": values, "defaults": defaults });
+    if let Some(order) = date_order {
+        body["date_order"] = order.name().into();
+    }
+    if let Some(mark) = decimal_mark {
+        body["decimal_mark"] = mark.name().into();
+    }
+    let mut all = Outcome::default();
+    for (index, rows) in parts(layout).iter().enumerate() {
+        body["csv"] = sheet.part(rows).into();
+        let part: Outcome = server.post_idempotent(&path, &body).await?;
         let in_file = |line: u64| {
-            line.checked_sub(2).and_then(|row| rows.get(row as usize)).map_or(1, |(line, _)| *line)
+            line.checked_sub(2).and_then(|row| rows.get(row as usize)).map_or(sheet.line, |(line, _)| *line)
         };
         (all.created, all.unchanged) = (all.created + part.created, all.unchanged + part.unchanged);
         all.errors
             .extend(part.errors.into_iter().map(|error| RowError { line: in_file(error.line), ..error }));
         all.overbooked_lines.extend(part.overbooked_lines.into_iter().map(in_file));
+        for Guess { detail, lines } in part.guesses {
+            let lines = lines.into_iter().map(in_file);
+            match all.guesses.iter_mut().find(|known| known.detail == detail) {
+                Some(known) => known.lines.extend(lines),
+                None => all.guesses.push(Guess { detail, lines: lines.collect() }),
+            }
+        }
         progress.inc(rows.len() as u64);
         if !std::io::stderr().is_terminal() && (index + 1) % 25 == 0 {
-            eprintln!("{} {step}", (index + 1) * ROWS);
+            eprintln!("{} {step}", progress.position());
         }
     }
     progress.finish_and_clear();
+    all.errors.sort_by_key(|error| error.line);
     Ok(all)
 }
 
 fn print(outcome: &Outcome, dry_run: bool) {
-    for RowError { line, column, detail } in outcome.errors.iter().take(ERRORS_SHOWN) {
-        eprintln!("line {line}{}{column}: {detail}", if column.is_empty() { "" } else { ", " });
+    for Guess { detail, lines } in &outcome.guesses {
+        match lines[..] {
+            [] => eprintln!("note: {detail}"),
+            _ => eprintln!("note: {detail} Lines: {}", some_lines(lines)),
+        }
+    }
+    let mut asked = BTreeSet::new();
+    let errors =
+        outcome.errors.iter().filter(|error| error.remedy().is_none_or(|remedy| asked.insert(remedy)));
+    for error @ RowError { line, column, detail, .. } in errors.take(ERRORS_SHOWN) {
+        let remedy = error.remedy().map(|option| format!("; add {option}")).unwrap_or_default();
+        eprintln!("line {line}{}{column}: {detail}{remedy}", if column.is_empty() { "" } else { ", " });
     }
     for line in &outcome.overbooked_lines {
         eprintln!("line {line}: warning: this stay overbooks a night; see the night audit");

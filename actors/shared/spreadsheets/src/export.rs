@@ -5,6 +5,7 @@ use std::io::Write;
 use domain::Currency;
 use serde_json::Value;
 
+use crate::columns::EXPORTED;
 use crate::formula::harmless;
 use crate::report::decimal;
 use crate::{COLUMNS, minor_digits};
@@ -23,7 +24,7 @@ impl<W: Write> Rows<W> {
     /// If the file cannot be written.
     pub fn new(file: W, currency: Currency) -> csv::Result<Self> {
         let mut writer = csv::Writer::from_writer(file);
-        writer.write_record(COLUMNS.map(|column| column.name))?;
+        writer.write_record(COLUMNS[..EXPORTED].iter().map(|column| column.name))?;
         Ok(Self { writer, currency })
     }
 
@@ -46,9 +47,8 @@ impl<W: Write> Rows<W> {
             shares[index] = unshared.clamp(0, total(&stays[index]).max(0));
             unshared -= shares[index];
         }
-        for (index, (stay, paid)) in stays.iter().zip(shares).enumerate() {
-            self.writer.write_record(COLUMNS.map(|column| match column.name {
-                "reference" if index > 0 => format!("{}/room-{}", text(&record["reference"]), index + 1),
+        for (stay, paid) in stays.iter().zip(shares) {
+            self.writer.write_record(COLUMNS[..EXPORTED].iter().map(|column| match column.name {
                 "reference" | "source" => text(&record[column.name]),
                 "status" => status(stay).to_owned(),
                 "company" => text(&record["company_name"]),
@@ -85,11 +85,12 @@ fn status(stay: &Value) -> &str {
 
 #[cfg(test)]
 mod tests {
+    use language::Locale;
     use serde_json::json;
 
     use super::*;
+    use crate::Sheet;
     use crate::formula::restored;
-    use crate::{Mapping, Sheet};
 
     #[test]
     fn an_export_has_no_formula_and_is_read_back_unchanged() {
@@ -100,8 +101,8 @@ mod tests {
         rows.finish().unwrap();
         let text = String::from_utf8(file).unwrap();
         assert!(!text.split([',', ';', '\n']).any(|cell| cell.starts_with(['=', '+', '-'])), "{text}");
-        let sheet = Sheet::read(&text).unwrap();
-        let read = |column| restored(&sheet.rows[0].1[sheet.position(column, &Mapping::new()).unwrap()]);
+        let sheet = Sheet::read(&text, Locale::DEFAULT).unwrap();
+        let read = |column| restored(&sheet.rows[0].1[sheet.position(column).unwrap()]);
         assert_eq!(["reference", "name", "phone"].map(read), ["-7", "a;=1+1", "+43 1 234567"]);
     }
 
@@ -113,9 +114,9 @@ mod tests {
         let mut rows = Rows::new(&mut file, Currency::EUR).unwrap();
         rows.add(&json!({"reference": "7", "stays": stays, "payments": [{"amount": 300}]})).unwrap();
         rows.finish().unwrap();
-        let sheet = Sheet::read(&String::from_utf8(file).unwrap()).unwrap();
+        let sheet = Sheet::read(&String::from_utf8(file).unwrap(), Locale::DEFAULT).unwrap();
         let read = |column| {
-            let position = sheet.position(column, &Mapping::new()).unwrap();
+            let position = sheet.position(column).unwrap();
             [0, 1, 2].map(|row| sheet.rows[row].1[position].to_string())
         };
         assert_eq!(read("status"), ["no_show", "checked_out", "confirmed"]);

@@ -1,23 +1,29 @@
 //! Spreadsheets that hotels bring and take: the import and export of reservations, rooming lists, reports and the journal. The REST API, the front desk and the command
 //! line share them.
 //!
-//! Invariant: a file with an error imports nothing.
+//! Invariants: a file with an error imports nothing. A value with two meanings is asked for, and each guess is reported.
 //!
 //! Deliberately absent: business rules. `reservations` checks each row again, and counts the reports.
 
 pub mod bookings;
+mod columns;
 pub mod export;
+pub mod file;
 mod formula;
 pub mod import;
 pub mod journal;
 pub mod register;
 pub mod report;
 pub mod rooming_list;
-mod row;
 mod sheet;
+mod values;
+mod vocabulary;
+mod words;
 
-pub use row::{COLUMNS, Column};
-pub use sheet::{LineError, Mapping, Sheet};
+pub use columns::{COLUMNS, Column};
+pub use language::Locale;
+pub use sheet::{LineError, Question, Row, Sheet};
+pub use values::{DateOrder, DecimalMark};
 
 /// The number of decimals of a currency.
 pub fn minor_digits(currency: domain::Currency) -> u32 {

@@ -10,8 +10,9 @@ use group::{Call, Client, Failure};
 use language::Locale;
 
 use crate::import::Mode;
-use crate::row::{CHILD_AGE, CHILDREN_MAX, date, room_type};
-use crate::sheet::{plain, records};
+use crate::sheet::records;
+use crate::values::{CHILD_AGE, CHILDREN_MAX, date, room_type};
+use crate::vocabulary::plain;
 use crate::{LineError, formula};
 
 /// Each column with its [plain] headings in English and German. Others are ignored. `docs/front-desk.md` describes them.
@@ -47,7 +48,7 @@ const COLUMNS: [(&str, &[&str]); 11] = [
     ("children", &["children", "kinder"]),
     (
         "requests",
-        &["requests", "notes", "remarks", "comments", "wünsche", "bemerkung", "bemerkungen", "notizen"],
+        &["requests", "notes", "remarks", "comments", "wunsche", "bemerkung", "bemerkungen", "notizen"],
     ),
 ];
 
@@ -116,7 +117,10 @@ impl RoomingList<'_> {
 
     /// The lines that can be read, and the errors of the others.
     fn read(&self) -> (Vec<(u64, RoomingLine)>, Vec<LineError>) {
-        let mut rows = match records(self.text) {
+        let first = self.text.lines().find(|line| !line.is_empty()).unwrap_or_default();
+        let count = |delimiter: &u8| first.bytes().filter(|byte| byte == delimiter).count();
+        let delimiter = [b'\t', b';', b','].into_iter().max_by_key(count).unwrap_or(b',');
+        let mut rows: Vec<_> = match records(self.text, delimiter, self.locale).collect() {
             Ok(rows) => rows,
             Err(error) => return (Vec::new(), vec![error]),
         };
@@ -185,7 +189,7 @@ impl RoomingList<'_> {
         let phone = value("phone").map(|phone| domain::phone::parse(&phone));
         require(phone != Some(None), "phone", "rooming-list-phone");
         let [check_in, check_out] = ["check_in", "check_out"].map(|column| {
-            let day = value(column).map(|text| date(&text));
+            let day = value(column).map(|text| date(&text, None).ok());
             require(day != Some(None), column, "rooming-list-date");
             day.flatten()
         });

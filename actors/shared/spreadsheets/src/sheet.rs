@@ -1,23 +1,35 @@
-//! A CSV file as spreadsheet programs write it, and the meaning of its columns.
+//! A table as spreadsheet programs write it in CSV.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use crate::row::COLUMNS;
+use language::Locale;
+
+use crate::words::{one_line, words};
+use crate::{COLUMNS, vocabulary};
 
 /// The desk offers every heading for each of the [`COLUMNS`]. Other programs export fewer than 200.
-const HEADINGS_MAX: usize = 500;
+pub(crate) const HEADINGS_MAX: usize = 500;
 const HEADING_CHARS_MAX: usize = 200;
+/// The headings are in one of so many first rows.
+const TOP_ROWS: usize = 30;
+/// A row with fewer known headings can be a title, or a booking.
+const KNOWN_MIN: usize = 3;
+
+/// The line in the file, from 1, and the values.
+pub type Row = (u64, Vec<String>);
 
 /// A file with a line of headings.
 #[derive(Debug, Clone)]
 pub struct Sheet {
+    /// None is empty, and no two are equal.
     pub headings: Vec<String>,
-    /// Each with its line in the file, from 1. Empty lines are left out.
-    pub rows: Vec<(u64, Vec<String>)>,
+    /// The line of the headings.
+    pub line: u64,
+    /// The lines above them that are not empty.
+    pub titles: Vec<u64>,
+    /// Without empty lines. A row can end early.
+    pub rows: Vec<Row>,
 }
-
-/// The headings of the [`COLUMNS`] that a file names differently. An empty heading leaves a column out.
-pub type Mapping = BTreeMap<String, String>;
 
 /// A reason why a file cannot be imported.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -27,22 +39,49 @@ pub struct LineError {
     /// One of [`COLUMNS`]; empty if it is about the whole line.
     pub column: &'static str,
     pub detail: String,
+    /// The choice that settles it, without a change of the file.
+    pub question: Option<Question>,
+}
+
+/// A choice that the file leaves open.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Question {
+    /// The heading of the column.
+    Column,
+    /// The value of its empty cells.
+    Default,
+    /// The meaning of this value in the column.
+    Value(String),
+    DateOrder,
+    DecimalMark,
+}
+
+impl Question {
+    /// Its name in the REST API.
+    pub const fn name(&self) -> &'static str {
+        match self {
+            Self::Column => "columns",
+            Self::Default => "defaults",
+            Self::Value(_) => "values",
+            Self::DateOrder => "date_order",
+            Self::DecimalMark => "decimal_mark",
+        }
+    }
 }
 
 impl LineError {
     pub(crate) fn new(line: u64, column: &'static str, detail: impl Into<String>) -> Self {
-        Self { line, column, detail: detail.into() }
+        Self { line, column, detail: detail.into(), question: None }
     }
 
-    /// Whether it makes it pointless to check the rows.
-    pub fn is_of_file(&self) -> bool {
-        self.line == 1 || self.column.is_empty()
+    pub(crate) fn asking(self, question: Question) -> Self {
+        Self { question: Some(question), ..self }
     }
 }
 
 impl std::fmt::Display for LineError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Self { line, column, detail } = self;
+        let Self { line, column, detail, .. } = self;
         if column.is_empty() {
             write!(f, "line {line}: {detail}")
         } else {
@@ -52,111 +91,144 @@ impl std::fmt::Display for LineError {
 }
 
 impl Sheet {
-    /// Reads values that are separated by commas, semicolons or tabs.
+    /// Reads values that are separated by commas, semicolons, tabs or bars.
     ///
     /// # Errors
-    /// If the file is empty or too wide, or a line has another number of values than there are headings.
-    pub fn read(text: &str) -> Result<Self, LineError> {
-        let mut rows = records(text)?;
-        if rows.is_empty() {
-            return Err(LineError::new(1, "", "the file is empty"));
-        }
-        let (line, headings) = rows.remove(0);
-        if headings.iter().any(|heading| heading.chars().count() > HEADING_CHARS_MAX) {
-            let why = format!("a heading has more than {HEADING_CHARS_MAX} characters");
-            return Err(LineError::new(line, "", why));
-        }
-        match rows.iter().find(|(_, values)| values.len() != headings.len()) {
-            Some((line, values)) => Err(LineError::new(
-                *line,
-                "",
-                format!("{} values under {} headings", values.len(), headings.len()),
-            )),
-            None => Ok(Self { headings, rows }),
-        }
-    }
-
-    /// The position of one of the [`COLUMNS`]. Without a mapping, `Check-in` is taken for `check_in`.
-    pub fn position(&self, column: &str, mapping: &Mapping) -> Option<usize> {
-        match mapping.get(column) {
-            Some(heading) => self.headings.iter().position(|known| known == heading && !heading.is_empty()),
-            None => self.headings.iter().position(|known| plain(known) == plain(column)),
-        }
-    }
-
-    /// The errors of the file as a whole: missing columns, and references that occur twice.
-    pub fn check(&self, mapping: &Mapping) -> Vec<LineError> {
-        let unknown = mapping.keys().filter(|name| COLUMNS.iter().all(|column| column.name != *name));
-        let mut errors: Vec<_> = unknown
-            .map(|name| LineError::new(1, "", format!("`{name}` is not a column that can be imported")))
-            .collect();
-        for column in COLUMNS.iter().filter(|column| self.position(column.name, mapping).is_none()) {
-            match mapping.get(column.name).filter(|heading| !heading.is_empty()) {
-                Some(heading) => errors.push(LineError::new(
-                    1,
-                    column.name,
-                    format!("no column has the heading `{heading}`"),
-                )),
-                None if column.is_required => {
-                    errors.push(LineError::new(1, column.name, "this column is missing"));
-                }
-                None => {}
+    /// If the file is empty or too wide, or the values of a line do not fit the headings.
+    pub fn read(text: &str, locale: Locale) -> Result<Self, LineError> {
+        let top = Top::of(text);
+        let mut rows = records(text, top.delimiter, locale).collect::<Result<Vec<_>, _>>()?.into_iter();
+        let titles = rows.by_ref().take(top.titles).map(|(line, _)| line).collect();
+        let (line, mut headings) =
+            rows.next().ok_or_else(|| LineError::new(1, "", words(locale, "empty", &[])))?;
+        let mut seen = BTreeSet::new();
+        for (nth, heading) in (1..).zip(&mut headings) {
+            *heading = one_line(heading);
+            while heading.is_empty() || !seen.insert(heading.clone()) {
+                *heading = one_line(&format!("{heading} #{nth}"));
+            }
+            if heading.chars().count() > HEADING_CHARS_MAX {
+                return Err(LineError::new(
+                    line,
+                    "",
+                    words(locale, "long-heading", &[("max", &HEADING_CHARS_MAX.to_string())]),
+                ));
             }
         }
-        if let Some(position) = self.position("reference", mapping) {
-            let mut seen = BTreeSet::new();
-            let repeated = self
-                .rows
-                .iter()
-                .filter(|(_, values)| !values[position].is_empty() && !seen.insert(&values[position]));
-            errors.extend(repeated.map(|(line, _)| {
-                LineError::new(*line, "reference", "an earlier line has the same reference")
-            }));
+        let sheet = Self { headings, line, titles, rows: rows.collect() };
+        let (width, is_own) = (sheet.headings.len(), sheet.is_own());
+        // Other programs leave out empty cells at the end, or add some.
+        let is_shifted = |values: &[String]| {
+            values.iter().skip(width).any(|value| !value.is_empty()) || (is_own && values.len() != width)
+        };
+        if let Some((line, values)) = sheet.rows.iter().find(|(_, values)| is_shifted(values)) {
+            let why = words(
+                locale,
+                "shifted",
+                &[("values", &values.len().to_string()), ("headings", &width.to_string())],
+            );
+            return Err(LineError::new(*line, "", why));
         }
-        errors
+        Ok(sheet)
+    }
+
+    /// The position of a heading, in any case of letters.
+    pub fn position(&self, heading: &str) -> Option<usize> {
+        let similar =
+            || self.headings.iter().position(|known| known.to_lowercase() == heading.to_lowercase());
+        self.headings.iter().position(|known| known == heading).or_else(similar)
+    }
+
+    /// Whether it was written for Auberge. Such a file is taken literally.
+    pub(crate) fn is_own(&self) -> bool {
+        COLUMNS.iter().all(|column| !column.is_required || self.position(column.name).is_some())
     }
 
     /// Some of its rows as a file of their own, in which row `n` is on line `n + 2`.
-    pub fn part(&self, rows: &[(u64, Vec<String>)]) -> String {
+    pub fn part(&self, rows: &[&Row]) -> String {
         let lines = [&self.headings].into_iter().chain(rows.iter().map(|(_, values)| values));
         write(lines.map(|values| values.iter().map(|value| value.replace(['\r', '\n'], " ")).collect()))
     }
 }
 
-/// The values of each line that has any, with its number. The first line decides between commas, semicolons and tabs.
-pub(crate) fn records(text: &str) -> Result<Vec<(u64, Vec<String>)>, LineError> {
-    let text = text.trim_start_matches('\u{feff}');
-    let first = text.lines().find(|line| !line.is_empty()).unwrap_or_default();
-    let count = |delimiter: &u8| first.bytes().filter(|byte| byte == delimiter).count();
-    let delimiter = [b'\t', b';', b','].into_iter().max_by_key(count).unwrap_or(b',');
-    let reader = csv::ReaderBuilder::new()
-        .delimiter(delimiter)
-        .has_headers(false)
-        .flexible(true)
-        .from_reader(text.as_bytes());
-    let (mut rows, mut line, mut counted) = (Vec::new(), 1, 0);
-    for record in reader.into_records() {
-        let record = record.map_err(|error| LineError::new(line, "", error.to_string()))?;
-        // The reader's own position is before the line breaks that precede a record.
-        let start = record.position().map_or(counted, |position| position.byte() as usize);
-        let start =
-            start + text.as_bytes()[start..].iter().take_while(|byte| matches!(byte, b'\r' | b'\n')).count();
-        line += text[counted..start].matches('\n').count() as u64;
-        counted = start;
-        if record.len() > HEADINGS_MAX {
-            let why = format!("more than {HEADINGS_MAX} columns: delete those that are not needed");
-            return Err(LineError::new(line, "", why));
-        }
-        if record.iter().any(|value| !value.trim().is_empty()) {
-            rows.push((line, record.iter().map(|value| value.trim().to_owned()).collect::<Vec<_>>()));
-        }
-    }
-    Ok(rows)
+/// The first rows of a text, read with one delimiter.
+#[derive(Default)]
+pub(crate) struct Top {
+    /// The number of headings that are recognised.
+    known: usize,
+    /// The number of values in these rows, without the first of each.
+    values: usize,
+    /// The number of rows above the headings.
+    titles: usize,
+    delimiter: u8,
 }
 
-/// A heading without case, spaces and punctuation.
-pub(crate) fn plain(heading: &str) -> String {
-    heading.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+impl Top {
+    pub fn of(text: &str) -> Self {
+        let readings = [b'|', b'\t', b';', b','].map(|delimiter| Self::with(text, delimiter));
+        readings.into_iter().max_by_key(|top| (top.known, top.values)).unwrap_or_default()
+    }
+
+    /// How much the text looks like a list of bookings.
+    pub fn score(&self) -> (usize, usize) {
+        (self.known, if self.known == 0 { self.values } else { 0 })
+    }
+
+    fn with(text: &str, delimiter: u8) -> Self {
+        let is_known =
+            |value: &&String| value.len() <= HEADING_CHARS_MAX && !vocabulary::columns(value).is_empty();
+        let counts = |row: Result<Row, _>| {
+            row.map_or((0, HEADINGS_MAX), |(_, values)| {
+                (
+                    values.iter().filter(is_known).count(),
+                    values.iter().filter(|value| !value.is_empty()).count(),
+                )
+            })
+        };
+        let (known, widths): (Vec<_>, Vec<_>) =
+            records(text, delimiter, Locale::DEFAULT).take(TOP_ROWS).map(counts).unzip();
+        let most = known.iter().copied().max().filter(|most| *most >= KNOWN_MIN);
+        let widest = widths.iter().copied().max().unwrap_or(0);
+        let titles = match most {
+            Some(most) => known.iter().position(|known| *known == most),
+            None => widths.iter().position(|width| 3 * width >= 2 * widest),
+        };
+        Self {
+            known: most.unwrap_or(0),
+            values: widths.iter().map(|width| width - 1).sum(),
+            titles: titles.unwrap_or(0),
+            delimiter,
+        }
+    }
+}
+
+/// The lines that have any value.
+pub(crate) fn records(
+    text: &str,
+    delimiter: u8,
+    locale: Locale,
+) -> impl Iterator<Item = Result<Row, LineError>> {
+    let bytes = text.trim_start_matches('\u{feff}').as_bytes();
+    let reader =
+        csv::ReaderBuilder::new().delimiter(delimiter).has_headers(false).flexible(true).from_reader(bytes);
+    let (mut line, mut counted) = (1, 0);
+    let rows = reader.into_records().map(move |record| {
+        let record = record.map_err(|_| LineError::new(line, "", words(locale, "unreadable", &[])))?;
+        // The reader's own position is before the line breaks that precede a record.
+        let start = record.position().map_or(counted, |position| position.byte() as usize);
+        let start = start + bytes[start..].iter().take_while(|byte| matches!(byte, b'\r' | b'\n')).count();
+        line += bytes[counted..start].iter().filter(|byte| **byte == b'\n').count() as u64;
+        counted = start;
+        if record.len() > HEADINGS_MAX {
+            return Err(LineError::new(
+                line,
+                "",
+                words(locale, "wide", &[("max", &HEADINGS_MAX.to_string())]),
+            ));
+        }
+        Ok((line, record.iter().map(|value| value.trim().to_owned()).collect::<Vec<_>>()))
+    });
+    rows.filter(|row| !row.as_ref().is_ok_and(|(_, values)| values.iter().all(String::is_empty)))
 }
 
 /// RFC 4180.
@@ -173,44 +245,28 @@ pub(crate) fn write(lines: impl Iterator<Item = Vec<String>>) -> String {
 mod tests {
     use super::*;
 
+    fn read(text: &str) -> Result<Sheet, LineError> {
+        Sheet::read(text, Locale::DEFAULT)
+    }
+
     #[test]
     fn rows_keep_the_numbers_of_their_lines() {
-        let sheet =
-            Sheet::read("\u{feff}Reference;Check-in\r\n\r\n1;\"a\r\nb\"\r\n;\r\n2; 1,5 \r\n").unwrap();
+        let sheet = read("\u{feff}Reference;Check-in\r\n\r\n1;\"a\r\nb\"\r\n;\r\n2; 1,5 \r\n").unwrap();
         let rows: Vec<_> = sheet.rows.iter().map(|(line, values)| (*line, values[1].as_str())).collect();
         assert_eq!(rows, [(3, "a\r\nb"), (6, "1,5")]);
-        assert_eq!(sheet.position("check_in", &Mapping::new()), Some(1));
-        assert_eq!(Sheet::read(&sheet.part(&sheet.rows)).unwrap().rows[1].0, 3);
-        assert_eq!(Sheet::read("a,b\n1,2\n3\n").unwrap_err().line, 3);
+        assert_eq!(sheet.position("check-in"), Some(1));
+        assert_eq!(read(&sheet.part(&Vec::from_iter(&sheet.rows))).unwrap().rows[1].0, 3);
+        assert_eq!(read("a,b\n1,2\n3,4,5\n").unwrap_err().line, 3);
+        assert_eq!(
+            read("reference,check_in,check_out,room_type,adults,total,status\n1\n").unwrap_err().line,
+            2
+        );
     }
 
     #[test]
     fn a_file_that_is_too_wide_to_show_is_refused() {
-        let refused = |text: String| Sheet::read(&text).map(drop).unwrap_err().to_string();
+        let refused = |text: String| read(&text).map(drop).unwrap_err().to_string();
         assert!(refused("a,".repeat(400_000)).starts_with("line 1: more than 500 columns"));
         assert!(refused("a".repeat(400_000)).starts_with("line 1: a heading has more than 200 characters"));
-    }
-
-    #[test]
-    fn deep_and_wide_files_are_read_or_refused() {
-        let syntax = hostile_input::Syntax {
-            frames: &[("", ""), ("reference,b\n", "\n")],
-            pieces: &[
-                ("a,", ""),
-                (";", "\t"),
-                ("\"", "\""),
-                ("ż,ż\r\n", ""),
-                ("\r", "\n"),
-                ("\u{feff}", " "),
-            ],
-            core: "a",
-            bytes_max: 256 << 10,
-        };
-        syntax.fuzz(|text| {
-            if let Ok(sheet) = Sheet::read(text) {
-                assert!(sheet.headings.len() <= HEADINGS_MAX);
-                sheet.check(&Mapping::new());
-            }
-        });
     }
 }

@@ -1,0 +1,42 @@
+//! The errors and notes of an import, in English and German.
+
+use std::sync::LazyLock;
+
+use language::{Catalogue, Language, Locale};
+
+/// A cell can be of any length.
+const QUOTED_CHARS_MAX: usize = 200;
+
+static MESSAGES: LazyLock<Catalogue> = LazyLock::new(|| {
+    let files = [
+        (Language::English, include_str!("../locales/import/en.ftl")),
+        (Language::German, include_str!("../locales/import/de.ftl")),
+    ];
+    Catalogue::new(files).expect("the tests read the files")
+});
+
+pub(crate) fn words(locale: Locale, key: &str, values: &[(&str, &str)]) -> String {
+    let quoted = |text: &str| one_line(text).chars().take(QUOTED_CHARS_MAX).collect::<String>();
+    let values: Vec<_> = values.iter().map(|(name, text)| (*name, quoted(text).into())).collect();
+    MESSAGES.text(locale, key, &values)
+}
+
+/// The text with one space in place of each run of spaces and control characters.
+pub(crate) fn one_line(text: &str) -> String {
+    let parts = text.split(|letter: char| letter == ' ' || letter.is_control());
+    parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn german_has_all_messages_and_each_column_has_a_title() {
+        let differences = MESSAGES.differences();
+        assert_eq!(differences.iter().find(|one| one.starts_with("de ")), None);
+        for column in crate::COLUMNS {
+            assert!(MESSAGES.has(Language::English, &format!("column-{}", column.name)), "{column:?}");
+        }
+    }
+}

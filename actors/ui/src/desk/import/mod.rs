@@ -1,0 +1,181 @@
+//! Imports reservations from a file: an upload, a preview with its guesses and questions, and then the import.
+
+mod choices;
+
+use std::time::Duration;
+
+use contracts::reservations::ExternalReservation;
+use contracts::scope;
+use group::Call;
+use poem::web::Multipart;
+use poem::{Response, handler};
+use serde::Serialize;
+use spreadsheets::import::{self, Layout, Mode, ROWS_MAX, Summary, some_lines};
+use spreadsheets::{Column, LineError};
+
+use self::choices::{ImportAnswers, ImportSelects};
+use super::frame::{Desk, Section};
+use crate::kit::{Form, FormView, Locale, PageContext, PageError, download, format, template, text};
+
+/// How long the import of a file may take.
+const TIMEOUT: Duration = Duration::from_secs(25);
+/// The reservations and the errors that the preview shows.
+const RESERVATIONS_SHOWN: usize = 10;
+const ERRORS_SHOWN: usize = 50;
+/// The text of the file comes back with the answers, in a request of at most a mebibyte.
+const TEXT_BYTES_MAX: usize = 900_000;
+
+#[derive(Serialize)]
+struct ImportPage<'a> {
+    form: FormView,
+    rows_max: usize,
+    errors: Vec<String>,
+    more_errors: usize,
+    preview: Option<ImportPreview<'a>>,
+}
+
+template!(ImportPage<'_>, "desk/import.html");
+
+#[derive(Serialize)]
+struct ImportPreview<'a> {
+    text: &'a str,
+    selects: ImportSelects,
+    notes: Vec<String>,
+    rows: Vec<ImportedStay<'a>>,
+    created: u32,
+    unchanged: u32,
+    is_ready: bool,
+}
+
+#[derive(Serialize)]
+struct ImportedStay<'a> {
+    line: u64,
+    source: &'a str,
+    number: &'a str,
+    name: &'a str,
+    country: &'a str,
+    room: &'a str,
+    check_in: String,
+    check_out: String,
+    guests: usize,
+    total: String,
+    status: String,
+}
+
+#[handler]
+pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::IMPORTS_WRITE).await?;
+    page(&mut context, &desk, Vec::new(), None)
+}
+
+/// The file comes as an upload first. The preview then has its text in a field, so that nothing is stored before the import.
+#[handler]
+pub(super) async fn upload(mut context: PageContext, parts: Multipart) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::IMPORTS_WRITE).await?;
+    let (fields, mut files) = download::uploads(parts).await?;
+    let (locale, answers) = (context.locale, Form::<ImportAnswers>::of_button(&context, &fields)?);
+    let (file_name, file) = files.pop().unwrap_or_default();
+    let table = spreadsheets::file::read(file, locale).await;
+    let (sheet, table) = match table.and_then(|table| Ok((import::sheet(&table.text, locale)?, table))) {
+        Ok((_, table)) if table.text.len() > TEXT_BYTES_MAX => {
+            return page(&mut context, &desk, vec![text!(locale, "desk-import-too-large")], None);
+        }
+        Ok(read) => read,
+        Err(error) => return page(&mut context, &desk, vec![error_text(locale, &error)], None),
+    };
+    let choices = answers.choices();
+    let layout = Layout::of(&sheet, &choices, locale);
+    // Only a file that was shown is imported.
+    let mode = if answers.import && file_name.is_empty() { Mode::Import } else { Mode::DryRun };
+    let call = Call { deadline: tokio::time::Instant::now() + TIMEOUT, ..desk.call.clone() };
+    let summary = import::run(context.client(), &call, &desk.hotel, &layout, mode).await?;
+    if mode == Mode::Import && summary.errors.is_empty() {
+        let reservations = text!(locale, "desk-count-reservations", reservations = summary.created);
+        let (tone, warning) = match summary.overbooked.is_empty() {
+            true => ("", String::new()),
+            false => ("heed", format!(" {}", text!(locale, "desk-import-overbooked"))),
+        };
+        let done = text!(locale, "desk-import-done", reservations = reservations, warning = warning);
+        return Ok(context.redirect_with(&desk.href("/chart"), tone, done));
+    }
+    let shown = summary.reservations.iter().take(RESERVATIONS_SHOWN);
+    let preview = ImportPreview {
+        text: &table.text,
+        selects: ImportSelects::of(locale, &desk.hotel, &sheet, &choices, &layout, &summary),
+        notes: table.guess.iter().cloned().chain(notes(locale, &summary)).collect(),
+        rows: shown.flat_map(|(line, reservation)| stays(locale, &desk, *line, reservation)).collect(),
+        created: summary.created,
+        unchanged: summary.unchanged,
+        is_ready: summary.errors.is_empty() && summary.created > 0,
+    };
+    let has_questions = !preview.selects.open.is_empty();
+    let errors = summary.errors.iter().filter(|error| error.question.is_none() || !has_questions);
+    page(&mut context, &desk, errors.map(|error| error_text(locale, error)).collect(), Some(preview))
+}
+
+fn page(
+    context: &mut PageContext,
+    desk: &Desk,
+    mut errors: Vec<String>,
+    preview: Option<ImportPreview<'_>>,
+) -> Result<Response, PageError> {
+    let more_errors = errors.len().saturating_sub(ERRORS_SHOWN);
+    errors.truncate(ERRORS_SHOWN);
+    let page = ImportPage {
+        form: Form::<ImportAnswers>::new(context).view(),
+        rows_max: ROWS_MAX,
+        errors,
+        more_errors,
+        preview,
+    };
+    let title = text!(context.locale, "desk-import-reservations");
+    desk.show(context, Section::Hotel, &title, &page)
+}
+
+fn error_text(locale: Locale, error: &LineError) -> String {
+    let column =
+        Column::named(error.column).map(|column| format!(", {}", column.title(locale))).unwrap_or_default();
+    text!(locale, "desk-import-error", place = format!("{}{column}", error.line), why = &error.detail)
+}
+
+fn notes(locale: Locale, summary: &Summary) -> Vec<String> {
+    let note = |(note, lines): (&String, &Vec<u64>)| match lines.len() {
+        0 => note.clone(),
+        count => text!(locale, "desk-import-note", note = note, count = count, lines = some_lines(lines)),
+    };
+    let countries = summary.meanings.iter().filter(|((column, _), _)| *column == "country");
+    let countries: Vec<_> = countries.map(|((_, name), code)| format!("{name} → {code}")).collect();
+    let countries = (!countries.is_empty())
+        .then(|| text!(locale, "desk-import-countries", countries = countries.join(", ")));
+    summary.notes.iter().map(note).chain(countries).collect()
+}
+
+fn stays<'a>(
+    locale: Locale,
+    desk: &'a Desk,
+    line: u64,
+    reservation: &'a ExternalReservation,
+) -> Vec<ImportedStay<'a>> {
+    let (source, number) = reservation.source.external_id().unwrap_or_default();
+    let rows = reservation.stays.iter().map(|stay| ImportedStay {
+        line,
+        source,
+        number,
+        name: stay.guest_name.as_deref().unwrap_or(&reservation.guest.name),
+        country: reservation
+            .country
+            .as_deref()
+            .and_then(|code| language::country(locale, code))
+            .unwrap_or_default(),
+        room: desk.room_type_name(stay.room_type),
+        check_in: format::day(locale, stay.dates.check_in()),
+        check_out: format::day(
+            locale,
+            stay.dates.check_out().plus_days(-i32::from(reservation.details.is_day_use)),
+        ),
+        guests: stay.adults as usize + stay.children.len(),
+        total: format::amount(locale, stay.total, desk.hotel.currency),
+        status: import::status_title(locale, reservation.status),
+    });
+    rows.collect()
+}
