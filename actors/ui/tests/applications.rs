@@ -93,11 +93,11 @@ fn imports_are_found_in_groups_expressions_and_macros() {
     assert_eq!(imported("kit/mod.rs", "fn f() { format!(\"{}\", super::setup::PATH); }"), ["setup"]);
 }
 
-/// Pages call use cases. The page of calendar feeds is the one that still calls REST.
+/// Pages call use cases.
 #[test]
 fn pages_do_not_call_rest_in_the_process() {
     let mut callers = files("src", "rs");
-    callers.retain(|(file, source)| source.contains("InProcess") && file != "desk/feeds.rs");
+    callers.retain(|(_, source)| source.contains("InProcess"));
     let names: Vec<_> = callers.into_iter().map(|(file, _)| file).collect();
     assert!(names.is_empty(), "{names:?} name `InProcess`");
 }

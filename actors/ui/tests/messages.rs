@@ -7,14 +7,13 @@ use language::{Catalogue, Language};
 use crate::files;
 
 /// Messages whose names are put together: the rest is a name, such as that of an amenity.
-const FAMILIES: [&str; 11] = [
+const FAMILIES: [&str; 10] = [
     "desk-block-form-",
     "cell-",
     "settings-",
     "amenity-",
     "setup-step-",
     "sort-",
-    "desk-column-",
     "desk-condition-",
     "desk-method-",
     "desk-month-",

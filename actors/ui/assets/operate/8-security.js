@@ -13,6 +13,7 @@ const securityKinds = {
   "backup.downloaded": "Backup downloaded", "personal_data.exported": "Personal data exported", "personal_data.erased": "Personal data erased",
   "refund.created": "Refund", "card.charged": "Saved card charged",
   "credit.granted": "Credit granted", "bank_details.changed": "Bank details changed", "stripe_account.changed": "Stripe account changed", "second_factor.reset": "Factors reset",
+  "channel_connection.changed": "Channel manager connected or disconnected",
   "dispute.decided": "Dispute decided",
   "refund.settled": "Refund paid another way", "hotel.exported": "Hotel exported", "accounts.listed": "Accounts listed",
   "backup.deleted": "Backup deleted", "signing_key.rotated": "Signing keys rotated", "signing_key.withdrawn": "Signing key withdrawn",

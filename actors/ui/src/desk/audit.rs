@@ -5,6 +5,7 @@ use contracts::scope;
 use poem::{Response, handler};
 use serde::Serialize;
 
+use super::closures::{self, FeedTasks};
 use super::day_rows::{Lists, StayList};
 use super::frame::{Desk, Section};
 use crate::kit::{PageContext, PageError, format, template, text};
@@ -29,8 +30,9 @@ struct AuditPage<'a> {
     closed: String,
     yesterday: String,
     day_end: String,
+    waiting_messages: u32,
     overbookings: Vec<OverbookedNight<'a>>,
-    stale_feeds: Vec<StaleFeed<'a>>,
+    feed_tasks: Vec<FeedTasks>,
     lists: Vec<StayList>,
 }
 
@@ -43,13 +45,6 @@ struct OverbookedNight<'a> {
     rooms: u32,
     /// The first night of the tape chart that shows it.
     from: String,
-}
-
-#[derive(Serialize)]
-struct StaleFeed<'a> {
-    id: String,
-    number: Option<&'a str>,
-    channel: &'a str,
 }
 
 #[handler]
@@ -68,17 +63,14 @@ pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError
         rooms,
         from: night.plus_days(-3).to_string(),
     };
-    let rooms = if audit.stale_feeds.is_empty() { Vec::new() } else { desk.rooms(&context).await? };
-    let stale = audit.stale_feeds.iter().map(|(room, channel)| {
-        let number = rooms.iter().find(|status| status.room.id == *room).map(|status| &*status.room.number);
-        StaleFeed { id: room.to_string(), number, channel }
-    });
+    let feed_tasks = closures::tasks(&context, &desk, &audit.feed_tasks).await?;
     let page = AuditPage {
         closed: format::day(locale, audit.today.plus_days(-1)),
         yesterday: audit.today.plus_days(-1).to_string(),
+        waiting_messages: audit.waiting_messages,
         day_end: desk.hotel.times.day_end.to_string(),
         overbookings: audit.overbookings.iter().map(overbooking).collect(),
-        stale_feeds: stale.collect(),
+        feed_tasks,
         lists,
     };
     desk.show(&mut context, Section::Today, &text!(locale, "desk-night-audit"), &page)

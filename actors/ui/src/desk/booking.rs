@@ -21,6 +21,7 @@ pub(super) mod stay;
 pub(super) use collection::{change_deadline, charge_again, send_link, waive};
 pub(super) use money::{give_refund, settle, take_payment};
 
+use contracts::channels::{ChannelPayment, ChannelTouristTax};
 use contracts::reservations::{BookingNumber, GetReservation, Refusal, Reservation, Source, Status, Stay};
 use contracts::scope;
 use group::Failure;
@@ -49,6 +50,8 @@ struct BookingPage<'a> {
     next: next::NextActions,
     rooms: Vec<rooms::RoomRow>,
     requests: Option<&'a str>,
+    /// Who collects the price and the tourist tax, if that is not the guest at the desk.
+    portal_notes: Vec<String>,
     details: Details<'a>,
     history: history::History,
     bill: bill::BillView,
@@ -106,6 +109,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         next: actions.of_booking(fields.has("done").then_some(opened.link(&context, &fields)?.stay)),
         rooms: rooms::rows(&actions),
         requests: reservation.requests.as_deref(),
+        portal_notes: portal_notes(context.locale, reservation),
         details: details(&context, &opened),
         history: history::view(&context, &opened, &doors, &history),
         bill: bill?,
@@ -179,6 +183,15 @@ fn details<'a>(context: &PageContext, Opened { desk, reservation }: &'a Opened) 
             .collect(),
         reference: reservation.reference.as_deref(),
     }
+}
+
+fn portal_notes(locale: Locale, reservation: &Reservation) -> Vec<String> {
+    let Some(portal) = &reservation.portal else { return Vec::new() };
+    let notes = [
+        (portal.payment == ChannelPayment::VirtualCard, "desk-virtual-card"),
+        (portal.tourist_tax == ChannelTouristTax::RemittedByChannel, "desk-tourist-tax-remitted"),
+    ];
+    notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| text!(locale, note)).collect()
 }
 
 /// When and how it was booked.

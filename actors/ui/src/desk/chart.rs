@@ -1,11 +1,11 @@
 //! The tape chart: rooms down, nights across, a bar for each stay.
 
 use contracts::reservations::{
-    Bar, Block, BlockStatus, GetCalendar, GetChartRevision, GetTapeChart, ListBlocks, Nights, Outage,
-    RoomStatus, StayStatus, TapeChart,
+    Bar, Block, BlockStatus, Closure, GetCalendar, GetChartRevision, GetTapeChart, ListBlocks, Nights,
+    Outage, RoomStatus, StayStatus, TapeChart,
 };
 use contracts::scope;
-use domain::{Date, RoomType};
+use domain::{Date, RoomType, StayDates};
 use futures::future::try_join_all;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -73,7 +73,7 @@ struct RoomRow<'a> {
     lane: Lane<'a>,
 }
 
-/// A bar or a period out of order, after some empty nights.
+/// A bar, a closure or a period out of order, after some empty nights.
 #[derive(Default, Serialize)]
 struct Cell<'a> {
     gap: i32,
@@ -83,11 +83,22 @@ struct Cell<'a> {
     text: &'a str,
     /// For screen readers, and as a tooltip.
     about: String,
-    /// Empty for a period out of order.
+    closure: Option<ClosureLink>,
+    /// Empty unless it is a stay.
     reservation: String,
     stay: u16,
     /// The first night and the day after the last, counted from the chart's first night.
     nights: (i32, i32),
+}
+
+/// The nights of a closure to make a stay of.
+#[derive(Serialize)]
+struct ClosureLink {
+    feed: String,
+    from: String,
+    to: String,
+    /// Whether they are all its nights. Otherwise staff has to choose.
+    is_whole: bool,
 }
 
 /// A row of the chart.
@@ -165,8 +176,12 @@ fn group<'a>(
             .outages
             .iter()
             .filter(|outage| outage.nights.to >= nights.from && outage.nights.from <= nights.to);
-        let cells =
-            stays.chain(outages.map(|outage| (outage.nights, out_of_order(context, outage)))).collect();
+        let closures = chart.closures.iter().filter(|closure| closure.room == room.id);
+        let closures = closures.map(|closure| (closure.nights, closed(context, closure, nights)));
+        let cells = stays
+            .chain(closures)
+            .chain(outages.map(|outage| (outage.nights, out_of_order(context, outage))))
+            .collect();
         RoomRow {
             id: room.id.to_string(),
             number: &room.number,
@@ -234,6 +249,27 @@ fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {
         about: format!("{}, {status}{notes}", words::nights(context, stay)),
         reservation: bar.reservation.to_string(),
         stay: bar.stay,
+        ..Cell::default()
+    }
+}
+
+fn closed<'a>(context: &PageContext, closure: &'a Closure, chart: Nights) -> Cell<'a> {
+    let Closure { feed, channel, nights, .. } = closure;
+    let is_whole = StayDates::new(nights.from, nights.to.plus_days(1)).is_ok();
+    let (from, to) = if is_whole {
+        (nights.from, nights.to)
+    } else {
+        (nights.from.max(chart.from), nights.to.min(chart.to))
+    };
+    Cell {
+        text: channel,
+        about: text!(context.locale, "desk-closure-nights", nights = words::nights(context, *nights)),
+        closure: Some(ClosureLink {
+            feed: feed.to_string(),
+            from: from.to_string(),
+            to: to.to_string(),
+            is_whole,
+        }),
         ..Cell::default()
     }
 }

@@ -51,6 +51,7 @@ pub(super) enum Section {
     Reports,
     Books,
     Rates,
+    Channels,
     Hotel,
     Reviews,
     Staff,

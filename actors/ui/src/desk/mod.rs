@@ -10,13 +10,14 @@ mod booking;
 mod bookings;
 mod books;
 mod cash;
+mod channels;
 mod chart;
+mod closures;
 mod companies;
 mod create;
 mod day_rows;
 mod deadlines;
 mod disputes;
-mod feeds;
 mod find;
 mod frame;
 mod guests;
@@ -44,7 +45,7 @@ use poem::Route;
 
 /// Adds the pages to the routes of the site.
 pub(crate) fn add_to(routes: Route) -> Route {
-    routes
+    channels::add_to(routes)
         .at("/desk", get(start::start))
         .at("/desk/create", get(create::create).post(create::create))
         .at("/desk/join", get(staff::join).post(staff::join))
@@ -57,11 +58,12 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/guests/:guest/notes", post(guests::change_notes))
         .at("/desk/:hotel/guests/:guest/merge", get(guests::merge::show).post(guests::merge::show))
         .at("/desk/:hotel/bookings", get(bookings::show))
+        .at("/desk/:hotel/closures/:feed", get(closures::book).post(closures::book))
+        .at("/desk/:hotel/closures/:feed/dismiss", post(closures::dismiss))
         .at("/desk/:hotel/chart", get(chart::show))
         .at("/desk/:hotel/chart/revision", get(chart::revision))
         .at("/desk/:hotel/rooms", get(rooms::list).post(rooms::list))
         .at("/desk/:hotel/rooms/:room", get(rooms::show).post(rooms::show))
-        .at("/desk/:hotel/rooms/:room/feeds", post(feeds::change))
         .at("/desk/:hotel/invoices", get(invoices::list))
         .at("/desk/:hotel/invoices/:document", get(companies::account::invoice_pdf))
         .at("/desk/:hotel/receivables", get(companies::receivables))

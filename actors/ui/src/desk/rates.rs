@@ -98,6 +98,11 @@ struct PlanPrices<'a> {
 struct PlanPrice {
     amount: String,
     new: bool,
+    closed: bool,
+    min_stay: u8,
+    max_stay: Option<u8>,
+    no_arrival: bool,
+    no_departure: bool,
 }
 
 /// How many nights of how many room types change.
@@ -218,9 +223,17 @@ fn room_rates<'a>(
             != (new.min_stay, new.closed_to_arrival, new.closed_to_departure),
     });
     let plans = room.rate_plans.iter().enumerate().filter(|(_, plan)| plan.active).map(|(index, plan)| {
-        let prices = pairs.iter().map(|((.., old), (.., new))| PlanPrice {
-            amount: format::amount_short(context.locale, new[index].1, desk.hotel.currency),
-            new: old[index] != new[index],
+        let prices = pairs.iter().map(|((_, old, old_prices), (_, new, new_prices))| {
+            let own = new.restrictions_of(plan.id);
+            PlanPrice {
+                amount: format::amount_short(context.locale, new_prices[index].1, desk.hotel.currency),
+                new: old_prices[index] != new_prices[index] || old.restrictions_of(plan.id) != own,
+                closed: own.closed,
+                min_stay: own.min_stay,
+                max_stay: own.max_stay,
+                no_arrival: own.closed_to_arrival,
+                no_departure: own.closed_to_departure,
+            }
         });
         PlanPrices { name: &plan.name, prices: prices.collect() }
     });

@@ -1,8 +1,8 @@
 //! The numbered rooms of the hotel, and their periods out of order.
 
 use contracts::reservations::{
-    AddOutage, AddRooms, EndOutage, Nights, OutageInput, Refusal, RemoveRoom, RoomInput, RoomStatus,
-    UpdateRoom,
+    AddOutage, AddRooms, EndOutage, GetFeedKey, Nights, OutageInput, Refusal, RemoveRoom, ReplaceFeedKey,
+    RoomInput, RoomStatus, UpdateRoom,
 };
 use contracts::scope;
 use domain::{Date, RoomTypeId};
@@ -11,7 +11,6 @@ use input::{Input, Record, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::feeds::{self, Feeds};
 use super::frame::{Desk, Section};
 use super::{outcome, words};
 use crate::kit::form::Choice;
@@ -99,7 +98,8 @@ struct RoomPage<'a> {
     details: FormView,
     new_outage: FormView,
     outages: Vec<OutageEntry<'a>>,
-    feeds: Option<Feeds>,
+    /// `None` for staff other than managers: it is secret.
+    calendar_url: Option<String>,
 }
 template!(RoomPage<'_>, "desk/room.html");
 
@@ -136,6 +136,14 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             ended.map(|_| text!(locale, "desk-room-back-in-service")),
             &href,
         );
+    } else if context.is_posted() && fields.has("replace") {
+        context.check_form(&fields)?;
+        let replaced = client.call(&desk.call, ReplaceFeedKey { hotel, room }).await;
+        return outcome::redirect(
+            &mut context,
+            replaced.map(|_| text!(locale, "desk-calendar-address-replaced")),
+            &href,
+        );
     } else if fields.has("close") {
         if let Some(OutageInput { from, to, reason }) = outage.submitted(&context, &fields)? {
             let request = AddOutage { hotel, room, nights: Nights { from, to }, reason, expect: None };
@@ -166,13 +174,18 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         entered: format::day(locale, outage.signature.date),
         open_from: (outage.nights.to >= desk.today).then(|| outage.nights.from.to_string()),
     });
+    let mut calendar_url = None;
+    if desk.role.may(scope::FEEDS_READ) {
+        let key = client.call(&desk.call, GetFeedKey { hotel, room }).await?;
+        calendar_url = Some(format!("{}{}", context.site.dependencies.public_url, key.path));
+    }
     let page = RoomPage {
         href,
         room_type: desk.room_type_name(stored.room_type),
         details: details.view(),
         new_outage: outage.view(),
         outages: outages.collect(),
-        feeds: feeds::view(&context, &desk, &stored).await?,
+        calendar_url,
     };
     desk.show(
         &mut context,

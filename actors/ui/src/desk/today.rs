@@ -40,7 +40,8 @@ struct TodayPage {
     done: Option<Done>,
     /// The number of entries of the night audit.
     decisions: usize,
-    has_stale_feed: bool,
+    waiting_messages: u32,
+    has_feed_task: bool,
     has_failing_stripe: bool,
     /// The first such night.
     overbooked: Option<String>,
@@ -123,8 +124,12 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         before: shown(date.plus_days(-1)),
         after: shown(date.plus_days(1)),
         done,
-        decisions: audit.tasks.len() + audit.overbookings.len() + audit.stale_feeds.len(),
-        has_stale_feed: !audit.stale_feeds.is_empty(),
+        waiting_messages: audit.waiting_messages,
+        decisions: audit.waiting_messages as usize
+            + audit.tasks.len()
+            + audit.overbookings.len()
+            + audit.feed_tasks.len(),
+        has_feed_task: !audit.feed_tasks.is_empty(),
         has_failing_stripe: bank.is_failing,
         overbooked: audit.overbookings.first().map(|first| format::day(locale, first.night)),
         sums,

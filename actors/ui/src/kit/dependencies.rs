@@ -40,6 +40,12 @@ pub struct Dependencies {
     pub sessions: token::Seal,
     /// Seals offers, the same as the REST API of reservations: `cluster_key.seal("offers")`.
     pub offers: token::Seal,
+    /// Seals the addresses of feeds and the invite codes of channel managers: `cluster_key.stored_seal("channel-secret")`.
+    pub channel_secrets: token::Seal,
+    /// The addresses that calendar feeds may have.
+    pub feed_addresses: outbound::AddressRule,
+    /// Tags the addresses of channel managers' webhooks: `cluster_key.fixed_mac("channel-webhook")`.
+    pub channel_webhooks: token::MacKey,
     /// Tags the secret links of bookings, as in the mails: `cluster_key.booking_link_mac("booking-link")`.
     pub links: token::MacKey,
     /// Verifies the links in mails about accounts. See [`visitor::mail_link`].

@@ -273,3 +273,5 @@ desk-guest-part = Anteil des Gastes
 desk-revision-not-applied = Im Portal storniert oder geändert; hier nicht übernommen
 desk-yourself = Sie
 desk-room-free = frei
+desk-virtual-card = Belasten Sie mit dem Portalpreis die virtuelle Kreditkarte des Portals, nicht den Gast. Sie finden die Karte im Extranet.
+desk-tourist-tax-remitted = Das Portal zieht die Kurtaxe ein und führt sie ab.

@@ -2,10 +2,8 @@
 
 desk-open-balances-hint = Diese Buchungen sind beendet. Erfassen Sie die Zahlung, senden Sie einen Link oder erlassen Sie den Betrag.
 desk-business-day-ended = Der Geschäftstag { $closed } wurde um { $day_end } automatisch abgeschlossen.
-desk-unreadable-calendars = Nicht lesbare Kalender
 desk-audit-arrivals-hint = Checken Sie diese Gäste ein oder erfassen Sie einen No-Show.
 desk-audit-departures-hint = Checken Sie diese Gäste aus oder verlängern Sie ihren Aufenthalt.
-desk-unreadable-calendars-hint = Sehen Sie auf diesen Portalen nach neuen Buchungen. Die Hotelleitung findet den Grund auf der Seite des Zimmers.
 desk-csv = CSV
 desk-report-books = Buchhaltung
 desk-report-cash = Kassenbuch
@@ -36,3 +34,8 @@ desk-without-room = Ohne Zimmer
 desk-adr = ADR
 desk-cancelled-at-portal = Im Portal storniert
 desk-cancelled-at-portal-hint = Diese Gäste sind eingecheckt, ihr Aufenthalt bleibt also bestehen. Fragen Sie beim Portal nach und klären Sie mit den Gästen, wer bezahlt.
+desk-messages-waiting = { $count ->
+    [one] Eine Portalbuchung wartet auf Ihre Entscheidung.
+   *[other] { $count } Portalbuchungen warten auf Ihre Entscheidung.
+}
+desk-open-inbox = Zum Posteingang

@@ -31,7 +31,6 @@ desk-test-mode-hint = Es finden keine echten Zahlungen statt.
 desk-no-shows-recorded-today = Heute erfasste No-Shows
 desk-overstay = { $nights } nicht berechnet
 desk-owed-amount = Guthaben des Gastes: { $amount }
-desk-unreadable-calendar-warning = Der Kalender eines Portals ist nicht lesbar, seine neuesten Buchungen fehlen also vielleicht.
 desk-shortcuts-pages = Drücken Sie G und dann einen Buchstaben, um eine Seite zu öffnen:
 desk-shortcuts-search = Mit / suchen Sie eine Buchung, mit den Pfeiltasten bewegen Sie sich durch Listen und den Zimmerplan.
 desk-previous-day = Vortag: { $text }

@@ -269,3 +269,5 @@ desk-guest-part = The guest’s part
 desk-revision-not-applied = Cancelled or changed at the portal; not applied here
 desk-yourself = you
 desk-room-free = free
+desk-virtual-card = Charge the portal’s price to its virtual card, not to the guest. The card is in the portal’s extranet.
+desk-tourist-tax-remitted = The portal collects the tourist tax and pays it to the authority.

@@ -2,10 +2,8 @@
 
 desk-open-balances-hint = These bookings have ended. Record their payment, send a link, or waive the amount.
 desk-business-day-ended = The business day of { $closed } ended by itself at { $day_end }.
-desk-unreadable-calendars = Calendars that cannot be read
 desk-audit-arrivals-hint = Check these guests in, or record a no-show.
 desk-audit-departures-hint = Check these guests out, or extend their stays.
-desk-unreadable-calendars-hint = Check these portals for new bookings. A manager can see the reason on the page of the room.
 desk-csv = CSV
 desk-report-books = Books
 desk-report-cash = Cash book
@@ -36,3 +34,8 @@ desk-without-room = Without a room
 desk-adr = ADR
 desk-cancelled-at-portal = Cancelled at the portal
 desk-cancelled-at-portal-hint = These guests are checked in, so their stays stand. Ask the portal, and agree with the guests who pays.
+desk-messages-waiting = { $count ->
+    [one] A booking from a portal needs your decision.
+   *[other] { $count } bookings from portals need your decision.
+}
+desk-open-inbox = Open the inbox

@@ -31,7 +31,6 @@ desk-test-mode-hint = No real payments are made.
 desk-no-shows-recorded-today = No-shows recorded today
 desk-overstay = { $nights } not on the folio
 desk-owed-amount = Owed to the guest: { $amount }
-desk-unreadable-calendar-warning = A portal’s calendar cannot be read, so its latest bookings may be missing.
 desk-shortcuts-pages = Press G and then a letter to open a page:
 desk-shortcuts-search = Press / to find a booking, and the arrow keys to move through lists and the tape chart.
 desk-previous-day = Previous day: { $text }

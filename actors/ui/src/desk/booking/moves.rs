@@ -67,7 +67,8 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         let others = chart.bars.iter().filter(|bar| {
             bar.room == Some(room.id) && (bar.reservation, bar.stay) != (reservation.id, stay.number)
         });
-        let closed = nights.each().find(|night| room.outage_on(*night).is_some());
+        let closed =
+            nights.each().find(|night| room.outage_on(*night).is_some() || room.closed.contains(*night));
         let state = match others.map(|bar| bar.nights.from.max(from)).chain(closed).min() {
             Some(night) => text!(locale, "desk-taken-on-date", date = format::day_month(locale, night)),
             None if from == desk.today => {

@@ -1,7 +1,11 @@
 //! A change of a range of nights, as it is typed.
 
-use contracts::reservations::{CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight, Nights};
-use domain::{Date, Days, Percent, PriceChange, RatePlanId, Rates, RoomType, RoomTypeId, StayDates};
+use contracts::reservations::{
+    CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight, Nights, RestrictionsChange,
+};
+use domain::{
+    Date, DayRestrictions, Days, Percent, PriceChange, RatePlanId, Rates, RoomType, RoomTypeId, StayDates,
+};
 use input::{Input, Int, List, Text};
 
 use crate::desk::frame::Desk;
@@ -33,6 +37,11 @@ pub(super) struct RangeChange {
     rooms: Option<u32>,
     #[input(Option<Int<0, { StayDates::NIGHTS_MAX as i64 }>>)]
     min_stay: Option<u8>,
+    #[input(Option<Int<0, { StayDates::NIGHTS_MAX as i64 }>>)]
+    max_stay: Option<u8>,
+    /// The rate plans that get the restrictions. Without any, the room type gets them.
+    #[input(List<RatePlanId, 0, 100>, default)]
+    only: Vec<RatePlanId>,
     sale: Option<Access>,
     arrival: Option<Access>,
     departure: Option<Access>,
@@ -68,8 +77,11 @@ pub(super) struct Edit {
     weekdays: u8,
     /// By the name of the rate plan, which other room types can have too.
     prices: Vec<(String, Price)>,
-    /// Without prices.
+    /// Without the prices and restrictions of rate plans.
     change: CalendarChange,
+    restrictions: RestrictionsChange,
+    /// The names of the rate plans that get `restrictions`. `None`: all that are on sale.
+    only: Option<Vec<String>>,
 }
 
 /// The form for a room type on a page that begins with `from`, and its edit if it is valid and changes something.
@@ -96,6 +108,7 @@ pub(super) fn read(
     }
     form.read(&fields);
     form.offer("/prices/plan", plans().map(|plan| Choice::new(plan.id, &plan.name)));
+    form.offer("/only", plans().map(|plan| Choice::new(plan.id, &plan.name)));
     form.offer(
         "/weekday",
         (0..7).map(|day| Choice::new(day, format::weekday(locale, MONDAY.plus_days(day)))),
@@ -111,20 +124,40 @@ pub(super) fn read(
         }
     }
     let is_closed = |access: Option<Access>| access.map(|access| access == Access::Closed);
-    let change = CalendarChange {
-        rooms: typed.rooms.map(Some),
+    let mut restrictions = RestrictionsChange {
+        closed: is_closed(typed.sale),
         min_stay: typed.min_stay,
-        stop_sell: is_closed(typed.sale),
+        max_stay: typed.max_stay,
         closed_to_arrival: is_closed(typed.arrival),
         closed_to_departure: is_closed(typed.departure),
-        prices: Vec::new(),
     };
-    let is_complete = form.is_valid() && (change != CalendarChange::default() || !prices.is_empty());
+    let is_empty =
+        restrictions == RestrictionsChange::default() && typed.rooms.is_none() && prices.is_empty();
+    let mut change = CalendarChange { rooms: typed.rooms.map(Some), ..CalendarChange::default() };
+    if typed.only.is_empty() {
+        // A room type has no maximum stay of its own, so each of its rate plans gets it.
+        change.stop_sell = restrictions.closed.take();
+        change.min_stay = restrictions.min_stay.take();
+        change.closed_to_arrival = restrictions.closed_to_arrival.take();
+        change.closed_to_departure = restrictions.closed_to_departure.take();
+    }
+    let chosen = plans().filter(|plan| typed.only.contains(&plan.id));
+    let only = (!typed.only.is_empty()).then(|| chosen.map(|plan| plan.name.clone()).collect());
+    let is_complete = form.is_valid() && !is_empty;
     let weekdays = typed.weekday.iter().fold(0, |all, day| all | 1 << day);
     let nights = Nights { from: typed.first, to: typed.last };
     Ok((
         form,
-        is_complete.then_some(Edit { room: room.id, others: typed.also, nights, weekdays, prices, change }),
+        is_complete.then_some(Edit {
+            room: room.id,
+            others: typed.also,
+            nights,
+            weekdays,
+            prices,
+            change,
+            restrictions,
+            only,
+        }),
     ))
 }
 
@@ -148,7 +181,18 @@ impl Edit {
             })
         };
         let rooms = self.change.rooms.filter(|_| self.room == room.id);
-        CalendarChange { prices: present.iter().filter_map(price).collect(), rooms, ..self.change.clone() }
+        let restricted = room.rate_plans.iter().filter(|plan| {
+            plan.active
+                && self.restrictions != RestrictionsChange::default()
+                && self.only.as_ref().is_none_or(|names| names.contains(&plan.name))
+        });
+        let restrictions = restricted.map(|plan| (plan.id, self.restrictions)).collect();
+        CalendarChange {
+            prices: present.iter().filter_map(price).collect(),
+            rooms,
+            restrictions,
+            ..self.change.clone()
+        }
     }
 
     fn includes(&self, night: Date) -> bool {
@@ -181,6 +225,13 @@ impl Edit {
         new.min_stay = change.min_stay.unwrap_or(new.min_stay);
         new.closed_to_arrival = change.closed_to_arrival.unwrap_or(new.closed_to_arrival);
         new.closed_to_departure = change.closed_to_departure.unwrap_or(new.closed_to_departure);
+        for (plan, change) in &change.restrictions {
+            let own = change.applied_to(new.restrictions_of(*plan));
+            new.restrictions.retain(|(set, _)| set != plan);
+            new.restrictions.extend((own != DayRestrictions::default()).then_some((*plan, own)));
+        }
+        // As the calendar has them, so that an unchanged night is equal.
+        new.restrictions.sort_by_key(|(plan, _)| *plan);
         for (plan, price) in &change.prices {
             new.prices.retain(|(set, _)| set != plan);
             new.prices.extend(price.map(|price| (*plan, price)));

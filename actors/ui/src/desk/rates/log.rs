@@ -1,7 +1,7 @@
 //! The latest changes of the calendar, in words.
 
-use contracts::reservations::{CalendarChange, RecordedChange};
-use domain::{Currency, Days};
+use contracts::reservations::{CalendarChange, RecordedChange, RestrictionsChange};
+use domain::Days;
 use serde::Serialize;
 
 use crate::desk::frame::Desk;
@@ -32,7 +32,7 @@ pub(super) fn view(context: &PageContext, desk: &Desk, recorded: &RecordedChange
     }
     let what = recorded.edits.first().map_or_else(
         || text!(context.locale, "desk-different-values-by-night"),
-        |edit| text(context, desk.hotel.currency, &edit.change),
+        |edit| text(context, desk, &edit.change),
     );
     let own = context.session.user.as_ref().is_some_and(|user| user.user == recorded.by);
     let at = format::deadline(context.locale, recorded.at, &desk.hotel.time_zone, context.hotel_now);
@@ -47,8 +47,8 @@ pub(super) fn view(context: &PageContext, desk: &Desk, recorded: &RecordedChange
     }
 }
 
-fn text(context: &PageContext, currency: Currency, change: &CalendarChange) -> String {
-    let mut parts = Vec::new();
+fn text(context: &PageContext, desk: &Desk, change: &CalendarChange) -> String {
+    let (currency, mut parts) = (desk.hotel.currency, Vec::new());
     for (_, price) in &change.prices {
         parts.push(match price {
             Some(price) => {
@@ -61,10 +61,30 @@ fn text(context: &PageContext, currency: Currency, change: &CalendarChange) -> S
         Some(rooms) => text!(context.locale, "rooms", rooms = rooms),
         None => text!(context.locale, "desk-standard-number-of-rooms"),
     }));
+    let of_room = RestrictionsChange {
+        closed: change.stop_sell,
+        min_stay: change.min_stay,
+        max_stay: None,
+        closed_to_arrival: change.closed_to_arrival,
+        closed_to_departure: change.closed_to_departure,
+    };
+    parts.extend(restrictions(context, of_room));
+    for alike in change.restrictions.chunk_by(|one, next| one.1 == next.1) {
+        let plans = alike
+            .iter()
+            .filter_map(|(id, _)| desk.hotel.room_types.iter().find_map(|room| room.rate_plan(*id)));
+        let names: Vec<_> = plans.map(|plan| plan.name.as_str()).collect();
+        parts.push(format!("{} ({})", restrictions(context, alike[0].1).join(", "), names.join(", ")));
+    }
+    parts.join(", ")
+}
+
+fn restrictions(context: &PageContext, change: RestrictionsChange) -> Vec<String> {
+    let mut parts = Vec::new();
     let choice = |value: Option<bool>, closed: &str, open: &str| {
         value.map(|is_closed| text!(context.locale, if is_closed { closed } else { open }))
     };
-    parts.extend(choice(change.stop_sell, "desk-closed-for-sale-inline", "desk-open-for-sale"));
+    parts.extend(choice(change.closed, "desk-closed-for-sale-inline", "desk-open-for-sale"));
     parts.extend(change.min_stay.map(|nights| match nights {
         0 | 1 => text!(context.locale, "desk-no-minimum-stay"),
         nights => text!(
@@ -73,7 +93,15 @@ fn text(context: &PageContext, currency: Currency, change: &CalendarChange) -> S
             nights = text!(context.locale, "nights", nights = nights)
         ),
     }));
+    parts.extend(change.max_stay.map(|nights| match nights {
+        0 => text!(context.locale, "desk-no-maximum-stay"),
+        nights => text!(
+            context.locale,
+            "desk-maximum-stay-nights",
+            nights = text!(context.locale, "nights", nights = nights)
+        ),
+    }));
     parts.extend(choice(change.closed_to_arrival, "desk-no-arrivals-inline", "desk-arrivals-allowed"));
     parts.extend(choice(change.closed_to_departure, "desk-no-departures-inline", "desk-departures-allowed"));
-    parts.join(", ")
+    parts
 }

@@ -1,0 +1,45 @@
+desk-inbox-empty = Noch keine Nachrichten. Hier erscheinen die Buchungen aus Ihrem Channel-Manager, zuoberst die, über die Sie entscheiden müssen.
+desk-inbox-clear = Keine Buchung wartet auf Ihre Entscheidung.
+desk-inbox-messages = Alle Nachrichten
+desk-inbox-received = Eingang
+desk-inbox-older = Ältere Nachrichten
+desk-inbox-more-waiting = Weitere Buchungen, die auf eine Entscheidung warten
+desk-inbox-open = Buchung öffnen
+desk-inbox-stay = { $room } · { $from } – { $to } · { $guests ->
+    [one] { $guests } Gast
+    *[other] { $guests } Gäste
+    } · { $total }
+desk-inbox-pending = In Bearbeitung
+desk-inbox-needs-staff = Entscheidung nötig
+desk-inbox-applied = Übernommen
+desk-inbox-too-late = Zu spät für eine Änderung
+desk-inbox-dismissed = Verworfen
+desk-inbox-cancelled = Storniert
+desk-inbox-overbooked = Überbucht
+desk-inbox-unmapped = Das Zimmer „{ $room }“ des Portals ist keiner Zimmerkategorie zugeordnet. Bis Sie eine wählen, ist dafür kein Zimmer reserviert.
+desk-inbox-room-type = Kategorie für „{ $room }“
+desk-inbox-map = Zuordnen
+desk-inbox-currency = Die Beträge des Portals sind in { $from }. Neue Nächte haben keinen Preis, bis Sie für diese Buchung einen Wechselkurs festlegen.
+desk-inbox-rate = 1 { $from } in { $to }
+desk-inbox-rate-invalid = Geben Sie einen Kurs wie 1,17 oder 17500 ein.
+desk-inbox-set-rate = Kurs festlegen
+desk-inbox-clash = Rezeption und Portal haben diese Buchung unterschiedlich geändert. Bis Sie entscheiden, gilt der Stand der Rezeption, und die Zimmer beider sind reserviert. Ihre Wahl wird nicht an das Portal gesendet.
+desk-inbox-change = Änderung
+desk-inbox-keep = Stand der Rezeption behalten
+desk-inbox-take = Stand des Portals übernehmen
+desk-inbox-email = E-Mail
+desk-inbox-phone = Telefon
+desk-inbox-country = Land
+desk-inbox-requests = Besondere Wünsche
+desk-inbox-fault = Diese Nachricht lässt sich nicht übernehmen. { $why }
+desk-inbox-invalid-stays = Sie hat keine oder zu viele Zimmer, oder ein Zimmer hat keine oder zu viele Nächte.
+desk-inbox-by-hand = Von Hand erledigen
+desk-inbox-dismiss = Nachricht verwerfen
+desk-inbox-dismiss-hint = Erfassen oder ändern Sie die Buchung zuerst selbst. Beim Portal bleibt sie gültig, und die Gastdaten werden aus dieser Nachricht entfernt.
+desk-inbox-outdated = Diese Nachricht wurde inzwischen erledigt oder ersetzt. Bitte prüfen Sie den aktuellen Stand.
+desk-inbox-done = Die Buchung ist auf dem aktuellen Stand.
+desk-inbox-done-overbooked = Die Buchung ist auf dem aktuellen Stand und überbucht eine Nacht: Sehen Sie im Tagesabschluss nach.
+desk-inbox-done-too-late = Der Aufenthalt wurde nicht geändert, weil der Gast schon an- oder abgereist ist.
+desk-inbox-done-dismissed = Die Nachricht ist verworfen.
+desk-inbox-done-partly = Gespeichert. Die Buchung braucht eine weitere Entscheidung.
+desk-inbox-done-pending = Gespeichert. Die Buchung wird in Kürze aktualisiert.

@@ -1,0 +1,45 @@
+desk-inbox-empty = No messages yet. Bookings from your channel manager appear here, with any that need your decision at the top.
+desk-inbox-clear = No booking needs your decision.
+desk-inbox-messages = All messages
+desk-inbox-received = Received
+desk-inbox-older = Older messages
+desk-inbox-more-waiting = More bookings that need a decision
+desk-inbox-open = Open the booking
+desk-inbox-stay = { $room } · { $from } – { $to } · { $guests ->
+    [one] { $guests } guest
+    *[other] { $guests } guests
+    } · { $total }
+desk-inbox-pending = In progress
+desk-inbox-needs-staff = Needs a decision
+desk-inbox-applied = Applied
+desk-inbox-too-late = Too late to change the stay
+desk-inbox-dismissed = Dismissed
+desk-inbox-cancelled = Cancelled
+desk-inbox-overbooked = Overbooked
+desk-inbox-unmapped = The portal’s room “{ $room }” is none of your room types. No room is reserved for it until you choose one.
+desk-inbox-room-type = Room type for “{ $room }”
+desk-inbox-map = Map the room
+desk-inbox-currency = The portal’s amounts are in { $from }. New nights have no price until you set a rate of exchange for this booking.
+desk-inbox-rate = 1 { $from } in { $to }
+desk-inbox-rate-invalid = Enter a rate such as 1.17 or 17500.
+desk-inbox-set-rate = Set the rate
+desk-inbox-clash = The front desk and the portal have changed this booking differently. The desk’s version applies until you decide, and the rooms of both are reserved. Your choice is not sent to the portal.
+desk-inbox-change = Change
+desk-inbox-keep = Keep the desk’s version
+desk-inbox-take = Take the portal’s version
+desk-inbox-email = Email
+desk-inbox-phone = Phone
+desk-inbox-country = Country
+desk-inbox-requests = Special requests
+desk-inbox-fault = This message cannot be applied. { $why }
+desk-inbox-invalid-stays = It has no rooms or too many, or a room has no nights or too many.
+desk-inbox-by-hand = Deal with it by hand
+desk-inbox-dismiss = Dismiss the message
+desk-inbox-dismiss-hint = Enter or change the booking yourself first. It stays valid at the portal, and the guest’s details are removed from this message.
+desk-inbox-outdated = This message has been settled or replaced in the meantime. Please check its current state.
+desk-inbox-done = The booking is up to date.
+desk-inbox-done-overbooked = The booking is up to date, and overbooks a night: see the night audit.
+desk-inbox-done-too-late = The stay was not changed, because the guest has arrived or left.
+desk-inbox-done-dismissed = The message is dismissed.
+desk-inbox-done-partly = Saved. The booking needs another decision.
+desk-inbox-done-pending = Saved. The booking will be updated shortly.

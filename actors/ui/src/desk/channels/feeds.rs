@@ -1,0 +1,98 @@
+//! The calendar feeds that the hotel reads from portals, each with the address that its portal reads in return.
+
+use contracts::channels::{Feed, RefreshFeed, RemoveFeed};
+use contracts::reservations::Room;
+use contracts::scope;
+use domain::FeedId;
+use poem::{Response, handler};
+use serde::Serialize;
+use use_cases::feeds::{self, NewFeed};
+use wording::Worded as _;
+
+use crate::desk::frame::{Desk, Section};
+use crate::desk::outcome;
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+
+#[derive(Clone, input::Input)]
+struct ChosenFeed {
+    feed: FeedId,
+}
+
+#[derive(Serialize)]
+struct FeedsPage {
+    feeds: Vec<FeedEntry>,
+    has_rooms: bool,
+    form: FormView,
+}
+template!(FeedsPage, "desk/channels/feeds.html");
+
+#[derive(Serialize)]
+struct FeedEntry {
+    id: String,
+    number: String,
+    channel: String,
+    calendar_url: String,
+    is_stale: bool,
+    fetched_at: Option<String>,
+    closed_nights: u32,
+    unreadable_events: u32,
+    error: Option<String>,
+}
+
+/// The name of the button selects the form that was posted.
+#[handler]
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::FEEDS_WRITE).await?;
+    let (hotel, client, locale) = (desk.hotel.id, context.client().clone(), context.locale);
+    let href = desk.href("/channels/feeds");
+    if fields.has("feed") {
+        let ChosenFeed { feed } = Form::of_button(&context, &fields)?;
+        let result = if fields.has("remove") {
+            client
+                .call(&desk.call, RemoveFeed { hotel, feed })
+                .await
+                .map(|()| text!(locale, "desk-calendar-removed"))
+        } else {
+            client
+                .call(&desk.call, RefreshFeed { hotel, feed })
+                .await
+                .map(|()| text!(locale, "desk-calendar-reading"))
+        };
+        return outcome::redirect(&mut context, result, &href);
+    }
+    let rooms: Vec<_> = desk.rooms(&context).await?.into_iter().map(|status| status.room).collect();
+    let mut form = Form::<NewFeed>::new(&context);
+    form.offer("/room_id", rooms.iter().map(|room| Choice::new(room.id, &room.number)));
+    if let Some(new) = form.submitted(&context, &fields)? {
+        let site = &context.site.dependencies;
+        let added =
+            feeds::add(&client, &desk.call, &site.channel_secrets, site.feed_addresses, hotel, new).await;
+        if form.outcome_beside("/url", added)?.is_some() {
+            return Ok(context.redirect_with(&href, "", text!(locale, "desk-calendar-added")));
+        }
+    }
+    let (listed, mut feeds) = (feeds::list(&client, &desk.call, hotel).await?, Vec::new());
+    for room in &rooms {
+        let own = listed.iter().filter(|(feed, _)| feed.room == room.id);
+        feeds.extend(own.map(|(feed, path)| entry(&context, &desk, room, feed, path)));
+    }
+    let page = FeedsPage { feeds, has_rooms: !rooms.is_empty(), form: form.view() };
+    desk.show(&mut context, Section::Channels, &text!(locale, "desk-channels-feeds"), &page)
+}
+
+fn entry(context: &PageContext, desk: &Desk, room: &Room, feed: &Feed, path: &str) -> FeedEntry {
+    FeedEntry {
+        id: feed.id.to_string(),
+        number: room.number.clone(),
+        channel: feed.channel.clone(),
+        calendar_url: format!("{}{path}", context.site.dependencies.public_url),
+        is_stale: context.now >= feed.stale_at(),
+        fetched_at: feed
+            .fetched_at
+            .map(|at| format::deadline(context.locale, at, &desk.hotel.time_zone, context.now)),
+        closed_nights: feed.closed_nights,
+        unreadable_events: feed.unreadable_events,
+        error: feed.error.map(|error| error.words(context.locale)),
+    }
+}

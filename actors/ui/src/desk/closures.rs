@@ -1,0 +1,93 @@
+//! The nights that portals' calendars have closed: making a stay of them, and their tasks.
+
+use contracts::reservations::{BookClosure, ClosureStay, DismissFeedTasks, FeedTask, FeedTaskKind};
+use contracts::scope;
+use domain::{Date, FeedId};
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::frame::{Desk, Section};
+use super::{outcome, words};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+
+#[derive(Serialize)]
+struct ClosurePage {
+    feed: String,
+    number: String,
+    form: FormView,
+}
+template!(ClosurePage, "desk/closure.html");
+
+#[handler]
+pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
+    let (hotel, feed, locale): (_, FeedId, _) = (desk.hotel.id, context.param("feed")?, context.locale);
+    let room = desk.rooms(&context).await?.into_iter().find(|status| status.room.feeds.contains(&feed));
+    let number = room.ok_or(PageError::NotFound)?.room.number;
+    let [from, to] = ["from", "to"].map(|name| fields.one::<Date, Date>(name).unwrap_or(desk.today));
+    let mut form = Form::showing(&context, ClosureStay { from, to, adults: 1, amount: 0 });
+    if let Some(stay) = form.submitted(&context, &fields)?
+        && let Some(booked) = form.send(&context, &desk.call, BookClosure { hotel, feed, stay }).await?
+    {
+        let next = desk.href(&format!("/bookings/{}", booked.id));
+        return Ok(context.redirect_with(&next, "", text!(locale, "desk-closure-booked")));
+    }
+    let page = ClosurePage { feed: feed.to_string(), number, form: form.view() };
+    desk.show(&mut context, Section::Chart, &text!(locale, "desk-closure"), &page)
+}
+
+/// The tasks of one feed.
+#[derive(Serialize)]
+pub(super) struct FeedTasks {
+    id: String,
+    number: String,
+    channel: String,
+    /// The first night of the tape chart that shows them.
+    from: String,
+    texts: Vec<String>,
+    can_be_dismissed: bool,
+}
+
+pub(super) async fn tasks(
+    context: &PageContext,
+    desk: &Desk,
+    tasks: &[FeedTask],
+) -> Result<Vec<FeedTasks>, PageError> {
+    let rooms = if tasks.is_empty() { Vec::new() } else { desk.rooms(context).await? };
+    let of_feed = |tasks: &[FeedTask]| {
+        let first = tasks.iter().find_map(|task| task.nights.each().next()).unwrap_or(desk.today);
+        Some(FeedTasks {
+            id: tasks[0].feed.to_string(),
+            number: rooms.iter().find(|status| status.room.id == tasks[0].room)?.room.number.clone(),
+            channel: tasks[0].channel.clone(),
+            from: first.plus_days(-1).to_string(),
+            texts: tasks.iter().map(|task| task_text(context, task)).collect(),
+            can_be_dismissed: tasks.iter().any(|task| task.kind.can_be_dismissed()),
+        })
+    };
+    Ok(tasks.chunk_by(|one, next| one.feed == next.feed).filter_map(of_feed).collect())
+}
+
+fn task_text(context: &PageContext, task: &FeedTask) -> String {
+    let periods: Vec<_> =
+        task.nights.periods().iter().map(|nights| words::nights(context, *nights)).collect();
+    let (locale, nights) = (context.locale, periods.join("; "));
+    match task.kind {
+        FeedTaskKind::Stale => text!(locale, "desk-feed-stale"),
+        FeedTaskKind::UnreadableEvents => text!(locale, "desk-feed-unreadable"),
+        FeedTaskKind::PossibleDoubleBooking => text!(locale, "desk-feed-double-booking", nights = nights),
+        FeedTaskKind::Reopening => text!(locale, "desk-feed-reopening", nights = nights),
+        FeedTaskKind::Reopened => text!(locale, "desk-feed-reopened", nights = nights),
+        FeedTaskKind::StayDropped => text!(locale, "desk-feed-stay-dropped", nights = nights),
+    }
+}
+
+#[handler]
+pub(super) async fn dismiss(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    context.check_form(&fields)?;
+    let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
+    let request = DismissFeedTasks { hotel: desk.hotel.id, feed: context.param("feed")? };
+    let result =
+        context.client().call(&desk.call, request).await.map(|()| text!(context.locale, "desk-saved"));
+    outcome::redirect(&mut context, result, &desk.href("/audit"))
+}
