@@ -102,7 +102,7 @@ grow() { # COUNT ADMIN URL: makes at least so many reservations; sets `made`
     done
 }
 
-settings_for_groups() { # COUNT: of a server with so many groups. Six services have one each.
+settings_for_groups() { # COUNT: of a server with so many groups besides that of `channels`. Six other services have one each.
     printf '[services.%s]\nshards = %s\n' reservations $((($1 - 6) / 2)) payments $((($1 - 6) / 2))
 }
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from books import Books
 from business import Blocks, Commission, CompanyAccounts
+from channel_manager import ChannelManager
 from comparisons import BankStatement, Comparison, DayLists, Facts, Folios, Inventory, Invoices, NightAudit
 from feed import EventFeed
 from guests import ErasedGuests, GuestRegister, ReturningGuests
@@ -33,6 +34,7 @@ class Auditor:
             NightAudit(),
             TodayPage(),
             Inventory(),
+            ChannelManager(),
             EventFeed(),
             self.books,
         ]
@@ -47,7 +49,7 @@ class Auditor:
         has_guests = any(account.status == "checked_in" for account in ledger.accounts.values())
         for comparison in self._comparisons:
             expected = comparison.expected(ledger)
-            # The bank and the feed follow a moment later, so only a difference that lasts is one.
+            # The bank, Beds24 and the feed follow a moment later, so only a difference that lasts is one.
             for _ in attempts(0 if found else self._patience):
                 observed = comparison.observed(self._site, ledger)
                 keys = [

@@ -12,7 +12,7 @@ from hotel import euros
 from installation import Installation
 from ledger import Account
 from steps import REGULARS
-from waiting import Failure
+from waiting import STUCK_SECS, Failure, attempts
 
 IMPORT_ROWS_MAX = 2000
 
@@ -92,34 +92,48 @@ class Partner:
 
 
 class Portal:
-    """A channel manager, which delivers each revision whole and with the portal's price."""
+    """A portal with its own price. The server fetches the booking from Beds24, or another channel manager delivers it."""
 
     def book(self, site: Installation, account: Account) -> str:
         booking, stay = account.booking, account.stay
-        room = models.ChannelStay(
-            check_in=stay.check_in,
-            check_out=stay.check_out,
-            adults=stay.adults,
-            children=list(stay.children),
-            room_type_id=site.room_types[stay.room_type].id,
-            rate_plan_id=site.rate_plan_id(stay.room_type, booking.terms),
-            total=euros((booking.agreed_price or 0) * len(stay.nights)),
-        )
-        delivery = models.ChannelReservation(
-            revision=account.revision,
-            status="cancelled" if account.status == "cancelled" else "confirmed",
-            guest=models.DeskGuest(name=booking.name, email=booking.email),
-            paid_at_channel=booking.is_paid_elsewhere,
-            stays=[room],
-        )
-        properties = site.channel_manager.properties
-        return properties.put_channel_reservation(site.id, "portal", booking.reference, delivery).id
+        if booking.reference in site.beds24.references:
+            enter_at_beds24(site, [account])
+            return self._wait_until_applied(site, "booking.com", account)
+        room = {
+            "check_in": str(stay.check_in),
+            "check_out": str(stay.check_out),
+            "adults": stay.adults,
+            "children": stay.children,
+            "room_type_id": site.room_types[stay.room_type].id,
+            "rate_plan_id": site.rate_plan_id(stay.room_type, booking.terms),
+            "total": euros((booking.agreed_price or 0) * len(stay.nights)).model_dump(),
+        }
+        body = {
+            "revision": account.revision,
+            "status": "cancelled" if account.status == "cancelled" else "confirmed",
+            "guest": {"name": booking.name, "email": booking.email},
+            "paid_at_channel": booking.is_paid_elsewhere,
+            "stays": [room],
+        }
+        response = site.channel_manager.insist("PUT", f"channel-reservations/portal/{booking.reference}", body)
+        if response.status_code == 202:
+            return self._wait_until_applied(site, "portal", account)
+        return str(response.json()["id"])
 
     def change(self, site: Installation, account: Account, id_: str) -> None:
         self.book(site, account)
 
     def cancel(self, site: Installation, account: Account, id_: str) -> None:
         self.book(site, account)
+
+    def _wait_until_applied(self, site: Installation, channel: str, account: Account) -> str:
+        stay = account.stay
+        expected = [account.status, str(stay.check_in), str(stay.check_out), stay.guests]
+        for _ in attempts(STUCK_SECS):
+            found = site.receptionist.find(f"channel-reservations/{channel}/{account.booking.reference}")
+            if found and [found[name] for name in ("status", "check_in", "check_out", "guests")] == expected:
+                return str(found["id"])
+        raise Failure(f"the portal's booking does not become {expected}")
 
 
 class Desk:
@@ -164,6 +178,11 @@ CHANNELS: dict[str, Channel] = {
     "desk": Desk(),
     "import": Desk(),
 }
+
+
+def enter_at_beds24(site: Installation, accounts: list[Account]) -> None:
+    if sum(site.beds24.enter(one) for one in accounts if one.booking.reference in site.beds24.references):
+        site.call_webhook()
 
 
 def import_all(site: Installation, accounts: list[Account]) -> None:

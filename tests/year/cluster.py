@@ -17,7 +17,7 @@ from waiting import STUCK_SECS, Failure, attempts, wait_for
 
 
 class Cluster:
-    def __init__(self, binary: Path, folder: Path, nodes: int) -> None:
+    def __init__(self, binary: Path, folder: Path, nodes: int, beds24_url: str) -> None:
         self.binary, self.folder, self.data = binary, folder, folder / "data"
         self.nodes = [f"n{number + 1}" for number in range(nodes)]
         *self.ports, self._bank_port = _free_ports(nodes + 1)
@@ -26,6 +26,7 @@ class Cluster:
         self.killed: str | None = None
         self._environment = os.environ | {
             "AUBERGE_BACKUPS__TARGET": str(folder / "backups"),
+            "AUBERGE_CHANNELS__BEDS24_URL": beds24_url,
             # All guests share a few test cards, and the bookings with one card count as those of one guest.
             "AUBERGE_RESERVATIONS__GUEST_UNPAID_ROOMS_MAX": "1000",
             "AUBERGE_RESERVATIONS__GUEST_UNPAID_ROOM_NIGHTS_MAX": "10000",

@@ -15,13 +15,14 @@ from auberge.models import Offer, RoomCreate, TestClockAdvance, TestClockCreate
 import hotel
 from balancer import Balancer
 from bank import Bank
+from beds24 import PRICES, Beds24
 from browser import Browser
 from cluster import Cluster
 from hotel import Stay, Terms
 from parties import Company, Group
 from plain_client import PlainClient
 from steps import Booking
-from waiting import STUCK_SECS, Failure, attempts
+from waiting import STUCK_SECS, Failure, attempts, wait_for
 
 MANAGER = {"email": "manager@hotel.example", "password": "a long year at the front desk"}
 OWNER_SCOPES = "hotel:write imports:write privacy:write"
@@ -29,9 +30,9 @@ BOOKING_SCOPES = "reservations:read reservations:write payments:read payments:wr
 
 
 class Installation:
-    def __init__(self, cluster: Cluster, pool: ThreadPoolExecutor, rooms: Mapping[str, int]) -> None:
+    def __init__(self, cluster: Cluster, beds24: Beds24, pool: ThreadPoolExecutor, rooms: Mapping[str, int]) -> None:
         banner = cluster.start()
-        self.cluster, self.bank, self.pool = cluster, Bank(cluster), pool
+        self.cluster, self.bank, self.beds24, self.pool = cluster, Bank(cluster), beds24, pool
         self._balancer = Balancer(cluster.ports)
         self._addresses = map(IPv4Address, itertools.count(int(IPv4Address("127.1.0.1"))))
 
@@ -65,7 +66,9 @@ class Installation:
         self.accountant = self._of_hotel("Accountant", "books:read")
         self.books = self._plain("Auditor", "books:read")
         self.cashier = self._plain("Cashier", "billing:write")
-        self.channel_manager = self._of_hotel("Channel manager", "channel:write")
+        self.channel_manager = self._plain("Channel manager", "channel:write")
+        self.receptionist = self._plain("Receptionist", "reservations:read")
+        self.connector = self._plain("Connector", "connections:write")
         self.follower = self._of_hotel("Follower of the feed", "reservations:read payments:read")
         by_name = {room_type.name: room_type for room_type in created.room_types}
         self.room_types = {code: by_name[hotel.room_type_name(code)] for code in rooms}
@@ -78,6 +81,11 @@ class Installation:
         numbered = self.pool.map(lambda door: self.owner.properties.create_room(self.id, door), doors)
         self.doors = {room.id: room.number for room in numbered}
         self.owner.test_clocks.create(TestClockCreate(hotel_id=self.id))
+        self._webhook = self._connect_beds24()
+
+    def call_webhook(self) -> None:
+        """In place of the stand-in, which would call only one node, and once for each booking."""
+        self.connector.insist("POST", self._webhook, {})
 
     def browser(self) -> Browser:
         """At an address of its own, because the server limits the unpaid bookings of each."""
@@ -129,6 +137,26 @@ class Installation:
             if (offer.room_type_id, offer.rate_plan_name) == (self.room_types[stay.room_type].id, booking.terms.name):
                 return offer
         raise Failure(f"no offer of {booking.terms.name} for {stay}")
+
+    def _connect_beds24(self) -> str:
+        """Returns the path of the webhook."""
+        path = "channel-connection"
+        self.connector.insist("PUT", path, {"invite_code": self.beds24.invite_code()})
+        wait_for("the properties at Beds24", lambda: self.connector.get(path).json()["listings"])
+        rooms = [
+            {
+                "external_id": str(room),
+                "room_type_id": self.room_types[code].id,
+                "rates": [
+                    {"external_id": str(price), "rate_plan_id": self.rate_plan_id(code, terms)}
+                    for terms, price in PRICES.items()
+                ],
+            }
+            for code, room in self.beds24.rooms.items()
+        ]
+        mapping = {"external_id": str(self.beds24.property_id), "rooms": rooms}
+        connection = self.connector.insist("PATCH", path, {"active": True, "mapping": mapping}).json()
+        return httpx.URL(connection["webhook_url"]).raw_path.decode()
 
     def _of_hotel(self, name: str, scope: str) -> Auberge:
         return self._client("--name", name, "--scope", scope, "--hotel", self.id)

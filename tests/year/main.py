@@ -14,6 +14,7 @@ from pathlib import Path
 
 from auberge import AubergeError
 
+import beds24
 import faults
 import final_audit
 import stories
@@ -30,6 +31,7 @@ def parse() -> argparse.Namespace:
     parser = argparse.ArgumentParser("tests/year/run", description=__doc__)
     add = parser.add_argument
     add("--binary", type=Path, metavar="PATH", help="the server (default: target/debug/auberge)")
+    add("--beds24", type=Path, metavar="PATH", help="the stand-in (default: beds24-stand-in beside the server)")
     add("--bookings", type=Path, metavar="FILE", help="a .csv or .csv.gz file (default: rows from the seed)")
     add(
         "--from",
@@ -78,11 +80,13 @@ def parse() -> argparse.Namespace:
     options = parser.parse_args()
     if options.faults and options.nodes == 1:
         parser.error("--faults needs several nodes")
+    options.beds24 = (options.beds24 or options.binary.with_name("beds24-stand-in")).resolve()
+    if not options.beds24.exists():
+        parser.error(f"{options.beds24} is missing: build the package beds24-stand-in, or pass --beds24")
     return options
 
 
-def main() -> int:
-    options = parse()
+def main(options: argparse.Namespace, beds24_url: str) -> int:
     selection = select(options)
     written = stories.write(selection.rows, options.seed, selection.days[0])
     script = Script(written, selection.days)
@@ -91,11 +95,12 @@ def main() -> int:
     # So that the nodes are stopped in this case too.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     folder = Path(tempfile.mkdtemp(prefix="auberge-year-"))
-    cluster = Cluster(options.binary.resolve(), folder, options.nodes or (4 if options.faults else 3))
+    account = beds24.Beds24(beds24_url, script.rooms, script.through_beds24)
+    cluster = Cluster(options.binary.resolve(), folder, options.nodes or (4 if options.faults else 3), account.api_url)
     passed = False
     try:
         with ThreadPoolExecutor(options.requests) as pool:
-            site = Installation(cluster, pool, script.rooms)
+            site = Installation(cluster, account, pool, script.rooms)
             passed = run(Play(script, site, options.seed, options.patience), selection, written, options)
     except (AubergeError, Failure) as error:
         print(f"stopped: {error}")
@@ -114,6 +119,7 @@ def introduce(selection: Selection, written: list[stories.Story], script: Script
     days, by_channel = selection.days, Counter(str(story.booking.channel) for story in written)
     print(f"{len(days)} days from {days[0]} to {days[-1]}, moved by {selection.moved_by.days // 7} weeks")
     print(f"{len(written)} bookings in {sum(script.rooms.values())} rooms: {listing(by_channel)}")
+    print(f"{len(script.through_beds24)} of the portal's bookings come through Beds24")
     sizes = Counter(story.booking.group for story in written if story.booking.group).values()
     print(f"{len(script.companies)} companies and agents, {len(sizes)} groups of up to {max(sizes, default=0)} rooms")
     for why, numbers in selection.unplayable.items():
@@ -162,4 +168,6 @@ def listing(counts: Counter[str]) -> str:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    parsed = parse()
+    with beds24.serve(parsed.beds24) as url:
+        sys.exit(main(parsed, url))

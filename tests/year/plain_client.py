@@ -1,12 +1,13 @@
-"""A client for the books without the SDK, which drops the members that it does not know, and gets no files of the journal."""
+"""A client without the SDK, which drops the members that it does not know, hides the status, and gets no files of the journal."""
 
 from collections.abc import Iterator
+from contextlib import suppress
 from typing import Any
 
 import httpx
 
 from balancer import Balancer
-from waiting import STUCK_SECS, Failure
+from waiting import STUCK_SECS, Failure, attempts
 
 
 class PlainClient:
@@ -22,16 +23,36 @@ class PlainClient:
         """Only for requests that do no harm if they are repeated."""
         self._send("POST", path, {}, body)
 
+    def insist(self, method: str, path: str, body: object = None) -> httpx.Response:
+        """Repeats a request while the server is unavailable."""
+        for _ in attempts(STUCK_SECS):
+            with suppress(httpx.TransportError):
+                response = self._request(method, path, None, body)
+                if response.status_code not in (429, 503, 504):
+                    return _checked(response)
+        raise Failure(f"{method} {path}: the server stays unavailable")
+
+    def find(self, path: str) -> Any:
+        """`None` if it does not exist yet, or the server is unavailable."""
+        with suppress(httpx.TransportError):
+            response = self._request("GET", path, None, None)
+            if response.status_code not in (202, 404, 429, 503, 504):
+                return _checked(response).json()
+        return None
+
     def _send(self, method: str, path: str, params: dict[str, str], body: object) -> httpx.Response:
+        return _checked(self._request(method, path, params, body))
+
+    def _request(self, method: str, path: str, params: dict[str, str] | None, body: object) -> httpx.Response:
         """A path without a leading slash is below the hotel's."""
         path = path if path.startswith("/") else f"/v1/properties/{self._hotel_id}/{path}"
         response = self._http.request(method, path, params=params, json=body, headers=self._headers)
         if response.status_code == 401:
             token = self._http.post("/oauth/token", data={"grant_type": "client_credentials"}, auth=self._credentials)
-            self._headers = {"Authorization": f"Bearer {token.raise_for_status().json()['access_token']}"}
+            if not token.is_success:
+                return token
+            self._headers = {"Authorization": f"Bearer {token.json()['access_token']}"}
             response = self._http.request(method, path, params=params, json=body, headers=self._headers)
-        if not response.is_success:
-            raise Failure(f"{method} {path}: {response.status_code} {response.text[:300]}")
         return response
 
     def items(self, path: str, query: dict[str, object]) -> Iterator[Any]:
@@ -42,3 +63,9 @@ class PlainClient:
             if not page.get("next_cursor"):
                 return
             query = query | {"cursor": page["next_cursor"]}
+
+
+def _checked(response: httpx.Response) -> httpx.Response:
+    if not response.is_success:
+        raise Failure(f"{response.request.method} {response.url.path}: {response.status_code} {response.text[:300]}")
+    return response

@@ -28,6 +28,9 @@ from waiting import Failure, wait_for
 
 # Changes are shipped every 20 seconds. A backup that takes longer than this makes the restore easier, and no less correct.
 BACKUP_LEAD = timedelta(seconds=45)
+PORTAL_STEPS = (steps.Book, steps.Change, steps.Cancel)
+# One in so many of the portal's bookings is delivered over the API.
+DELIVERED_EVERY = 8
 
 
 @dataclass(frozen=True)
@@ -64,6 +67,7 @@ class Script:
         self.companies = list(dict.fromkeys(one.booking.company for one in stories if one.booking.company))
         self.groups = list(dict.fromkeys(one.booking.group for one in stories if one.booking.group))
         self.rooms = _enough_rooms(stories, self.groups)
+        self.through_beds24 = _through_beds24(stories)
         self._closings = {day for day in days if (day + DAY).day == 1} | {days[-1]}
         if len(self._closings) == 1:
             # So that one transfer can pay several invoices.
@@ -158,6 +162,8 @@ class Play:
         self._begin(shift)
         entries = [entry for entry in shift.steps if not isinstance(entry.step, steps.Import)]
         if not fault:
+            # One poll then fetches them all.
+            channels.enter_at_beds24(self.site, [one.after for one in entries if isinstance(one.step, PORTAL_STEPS)])
             return refusals + self._for_each_booking(entries, self._send)
 
         # The fault strikes when the first booking is done, while the requests of the others are on their way.
@@ -193,8 +199,11 @@ class Play:
         return backup
 
     def _restore(self, backup: Backup, lost: list[Shift]) -> list[str]:
+        # The restored test clock is behind, and would give the lost bookings of Beds24 to the day before.
+        self.site.beds24.set_down(True)
         self.site.cluster.lose_and_restore(backup.point)
         self.site.advance(lost[-1].now)
+        self.site.beds24.set_down(False)
         self.site.sign_in()
         recovery.wait_for_reconciliation(self.site, backup.charges)
         for shift in lost:
@@ -223,6 +232,17 @@ class Play:
             return None
 
         return [refusal for refusal in self.site.pool.map(attempt, by_booking) if refusal]
+
+
+def _through_beds24(stories: list[Story]) -> set[str]:
+    """Beds24 shows only the latest state of a booking. After a restore, the server could not see two steps of the lost day."""
+
+    def has_one_step_a_day(story: Story) -> bool:
+        days = [now.date() for now, step in story.steps if isinstance(step, PORTAL_STEPS)]
+        return len(days) == len(set(days))
+
+    of_portal = enumerate(story for story in stories if story.booking.channel == "portal")
+    return {one.booking.reference for number, one in of_portal if number % DELIVERED_EVERY and has_one_step_a_day(one)}
 
 
 def _enough_rooms(stories: list[Story], groups: list[Group]) -> dict[str, int]:

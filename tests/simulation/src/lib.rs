@@ -1,7 +1,7 @@
 //! Deterministic simulation: the real cluster in one thread, from a seed.
 //!
 //! Four nodes run the product's consensus, log, replicas, outboxes, directory, reconciler and services. Time, entropy, disks and the
-//! network are simulated (`machine`, `cluster`), and so are the way to the sandbox bank and the mail server (`outside`). Guests, hotels and operators take
+//! network are simulated (`machine`, `cluster`), and so are the way to the sandbox bank, to Beds24 and the mail server (`outside`). Guests, hotels and operators take
 //! random steps (`workload`) while faults come and go. Then everything heals, and the invariants have to hold.
 //!
 //! A run depends only on its seed and the number of its steps, if it has a process of the `simulation` binary to itself.

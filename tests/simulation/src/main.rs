@@ -105,6 +105,7 @@ fn add(sum: &mut Tally, one: Tally) {
     sum.held += one.held;
     sum.charged += one.charged;
     sum.refunds += one.refunds;
+    sum.portal_bookings += one.portal_bookings;
     sum.mails += one.mails;
     sum.seconds += one.seconds;
     sum.digest ^= one.digest;

@@ -27,6 +27,8 @@ pub struct Tally {
     pub charged: usize,
     /// The refunds at the bank.
     pub refunds: usize,
+    /// The portals' bookings that are not cancelled.
+    pub portal_bookings: usize,
     /// The mails with different names.
     pub mails: usize,
     /// The seconds for which the nodes ran.
@@ -59,6 +61,7 @@ pub fn run(
         held: world.known.reservations.len(),
         charged: world.bank.succeeded().len(),
         refunds: world.bank.refunds().len(),
+        portal_bookings: world.cluster.program.beds24.lock().account.stays().len(),
         mails: world.mails.sent.len(),
         seconds: world.cluster.ran_millis / 1000,
         digest: trace::digest() as u64,
@@ -76,6 +79,7 @@ pub(crate) fn play(world: &mut World, steps: usize) -> Result<(), Violation> {
 
 impl World {
     pub(crate) fn open_for_business(&mut self) -> Result<(), Violation> {
+        self.connect_channel_manager()?;
         self.import()?;
         self.start_reconciliation()
     }
@@ -136,6 +140,7 @@ impl World {
             149..152 => self.manage_block(),
             152..154 => self.keep_cash_book(),
             154..159 => self.lower_bill(),
+            159..165 => self.use_portal(),
             _ => self.perform_some().and_then(|_| self.cluster.tick()),
         }
     }
@@ -198,6 +203,7 @@ impl World {
         self.calm_down()?;
         self.check_closed_days()?;
         self.remove_feeds()?;
+        self.disconnect_channel_manager()?;
         let (end, mut stride) = (machine::now().plus_secs(AFTERMATH_SECS), 60);
         loop {
             self.settle()?;

@@ -19,6 +19,7 @@ fn every_invariant_holds(seeds: usize) {
         is_more(sum.held, 100)
             && is_more(sum.charged, 20)
             && is_more(sum.refunds, 2)
+            && is_more(sum.portal_bookings, 30)
             && is_more(sum.mails, 100),
         "the runs do too little: {sum:?}"
     );

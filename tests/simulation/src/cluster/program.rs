@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use channels::{ChannelEffects, Channels};
 use contracts::payments::{Command as PaymentsCommand, PassAdvanced};
 use futures::future::BoxFuture;
 use group::engine::{AnyEngine, Engine, Halt};
@@ -12,12 +13,13 @@ use payments::{BankEffects, BankSettings, Effect, Payments};
 use protocol::{Contract, Principal, codec};
 use replica::Launcher;
 use store::State;
-use token::{AUDIENCE, Claims, ClusterKey, PublicKeys, SigningKey, Verifier};
+use token::{AUDIENCE, Claims, ClusterKey, PublicKeys, Seal, SigningKey, Verifier};
 use tokio::sync::oneshot;
 
 use super::counter::Counter;
 use crate::machine::START;
 use crate::outside::bank::Bank;
+use crate::outside::channel_manager::ChannelManager;
 use crate::outside::effects::Attempted;
 
 const ISSUER: &str = "https://auberge.example";
@@ -79,6 +81,21 @@ impl Effects<Payments> for AtBank {
     }
 }
 
+/// Performs the product's own exchanges with the channel manager. The world answers for calendar feeds.
+#[derive(Clone)]
+struct AtPortals(Relay, Arc<ChannelEffects>);
+
+impl Effects<Channels> for AtPortals {
+    async fn perform(&self, context: &EffectContext, effect: channels::Effect) -> Outcome<Command<Channels>> {
+        match effect {
+            channels::Effect::FetchFeed { .. } => {
+                Effects::<Channels>::perform(&self.0, context, effect).await
+            }
+            _ => ChannelEffects::perform(&self.1, context, effect).await,
+        }
+    }
+}
+
 type Inspect = dyn Fn(Arc<dyn State>) -> Result<Box<dyn AnyEngine>, Halt> + Send + Sync;
 
 /// A service of the simulated cluster.
@@ -95,6 +112,7 @@ pub struct Program {
     pub verifier: Arc<Verifier>,
     pub attempts: Attempts,
     pub bank: Arc<Bank>,
+    pub beds24: Arc<ChannelManager>,
     pub services: BTreeMap<&'static str, Hosted>,
     signing: SigningKey,
     tokens: Mutex<Vec<(Principal, Arc<str>)>>,
@@ -105,8 +123,9 @@ impl Program {
         let (key, signing) = (ClusterKey::random(), SigningKey::generate());
         let verifier = Arc::new(Verifier::new(ISSUER, &key));
         verifier.replace_keys(PublicKeys::from_paserk([signing.public().paserk()]));
-        let (attempts, services, tokens) = Default::default();
-        let mut program = Self { key: key.clone(), verifier, attempts, bank, services, signing, tokens };
+        let (attempts, beds24, services, tokens) = Default::default();
+        let mut program =
+            Self { key: key.clone(), verifier, attempts, bank, beds24, services, signing, tokens };
         let (booking_links, account_links) = (key.mac("booking-link"), key.mac("account-link"));
         let at_bank = program.at_bank();
         program.add(1, move || auth::Auth::new(key.clone(), ISSUER));
@@ -117,6 +136,7 @@ impl Program {
         program.add(1, || events::Events);
         program.add(SHARDS, move || reservations::Reservations::new(booking_links.clone()));
         program.add_with(SHARDS, || Payments, at_bank);
+        program.add_with(1, || Channels, program.at_portals());
         program.add(1, || Counter::<2>);
         program
     }
@@ -132,6 +152,16 @@ impl Program {
         let effects = BankEffects::new(client.of_installation("simulation", self.key.stored_seal("guests")));
         let (relay, bank) = (Relay(Arc::clone(&self.attempts)), Arc::clone(&self.bank));
         AtBank { relay, bank, effects: effects.reconcile_every(Duration::from_secs(120)) }
+    }
+
+    fn at_portals(&self) -> AtPortals {
+        let beds24 = Arc::<ChannelManager>::clone(&self.beds24);
+        let effects = ChannelEffects::new(self.channel_secrets(), outbound::AddressRule::Any, beds24);
+        AtPortals(Relay(Arc::clone(&self.attempts)), Arc::new(effects.expect("TLS is available")))
+    }
+
+    pub fn channel_secrets(&self) -> Seal {
+        self.key.stored_seal("channel-secrets")
     }
 
     fn add_with<S: Service>(

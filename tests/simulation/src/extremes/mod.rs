@@ -74,6 +74,7 @@ pub fn run_with_extremes(seed: u64, steps: usize) -> Result<Findings, Violation>
     run.replay(auth::Auth::new(key, "https://auberge.example"), &logs["auth/0"])?;
     run.replay(search::Search::new(), &logs["search/0"])?;
     run.replay(events::Events, &logs["events/0"])?;
+    run.replay(channels::Channels, &logs["channels/0"])?;
     run.replay(pdf::Pdf, &logs["pdf/0"])?;
     run.replay(ui::Ui, &logs["ui/0"])?;
     run.replay(Directory::new(directory::ChangeNotifier::default()), &logs[directory::GROUP])?;

@@ -52,6 +52,12 @@ impl World {
         let outcome = match service {
             "payments" => self.pay_effect(&id, read(&id, &effect)?)?,
             "reservations" => self.desk_mail(&id, read(&id, &effect)?)?,
+            "channels" => match read(&id, &effect)? {
+                channels::Effect::FetchFeed { hotel, feed } => {
+                    self.fetch_feed(hotel, feed).map(|()| Outcome::Done)?
+                }
+                effect => return Err(format!("{effect:?} is for the leader to perform")),
+            },
             "users" => {
                 self.account_mail(&id, read(&id, &effect)?);
                 Outcome::Done
@@ -139,9 +145,6 @@ impl World {
                     format!("invoice.{invoice}@auberge.example"),
                     format!("invoice {invoice}"),
                 ));
-            }
-            reservations::Effect::FetchFeed { hotel, feed } => {
-                return self.fetch_feed(hotel, feed).map(|()| Outcome::Done);
             }
         };
         let own = protocol::Principal::service("reservations");

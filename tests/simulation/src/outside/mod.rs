@@ -1,4 +1,5 @@
-//! The bank and the mail server, and the effects by which leaders reach them.
+//! The bank, the channel manager and the mail server, and the effects by which leaders reach them.
 
 pub mod bank;
+pub mod channel_manager;
 pub mod effects;

@@ -90,7 +90,7 @@ impl World {
         let plan = domain::RatePlanId::of_name(room_type, "Flexible");
         let from = today.plus_days(self.rng.between(0, 20) as i32);
         let nights = Nights { from, to: from.plus_days(self.rng.between(0, 5) as i32) };
-        let change = match self.rng.below(7) {
+        let change = match self.rng.below(8) {
             0 | 1 => CalendarChange {
                 rooms: Some(Some(self.rng.between(0, 5) as u32)),
                 ..CalendarChange::default()
@@ -102,6 +102,14 @@ impl World {
             },
             4 => CalendarChange { prices: vec![(plan, None)], ..CalendarChange::default() },
             5 => CalendarChange { stop_sell: Some(self.rng.chance(30)), ..CalendarChange::default() },
+            6 => {
+                let own = contracts::reservations::RestrictionsChange {
+                    closed: Some(self.rng.chance(30)),
+                    max_stay: Some(self.rng.between(0, 5) as u8),
+                    ..Default::default()
+                };
+                CalendarChange { restrictions: vec![(plan, own)], ..CalendarChange::default() }
+            }
             _ => CalendarChange {
                 min_stay: Some(self.rng.between(0, 2) as u8),
                 closed_to_arrival: Some(self.rng.chance(20)),

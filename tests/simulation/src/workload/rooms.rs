@@ -1,12 +1,13 @@
-//! Random steps with numbered rooms, incidentals, invoices and the bookings of portals. The service's own invariants check them.
+//! Random steps with numbered rooms, incidentals, invoices and feeds. The service's own invariants check them.
 
+use channels::Channels;
+use contracts::channels::{AddFeed, FeedError, FeedFetched, FeedUrl, ListFeeds, RefreshFeed, RemoveFeed};
 use contracts::reservations::{
-    AddFeed, AddOutage, AddRooms, AssignRoom, Buyer, Command, EndOutage, ExternalDetails,
-    ExternalReservation, ExternalStatus, ExternalStay, FeedError, FeedEvent, FeedFetched, GetManagedHotel,
-    IssueCreditNote, IssueInvoice, ListFeeds, ListRooms, NewLine, Nights, PostLine, PostalAddress,
-    RecordReservations, RefreshFeed, RemoveFeed, RemoveRoom, Reservation, Source,
+    AddOutage, AddRooms, AssignRoom, BookClosure, Buyer, ClosureStay, Command, EndOutage, FeedReading,
+    GetManagedHotel, IssueCreditNote, IssueInvoice, ListRooms, NewLine, Nights, PostLine, PostalAddress,
+    RemoveRoom, Reservation,
 };
-use domain::{FeedId, HotelId, Percent};
+use domain::{FeedId, HotelId, Percent, RoomId};
 use reservations::Reservations;
 
 use crate::Violation;
@@ -19,6 +20,9 @@ impl World {
         let Some((reservation, _)) = self.some_reservation() else { return Ok(()) };
         let found = self.reservation(reservation)?;
         let (hotel, manager) = (found.hotel, staff(found.hotel));
+        if self.rng.chance(15) {
+            return self.use_inbox(&found);
+        }
         if let Some(command) = self.back_office(&found) {
             return self.send::<Reservations>(&manager, command).map(|_| ());
         }
@@ -45,20 +49,7 @@ impl World {
                 .into(),
             },
             (Some(room), 7) => RemoveRoom { hotel, room: room.id, expect: None }.into(),
-            (Some(room), 10..) => {
-                let feeds = self.call::<Reservations, _>(&manager, ListFeeds { hotel })?.unwrap_or_default();
-                match feeds.first() {
-                    Some(feed) if self.rng.chance(70) => RefreshFeed { hotel, feed: feed.id }.into(),
-                    Some(feed) => RemoveFeed { hotel, feed: feed.id }.into(),
-                    None => AddFeed {
-                        hotel,
-                        room: room.id,
-                        channel: "Portal".into(),
-                        url: "https://portal.example/room.ics".into(),
-                    }
-                    .into(),
-                }
-            }
+            (Some(room), 10..) => return self.manage_feeds(hotel, room.id),
             (Some(_), _) => {
                 let line = NewLine::Charge {
                     description: "Minibar".into(),
@@ -81,31 +72,51 @@ impl World {
         self.send::<Reservations>(&manager, command).map(|_| ())
     }
 
+    fn manage_feeds(&mut self, hotel: HotelId, room: RoomId) -> Result<(), Violation> {
+        let manager = staff(hotel);
+        let feeds = self.call::<Channels, _>(&manager, ListFeeds { hotel })?.unwrap_or_default();
+        let command = match (feeds.first().map(|feed| feed.id), self.rng.below(10)) {
+            (Some(feed), 0..4) => RefreshFeed { hotel, feed }.into(),
+            (Some(feed), 4..7) => {
+                let night = self.today(0).plus_days(self.rng.below(8) as i32);
+                let stay = ClosureStay { from: night, to: night, adults: 1, amount: 0 };
+                return self
+                    .send::<Reservations>(&manager, BookClosure { hotel, feed, stay }.into())
+                    .map(|_| ());
+            }
+            (Some(feed), _) => RemoveFeed { hotel, feed }.into(),
+            (None, _) => {
+                let url = FeedUrl { sealed: String::new(), hash: 0 };
+                AddFeed { hotel, room, channel: "Portal".into(), url }.into()
+            }
+        };
+        self.send::<Channels>(&manager, command).map(|_| ())
+    }
+
     /// Feeds are fetched for ever, and a run has to end.
     pub fn remove_feeds(&mut self) -> Result<(), Violation> {
         for hotel in (0..super::fixtures::PLACES.len()).map(super::fixtures::hotel_id) {
-            for feed in self.call::<Reservations, _>(&staff(hotel), ListFeeds { hotel })?.unwrap_or_default()
-            {
-                let _ = self.call::<Reservations, _>(&staff(hotel), RemoveFeed { hotel, feed: feed.id })?;
+            for feed in self.call::<Channels, _>(&staff(hotel), ListFeeds { hotel })?.unwrap_or_default() {
+                let _ = self.call::<Channels, _>(&staff(hotel), RemoveFeed { hotel, feed: feed.id })?;
             }
         }
         Ok(())
     }
 
-    /// A portal's calendar, whose bookings come, move and go.
+    /// A portal's calendar, whose closed nights come and go.
     pub fn fetch_feed(&mut self, hotel: HotelId, feed: FeedId) -> Result<(), Violation> {
-        let (today, count) = (self.today(0), self.rng.below(3) as u64);
-        let event = |uid| {
-            let check_in = today.plus_days(self.rng.between(0, 6) as i32);
-            FeedEvent { uid, check_in, check_out: check_in.plus_days(2) }
+        let today = self.today(0);
+        let closed = (0..8).filter(|_| self.rng.chance(40)).map(|days| today.plus_days(days)).collect();
+        let result = if self.rng.chance(20) {
+            Err(FeedError::Unreachable)
+        } else {
+            Ok(FeedReading { closed, unreadable: 0 })
         };
-        let events = (0..count).map(event).collect();
-        let result = if self.rng.chance(20) { Err(FeedError::Unreachable) } else { Ok(events) };
-        let own = protocol::Principal::service("reservations");
-        self.send::<Reservations>(&own, FeedFetched { hotel, feed, result }.into()).map(|_| ())
+        let own = protocol::Principal::service("channels");
+        self.send::<Channels>(&own, FeedFetched { hotel, feed, result }.into()).map(|_| ())
     }
 
-    /// Often an invoice for a reservation, a credit note, or a portal's booking of the same nights.
+    /// Often an invoice for a reservation, or a credit note.
     fn back_office(&mut self, found: &Reservation) -> Option<Command> {
         let address = PostalAddress {
             street: "Kai 1".into(),
@@ -128,34 +139,6 @@ impl World {
             }
             .into(),
             1 => IssueCreditNote { invoice: found.invoices.last()?.invoice.id, expect: None }.into(),
-            2 => {
-                let (revision, id) = (self.rng.below(9) as u64, self.rng.below(2).to_string());
-                let stay = ExternalStay {
-                    room_type: found.room_type(),
-                    rate_plan: None,
-                    dates: found.dates(),
-                    adults: 1,
-                    children: Vec::new(),
-                    total: 30_000,
-                    room: None,
-                    nightly: Vec::new(),
-                    guest_name: None,
-                };
-                let external = ExternalReservation {
-                    source: Source::Channel { name: "portal".into(), id, revision, commission: 0 },
-                    status: if self.rng.chance(40) {
-                        ExternalStatus::Cancelled
-                    } else {
-                        ExternalStatus::Confirmed
-                    },
-                    guest: found.guest.clone(),
-                    country: None,
-                    stays: vec![stay],
-                    paid: 0,
-                    details: ExternalDetails::default(),
-                };
-                RecordReservations { hotel: found.hotel, reservations: vec![external], expect: None }.into()
-            }
             _ => return None,
         })
     }
