@@ -1186,8 +1186,8 @@ func (params *ListEventsParams) query() url.Values {
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
 // `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-// `hotel:manage`.
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+// or `exports:read` or `hotel:manage`.
 func (group *EventsAPI) List(ctx context.Context, params *ListEventsParams, options ...Option) (*EventPage, error) {
 	return send[EventPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -2016,9 +2016,9 @@ type PropertiesAPI struct{ client *Client }
 
 // AddCalendarFeed: Read a portal's calendar feed.
 //
-// It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are
-// cancelled when they leave the feed. A file that cannot be read changes nothing. Repeating the request returns
-// the same feed.
+// It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the
+// `calendar_url` in return. A file that cannot be read changes nothing. Repeating the request returns the same
+// feed.
 //
 // Scope: `feeds:write` or `hotel:manage`.
 func (group *PropertiesAPI) AddCalendarFeed(ctx context.Context, hotelID string, body *CalendarFeedCreate, options ...Option) (*CalendarFeed, error) {
@@ -2058,6 +2058,20 @@ func (group *PropertiesAPI) BookForGuest(ctx context.Context, hotelID string, bo
 		method: http.MethodPost,
 		path:   expand("/v1/properties/{hotel_id}/reservations", hotelID),
 		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CompareChannelConnection: Compare with the channel manager now.
+//
+// Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are
+// daily. The result is in the connection once `comparing` is false.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *PropertiesAPI) CompareChannelConnection(ctx context.Context, hotelID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/channel-connection/compare", hotelID),
 		keyed:  true,
 	}, options)
 }
@@ -2103,6 +2117,22 @@ func (group *PropertiesAPI) CreateCashEntry(ctx context.Context, hotelID string,
 	return send[CashEntry](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/properties/{hotel_id}/cash-book/entries", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateClosureReservation: Make a reservation of a closure.
+//
+// It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you
+// change it. Portals join neighbouring bookings, so it may take only some of the closure's nights. 409
+// `room-taken` if a night has a stay already.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateClosureReservation(ctx context.Context, hotelID string, feedID string, body *ClosureReservationCreate, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/feeds/{feed_id}/reservations", hotelID, feedID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -2287,13 +2317,26 @@ func (group *PropertiesAPI) CreateRoomType(ctx context.Context, hotelID string, 
 
 // DeleteCalendarFeed: Stop reading a calendar feed.
 //
-// Its reservations stay.
+// Its closures end. The reservations that were made of them stay.
 //
 // Scope: `feeds:write` or `hotel:manage`.
 func (group *PropertiesAPI) DeleteCalendarFeed(ctx context.Context, hotelID string, feedID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/properties/{hotel_id}/feeds/{feed_id}", hotelID, feedID),
+	}, options)
+}
+
+// DeleteChannelConnection: Disconnect the channel manager.
+//
+// Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last
+// values.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *PropertiesAPI) DeleteChannelConnection(ctx context.Context, hotelID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/properties/{hotel_id}/channel-connection", hotelID),
 	}, options)
 }
 
@@ -2366,6 +2409,20 @@ func (group *PropertiesAPI) DeleteRoom(ctx context.Context, hotelID string, room
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}", hotelID, roomID),
+	}, options)
+}
+
+// DismissCalendarFeedTasks: Dismiss the tasks of a calendar feed.
+//
+// They leave `feed_tasks` of the night audit, except for `stale` and `reopening`, which end with their cause. No
+// closure changes.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) DismissCalendarFeedTasks(ctx context.Context, hotelID string, feedID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/feeds/{feed_id}/dismiss", hotelID, feedID),
+		keyed:  true,
 	}, options)
 }
 
@@ -2546,11 +2603,46 @@ func (group *PropertiesAPI) ExportReservationsAll(ctx context.Context, hotelID s
 //
 // With all of its room types and rate plans, including those that are off sale.
 //
-// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) Get(ctx context.Context, hotelID string, options ...Option) (*Property, error) {
 	return send[Property](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/properties/{hotel_id}", hotelID),
+	}, options)
+}
+
+// GetAriParams are the parameters of Properties.GetAri.
+type GetAriParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+}
+
+func (params *GetAriParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetAri: Get availability, rates and restrictions for a channel.
+//
+// One item for each night of each public rate plan that is on sale, with all restrictions of the calendar and of
+// the rate plan. A stay is offered to guests exactly if these allow it. At most 732 nights and 2,000,000
+// amounts; there is one page. Read it again after midnight at the property, when advance-purchase windows move.
+//
+// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) GetAri(ctx context.Context, hotelID string, params *GetAriParams, options ...Option) (*Ari, error) {
+	return send[Ari](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/ari", hotelID),
+		query:  params.query(),
 	}, options)
 }
 
@@ -2660,7 +2752,8 @@ func (params *GetCalendarParams) query() url.Values {
 // One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732
 // nights.
 //
-// Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
+// `hotel:manage`.
 func (group *PropertiesAPI) GetCalendar(ctx context.Context, hotelID string, roomTypeID string, params *GetCalendarParams, options ...Option) (*CalendarNightPage, error) {
 	return send[CalendarNightPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -2692,7 +2785,8 @@ func (params *GetPropertyCalendarParams) query() url.Values {
 //
 // Rates, availability and restrictions for at most 732 nights. There is one page.
 //
-// Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
+// `hotel:manage`.
 func (group *PropertiesAPI) GetCalendars(ctx context.Context, hotelID string, params *GetPropertyCalendarParams, options ...Option) (*RoomTypeCalendarPage, error) {
 	return send[RoomTypeCalendarPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -2740,15 +2834,29 @@ func (group *PropertiesAPI) GetCashEntry(ctx context.Context, hotelID string, en
 	}, options)
 }
 
+// GetChannelConnection: Get the connection to a channel manager.
+//
+// With the channel manager's properties, the mapping, the backlog, the differences and any failure. Tokens are
+// never returned.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *PropertiesAPI) GetChannelConnection(ctx context.Context, hotelID string, options ...Option) (*ChannelConnection, error) {
+	return send[ChannelConnection](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/channel-connection", hotelID),
+	}, options)
+}
+
 // GetChannelReservation: Get a portal's reservation.
 //
 // With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The
-// further parts of a long or large one have the ids `ID%2F2` and so on.
+// further parts of a long or large one have the ids `ID%2Fpart-2` and so on. 202 returns its message, if that
+// has made no reservation.
 //
 // Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
 // `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetChannelReservation(ctx context.Context, hotelID string, channel string, externalID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
+func (group *PropertiesAPI) GetChannelReservation(ctx context.Context, hotelID string, channel string, externalID string, options ...Option) (*ChannelDelivery, error) {
+	return send[ChannelDelivery](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/properties/{hotel_id}/channel-reservations/{channel}/{external_id}", hotelID, channel, externalID),
 	}, options)
@@ -2861,7 +2969,7 @@ func (group *PropertiesAPI) GetCompanyStatement(ctx context.Context, hotelID str
 //
 // The `ETag` is the version of the property.
 //
-// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) GetExtra(ctx context.Context, hotelID string, extraID string, options ...Option) (*Extra, error) {
 	return send[Extra](ctx, group.client, call{
 		method: http.MethodGet,
@@ -2933,7 +3041,7 @@ func (group *PropertiesAPI) GetPerformanceReport(ctx context.Context, hotelID st
 //
 // Its description and its size. The file is at `path`.
 //
-// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) GetPhoto(ctx context.Context, hotelID string, photoID string, options ...Option) (*PropertyPhoto, error) {
 	return send[PropertyPhoto](ctx, group.client, call{
 		method: http.MethodGet,
@@ -2957,7 +3065,7 @@ func (group *PropertiesAPI) GetPromotionCode(ctx context.Context, hotelID string
 //
 // The `ETag` is the version of the property.
 //
-// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) GetRatePlan(ctx context.Context, hotelID string, roomTypeID string, ratePlanID string, options ...Option) (*PropertyRatePlan, error) {
 	return send[PropertyRatePlan](ctx, group.client, call{
 		method: http.MethodGet,
@@ -3021,21 +3129,35 @@ func (group *PropertiesAPI) GetRoom(ctx context.Context, hotelID string, roomID 
 	}, options)
 }
 
+// GetRoomCalendarParams are the parameters of Properties.GetRoomCalendar.
+type GetRoomCalendarParams struct {
+	// The feed of the portal that reads it, as in that feed's `calendar_url`
+	FeedID string
+}
+
+func (params *GetRoomCalendarParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "feed_id", params.FeedID)
+	}
+	return query
+}
+
 // GetRoomCalendar: Get a room's calendar feed.
 //
-// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is
-// closed or sold out. It has no data about guests.
-func (group *PropertiesAPI) GetRoomCalendar(ctx context.Context, hotelID string, roomID string, options ...Option) ([]byte, error) {
+// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by
+// another portal, or its type is closed or sold out. It has no data about guests.
+func (group *PropertiesAPI) GetRoomCalendar(ctx context.Context, hotelID string, roomID string, params *GetRoomCalendarParams, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/calendar.ics", hotelID, roomID),
+		query:  params.query(),
 	}, options)
 }
 
 // GetRoomCalendarLink: Get the address of a room's calendar feed.
 //
-// Portals read the nights on which the room is taken from this address. Keep it secret: it needs no access
-// token.
+// It has the nights on which the room is taken. Keep it secret: it needs no access token.
 //
 // Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
 func (group *PropertiesAPI) GetRoomCalendarLink(ctx context.Context, hotelID string, roomID string, options ...Option) (*RoomCalendarLink, error) {
@@ -3049,7 +3171,7 @@ func (group *PropertiesAPI) GetRoomCalendarLink(ctx context.Context, hotelID str
 //
 // With its rate plans. The `ETag` is the version of the property.
 //
-// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) GetRoomType(ctx context.Context, hotelID string, roomTypeID string, options ...Option) (*PropertyRoomType, error) {
 	return send[PropertyRoomType](ctx, group.client, call{
 		method: http.MethodGet,
@@ -3244,10 +3366,14 @@ func (params *ImportReservationsParams) query() url.Values {
 
 // ImportReservations: Import reservations.
 //
-// For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`,
-// `adults`, `total` and `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`,
-// `source`, `room` and `company`. No mail is sent and nothing is charged. A file with an error changes nothing,
-// and neither does a second run. Naming a company also needs `reservations:read`.
+// For managers. Takes the export of a portal or of another program, or a file with the columns `reference`,
+// `check_in`, `check_out`, `room_type`, `adults`, `total` and `status`, and optionally `children`, `name`,
+// `email`, `phone`, `country`, `paid`, `source`, `room` and `company`. Rows with one reference are the rooms of
+// one reservation. Headings and values are recognised where they have one meaning, and listed in `guesses`; the
+// others are `errors` with `settled_by`.
+//
+// No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run.
+// Naming a company also needs `reservations:read`.
 //
 // Scope: `imports:write` or `hotel:manage`.
 func (group *PropertiesAPI) ImportReservations(ctx context.Context, hotelID string, body *ReservationImport, params *ImportReservationsParams, options ...Option) (*ReservationImportResult, error) {
@@ -3330,7 +3456,7 @@ func (params *ListPropertiesParams) query() url.Values {
 //
 // Sorted by id, including those that cannot be booked.
 //
-// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) List(ctx context.Context, params *ListPropertiesParams, options ...Option) (*PropertyPage, error) {
 	return send[PropertyPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -3538,7 +3664,8 @@ func (params *ListCalendarChangesParams) query() url.Values {
 // The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones
 // are not kept.
 //
-// Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
+// `hotel:manage`.
 func (group *PropertiesAPI) ListCalendarChanges(ctx context.Context, hotelID string, params *ListCalendarChangesParams, options ...Option) (*CalendarChangePage, error) {
 	return send[CalendarChangePage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -3661,6 +3788,117 @@ func (group *PropertiesAPI) ListCashEntriesAll(ctx context.Context, hotelID stri
 			return nil, err
 		}
 		return &page[CashEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListChannelMessagesParams are the parameters of Properties.ListChannelMessages.
+type ListChannelMessagesParams struct {
+	// Only those with this status
+	Status ChannelMessageStatus
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListChannelMessagesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "status", params.Status)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListChannelMessages: List the messages from portals.
+//
+// The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is
+// removed a month or two after the departure.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListChannelMessages(ctx context.Context, hotelID string, params *ListChannelMessagesParams, options ...Option) (*ChannelMessagePage, error) {
+	return send[ChannelMessagePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/channel-messages", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListChannelMessagesAll returns what ListChannelMessages returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListChannelMessagesAll(ctx context.Context, hotelID string, params *ListChannelMessagesParams, options ...Option) *Iterator[ChannelMessage] {
+	var next ListChannelMessagesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[ChannelMessage]{next: func(cursor string) (*page[ChannelMessage], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListChannelMessages(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[ChannelMessage]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListClosuresParams are the parameters of Properties.ListClosures.
+type ListClosuresParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListClosuresParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListClosures: List the closures of rooms.
+//
+// The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond
+// it. They include neither our own nights that a portal repeats, nor the nights of that portal's reservations.
+//
+// Scope: `rooms:read` or `feeds:read` or `hotel:write` or `rooms:write` or `desk:write` or `feeds:write` or
+// `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListClosures(ctx context.Context, hotelID string, params *ListClosuresParams, options ...Option) (*ClosurePage, error) {
+	return send[ClosurePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/closures", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListClosuresAll returns what ListClosures returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListClosuresAll(ctx context.Context, hotelID string, params *ListClosuresParams, options ...Option) *Iterator[Closure] {
+	var next ListClosuresParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Closure]{next: func(cursor string) (*page[Closure], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListClosures(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Closure]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -3840,7 +4078,7 @@ func (params *ListExtrasParams) query() url.Values {
 //
 // In the order in which guests see them.
 //
-// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) ListExtras(ctx context.Context, hotelID string, params *ListExtrasParams, options ...Option) (*ExtraPage, error) {
 	return send[ExtraPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -4481,7 +4719,7 @@ func (params *ListPropertyPhotosParams) query() url.Values {
 //
 // In their order, without those of other servers, which the property names itself.
 //
-// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) ListPhotos(ctx context.Context, hotelID string, params *ListPropertyPhotosParams, options ...Option) (*PropertyPhotoPage, error) {
 	return send[PropertyPhotoPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -4577,7 +4815,7 @@ func (params *ListRatePlansParams) query() url.Values {
 //
 // Including those that are off sale.
 //
-// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) ListRatePlans(ctx context.Context, hotelID string, roomTypeID string, params *ListRatePlansParams, options ...Option) (*PropertyRatePlanPage, error) {
 	return send[PropertyRatePlanPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -4756,7 +4994,7 @@ func (params *ListRoomTypesParams) query() url.Values {
 //
 // Including those that are off sale.
 //
-// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) ListRoomTypes(ctx context.Context, hotelID string, params *ListRoomTypesParams, options ...Option) (*PropertyRoomTypePage, error) {
 	return send[PropertyRoomTypePage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -4913,22 +5151,55 @@ func (group *PropertiesAPI) MergeGuests(ctx context.Context, hotelID string, gue
 	}, options)
 }
 
+// PreviewChannelConnectionParams are the parameters of Properties.PreviewChannelConnection.
+type PreviewChannelConnectionParams struct {
+	// The first night; today by default. The preview stays within the nights that are sent.
+	From string
+}
+
+func (params *PreviewChannelConnectionParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+	}
+	return query
+}
+
+// PreviewChannelConnection: Preview what the channel manager gets.
+//
+// 14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is
+// suggested by names. 404 until a property of the channel manager has been read.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *PropertiesAPI) PreviewChannelConnection(ctx context.Context, hotelID string, params *PreviewChannelConnectionParams, options ...Option) (*ChannelPreview, error) {
+	return send[ChannelPreview](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/channel-connection/preview", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
 // PutChannelReservation: Deliver a portal's reservation.
 //
-// Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. Restrictions
-// do not apply. If no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed.
-// Once the guest has arrived, a cancellation no longer changes the stay, and after the stay no revision does:
-// `warnings` then has `not_applied`.
+// Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision
+// applies only its differences from the last one, so the desk's changes stay, and it never refunds or charges.
+// Restrictions do not apply. If no room is left, it is still recorded: `warnings` has `overbooked`, and the
+// hotel is mailed. Once the guest has arrived, a cancellation no longer changes the stay, and after the stay no
+// revision does: `warnings` then has `not_applied`.
 //
-// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The
-// response is the first, and `If-Match` takes its `ETag`.
+// 202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has
+// an unknown room type, another currency, or a change that clashes with the desk's. Its known rooms are taken
+// meanwhile.
 //
-// A reservation that another client or a calendar feed has delivered gets 403, unless the token also has
-// `desk:write`.
+// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on.
+// The response is the first, and `If-Match` takes its `ETag`.
+//
+// A reservation that another client or the property's connection has delivered gets 403, unless the token also
+// has `desk:write`.
 //
 // Scope: `channel:write` or `hotel:manage`.
-func (group *PropertiesAPI) PutChannelReservation(ctx context.Context, hotelID string, channel string, externalID string, body *ChannelReservation, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
+func (group *PropertiesAPI) PutChannelReservation(ctx context.Context, hotelID string, channel string, externalID string, body *ChannelReservation, options ...Option) (*ChannelDelivery, error) {
+	return send[ChannelDelivery](ctx, group.client, call{
 		method: http.MethodPut,
 		path:   expand("/v1/properties/{hotel_id}/channel-reservations/{channel}/{external_id}", hotelID, channel, externalID),
 		body:   optional(body),
@@ -4988,13 +5259,29 @@ func (group *PropertiesAPI) RemoveStripeAccount(ctx context.Context, hotelID str
 
 // ReplaceRoomCalendarLink: Replace the address of a room's calendar feed.
 //
-// The earlier address stops working.
+// The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
 //
 // Scope: `feeds:write` or `hotel:manage`.
 func (group *PropertiesAPI) ReplaceRoomCalendarLink(ctx context.Context, hotelID string, roomID string, options ...Option) (*RoomCalendarLink, error) {
 	return send[RoomCalendarLink](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link", hotelID, roomID),
+		keyed:  true,
+	}, options)
+}
+
+// ResolveChannelMessage: Resolve a message from a portal.
+//
+// Answers one of its `problems`, and returns the message after it was applied again. A room and a rate also hold
+// for the later revisions of this booking. 404 if a later revision has replaced the message, and 409 if it has
+// no such problem.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) ResolveChannelMessage(ctx context.Context, hotelID string, messageID string, body *ChannelMessageResolve, options ...Option) (*ChannelMessage, error) {
+	return send[ChannelMessage](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/channel-messages/{message_id}/resolve", hotelID, messageID),
+		body:   optional(body),
 		keyed:  true,
 	}, options)
 }
@@ -5068,6 +5355,21 @@ func (group *PropertiesAPI) SetCalendars(ctx context.Context, hotelID string, bo
 	}, options)
 }
 
+// SetChannelConnection: Connect a channel manager.
+//
+// Exchanges an invite code of Beds24 for tokens, and reads the account's properties. If that takes more than a
+// few seconds, the `status` is still `connecting`. A refused code is the connection's `failure`. An existing
+// connection keeps its mapping. The connection has not been tried against the live service of Beds24.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *PropertiesAPI) SetChannelConnection(ctx context.Context, hotelID string, body *ChannelConnectionCreate, options ...Option) (*ChannelConnection, error) {
+	return send[ChannelConnection](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/properties/{hotel_id}/channel-connection", hotelID),
+		body:   optional(body),
+	}, options)
+}
+
 // SetRoomCondition: Set the condition of a room.
 //
 // For housekeepers, receptionists and managers.
@@ -5132,6 +5434,20 @@ func (group *PropertiesAPI) UpdateBlock(ctx context.Context, hotelID string, blo
 	return send[Block](ctx, group.client, call{
 		method: http.MethodPatch,
 		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}", hotelID, blockID),
+		body:   optional(body),
+	}, options)
+}
+
+// UpdateChannelConnection: Map rooms and rates, or switch the connection.
+//
+// While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel
+// manager, and its bookings become reservations. A room that leaves the mapping is closed there.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *PropertiesAPI) UpdateChannelConnection(ctx context.Context, hotelID string, body *ChannelConnectionUpdate, options ...Option) (*ChannelConnection, error) {
+	return send[ChannelConnection](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/properties/{hotel_id}/channel-connection", hotelID),
 		body:   optional(body),
 	}, options)
 }
@@ -6193,7 +6509,8 @@ func (params *ListPendingReviewsParams) query() url.Values {
 //
 // The oldest first. For operators and staff of all hotels.
 //
-// Scope: `hotel:read` or `cluster:manage` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `cluster:manage` or `hotel:write` or `connections:write` or `exports:read` or
+// `hotel:manage`.
 func (group *ReviewsAPI) ListPending(ctx context.Context, params *ListPendingReviewsParams, options ...Option) (*ReviewPage, error) {
 	return send[ReviewPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -6637,7 +6954,7 @@ func (group *TestClocksAPI) Delete(ctx context.Context, hotelID string, options 
 //
 // Returns the present time at the property.
 //
-// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *TestClocksAPI) Get(ctx context.Context, hotelID string, options ...Option) (*TestClock, error) {
 	return send[TestClock](ctx, group.client, call{
 		method: http.MethodGet,
@@ -6666,7 +6983,7 @@ func (params *ListTestClocksParams) query() url.Values {
 //
 // Sorted by the property's id.
 //
-// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *TestClocksAPI) List(ctx context.Context, params *ListTestClocksParams, options ...Option) (*TestClockPage, error) {
 	return send[TestClockPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -6934,8 +7251,8 @@ type WebhookEndpointsAPI struct{ client *Client }
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
 // `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-// `hotel:manage`.
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+// or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) Create(ctx context.Context, body *WebhookEndpointCreate, options ...Option) (*WebhookEndpoint, error) {
 	return send[WebhookEndpoint](ctx, group.client, call{
 		method: http.MethodPost,
@@ -6951,8 +7268,8 @@ func (group *WebhookEndpointsAPI) Create(ctx context.Context, body *WebhookEndpo
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
 // `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-// `hotel:manage`.
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+// or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) Delete(ctx context.Context, endpointID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
@@ -6966,8 +7283,8 @@ func (group *WebhookEndpointsAPI) Delete(ctx context.Context, endpointID string,
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
 // `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-// `hotel:manage`.
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+// or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) Get(ctx context.Context, endpointID string, options ...Option) (*WebhookEndpoint, error) {
 	return send[WebhookEndpoint](ctx, group.client, call{
 		method: http.MethodGet,
@@ -6998,8 +7315,8 @@ func (params *ListWebhookEndpointsParams) query() url.Values {
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
 // `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-// `hotel:manage`.
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+// or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) List(ctx context.Context, params *ListWebhookEndpointsParams, options ...Option) (*WebhookEndpointPage, error) {
 	return send[WebhookEndpointPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -7052,8 +7369,8 @@ func (params *ListWebhookDeliveriesParams) query() url.Values {
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
 // `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-// `hotel:manage`.
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+// or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) ListDeliveries(ctx context.Context, endpointID string, params *ListWebhookDeliveriesParams, options ...Option) (*WebhookDeliveryPage, error) {
 	return send[WebhookDeliveryPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -7087,8 +7404,8 @@ func (group *WebhookEndpointsAPI) ListDeliveriesAll(ctx context.Context, endpoin
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
 // `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-// `hotel:manage`.
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+// or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) ReplayDelivery(ctx context.Context, endpointID string, eventID string, options ...Option) (*WebhookDelivery, error) {
 	return send[WebhookDelivery](ctx, group.client, call{
 		method: http.MethodPost,
@@ -7104,8 +7421,8 @@ func (group *WebhookEndpointsAPI) ReplayDelivery(ctx context.Context, endpointID
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
 // `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-// `hotel:manage`.
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+// or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) RotateSecret(ctx context.Context, endpointID string, options ...Option) (*WebhookEndpoint, error) {
 	return send[WebhookEndpoint](ctx, group.client, call{
 		method: http.MethodPost,
@@ -7121,8 +7438,8 @@ func (group *WebhookEndpointsAPI) RotateSecret(ctx context.Context, endpointID s
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
 // `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-// `hotel:manage`.
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+// or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) Test(ctx context.Context, endpointID string, options ...Option) (*WebhookDelivery, error) {
 	return send[WebhookDelivery](ctx, group.client, call{
 		method: http.MethodPost,
@@ -7137,8 +7454,8 @@ func (group *WebhookEndpointsAPI) Test(ctx context.Context, endpointID string, o
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
 // `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-// `hotel:manage`.
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+// or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) Update(ctx context.Context, endpointID string, body *WebhookEndpointUpdate, options ...Option) (*WebhookEndpoint, error) {
 	return send[WebhookEndpoint](ctx, group.client, call{
 		method: http.MethodPatch,

@@ -34,6 +34,41 @@ type Accounting struct {
 	FiscalYearMonth *int32 `json:"fiscal_year_month,omitempty"`
 }
 
+// The availability, rates and restrictions of a property.
+type Ari struct {
+	// The currency of all amounts.
+	Currency string `json:"currency"`
+	// The rules by which the total of an offer differs from the sum of its amounts. Set them up at the channel too.
+	InexpressibleRules []InexpressibleRule `json:"inexpressible_rules"`
+	// By room type, then by rate plan, then by date.
+	Items []AriNight `json:"items"`
+}
+
+// A night of a rate plan.
+type AriNight struct {
+	// The price of a room by the number of adults, in minor units, with included taxes only. It is not sold to other
+	// numbers.
+	Amounts map[string]int64 `json:"amounts"`
+	// The number of rooms that can be sold. All rate plans of the room type share them.
+	Available int32 `json:"available"`
+	// Whether no stay at this rate plan can contain the night.
+	Closed bool `json:"closed"`
+	// Whether the day is closed to arrival.
+	ClosedToArrival bool `json:"closed_to_arrival"`
+	// Whether the day is closed to departure.
+	ClosedToDeparture bool `json:"closed_to_departure"`
+	// The date on which the night begins.
+	Date string `json:"date"`
+	// The maximum stay of guests who arrive on this day, in nights. Absent: 60.
+	MaxStay *int32 `json:"max_stay,omitempty"`
+	// The minimum stay of guests who arrive on this day, in nights.
+	MinStay int32 `json:"min_stay"`
+	// The rate plan.
+	RatePlanID string `json:"rate_plan_id"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+}
+
 // An entry of the audit log.
 type AuditRecord struct {
 	// Time
@@ -398,14 +433,16 @@ type CalendarChangePage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// A portal's feed with the bookings of one room.
+// A portal's feed with the closed nights of one room.
 type CalendarFeed struct {
-	// The number of its bookings that are not over.
-	Bookings int64 `json:"bookings"`
 	// The user or client that added it.
 	By string `json:"by"`
+	// Secret: the address of the room's own feed for this portal, without the portal's closures.
+	CalendarURL string `json:"calendar_url"`
 	// The name of the portal.
 	Channel string `json:"channel"`
+	// The number of its nights that were not over when it was last read.
+	ClosedNights int32 `json:"closed_nights"`
 	// Why the last attempt failed.
 	Error string `json:"error,omitempty"`
 	// When it was last read.
@@ -416,13 +453,15 @@ type CalendarFeed struct {
 	RoomID string `json:"room_id"`
 	// Whether it could not be read for two hours, or not at all.
 	Stale bool `json:"stale"`
+	// The number of its events that could not be read. The others count.
+	UnreadableEvents int32 `json:"unreadable_events"`
 	// The address of the feed.
 	URL string `json:"url"`
 }
 
 // A portal's feed to read.
 type CalendarFeedCreate struct {
-	// The name of the portal, in reports: `Airbnb`.
+	// The name of the portal: `Airbnb`.
 	Channel string `json:"channel"`
 	// The room that the portal sells.
 	RoomID string `json:"room_id"`
@@ -441,6 +480,32 @@ type CalendarFeedPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
+// A matter to check at a portal. A feed has at most one of each kind.
+type CalendarFeedTask struct {
+	// The feed.
+	FeedID string `json:"feed_id"`
+	// The first affected night. Absent if the task is about the whole feed.
+	From string `json:"from,omitempty"`
+	// The reason.
+	Kind CalendarFeedTaskKind `json:"kind"`
+	// Its room.
+	RoomID string `json:"room_id"`
+	// The last affected night.
+	To string `json:"to,omitempty"`
+}
+
+// Why a calendar feed needs attention.
+type CalendarFeedTaskKind string
+
+const (
+	CalendarFeedTaskKindStale                 CalendarFeedTaskKind = "stale"
+	CalendarFeedTaskKindUnreadableEvents      CalendarFeedTaskKind = "unreadable_events"
+	CalendarFeedTaskKindPossibleDoubleBooking CalendarFeedTaskKind = "possible_double_booking"
+	CalendarFeedTaskKindReopening             CalendarFeedTaskKind = "reopening"
+	CalendarFeedTaskKindReopened              CalendarFeedTaskKind = "reopened"
+	CalendarFeedTaskKindStayDropped           CalendarFeedTaskKind = "stay_dropped"
+)
+
 // A night of a room type.
 type CalendarNight struct {
 	// The part of `taken` that definite blocks keep for their guests.
@@ -457,6 +522,8 @@ type CalendarNight struct {
 	OwnPrices []NightPrice `json:"own_prices"`
 	// The prices of the rate plans.
 	Prices []NightPrice `json:"prices"`
+	// The further restrictions that are set for single rate plans. For all that apply, see `getAri`.
+	RatePlanRestrictions []RatePlanRestriction `json:"rate_plan_restrictions"`
 	// The number of rooms, if it differs from the room type's own; null: the same.
 	Rooms *int32 `json:"rooms"`
 	// The number of rooms that can be sold, with the room type's `max_overbooking`; 0 while the night is closed.
@@ -490,6 +557,8 @@ type CalendarUpdate struct {
 	MinStay *int32 `json:"min_stay,omitempty"`
 	// Prices of rate plans.
 	Prices *[]NightPriceUpdate `json:"prices,omitempty"`
+	// Restrictions of single rate plans. They apply in addition to those of the room type.
+	RatePlanRestrictions *[]RatePlanRestrictionUpdate `json:"rate_plan_restrictions,omitempty"`
 	// The number of rooms; null: the room type's own number again.
 	Rooms *Nullable[int32] `json:"rooms,omitempty"`
 	// Whether the nights are closed for sale.
@@ -666,20 +735,492 @@ const (
 	CashPaymentsOff CashPayments = "off"
 )
 
+// A hotel's connection to a channel manager.
+type ChannelConnection struct {
+	// Whether it is on.
+	Active bool `json:"active"`
+	// The nights, counted for each room, that may have changed and are not sent yet.
+	BacklogNights int32 `json:"backlog_nights"`
+	// The end of the last comparison of all nights and bookings.
+	ComparedAt *time.Time `json:"compared_at,omitempty"`
+	// Whether the listings are being read again, or all nights compared.
+	Comparing bool `json:"comparing"`
+	// The credits of the channel manager's rate limit that the last exchange left.
+	CreditsLeft *int64 `json:"credits_left,omitempty"`
+	// Values at the channel manager that were not as expected: the open ones first, then the newest.
+	Differences []ChannelDifference `json:"differences"`
+	// The last exchange without a failure.
+	ExchangedAt *time.Time `json:"exchanged_at,omitempty"`
+	// Absent while exchanges succeed.
+	Failure *ChannelFailure `json:"failure,omitempty"`
+	// The properties of the account at the channel manager, as they were last read.
+	Listings []ChannelListing `json:"listings"`
+	// Absent until rooms are mapped.
+	Mapping *ChannelMapping `json:"mapping,omitempty"`
+	// The differences beyond those listed. They are corrected like the others.
+	OmittedCount int64 `json:"omitted_count"`
+	// Its stage.
+	Status ChannelConnectionStatus `json:"status"`
+	// The address to enter as the channel manager's booking webhook. Without it, bookings arrive by polling.
+	WebhookURL string `json:"webhook_url"`
+}
+
+// The access to an account at Beds24.
+type ChannelConnectionCreate struct {
+	// An invite code that can read `bookings`, `bookings-personal`, `bookings-financial` and `properties`, and read
+	// and write `inventory`. It works once, within 24 hours.
+	InviteCode string `json:"invite_code"`
+}
+
+// The stage of a connection.
+type ChannelConnectionStatus string
+
+const (
+	ChannelConnectionStatusConnecting ChannelConnectionStatus = "connecting"
+	ChannelConnectionStatusNeedsCode  ChannelConnectionStatus = "needs_code"
+	ChannelConnectionStatusOff        ChannelConnectionStatus = "off"
+	ChannelConnectionStatusOn         ChannelConnectionStatus = "on"
+)
+
+// Changes. Absent members are unchanged.
+type ChannelConnectionUpdate struct {
+	// Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
+	Active *bool `json:"active,omitempty"`
+	// Replaces the whole mapping. Its property changes only while the connection is off.
+	Mapping *ChannelMapping `json:"mapping,omitempty"`
+}
+
+// A portal's booking: either the members of its `Reservation`, or only `channel_message`.
+type ChannelDelivery struct {
+	// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
+	ArrivalTime string `json:"arrival_time,omitempty"`
+	// The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from
+	// when it is on its way.
+	Balance *Balance `json:"balance,omitempty"`
+	// The block that it is a pick-up of.
+	BlockID string `json:"block_id,omitempty"`
+	// The booking number that the guest has, short enough to be said over the phone.
+	BookingNumber string `json:"booking_number,omitempty"`
+	// The cancellation terms as quoted.
+	Cancellation *CancellationTerms `json:"cancellation,omitempty"`
+	// Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
+	CancelledBy CancelledBy `json:"cancelled_by,omitempty"`
+	// The change of the stay that waits for its payment, else the latest one.
+	Change *StayChange `json:"change,omitempty"`
+	// Its message in the inbox, if that waits or has made no reservation.
+	ChannelMessage *ChannelMessage `json:"channel_message,omitempty"`
+	// The check-in date.
+	CheckIn string `json:"check_in,omitempty"`
+	// The check-out date.
+	CheckOut string `json:"check_out,omitempty"`
+	// The age of each child. Omitted if there are none.
+	Children []int32 `json:"children,omitempty"`
+	// The company that has booked, or whose rate it has.
+	CompanyID string `json:"company_id,omitempty"`
+	// The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is
+	// none.
+	CompanyTotal *Money `json:"company_total,omitempty"`
+	// When it was created.
+	CreatedAt *time.Time `json:"created_at,omitempty"`
+	// Present and true if the guests leave on the day of their arrival. The price is then on the folio, and
+	// `check_out` is the next day.
+	DayUse *bool `json:"day_use,omitempty"`
+	// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure,
+	// which releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
+	DepartedOn string `json:"departed_on,omitempty"`
+	// The extras in the total. Omitted if there are none.
+	Extras []BookedExtra `json:"extras,omitempty"`
+	// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the
+	// rest.
+	FeeIfCancelledNow *Money `json:"fee_if_cancelled_now,omitempty"`
+	// The guest of a reservation.
+	Guest *ReservationGuest `json:"guest,omitempty"`
+	// The guest's record at the property, once the reservation is confirmed. Only for its staff with
+	// `reservations:read`.
+	GuestID string `json:"guest_id,omitempty"`
+	// The number of guests, with the children.
+	Guests *int32 `json:"guests,omitempty"`
+	// When the hold ends; only while held.
+	HoldExpiresAt *time.Time `json:"hold_expires_at,omitempty"`
+	// The hotel.
+	HotelID string `json:"hotel_id,omitempty"`
+	// Its id.
+	ID string `json:"id,omitempty"`
+	// Who receives the invoice.
+	InvoiceAddress *InvoiceAddress `json:"invoice_address,omitempty"`
+	// The meals in the price, as they were offered. Absent if the hotel did not state them.
+	MealPlan MealPlan `json:"meal_plan,omitempty"`
+	// The price of each night for all rooms, in minor units.
+	Nightly []Nightly `json:"nightly,omitempty"`
+	// The last day of an option, in the hotel's time zone. It stays when the option is accepted or has ended.
+	OptionUntil string `json:"option_until,omitempty"`
+	// All payments, less the refunds that were made or ordered.
+	Paid *Money `json:"paid,omitempty"`
+	// When it is paid, and what a hold waits for.
+	Payment *ReservationPayment `json:"payment,omitempty"`
+	// The open payment, or the first that succeeded.
+	PaymentID string `json:"payment_id,omitempty"`
+	// The fee of a cancellation, a no-show or an early departure.
+	Penalty *Money `json:"penalty,omitempty"`
+	// The promotion code whose discount the prices have.
+	PromoCode string `json:"promo_code,omitempty"`
+	// The rate plan; for different rooms, of the first.
+	RatePlanID string `json:"rate_plan_id,omitempty"`
+	// The name of the rate plan at the time of booking.
+	RatePlanName string `json:"rate_plan_name,omitempty"`
+	// The booker's own reference.
+	Reference string `json:"reference,omitempty"`
+	// The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at
+	// the end of the hotel's day, because until then these can be undone.
+	Refund *ReservationRefund `json:"refund,omitempty"`
+	// The refund if the guest or partner cancelled it now.
+	RefundIfCancelledNow *Money `json:"refund_if_cancelled_now,omitempty"`
+	// Special requests.
+	Requests string `json:"requests,omitempty"`
+	// The room type; for different rooms, of the first. See `stays`.
+	RoomTypeID string `json:"room_type_id,omitempty"`
+	// The name of the room type at the time of booking.
+	RoomTypeName string `json:"room_type_name,omitempty"`
+	// The number of rooms.
+	Rooms *int32 `json:"rooms,omitempty"`
+	// Where it was made: `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+	Source string `json:"source,omitempty"`
+	// The status of a reservation in requests and responses.
+	Status ReservationStatus `json:"status,omitempty"`
+	// One for each room, and for each that was cancelled alone.
+	Stays []ReservationStay `json:"stays,omitempty"`
+	// Mandatory taxes and fees, of the nights and the extras.
+	Taxes []Tax `json:"taxes,omitempty"`
+	// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
+	TaxesAtHotel []TaxAtHotel `json:"taxes_at_hotel,omitempty"`
+	// The hotel's time zone.
+	TimeZone string `json:"time_zone,omitempty"`
+	// The history.
+	Timeline []TimelineEntry `json:"timeline,omitempty"`
+	// The total price.
+	Total *Money `json:"total,omitempty"`
+	// When it was last changed.
+	UpdatedAt *time.Time `json:"updated_at,omitempty"`
+	// Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
+	Warnings []ReservationWarning `json:"warnings,omitempty"`
+}
+
+// A value at the channel manager that was not as expected.
+type ChannelDifference struct {
+	// The portal of the booking.
+	Channel string `json:"channel,omitempty"`
+	// Whether both sides agree again.
+	Corrected bool `json:"corrected"`
+	// The rate at the channel manager, or the portal's number of the booking.
+	ExternalID string `json:"external_id,omitempty"`
+	// The room at the channel manager.
+	ExternalRoomID string `json:"external_room_id"`
+	// The same at the channel manager.
+	ExternalValue *int64 `json:"external_value,omitempty"`
+	// When it was last found.
+	FoundAt time.Time `json:"found_at"`
+	// The first night.
+	From string `json:"from"`
+	// Its subject. Staff has to handle `booking_gone` and `booking_unreadable`; the others are corrected.
+	Kind string `json:"kind"`
+	// The hotel's number of free rooms, or its `amount` for the rate. Absent for a closed rate.
+	OwnValue *int64 `json:"own_value,omitempty"`
+	// The last night.
+	To string `json:"to"`
+}
+
+// The reason why exchanges fail. They are retried.
+type ChannelFailure struct {
+	// The error of the channel manager or the network, or the missing scopes. It can be empty.
+	Detail string `json:"detail"`
+	// The cause.
+	Kind ChannelFailureKind `json:"kind"`
+	// The first of these failures.
+	Since time.Time `json:"since"`
+}
+
+// The cause of a failure. `code_refused`, `unauthorized` and `missing_scopes` need a new invite code.
+type ChannelFailureKind string
+
+const (
+	ChannelFailureKindCodeRefused     ChannelFailureKind = "code_refused"
+	ChannelFailureKindUnauthorized    ChannelFailureKind = "unauthorized"
+	ChannelFailureKindMissingScopes   ChannelFailureKind = "missing_scopes"
+	ChannelFailureKindUnreachable     ChannelFailureKind = "unreachable"
+	ChannelFailureKindOutOfCredits    ChannelFailureKind = "out_of_credits"
+	ChannelFailureKindRejected        ChannelFailureKind = "rejected"
+	ChannelFailureKindMappingOutdated ChannelFailureKind = "mapping_outdated"
+	ChannelFailureKindInternal        ChannelFailureKind = "internal"
+)
+
+// The guest of a portal's reservation. A value that is empty or invalid is left out.
+type ChannelGuest struct {
+	// The country of residence (ISO 3166-1 alpha-2, in any case), for statistics.
+	Country string `json:"country,omitempty"`
+	// The email address.
+	Email string `json:"email,omitempty"`
+	// Ignored, because the portal writes to the guest.
+	Language string `json:"language,omitempty"`
+	// The full name.
+	Name string `json:"name,omitempty"`
+	// The phone number.
+	Phone string `json:"phone,omitempty"`
+}
+
+// A text that both the desk and a portal can change.
+type ChannelGuestField string
+
+const (
+	ChannelGuestFieldName     ChannelGuestField = "name"
+	ChannelGuestFieldEmail    ChannelGuestField = "email"
+	ChannelGuestFieldPhone    ChannelGuestField = "phone"
+	ChannelGuestFieldCountry  ChannelGuestField = "country"
+	ChannelGuestFieldRequests ChannelGuestField = "requests"
+)
+
+// A property at the channel manager.
+type ChannelListing struct {
+	// Unless it is the hotel's currency, no price is sent.
+	Currency string `json:"currency,omitempty"`
+	// Its id there.
+	ExternalID string `json:"external_id"`
+	// Its name there.
+	Name string `json:"name"`
+	// Its room types.
+	Rooms []ChannelListingRoom `json:"rooms"`
+}
+
+// A rate of a room at the channel manager.
+type ChannelListingRate struct {
+	// Its id within the room.
+	ExternalID string `json:"external_id"`
+	// Its price is for up to so many guests. Absent: for as many as the room sleeps.
+	GuestCount *int32 `json:"guest_count,omitempty"`
+	// Its name there.
+	Name string `json:"name"`
+}
+
+// A room type at the channel manager.
+type ChannelListingRoom struct {
+	// Its id there.
+	ExternalID string `json:"external_id"`
+	// Its name there.
+	Name string `json:"name"`
+	// The rates that can be mapped: at Beds24, the daily price rules that are not linked to another.
+	Rates []ChannelListingRate `json:"rates"`
+}
+
+// The room types and rate plans that a property at the channel manager sells.
+type ChannelMapping struct {
+	// One of the connection's `listings`.
+	ExternalID string `json:"external_id"`
+	// Each room and each room type at most once.
+	Rooms []ChannelRoomMapping `json:"rooms"`
+}
+
+// The latest message about a portal's booking.
+type ChannelMessage struct {
+	// Whether the portal has cancelled it.
+	Cancelled bool `json:"cancelled"`
+	// The portal.
+	Channel string `json:"channel"`
+	// The first arrival.
+	CheckIn string `json:"check_in,omitempty"`
+	// The last departure.
+	CheckOut string `json:"check_out,omitempty"`
+	// When it was received.
+	CreatedAt time.Time `json:"created_at"`
+	// The id of the booking there.
+	ExternalID string `json:"external_id"`
+	// Absent once the message is applied or dismissed.
+	GuestName string `json:"guest_name,omitempty"`
+	// `msg_…`. A later revision has another.
+	ID string `json:"id"`
+	// The reasons for which it needs staff.
+	Problems []ChannelProblem `json:"problems"`
+	// The reservation with the part that could be applied.
+	ReservationID string `json:"reservation_id,omitempty"`
+	// Its revision.
+	Revision int64 `json:"revision"`
+	// A `pending` one is stored, and will be applied.
+	Status ChannelMessageStatus `json:"status"`
+}
+
+// A way to resolve a message.
+type ChannelMessageAction string
+
+const (
+	ChannelMessageActionDismiss     ChannelMessageAction = "dismiss"
+	ChannelMessageActionMapRoom     ChannelMessageAction = "map_room"
+	ChannelMessageActionSetRate     ChannelMessageAction = "set_rate"
+	ChannelMessageActionKeepDesk    ChannelMessageAction = "keep_desk"
+	ChannelMessageActionTakeChannel ChannelMessageAction = "take_channel"
+)
+
+// One page of a list.
+type ChannelMessagePage struct {
+	// The items of this page.
+	Items []ChannelMessage `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The answer to a problem of a message.
+type ChannelMessageResolve struct {
+	// `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered
+	// by hand.
+	Action ChannelMessageAction `json:"action"`
+	// For `set_rate`: any amount in the portal's currency, such as 100.00.
+	ChannelPrice *Money `json:"channel_price,omitempty"`
+	// For `set_rate`: its value in the property's currency.
+	HotelPrice *Money `json:"hotel_price,omitempty"`
+	// For `map_room`: that of the problem.
+	RoomCode string `json:"room_code,omitempty"`
+	// For `map_room`: the property's room type.
+	RoomTypeID string `json:"room_type_id,omitempty"`
+}
+
+// The progress of a message from a portal.
+type ChannelMessageStatus string
+
+const (
+	ChannelMessageStatusNeedsStaff ChannelMessageStatus = "needs_staff"
+	ChannelMessageStatusPending    ChannelMessageStatus = "pending"
+	ChannelMessageStatusApplied    ChannelMessageStatus = "applied"
+	ChannelMessageStatusDismissed  ChannelMessageStatus = "dismissed"
+)
+
+// The values that a mapping sends.
+type ChannelPreview struct {
+	// The currency of the amounts.
+	Currency string `json:"currency"`
+	// The stored mapping, or else a suggestion.
+	Mapping ChannelMapping `json:"mapping"`
+	// The mapped rooms.
+	Rooms []ChannelPreviewRoom `json:"rooms"`
+}
+
+// A night of a room at the channel manager.
+type ChannelPreviewNight struct {
+	// The rooms for sale.
+	Available int32 `json:"available"`
+	// Whether no stay can begin on this date.
+	ClosedToArrival bool `json:"closed_to_arrival"`
+	// Whether no stay can end on this date.
+	ClosedToDeparture bool `json:"closed_to_departure"`
+	// The date on which the night begins.
+	Date string `json:"date"`
+	// The most nights of a stay.
+	MaxStay int32 `json:"max_stay"`
+	// The fewest nights of a stay.
+	MinStay int32 `json:"min_stay"`
+	// The open rates.
+	Rates []ChannelPreviewRate `json:"rates"`
+}
+
+// A way in which the channel manager's offers differ from the hotel's own.
+type ChannelPreviewNote struct {
+	// The rate at the channel manager.
+	ExternalID string `json:"external_id,omitempty"`
+	// Of the room: `other_currency` (no price is sent), `fewer_units`, `sleeps_more`, `stay_through` (the length of
+	// stay is checked on each night), or a rule that ARI cannot express. Of a rate: `not_on_sale`, `restricted`
+	// (closed where it is stricter than the room's other rates), `highest_occupancy` (some parties pay more), or
+	// `linked` (the channel manager derives it).
+	Kind string `json:"kind"`
+}
+
+// The price of a rate for one night.
+type ChannelPreviewRate struct {
+	// In minor units.
+	Amount int64 `json:"amount"`
+	// The rate at the channel manager.
+	ExternalID string `json:"external_id"`
+}
+
+// The calendar of a room at the channel manager.
+type ChannelPreviewRoom struct {
+	// One for each night.
+	Calendar []ChannelPreviewNight `json:"calendar"`
+	// The room at the channel manager.
+	ExternalID string `json:"external_id"`
+	// The ways in which its offers differ from the hotel's own.
+	Notes []ChannelPreviewNote `json:"notes"`
+}
+
+// A reason for which a message needs staff.
+type ChannelProblem struct {
+	// The portal's side, unless the portal has cancelled it.
+	ChannelStay *ClashingStay `json:"channel_stay,omitempty"`
+	// The portal's text.
+	ChannelText string `json:"channel_text,omitempty"`
+	// For `currency`: the one that needs a rate of exchange.
+	Currency string `json:"currency,omitempty"`
+	// For a `clash` about a room: the desk's side, unless the desk has cancelled it.
+	DeskStay *ClashingStay `json:"desk_stay,omitempty"`
+	// For a `clash` about a text: which one. The reservation has the desk's.
+	GuestField ChannelGuestField `json:"guest_field,omitempty"`
+	// In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed.
+	Kind ChannelProblemKind `json:"kind"`
+	// For `unmapped_room`: the sender's name or id of the room type.
+	RoomCode string `json:"room_code,omitempty"`
+}
+
+// The kind of a problem of a message.
+type ChannelProblemKind string
+
+const (
+	ChannelProblemKindUnmappedRoom ChannelProblemKind = "unmapped_room"
+	ChannelProblemKindCurrency     ChannelProblemKind = "currency"
+	ChannelProblemKindClash        ChannelProblemKind = "clash"
+	ChannelProblemKindInvalid      ChannelProblemKind = "invalid"
+)
+
+// The rate plan of a rate at the channel manager. It is priced for that rate's number of guests.
+type ChannelRateMapping struct {
+	// The rate at the channel manager.
+	ExternalID string `json:"external_id"`
+	// A rate plan of the room type.
+	RatePlanID string `json:"rate_plan_id"`
+}
+
 // A reservation as a portal has it.
 type ChannelReservation struct {
+	// The fee of a cancellation. Without it, the hotel keeps the money that it has received, as far as the rate
+	// plan's policy allows.
+	CancellationFee *Money `json:"cancellation_fee,omitempty"`
 	// The portal's commission, for reports.
 	Commission *Money `json:"commission,omitempty"`
 	// The guest. No mail is sent.
-	Guest DeskGuest `json:"guest"`
-	// Whether the portal has collected the total. Otherwise the guest pays at the hotel.
+	Guest ChannelGuest `json:"guest"`
+	// Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
 	PaidAtChannel *bool `json:"paid_at_channel,omitempty"`
+	// The guest's requests. Card numbers are masked, and the first 1,000 characters are kept.
+	Requests string `json:"requests,omitempty"`
 	// Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
 	Revision int64 `json:"revision"`
 	// Its status there.
 	Status ChannelStatus `json:"status"`
-	// One for each room, also if it is cancelled. Their dates leave no night out.
+	// One for each room. A cancellation may have none.
 	Stays []ChannelStay `json:"stays"`
+	// `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays
+	// it to the authority, and the totals do not contain it. By default it is as in the property's own prices.
+	TouristTax ChannelTouristTax `json:"tourist_tax,omitempty"`
+	// Whether the hotel charges a virtual card of the portal, and not the guest. It overrides `paid_at_channel`.
+	// Never send its number.
+	VirtualCard *bool `json:"virtual_card,omitempty"`
+}
+
+// The room type of a room at the channel manager.
+type ChannelRoomMapping struct {
+	// The room at the channel manager.
+	ExternalID string `json:"external_id"`
+	// Each rate at most once. The room's other rates are closed.
+	Rates []ChannelRateMapping `json:"rates"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
 }
 
 // The status of a reservation at its portal.
@@ -700,13 +1241,29 @@ type ChannelStay struct {
 	CheckOut string `json:"check_out"`
 	// The age of each child.
 	Children []int32 `json:"children,omitempty"`
-	// The rate plan, for the meals and the cancellation policy. By default the first of the room type.
+	// Who sleeps there, if that is not the guest who has booked.
+	GuestName string `json:"guest_name,omitempty"`
+	// The price of each night, in the unit of `total.amount`. They share the total in this proportion, and by
+	// default equally.
+	Nights []int64 `json:"nights,omitempty"`
+	// The rate plan, for the meals and the cancellation policy. If it is absent or unknown, the first of the room
+	// type.
 	RatePlanID string `json:"rate_plan_id,omitempty"`
-	// The room type.
+	// The room type. If the property has none with this id, staff maps it.
 	RoomTypeID string `json:"room_type_id"`
 	// The price of all nights, with all taxes other than those that are paid at the hotel.
 	Total Money `json:"total"`
 }
+
+// Who collects the tourist tax of a portal's reservation.
+type ChannelTouristTax string
+
+const (
+	ChannelTouristTaxAsConfigured      ChannelTouristTax = "as_configured"
+	ChannelTouristTaxInTotal           ChannelTouristTax = "in_total"
+	ChannelTouristTaxAtHotel           ChannelTouristTax = "at_hotel"
+	ChannelTouristTaxRemittedByChannel ChannelTouristTax = "remitted_by_channel"
+)
 
 // A standard chart of accounts of DATEV.
 type ChartOfAccounts string
@@ -833,6 +1390,20 @@ type CityMatchPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
+// A room as one side of a clash has it.
+type ClashingStay struct {
+	// The date of the first night.
+	CheckIn string `json:"check_in"`
+	// The day after the last night.
+	CheckOut string `json:"check_out"`
+	// The number of people, with the children.
+	Guests int32 `json:"guests"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+	// The price of all nights.
+	Total Money `json:"total"`
+}
+
 // A day whose entries never change.
 type ClosedDay struct {
 	// The business day.
@@ -841,6 +1412,43 @@ type ClosedDay struct {
 	EntryCount int64 `json:"entry_count"`
 	// SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
 	Hash string `json:"hash"`
+}
+
+// Consecutive nights on which a portal's calendar feed has closed a room.
+type Closure struct {
+	// The name of the portal.
+	Channel string `json:"channel"`
+	// The feed.
+	FeedID string `json:"feed_id"`
+	// The first night.
+	From string `json:"from"`
+	// The room.
+	RoomID string `json:"room_id"`
+	// The last night, included.
+	To string `json:"to"`
+}
+
+// One page of a list.
+type ClosurePage struct {
+	// The items of this page.
+	Items []Closure `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The nights of a closure that are one booking.
+type ClosureReservationCreate struct {
+	// The number of adults.
+	Adults *int32 `json:"adults,omitempty"`
+	// The price of all nights, in minor units.
+	Amount *int64 `json:"amount,omitempty"`
+	// The first night.
+	From string `json:"from"`
+	// The last night, included.
+	To string `json:"to"`
 }
 
 // The state of the whole cluster.
@@ -1434,6 +2042,22 @@ type CreditNotePage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
+// The order of day, month and year.
+type DateOrder string
+
+const (
+	DateOrderDmy DateOrder = "dmy"
+	DateOrderMdy DateOrder = "mdy"
+)
+
+// The sign before the decimals of an amount.
+type DecimalMark string
+
+const (
+	DecimalMarkPoint DecimalMark = "point"
+	DecimalMarkComma DecimalMark = "comma"
+)
+
 // The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount`
 // and `amount_per_person`.
 type Derivation struct {
@@ -1683,6 +2307,8 @@ type EventNight struct {
 	MinStay *int32 `json:"min_stay,omitempty"`
 	// The prices of a room by rate plan. Only of `rates`.
 	Prices []EventPrice `json:"prices,omitempty"`
+	// The further restrictions of single rate plans. Only of `rates`, and absent if there are none.
+	RatePlanRestrictions []RatePlanRestriction `json:"rate_plan_restrictions,omitempty"`
 	// The number of rooms that can be sold; 0 while the night is not sold. Only of `availability`.
 	RoomsLeft *int32 `json:"rooms_left,omitempty"`
 }
@@ -1877,6 +2503,16 @@ type ExportedGuest struct {
 	// Notes of the hotel's staff
 	Notes []string `json:"notes"`
 	// Other names, addresses and phone numbers with which the guest has booked
+	OtherTexts []string `json:"other_texts"`
+}
+
+// A message from a portal in an export.
+type ExportedMessage struct {
+	// The latest message about a portal's booking.
+	ChannelMessage ChannelMessage `json:"channel_message"`
+	// The property
+	HotelID string `json:"hotel_id"`
+	// Its other personal texts, such as the address and the requests
 	OtherTexts []string `json:"other_texts"`
 }
 
@@ -2906,6 +3542,28 @@ const (
 	ImportStatusFailed    ImportStatus = "failed"
 )
 
+// A rule of a rate plan that amounts by night cannot express.
+type InexpressibleRule struct {
+	// The rule that the amounts are without.
+	Kind InexpressibleRuleKind `json:"kind"`
+	// The rate plan.
+	RatePlanID string `json:"rate_plan_id"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+}
+
+// Discounts for the length of the stay, prices of children, taxes that are added in percent or for each person,
+// or compulsory charges.
+type InexpressibleRuleKind string
+
+const (
+	InexpressibleRuleKindStayDiscounts     InexpressibleRuleKind = "stay_discounts"
+	InexpressibleRuleKindChildAmounts      InexpressibleRuleKind = "child_amounts"
+	InexpressibleRuleKindAddedTaxes        InexpressibleRuleKind = "added_taxes"
+	InexpressibleRuleKindTouristTaxes      InexpressibleRuleKind = "tourist_taxes"
+	InexpressibleRuleKindCompulsoryCharges InexpressibleRuleKind = "compulsory_charges"
+)
+
 // An invitation to the staff of a property.
 type Invitation struct {
 	// The email address
@@ -3285,12 +3943,14 @@ type NextAction struct {
 
 // The decisions that the past business days have left to staff.
 type NightAudit struct {
+	// The number of messages from portals with the status `needs_staff`.
+	ChannelMessageCount int64 `json:"channel_message_count"`
 	// The present business date.
 	Date string `json:"date"`
+	// The matters that portals' calendar feeds leave to staff.
+	FeedTasks []CalendarFeedTask `json:"feed_tasks"`
 	// By night, from today on.
 	Overbookings []Overbooking `json:"overbookings"`
-	// The rooms with a portal's calendar feed that could not be read for two hours.
-	StaleFeedRoomIds []string `json:"stale_feed_room_ids"`
 	// By kind.
 	Tasks []NightAuditTask `json:"tasks"`
 }
@@ -4136,6 +4796,8 @@ type PrivacyErasure struct {
 type PrivacyExport struct {
 	// The account with this address. Absent for the managers of hotels
 	Account *ExportedAccount `json:"account,omitempty"`
+	// The bookings from portals that wait for a hotel's staff
+	ChannelMessages []ExportedMessage `json:"channel_messages"`
 	// The reservations in which another address has replaced this one
 	FormerReservationIds []string `json:"former_reservation_ids"`
 	// The person's records at properties
@@ -5021,6 +5683,38 @@ type RatePlan struct {
 	Payment PaymentRule `json:"payment"`
 }
 
+// The restrictions that the calendar has for one rate plan on a day, in addition to those of the room type.
+type RatePlanRestriction struct {
+	// Whether the night is closed for sale.
+	Closed bool `json:"closed"`
+	// Whether the day is closed to arrival.
+	ClosedToArrival bool `json:"closed_to_arrival"`
+	// Whether the day is closed to departure.
+	ClosedToDeparture bool `json:"closed_to_departure"`
+	// The maximum stay of guests who arrive on this day, in nights.
+	MaxStay *int32 `json:"max_stay,omitempty"`
+	// The minimum stay of guests who arrive on this day, in nights.
+	MinStay int32 `json:"min_stay"`
+	// The rate plan.
+	RatePlanID string `json:"rate_plan_id"`
+}
+
+// Changes to the restrictions of one rate plan. Absent fields are unchanged.
+type RatePlanRestrictionUpdate struct {
+	// Whether the nights are closed for sale.
+	Closed *bool `json:"closed,omitempty"`
+	// Whether these days are closed to arrival.
+	ClosedToArrival *bool `json:"closed_to_arrival,omitempty"`
+	// Whether these days are closed to departure.
+	ClosedToDeparture *bool `json:"closed_to_departure,omitempty"`
+	// The maximum stay of guests who arrive on these days, in nights; 0 removes it.
+	MaxStay *int32 `json:"max_stay,omitempty"`
+	// The minimum stay of guests who arrive on these days, in nights.
+	MinStay *int32 `json:"min_stay,omitempty"`
+	// The rate plan.
+	RatePlanID string `json:"rate_plan_id"`
+}
+
 // The open items of all companies of a property.
 type ReceivablesReport struct {
 	// The sums of all companies.
@@ -5818,12 +6512,24 @@ type ReservationGuest struct {
 	Phone string `json:"phone,omitempty"`
 }
 
-// A file of reservations.
+// A file of reservations, with the answers to the questions that it leaves open.
 type ReservationImport struct {
-	// The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
+	// The heading of each column that is not recognised, such as `{"check_in": "Day"}`. An empty one leaves the
+	// column out.
 	Columns map[string]string `json:"columns,omitempty"`
-	// The file: a line of headings and at most 2,000 rows, separated by commas, semicolons or tabs.
-	Csv string `json:"csv"`
+	// The file as text: headings and at most 2,000 rows, separated by commas, semicolons, tabs or bars.
+	Csv string `json:"csv,omitempty"`
+	// The order in a date such as `01/02/2027`.
+	DateOrder DateOrder `json:"date_order,omitempty"`
+	// The sign before the decimals, which decides the meaning of `1,200`.
+	DecimalMark DecimalMark `json:"decimal_mark,omitempty"`
+	// The value of a column's empty or missing cells, such as `{"status": "confirmed"}`.
+	Defaults map[string]string `json:"defaults,omitempty"`
+	// In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
+	File string `json:"file,omitempty"`
+	// The meaning of each value that is not recognised, such as `{"status:firm": "confirmed"}`. `skip` leaves out
+	// the rows of a status or a room type, and any other value itself.
+	Values map[string]string `json:"values,omitempty"`
 }
 
 // A reason why a file cannot be imported.
@@ -5834,19 +6540,34 @@ type ReservationImportError struct {
 	Detail string `json:"detail"`
 	// The line of the file, from 1.
 	Line int32 `json:"line"`
+	// The member of the request that can settle it, such as `values` or `date_order`; absent if the file has to
+	// change.
+	SettledBy string `json:"settled_by,omitempty"`
+	// The value that needs a meaning in `values`.
+	Value string `json:"value,omitempty"`
+}
+
+// An assumption about a file.
+type ReservationImportGuess struct {
+	// The assumption, as a sentence.
+	Detail string `json:"detail"`
+	// The lines of the file that it is about; empty for all.
+	Lines []int64 `json:"lines"`
 }
 
 // The result of an import.
 type ReservationImportResult struct {
-	// The number of valid rows that are new.
+	// The number of valid reservations that are new.
 	Created int32 `json:"created"`
 	// The rows that cannot be imported.
 	Errors []ReservationImportError `json:"errors"`
+	// The columns, values and notations that were recognised, and the rows and values that were left out.
+	Guesses []ReservationImportGuess `json:"guesses"`
 	// Whether the rows were recorded: false for a dry run, and if there are `errors`.
 	Imported bool `json:"imported"`
 	// The lines whose stays have overbooked a night.
 	OverbookedLines []int64 `json:"overbooked_lines"`
-	// The number of rows whose reference was imported before.
+	// The number of reservations that the property has already.
 	Unchanged int32 `json:"unchanged"`
 }
 
@@ -6157,7 +6878,8 @@ type RoomAssignment struct {
 
 // The address of a room's own feed.
 type RoomCalendarLink struct {
-	// Secret: it needs no access token. Give it to the portals that sell the room.
+	// Secret: it needs no access token. A portal whose feed is read here must get that feed's `calendar_url`
+	// instead.
 	URL string `json:"url"`
 }
 
@@ -6700,6 +7422,8 @@ type StripeAccounts struct {
 type TapeChart struct {
 	// By their first night.
 	Bars []TapeChartBar `json:"bars"`
+	// The nights without a stay that portals have closed, each under one feed.
+	Closures []Closure `json:"closures"`
 	// By number.
 	Rooms []Room `json:"rooms"`
 }

@@ -46,6 +46,56 @@ pub struct Accounting {
     pub fiscal_year_month: Option<i32>,
 }
 
+/// The availability, rates and restrictions of a property.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Ari {
+    /// The currency of all amounts.
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// The rules by which the total of an offer differs from the sum of its amounts. Set them up at the channel too.
+    #[serde(rename = "inexpressible_rules")]
+    pub inexpressible_rules: Vec<models::InexpressibleRule>,
+    /// By room type, then by rate plan, then by date.
+    #[serde(rename = "items")]
+    pub items: Vec<models::AriNight>,
+}
+
+/// A night of a rate plan.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct AriNight {
+    /// The price of a room by the number of adults, in minor units, with included taxes only. It is not sold to other
+    /// numbers.
+    #[serde(rename = "amounts")]
+    pub amounts: std::collections::HashMap<String, i64>,
+    /// The number of rooms that can be sold. All rate plans of the room type share them.
+    #[serde(rename = "available")]
+    pub available: i32,
+    /// Whether no stay at this rate plan can contain the night.
+    #[serde(rename = "closed")]
+    pub closed: bool,
+    /// Whether the day is closed to arrival.
+    #[serde(rename = "closed_to_arrival")]
+    pub closed_to_arrival: bool,
+    /// Whether the day is closed to departure.
+    #[serde(rename = "closed_to_departure")]
+    pub closed_to_departure: bool,
+    /// The date on which the night begins.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The maximum stay of guests who arrive on this day, in nights. Absent: 60.
+    #[serde(rename = "max_stay", skip_serializing_if = "Option::is_none")]
+    pub max_stay: Option<i32>,
+    /// The minimum stay of guests who arrive on this day, in nights.
+    #[serde(rename = "min_stay")]
+    pub min_stay: i32,
+    /// The rate plan.
+    #[serde(rename = "rate_plan_id")]
+    pub rate_plan_id: String,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+}
+
 /// An entry of the audit log.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct AuditRecord {
@@ -543,18 +593,21 @@ pub struct CalendarChangePage {
     pub unreachable: Option<Vec<String>>,
 }
 
-/// A portal's feed with the bookings of one room.
+/// A portal's feed with the closed nights of one room.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CalendarFeed {
-    /// The number of its bookings that are not over.
-    #[serde(rename = "bookings")]
-    pub bookings: i64,
     /// The user or client that added it.
     #[serde(rename = "by")]
     pub by: String,
+    /// Secret: the address of the room's own feed for this portal, without the portal's closures.
+    #[serde(rename = "calendar_url")]
+    pub calendar_url: String,
     /// The name of the portal.
     #[serde(rename = "channel")]
     pub channel: String,
+    /// The number of its nights that were not over when it was last read.
+    #[serde(rename = "closed_nights")]
+    pub closed_nights: i32,
     /// Why the last attempt failed.
     #[serde(rename = "error", skip_serializing_if = "Option::is_none")]
     pub error: Option<String>,
@@ -570,6 +623,9 @@ pub struct CalendarFeed {
     /// Whether it could not be read for two hours, or not at all.
     #[serde(rename = "stale")]
     pub stale: bool,
+    /// The number of its events that could not be read. The others count.
+    #[serde(rename = "unreadable_events")]
+    pub unreadable_events: i32,
     /// The address of the feed.
     #[serde(rename = "url")]
     pub url: String,
@@ -578,7 +634,7 @@ pub struct CalendarFeed {
 /// A portal's feed to read.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CalendarFeedCreate {
-    /// The name of the portal, in reports: `Airbnb`.
+    /// The name of the portal: `Airbnb`.
     #[serde(rename = "channel")]
     pub channel: String,
     /// The room that the portal sells.
@@ -602,6 +658,38 @@ pub struct CalendarFeedPage {
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
     pub unreachable: Option<Vec<String>>,
+}
+
+/// A matter to check at a portal. A feed has at most one of each kind.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CalendarFeedTask {
+    /// The feed.
+    #[serde(rename = "feed_id")]
+    pub feed_id: String,
+    /// The first affected night. Absent if the task is about the whole feed.
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// The reason.
+    #[serde(rename = "kind")]
+    pub kind: models::CalendarFeedTaskKind,
+    /// Its room.
+    #[serde(rename = "room_id")]
+    pub room_id: String,
+    /// The last affected night.
+    #[serde(rename = "to", skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// Why a calendar feed needs attention.
+    CalendarFeedTaskKind {
+        Stale = "stale",
+        UnreadableEvents = "unreadable_events",
+        PossibleDoubleBooking = "possible_double_booking",
+        Reopening = "reopening",
+        Reopened = "reopened",
+        StayDropped = "stay_dropped",
+    }
 }
 
 /// A night of a room type.
@@ -628,6 +716,9 @@ pub struct CalendarNight {
     /// The prices of the rate plans.
     #[serde(rename = "prices")]
     pub prices: Vec<models::NightPrice>,
+    /// The further restrictions that are set for single rate plans. For all that apply, see `getAri`.
+    #[serde(rename = "rate_plan_restrictions")]
+    pub rate_plan_restrictions: Vec<models::RatePlanRestriction>,
     /// The number of rooms, if it differs from the room type's own; null: the same.
     #[serde(rename = "rooms")]
     pub rooms: Option<i32>,
@@ -675,6 +766,9 @@ pub struct CalendarUpdate {
     /// Prices of rate plans.
     #[serde(rename = "prices", skip_serializing_if = "Option::is_none")]
     pub prices: Option<Vec<models::NightPriceUpdate>>,
+    /// Restrictions of single rate plans. They apply in addition to those of the room type.
+    #[serde(rename = "rate_plan_restrictions", skip_serializing_if = "Option::is_none")]
+    pub rate_plan_restrictions: Option<Vec<models::RatePlanRestrictionUpdate>>,
     /// The number of rooms; null: the room type's own number again.
     #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
     pub rooms: Option<Option<i32>>,
@@ -926,27 +1020,672 @@ pub struct ChangeReservationParams {
     pub dry_run: Option<bool>,
 }
 
+/// A hotel's connection to a channel manager.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelConnection {
+    /// Whether it is on.
+    #[serde(rename = "active")]
+    pub active: bool,
+    /// The nights, counted for each room, that may have changed and are not sent yet.
+    #[serde(rename = "backlog_nights")]
+    pub backlog_nights: i32,
+    /// The end of the last comparison of all nights and bookings.
+    #[serde(rename = "compared_at", skip_serializing_if = "Option::is_none")]
+    pub compared_at: Option<String>,
+    /// Whether the listings are being read again, or all nights compared.
+    #[serde(rename = "comparing")]
+    pub comparing: bool,
+    /// The credits of the channel manager's rate limit that the last exchange left.
+    #[serde(rename = "credits_left", skip_serializing_if = "Option::is_none")]
+    pub credits_left: Option<i64>,
+    /// Values at the channel manager that were not as expected: the open ones first, then the newest.
+    #[serde(rename = "differences")]
+    pub differences: Vec<models::ChannelDifference>,
+    /// The last exchange without a failure.
+    #[serde(rename = "exchanged_at", skip_serializing_if = "Option::is_none")]
+    pub exchanged_at: Option<String>,
+    /// Absent while exchanges succeed.
+    #[serde(rename = "failure", skip_serializing_if = "Option::is_none")]
+    pub failure: Option<models::ChannelFailure>,
+    /// The properties of the account at the channel manager, as they were last read.
+    #[serde(rename = "listings")]
+    pub listings: Vec<models::ChannelListing>,
+    /// Absent until rooms are mapped.
+    #[serde(rename = "mapping", skip_serializing_if = "Option::is_none")]
+    pub mapping: Option<models::ChannelMapping>,
+    /// The differences beyond those listed. They are corrected like the others.
+    #[serde(rename = "omitted_count")]
+    pub omitted_count: i64,
+    /// Its stage.
+    #[serde(rename = "status")]
+    pub status: models::ChannelConnectionStatus,
+    /// The address to enter as the channel manager's booking webhook. Without it, bookings arrive by polling.
+    #[serde(rename = "webhook_url")]
+    pub webhook_url: String,
+}
+
+/// The access to an account at Beds24.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelConnectionCreate {
+    /// An invite code that can read `bookings`, `bookings-personal`, `bookings-financial` and `properties`, and read
+    /// and write `inventory`. It works once, within 24 hours.
+    #[serde(rename = "invite_code")]
+    pub invite_code: String,
+}
+
+crate::values::open_enum! {
+    /// The stage of a connection.
+    ChannelConnectionStatus {
+        Connecting = "connecting",
+        NeedsCode = "needs_code",
+        Off = "off",
+        On = "on",
+    }
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelConnectionUpdate {
+    /// Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// Replaces the whole mapping. Its property changes only while the connection is off.
+    #[serde(rename = "mapping", skip_serializing_if = "Option::is_none")]
+    pub mapping: Option<models::ChannelMapping>,
+}
+
+/// A portal's booking: either the members of its `Reservation`, or only `channel_message`.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelDelivery {
+    /// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
+    #[serde(rename = "arrival_time", skip_serializing_if = "Option::is_none")]
+    pub arrival_time: Option<String>,
+    /// The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from
+    /// when it is on its way.
+    #[serde(rename = "balance", skip_serializing_if = "Option::is_none")]
+    pub balance: Option<models::Balance>,
+    /// The block that it is a pick-up of.
+    #[serde(rename = "block_id", skip_serializing_if = "Option::is_none")]
+    pub block_id: Option<String>,
+    /// The booking number that the guest has, short enough to be said over the phone.
+    #[serde(rename = "booking_number", skip_serializing_if = "Option::is_none")]
+    pub booking_number: Option<String>,
+    /// The cancellation terms as quoted.
+    #[serde(rename = "cancellation", skip_serializing_if = "Option::is_none")]
+    pub cancellation: Option<models::CancellationTerms>,
+    /// Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
+    #[serde(rename = "cancelled_by", skip_serializing_if = "Option::is_none")]
+    pub cancelled_by: Option<models::CancelledBy>,
+    /// The change of the stay that waits for its payment, else the latest one.
+    #[serde(rename = "change", skip_serializing_if = "Option::is_none")]
+    pub change: Option<models::StayChange>,
+    /// Its message in the inbox, if that waits or has made no reservation.
+    #[serde(rename = "channel_message", skip_serializing_if = "Option::is_none")]
+    pub channel_message: Option<models::ChannelMessage>,
+    /// The check-in date.
+    #[serde(rename = "check_in", skip_serializing_if = "Option::is_none")]
+    pub check_in: Option<String>,
+    /// The check-out date.
+    #[serde(rename = "check_out", skip_serializing_if = "Option::is_none")]
+    pub check_out: Option<String>,
+    /// The age of each child. Omitted if there are none.
+    #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
+    pub children: Option<Vec<i32>>,
+    /// The company that has booked, or whose rate it has.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is
+    /// none.
+    #[serde(rename = "company_total", skip_serializing_if = "Option::is_none")]
+    pub company_total: Option<models::Money>,
+    /// When it was created.
+    #[serde(rename = "created_at", skip_serializing_if = "Option::is_none")]
+    pub created_at: Option<String>,
+    /// Present and true if the guests leave on the day of their arrival. The price is then on the folio, and
+    /// `check_out` is the next day.
+    #[serde(rename = "day_use", skip_serializing_if = "Option::is_none")]
+    pub day_use: Option<bool>,
+    /// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure,
+    /// which releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
+    #[serde(rename = "departed_on", skip_serializing_if = "Option::is_none")]
+    pub departed_on: Option<String>,
+    /// The extras in the total. Omitted if there are none.
+    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
+    pub extras: Option<Vec<models::BookedExtra>>,
+    /// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the
+    /// rest.
+    #[serde(rename = "fee_if_cancelled_now", skip_serializing_if = "Option::is_none")]
+    pub fee_if_cancelled_now: Option<models::Money>,
+    /// The guest of a reservation.
+    #[serde(rename = "guest", skip_serializing_if = "Option::is_none")]
+    pub guest: Option<models::ReservationGuest>,
+    /// The guest's record at the property, once the reservation is confirmed. Only for its staff with
+    /// `reservations:read`.
+    #[serde(rename = "guest_id", skip_serializing_if = "Option::is_none")]
+    pub guest_id: Option<String>,
+    /// The number of guests, with the children.
+    #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
+    pub guests: Option<i32>,
+    /// When the hold ends; only while held.
+    #[serde(rename = "hold_expires_at", skip_serializing_if = "Option::is_none")]
+    pub hold_expires_at: Option<String>,
+    /// The hotel.
+    #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
+    pub hotel_id: Option<String>,
+    /// Its id.
+    #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
+    /// Who receives the invoice.
+    #[serde(rename = "invoice_address", skip_serializing_if = "Option::is_none")]
+    pub invoice_address: Option<models::InvoiceAddress>,
+    /// The meals in the price, as they were offered. Absent if the hotel did not state them.
+    #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
+    pub meal_plan: Option<models::MealPlan>,
+    /// The price of each night for all rooms, in minor units.
+    #[serde(rename = "nightly", skip_serializing_if = "Option::is_none")]
+    pub nightly: Option<Vec<models::Nightly>>,
+    /// The last day of an option, in the hotel's time zone. It stays when the option is accepted or has ended.
+    #[serde(rename = "option_until", skip_serializing_if = "Option::is_none")]
+    pub option_until: Option<String>,
+    /// All payments, less the refunds that were made or ordered.
+    #[serde(rename = "paid", skip_serializing_if = "Option::is_none")]
+    pub paid: Option<models::Money>,
+    /// When it is paid, and what a hold waits for.
+    #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
+    pub payment: Option<models::ReservationPayment>,
+    /// The open payment, or the first that succeeded.
+    #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
+    pub payment_id: Option<String>,
+    /// The fee of a cancellation, a no-show or an early departure.
+    #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
+    pub penalty: Option<models::Money>,
+    /// The promotion code whose discount the prices have.
+    #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
+    pub promo_code: Option<String>,
+    /// The rate plan; for different rooms, of the first.
+    #[serde(rename = "rate_plan_id", skip_serializing_if = "Option::is_none")]
+    pub rate_plan_id: Option<String>,
+    /// The name of the rate plan at the time of booking.
+    #[serde(rename = "rate_plan_name", skip_serializing_if = "Option::is_none")]
+    pub rate_plan_name: Option<String>,
+    /// The booker's own reference.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at
+    /// the end of the hotel's day, because until then these can be undone.
+    #[serde(rename = "refund", skip_serializing_if = "Option::is_none")]
+    pub refund: Option<models::ReservationRefund>,
+    /// The refund if the guest or partner cancelled it now.
+    #[serde(rename = "refund_if_cancelled_now", skip_serializing_if = "Option::is_none")]
+    pub refund_if_cancelled_now: Option<models::Money>,
+    /// Special requests.
+    #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
+    pub requests: Option<String>,
+    /// The room type; for different rooms, of the first. See `stays`.
+    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
+    pub room_type_id: Option<String>,
+    /// The name of the room type at the time of booking.
+    #[serde(rename = "room_type_name", skip_serializing_if = "Option::is_none")]
+    pub room_type_name: Option<String>,
+    /// The number of rooms.
+    #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
+    pub rooms: Option<i32>,
+    /// Where it was made: `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+    #[serde(rename = "source", skip_serializing_if = "Option::is_none")]
+    pub source: Option<String>,
+    /// The status of a reservation in requests and responses.
+    #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
+    pub status: Option<models::ReservationStatus>,
+    /// One for each room, and for each that was cancelled alone.
+    #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
+    pub stays: Option<Vec<models::ReservationStay>>,
+    /// Mandatory taxes and fees, of the nights and the extras.
+    #[serde(rename = "taxes", skip_serializing_if = "Option::is_none")]
+    pub taxes: Option<Vec<models::Tax>>,
+    /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
+    #[serde(rename = "taxes_at_hotel", skip_serializing_if = "Option::is_none")]
+    pub taxes_at_hotel: Option<Vec<models::TaxAtHotel>>,
+    /// The hotel's time zone.
+    #[serde(rename = "time_zone", skip_serializing_if = "Option::is_none")]
+    pub time_zone: Option<String>,
+    /// The history.
+    #[serde(rename = "timeline", skip_serializing_if = "Option::is_none")]
+    pub timeline: Option<Vec<models::TimelineEntry>>,
+    /// The total price.
+    #[serde(rename = "total", skip_serializing_if = "Option::is_none")]
+    pub total: Option<models::Money>,
+    /// When it was last changed.
+    #[serde(rename = "updated_at", skip_serializing_if = "Option::is_none")]
+    pub updated_at: Option<String>,
+    /// Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
+    #[serde(rename = "warnings", skip_serializing_if = "Option::is_none")]
+    pub warnings: Option<Vec<models::ReservationWarning>>,
+}
+
+/// A value at the channel manager that was not as expected.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelDifference {
+    /// The portal of the booking.
+    #[serde(rename = "channel", skip_serializing_if = "Option::is_none")]
+    pub channel: Option<String>,
+    /// Whether both sides agree again.
+    #[serde(rename = "corrected")]
+    pub corrected: bool,
+    /// The rate at the channel manager, or the portal's number of the booking.
+    #[serde(rename = "external_id", skip_serializing_if = "Option::is_none")]
+    pub external_id: Option<String>,
+    /// The room at the channel manager.
+    #[serde(rename = "external_room_id")]
+    pub external_room_id: String,
+    /// The same at the channel manager.
+    #[serde(rename = "external_value", skip_serializing_if = "Option::is_none")]
+    pub external_value: Option<i64>,
+    /// When it was last found.
+    #[serde(rename = "found_at")]
+    pub found_at: String,
+    /// The first night.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// Its subject. Staff has to handle `booking_gone` and `booking_unreadable`; the others are corrected.
+    #[serde(rename = "kind")]
+    pub kind: String,
+    /// The hotel's number of free rooms, or its `amount` for the rate. Absent for a closed rate.
+    #[serde(rename = "own_value", skip_serializing_if = "Option::is_none")]
+    pub own_value: Option<i64>,
+    /// The last night.
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// The reason why exchanges fail. They are retried.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelFailure {
+    /// The error of the channel manager or the network, or the missing scopes. It can be empty.
+    #[serde(rename = "detail")]
+    pub detail: String,
+    /// The cause.
+    #[serde(rename = "kind")]
+    pub kind: models::ChannelFailureKind,
+    /// The first of these failures.
+    #[serde(rename = "since")]
+    pub since: String,
+}
+
+crate::values::open_enum! {
+    /// The cause of a failure. `code_refused`, `unauthorized` and `missing_scopes` need a new invite code.
+    ChannelFailureKind {
+        CodeRefused = "code_refused",
+        Unauthorized = "unauthorized",
+        MissingScopes = "missing_scopes",
+        Unreachable = "unreachable",
+        OutOfCredits = "out_of_credits",
+        Rejected = "rejected",
+        MappingOutdated = "mapping_outdated",
+        Internal = "internal",
+    }
+}
+
+/// The guest of a portal's reservation. A value that is empty or invalid is left out.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelGuest {
+    /// The country of residence (ISO 3166-1 alpha-2, in any case), for statistics.
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
+    /// The email address.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// Ignored, because the portal writes to the guest.
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// The full name.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The phone number.
+    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
+    pub phone: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// A text that both the desk and a portal can change.
+    ChannelGuestField {
+        Name = "name",
+        Email = "email",
+        Phone = "phone",
+        Country = "country",
+        Requests = "requests",
+    }
+}
+
+/// A property at the channel manager.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelListing {
+    /// Unless it is the hotel's currency, no price is sent.
+    #[serde(rename = "currency", skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
+    /// Its id there.
+    #[serde(rename = "external_id")]
+    pub external_id: String,
+    /// Its name there.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// Its room types.
+    #[serde(rename = "rooms")]
+    pub rooms: Vec<models::ChannelListingRoom>,
+}
+
+/// A rate of a room at the channel manager.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelListingRate {
+    /// Its id within the room.
+    #[serde(rename = "external_id")]
+    pub external_id: String,
+    /// Its price is for up to so many guests. Absent: for as many as the room sleeps.
+    #[serde(rename = "guest_count", skip_serializing_if = "Option::is_none")]
+    pub guest_count: Option<i32>,
+    /// Its name there.
+    #[serde(rename = "name")]
+    pub name: String,
+}
+
+/// A room type at the channel manager.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelListingRoom {
+    /// Its id there.
+    #[serde(rename = "external_id")]
+    pub external_id: String,
+    /// Its name there.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The rates that can be mapped: at Beds24, the daily price rules that are not linked to another.
+    #[serde(rename = "rates")]
+    pub rates: Vec<models::ChannelListingRate>,
+}
+
+/// The room types and rate plans that a property at the channel manager sells.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelMapping {
+    /// One of the connection's `listings`.
+    #[serde(rename = "external_id")]
+    pub external_id: String,
+    /// Each room and each room type at most once.
+    #[serde(rename = "rooms")]
+    pub rooms: Vec<models::ChannelRoomMapping>,
+}
+
+/// The latest message about a portal's booking.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelMessage {
+    /// Whether the portal has cancelled it.
+    #[serde(rename = "cancelled")]
+    pub cancelled: bool,
+    /// The portal.
+    #[serde(rename = "channel")]
+    pub channel: String,
+    /// The first arrival.
+    #[serde(rename = "check_in", skip_serializing_if = "Option::is_none")]
+    pub check_in: Option<String>,
+    /// The last departure.
+    #[serde(rename = "check_out", skip_serializing_if = "Option::is_none")]
+    pub check_out: Option<String>,
+    /// When it was received.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The id of the booking there.
+    #[serde(rename = "external_id")]
+    pub external_id: String,
+    /// Absent once the message is applied or dismissed.
+    #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
+    pub guest_name: Option<String>,
+    /// `msg_…`. A later revision has another.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The reasons for which it needs staff.
+    #[serde(rename = "problems")]
+    pub problems: Vec<models::ChannelProblem>,
+    /// The reservation with the part that could be applied.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
+    /// Its revision.
+    #[serde(rename = "revision")]
+    pub revision: i64,
+    /// A `pending` one is stored, and will be applied.
+    #[serde(rename = "status")]
+    pub status: models::ChannelMessageStatus,
+}
+
+crate::values::open_enum! {
+    /// A way to resolve a message.
+    ChannelMessageAction {
+        Dismiss = "dismiss",
+        MapRoom = "map_room",
+        SetRate = "set_rate",
+        KeepDesk = "keep_desk",
+        TakeChannel = "take_channel",
+    }
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelMessagePage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::ChannelMessage>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// The answer to a problem of a message.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelMessageResolve {
+    /// `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered
+    /// by hand.
+    #[serde(rename = "action")]
+    pub action: models::ChannelMessageAction,
+    /// For `set_rate`: any amount in the portal's currency, such as 100.00.
+    #[serde(rename = "channel_price", skip_serializing_if = "Option::is_none")]
+    pub channel_price: Option<models::Money>,
+    /// For `set_rate`: its value in the property's currency.
+    #[serde(rename = "hotel_price", skip_serializing_if = "Option::is_none")]
+    pub hotel_price: Option<models::Money>,
+    /// For `map_room`: that of the problem.
+    #[serde(rename = "room_code", skip_serializing_if = "Option::is_none")]
+    pub room_code: Option<String>,
+    /// For `map_room`: the property's room type.
+    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
+    pub room_type_id: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// The progress of a message from a portal.
+    ChannelMessageStatus {
+        NeedsStaff = "needs_staff",
+        Pending = "pending",
+        Applied = "applied",
+        Dismissed = "dismissed",
+    }
+}
+
+/// The values that a mapping sends.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelPreview {
+    /// The currency of the amounts.
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// The stored mapping, or else a suggestion.
+    #[serde(rename = "mapping")]
+    pub mapping: models::ChannelMapping,
+    /// The mapped rooms.
+    #[serde(rename = "rooms")]
+    pub rooms: Vec<models::ChannelPreviewRoom>,
+}
+
+/// A night of a room at the channel manager.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelPreviewNight {
+    /// The rooms for sale.
+    #[serde(rename = "available")]
+    pub available: i32,
+    /// Whether no stay can begin on this date.
+    #[serde(rename = "closed_to_arrival")]
+    pub closed_to_arrival: bool,
+    /// Whether no stay can end on this date.
+    #[serde(rename = "closed_to_departure")]
+    pub closed_to_departure: bool,
+    /// The date on which the night begins.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The most nights of a stay.
+    #[serde(rename = "max_stay")]
+    pub max_stay: i32,
+    /// The fewest nights of a stay.
+    #[serde(rename = "min_stay")]
+    pub min_stay: i32,
+    /// The open rates.
+    #[serde(rename = "rates")]
+    pub rates: Vec<models::ChannelPreviewRate>,
+}
+
+/// A way in which the channel manager's offers differ from the hotel's own.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelPreviewNote {
+    /// The rate at the channel manager.
+    #[serde(rename = "external_id", skip_serializing_if = "Option::is_none")]
+    pub external_id: Option<String>,
+    /// Of the room: `other_currency` (no price is sent), `fewer_units`, `sleeps_more`, `stay_through` (the length of
+    /// stay is checked on each night), or a rule that ARI cannot express. Of a rate: `not_on_sale`, `restricted`
+    /// (closed where it is stricter than the room's other rates), `highest_occupancy` (some parties pay more), or
+    /// `linked` (the channel manager derives it).
+    #[serde(rename = "kind")]
+    pub kind: String,
+}
+
+/// The price of a rate for one night.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelPreviewRate {
+    /// In minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The rate at the channel manager.
+    #[serde(rename = "external_id")]
+    pub external_id: String,
+}
+
+/// The calendar of a room at the channel manager.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelPreviewRoom {
+    /// One for each night.
+    #[serde(rename = "calendar")]
+    pub calendar: Vec<models::ChannelPreviewNight>,
+    /// The room at the channel manager.
+    #[serde(rename = "external_id")]
+    pub external_id: String,
+    /// The ways in which its offers differ from the hotel's own.
+    #[serde(rename = "notes")]
+    pub notes: Vec<models::ChannelPreviewNote>,
+}
+
+/// A reason for which a message needs staff.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelProblem {
+    /// The portal's side, unless the portal has cancelled it.
+    #[serde(rename = "channel_stay", skip_serializing_if = "Option::is_none")]
+    pub channel_stay: Option<models::ClashingStay>,
+    /// The portal's text.
+    #[serde(rename = "channel_text", skip_serializing_if = "Option::is_none")]
+    pub channel_text: Option<String>,
+    /// For `currency`: the one that needs a rate of exchange.
+    #[serde(rename = "currency", skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
+    /// For a `clash` about a room: the desk's side, unless the desk has cancelled it.
+    #[serde(rename = "desk_stay", skip_serializing_if = "Option::is_none")]
+    pub desk_stay: Option<models::ClashingStay>,
+    /// For a `clash` about a text: which one. The reservation has the desk's.
+    #[serde(rename = "guest_field", skip_serializing_if = "Option::is_none")]
+    pub guest_field: Option<models::ChannelGuestField>,
+    /// In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed.
+    #[serde(rename = "kind")]
+    pub kind: models::ChannelProblemKind,
+    /// For `unmapped_room`: the sender's name or id of the room type.
+    #[serde(rename = "room_code", skip_serializing_if = "Option::is_none")]
+    pub room_code: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// The kind of a problem of a message.
+    ChannelProblemKind {
+        UnmappedRoom = "unmapped_room",
+        Currency = "currency",
+        Clash = "clash",
+        Invalid = "invalid",
+    }
+}
+
+/// The rate plan of a rate at the channel manager. It is priced for that rate's number of guests.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelRateMapping {
+    /// The rate at the channel manager.
+    #[serde(rename = "external_id")]
+    pub external_id: String,
+    /// A rate plan of the room type.
+    #[serde(rename = "rate_plan_id")]
+    pub rate_plan_id: String,
+}
+
 /// A reservation as a portal has it.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelReservation {
+    /// The fee of a cancellation. Without it, the hotel keeps the money that it has received, as far as the rate
+    /// plan's policy allows.
+    #[serde(rename = "cancellation_fee", skip_serializing_if = "Option::is_none")]
+    pub cancellation_fee: Option<models::Money>,
     /// The portal's commission, for reports.
     #[serde(rename = "commission", skip_serializing_if = "Option::is_none")]
     pub commission: Option<models::Money>,
     /// The guest. No mail is sent.
     #[serde(rename = "guest")]
-    pub guest: models::DeskGuest,
-    /// Whether the portal has collected the total. Otherwise the guest pays at the hotel.
+    pub guest: models::ChannelGuest,
+    /// Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
     #[serde(rename = "paid_at_channel", skip_serializing_if = "Option::is_none")]
     pub paid_at_channel: Option<bool>,
+    /// The guest's requests. Card numbers are masked, and the first 1,000 characters are kept.
+    #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
+    pub requests: Option<String>,
     /// Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
     #[serde(rename = "revision")]
     pub revision: i64,
     /// Its status there.
     #[serde(rename = "status")]
     pub status: models::ChannelStatus,
-    /// One for each room, also if it is cancelled. Their dates leave no night out.
+    /// One for each room. A cancellation may have none.
     #[serde(rename = "stays")]
     pub stays: Vec<models::ChannelStay>,
+    /// `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays
+    /// it to the authority, and the totals do not contain it. By default it is as in the property's own prices.
+    #[serde(rename = "tourist_tax", skip_serializing_if = "Option::is_none")]
+    pub tourist_tax: Option<models::ChannelTouristTax>,
+    /// Whether the hotel charges a virtual card of the portal, and not the guest. It overrides `paid_at_channel`.
+    /// Never send its number.
+    #[serde(rename = "virtual_card", skip_serializing_if = "Option::is_none")]
+    pub virtual_card: Option<bool>,
+}
+
+/// The room type of a room at the channel manager.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelRoomMapping {
+    /// The room at the channel manager.
+    #[serde(rename = "external_id")]
+    pub external_id: String,
+    /// Each rate at most once. The room's other rates are closed.
+    #[serde(rename = "rates")]
+    pub rates: Vec<models::ChannelRateMapping>,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
 }
 
 crate::values::open_enum! {
@@ -972,15 +1711,33 @@ pub struct ChannelStay {
     /// The age of each child.
     #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
     pub children: Option<Vec<i32>>,
-    /// The rate plan, for the meals and the cancellation policy. By default the first of the room type.
+    /// Who sleeps there, if that is not the guest who has booked.
+    #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
+    pub guest_name: Option<String>,
+    /// The price of each night, in the unit of `total.amount`. They share the total in this proportion, and by
+    /// default equally.
+    #[serde(rename = "nights", skip_serializing_if = "Option::is_none")]
+    pub nights: Option<Vec<i64>>,
+    /// The rate plan, for the meals and the cancellation policy. If it is absent or unknown, the first of the room
+    /// type.
     #[serde(rename = "rate_plan_id", skip_serializing_if = "Option::is_none")]
     pub rate_plan_id: Option<String>,
-    /// The room type.
+    /// The room type. If the property has none with this id, staff maps it.
     #[serde(rename = "room_type_id")]
     pub room_type_id: String,
     /// The price of all nights, with all taxes other than those that are paid at the hotel.
     #[serde(rename = "total")]
     pub total: models::Money,
+}
+
+crate::values::open_enum! {
+    /// Who collects the tourist tax of a portal's reservation.
+    ChannelTouristTax {
+        AsConfigured = "as_configured",
+        InTotal = "in_total",
+        AtHotel = "at_hotel",
+        RemittedByChannel = "remitted_by_channel",
+    }
 }
 
 crate::values::open_enum! {
@@ -1177,6 +1934,26 @@ pub struct CityMatchPage {
     pub unreachable: Option<Vec<String>>,
 }
 
+/// A room as one side of a clash has it.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClashingStay {
+    /// The date of the first night.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The day after the last night.
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// The number of people, with the children.
+    #[serde(rename = "guests")]
+    pub guests: i32,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// The price of all nights.
+    #[serde(rename = "total")]
+    pub total: models::Money,
+}
+
 /// A day whose entries never change.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ClosedDay {
@@ -1189,6 +1966,58 @@ pub struct ClosedDay {
     /// SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
     #[serde(rename = "hash")]
     pub hash: String,
+}
+
+/// Consecutive nights on which a portal's calendar feed has closed a room.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Closure {
+    /// The name of the portal.
+    #[serde(rename = "channel")]
+    pub channel: String,
+    /// The feed.
+    #[serde(rename = "feed_id")]
+    pub feed_id: String,
+    /// The first night.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The room.
+    #[serde(rename = "room_id")]
+    pub room_id: String,
+    /// The last night, included.
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClosurePage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::Closure>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// The nights of a closure that are one booking.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClosureReservationCreate {
+    /// The number of adults.
+    #[serde(rename = "adults", skip_serializing_if = "Option::is_none")]
+    pub adults: Option<i32>,
+    /// The price of all nights, in minor units.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
+    /// The first night.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last night, included.
+    #[serde(rename = "to")]
+    pub to: String,
 }
 
 /// The state of the whole cluster.
@@ -2028,6 +2857,22 @@ pub struct CreditNotePage {
     pub unreachable: Option<Vec<String>>,
 }
 
+crate::values::open_enum! {
+    /// The order of day, month and year.
+    DateOrder {
+        Dmy = "dmy",
+        Mdy = "mdy",
+    }
+}
+
+crate::values::open_enum! {
+    /// The sign before the decimals of an amount.
+    DecimalMark {
+        Point = "point",
+        Comma = "comma",
+    }
+}
+
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct DecommissionNodeParams {
@@ -2386,6 +3231,9 @@ pub struct EventNight {
     /// The prices of a room by rate plan. Only of `rates`.
     #[serde(rename = "prices", skip_serializing_if = "Option::is_none")]
     pub prices: Option<Vec<models::EventPrice>>,
+    /// The further restrictions of single rate plans. Only of `rates`, and absent if there are none.
+    #[serde(rename = "rate_plan_restrictions", skip_serializing_if = "Option::is_none")]
+    pub rate_plan_restrictions: Option<Vec<models::RatePlanRestriction>>,
     /// The number of rooms that can be sold; 0 while the night is not sold. Only of `availability`.
     #[serde(rename = "rooms_left", skip_serializing_if = "Option::is_none")]
     pub rooms_left: Option<i32>,
@@ -2700,6 +3548,20 @@ pub struct ExportedGuest {
     #[serde(rename = "notes")]
     pub notes: Vec<String>,
     /// Other names, addresses and phone numbers with which the guest has booked
+    #[serde(rename = "other_texts")]
+    pub other_texts: Vec<String>,
+}
+
+/// A message from a portal in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExportedMessage {
+    /// The latest message about a portal's booking.
+    #[serde(rename = "channel_message")]
+    pub channel_message: models::ChannelMessage,
+    /// The property
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Its other personal texts, such as the address and the requests
     #[serde(rename = "other_texts")]
     pub other_texts: Vec<String>,
 }
@@ -3400,6 +4262,17 @@ pub struct FolioTax {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetAriParams {
+    /// The first night
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last night, included
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GetBooksArchiveParams {
     /// The first day
     #[serde(rename = "from")]
@@ -3515,6 +4388,14 @@ pub struct GetReportDocumentParams {
     /// The last night, included
     #[serde(rename = "to")]
     pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetRoomCalendarParams {
+    /// The feed of the portal that reads it, as in that feed's `calendar_url`
+    #[serde(rename = "feed_id", skip_serializing_if = "Option::is_none")]
+    pub feed_id: Option<String>,
 }
 
 /// Query parameters.
@@ -4284,6 +5165,32 @@ crate::values::open_enum! {
     }
 }
 
+/// A rule of a rate plan that amounts by night cannot express.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InexpressibleRule {
+    /// The rule that the amounts are without.
+    #[serde(rename = "kind")]
+    pub kind: models::InexpressibleRuleKind,
+    /// The rate plan.
+    #[serde(rename = "rate_plan_id")]
+    pub rate_plan_id: String,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+}
+
+crate::values::open_enum! {
+    /// Discounts for the length of the stay, prices of children, taxes that are added in percent or for each person,
+    /// or compulsory charges.
+    InexpressibleRuleKind {
+        StayDiscounts = "stay_discounts",
+        ChildAmounts = "child_amounts",
+        AddedTaxes = "added_taxes",
+        TouristTaxes = "tourist_taxes",
+        CompulsoryCharges = "compulsory_charges",
+    }
+}
+
 /// An invitation to the staff of a property.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Invitation {
@@ -4824,6 +5731,20 @@ pub struct ListCashEntriesParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListChannelMessagesParams {
+    /// Only those with this status
+    #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
+    pub status: Option<models::ChannelMessageStatus>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListCitiesParams {
     /// A name or the beginning of one, optionally followed by a region or a country, such as `Paris, Texas`. If
     /// omitted, the most populous cities are returned.
@@ -4844,6 +5765,23 @@ pub struct ListClientsParams {
     #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
     pub updated_since: Option<String>,
     /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListClosuresParams {
+    /// The first night
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last night, included
+    #[serde(rename = "to")]
+    pub to: String,
+    /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
     /// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -5778,15 +6716,18 @@ pub struct NextAction {
 /// The decisions that the past business days have left to staff.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct NightAudit {
+    /// The number of messages from portals with the status `needs_staff`.
+    #[serde(rename = "channel_message_count")]
+    pub channel_message_count: i64,
     /// The present business date.
     #[serde(rename = "date")]
     pub date: String,
+    /// The matters that portals' calendar feeds leave to staff.
+    #[serde(rename = "feed_tasks")]
+    pub feed_tasks: Vec<models::CalendarFeedTask>,
     /// By night, from today on.
     #[serde(rename = "overbookings")]
     pub overbookings: Vec<models::Overbooking>,
-    /// The rooms with a portal's calendar feed that could not be read for two hours.
-    #[serde(rename = "stale_feed_room_ids")]
-    pub stale_feed_room_ids: Vec<String>,
     /// By kind.
     #[serde(rename = "tasks")]
     pub tasks: Vec<models::NightAuditTask>,
@@ -6874,6 +7815,14 @@ pub struct PostalAddress {
     pub postcode: Option<String>,
 }
 
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PreviewChannelConnectionParams {
+    /// The first night; today by default. The preview stays within the nights that are sent.
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+}
+
 crate::values::open_enum! {
     /// A part of the price of a night.
     PricePart {
@@ -6913,6 +7862,9 @@ pub struct PrivacyExport {
     /// The account with this address. Absent for the managers of hotels
     #[serde(rename = "account", skip_serializing_if = "Option::is_none")]
     pub account: Option<models::ExportedAccount>,
+    /// The bookings from portals that wait for a hotel's staff
+    #[serde(rename = "channel_messages")]
+    pub channel_messages: Vec<models::ExportedMessage>,
     /// The reservations in which another address has replaced this one
     #[serde(rename = "former_reservation_ids")]
     pub former_reservation_ids: Vec<String>,
@@ -8118,6 +9070,52 @@ pub struct RatePlan {
     pub payment: models::PaymentRule,
 }
 
+/// The restrictions that the calendar has for one rate plan on a day, in addition to those of the room type.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RatePlanRestriction {
+    /// Whether the night is closed for sale.
+    #[serde(rename = "closed")]
+    pub closed: bool,
+    /// Whether the day is closed to arrival.
+    #[serde(rename = "closed_to_arrival")]
+    pub closed_to_arrival: bool,
+    /// Whether the day is closed to departure.
+    #[serde(rename = "closed_to_departure")]
+    pub closed_to_departure: bool,
+    /// The maximum stay of guests who arrive on this day, in nights.
+    #[serde(rename = "max_stay", skip_serializing_if = "Option::is_none")]
+    pub max_stay: Option<i32>,
+    /// The minimum stay of guests who arrive on this day, in nights.
+    #[serde(rename = "min_stay")]
+    pub min_stay: i32,
+    /// The rate plan.
+    #[serde(rename = "rate_plan_id")]
+    pub rate_plan_id: String,
+}
+
+/// Changes to the restrictions of one rate plan. Absent fields are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RatePlanRestrictionUpdate {
+    /// Whether the nights are closed for sale.
+    #[serde(rename = "closed", skip_serializing_if = "Option::is_none")]
+    pub closed: Option<bool>,
+    /// Whether these days are closed to arrival.
+    #[serde(rename = "closed_to_arrival", skip_serializing_if = "Option::is_none")]
+    pub closed_to_arrival: Option<bool>,
+    /// Whether these days are closed to departure.
+    #[serde(rename = "closed_to_departure", skip_serializing_if = "Option::is_none")]
+    pub closed_to_departure: Option<bool>,
+    /// The maximum stay of guests who arrive on these days, in nights; 0 removes it.
+    #[serde(rename = "max_stay", skip_serializing_if = "Option::is_none")]
+    pub max_stay: Option<i32>,
+    /// The minimum stay of guests who arrive on these days, in nights.
+    #[serde(rename = "min_stay", skip_serializing_if = "Option::is_none")]
+    pub min_stay: Option<i32>,
+    /// The rate plan.
+    #[serde(rename = "rate_plan_id")]
+    pub rate_plan_id: String,
+}
+
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RebalanceClusterParams {
@@ -9240,15 +10238,32 @@ pub struct ReservationGuest {
     pub phone: Option<String>,
 }
 
-/// A file of reservations.
+/// A file of reservations, with the answers to the questions that it leaves open.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationImport {
-    /// The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
+    /// The heading of each column that is not recognised, such as `{"check_in": "Day"}`. An empty one leaves the
+    /// column out.
     #[serde(rename = "columns", skip_serializing_if = "Option::is_none")]
     pub columns: Option<std::collections::HashMap<String, String>>,
-    /// The file: a line of headings and at most 2,000 rows, separated by commas, semicolons or tabs.
-    #[serde(rename = "csv")]
-    pub csv: String,
+    /// The file as text: headings and at most 2,000 rows, separated by commas, semicolons, tabs or bars.
+    #[serde(rename = "csv", skip_serializing_if = "Option::is_none")]
+    pub csv: Option<String>,
+    /// The order in a date such as `01/02/2027`.
+    #[serde(rename = "date_order", skip_serializing_if = "Option::is_none")]
+    pub date_order: Option<models::DateOrder>,
+    /// The sign before the decimals, which decides the meaning of `1,200`.
+    #[serde(rename = "decimal_mark", skip_serializing_if = "Option::is_none")]
+    pub decimal_mark: Option<models::DecimalMark>,
+    /// The value of a column's empty or missing cells, such as `{"status": "confirmed"}`.
+    #[serde(rename = "defaults", skip_serializing_if = "Option::is_none")]
+    pub defaults: Option<std::collections::HashMap<String, String>>,
+    /// In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
+    #[serde(rename = "file", skip_serializing_if = "Option::is_none")]
+    pub file: Option<String>,
+    /// The meaning of each value that is not recognised, such as `{"status:firm": "confirmed"}`. `skip` leaves out
+    /// the rows of a status or a room type, and any other value itself.
+    #[serde(rename = "values", skip_serializing_if = "Option::is_none")]
+    pub values: Option<std::collections::HashMap<String, String>>,
 }
 
 /// A reason why a file cannot be imported.
@@ -9263,24 +10278,45 @@ pub struct ReservationImportError {
     /// The line of the file, from 1.
     #[serde(rename = "line")]
     pub line: i32,
+    /// The member of the request that can settle it, such as `values` or `date_order`; absent if the file has to
+    /// change.
+    #[serde(rename = "settled_by", skip_serializing_if = "Option::is_none")]
+    pub settled_by: Option<String>,
+    /// The value that needs a meaning in `values`.
+    #[serde(rename = "value", skip_serializing_if = "Option::is_none")]
+    pub value: Option<String>,
+}
+
+/// An assumption about a file.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationImportGuess {
+    /// The assumption, as a sentence.
+    #[serde(rename = "detail")]
+    pub detail: String,
+    /// The lines of the file that it is about; empty for all.
+    #[serde(rename = "lines")]
+    pub lines: Vec<i64>,
 }
 
 /// The result of an import.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationImportResult {
-    /// The number of valid rows that are new.
+    /// The number of valid reservations that are new.
     #[serde(rename = "created")]
     pub created: i32,
     /// The rows that cannot be imported.
     #[serde(rename = "errors")]
     pub errors: Vec<models::ReservationImportError>,
+    /// The columns, values and notations that were recognised, and the rows and values that were left out.
+    #[serde(rename = "guesses")]
+    pub guesses: Vec<models::ReservationImportGuess>,
     /// Whether the rows were recorded: false for a dry run, and if there are `errors`.
     #[serde(rename = "imported")]
     pub imported: bool,
     /// The lines whose stays have overbooked a night.
     #[serde(rename = "overbooked_lines")]
     pub overbooked_lines: Vec<i64>,
-    /// The number of rows whose reference was imported before.
+    /// The number of reservations that the property has already.
     #[serde(rename = "unchanged")]
     pub unchanged: i32,
 }
@@ -9705,7 +10741,8 @@ pub struct RoomAssignment {
 /// The address of a room's own feed.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RoomCalendarLink {
-    /// Secret: it needs no access token. Give it to the portals that sell the room.
+    /// Secret: it needs no access token. A portal whose feed is read here must get that feed's `calendar_url`
+    /// instead.
     #[serde(rename = "url")]
     pub url: String,
 }
@@ -10449,6 +11486,9 @@ pub struct TapeChart {
     /// By their first night.
     #[serde(rename = "bars")]
     pub bars: Vec<models::TapeChartBar>,
+    /// The nights without a stay that portals have closed, each under one feed.
+    #[serde(rename = "closures")]
+    pub closures: Vec<models::Closure>,
     /// By number.
     #[serde(rename = "rooms")]
     pub rooms: Vec<models::Room>,

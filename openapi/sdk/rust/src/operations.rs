@@ -721,8 +721,8 @@ impl Events<'_> {
     ///
     /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
     /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-    /// `hotel:manage`.
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+    /// or `exports:read` or `hotel:manage`.
     pub fn list(&self, params: &models::ListEventsParams) -> Request<models::EventPage> {
         Request::new(self.0, Method::GET, "/v1/events", &[], json).query(params)
     }
@@ -1157,9 +1157,9 @@ pub struct Properties<'c>(&'c Client);
 impl Properties<'_> {
     /// Read a portal's calendar feed.
     ///
-    /// It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are
-    /// cancelled when they leave the feed. A file that cannot be read changes nothing. Repeating the request returns
-    /// the same feed.
+    /// It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the
+    /// `calendar_url` in return. A file that cannot be read changes nothing. Repeating the request returns the same
+    /// feed.
     ///
     /// Scope: `feeds:write` or `hotel:manage`.
     pub fn add_calendar_feed(
@@ -1214,6 +1214,23 @@ impl Properties<'_> {
             .body(body)
     }
 
+    /// Compare with the channel manager now.
+    ///
+    /// Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are
+    /// daily. The result is in the connection once `comparing` is false.
+    ///
+    /// Scope: `connections:write` or `hotel:manage`.
+    pub fn compare_channel_connection(&self, hotel_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/channel-connection/compare",
+            &[&hotel_id],
+            nothing,
+        )
+        .keyed()
+    }
+
     /// Create a property.
     ///
     /// With its room types and rate plans. The id follows from the `reference`, which must be new: 409
@@ -1247,6 +1264,30 @@ impl Properties<'_> {
         Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/cash-book/entries", &[&hotel_id], json)
             .keyed()
             .body(body)
+    }
+
+    /// Make a reservation of a closure.
+    ///
+    /// It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you
+    /// change it. Portals join neighbouring bookings, so it may take only some of the closure's nights. 409
+    /// `room-taken` if a night has a stay already.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn create_closure_reservation(
+        &self,
+        hotel_id: &str,
+        feed_id: &str,
+        body: &ClosureReservationCreate,
+    ) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/feeds/{feed_id}/reservations",
+            &[&hotel_id, &feed_id],
+            json,
+        )
+        .keyed()
+        .body(body)
     }
 
     /// Add a company.
@@ -1451,7 +1492,7 @@ impl Properties<'_> {
 
     /// Stop reading a calendar feed.
     ///
-    /// Its reservations stay.
+    /// Its closures end. The reservations that were made of them stay.
     ///
     /// Scope: `feeds:write` or `hotel:manage`.
     pub fn delete_calendar_feed(&self, hotel_id: &str, feed_id: &str) -> Request<()> {
@@ -1460,6 +1501,22 @@ impl Properties<'_> {
             Method::DELETE,
             "/v1/properties/{hotel_id}/feeds/{feed_id}",
             &[&hotel_id, &feed_id],
+            nothing,
+        )
+    }
+
+    /// Disconnect the channel manager.
+    ///
+    /// Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last
+    /// values.
+    ///
+    /// Scope: `connections:write` or `hotel:manage`.
+    pub fn delete_channel_connection(&self, hotel_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/properties/{hotel_id}/channel-connection",
+            &[&hotel_id],
             nothing,
         )
     }
@@ -1552,6 +1609,23 @@ impl Properties<'_> {
             &[&hotel_id, &room_id],
             nothing,
         )
+    }
+
+    /// Dismiss the tasks of a calendar feed.
+    ///
+    /// They leave `feed_tasks` of the night audit, except for `stale` and `reopening`, which end with their cause. No
+    /// closure changes.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn dismiss_calendar_feed_tasks(&self, hotel_id: &str, feed_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/feeds/{feed_id}/dismiss",
+            &[&hotel_id, &feed_id],
+            nothing,
+        )
+        .keyed()
     }
 
     /// Return a room to service.
@@ -1677,9 +1751,21 @@ impl Properties<'_> {
     ///
     /// With all of its room types and rate plans, including those that are off sale.
     ///
-    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn get(&self, hotel_id: &str) -> Request<models::Property> {
         Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}", &[&hotel_id], json)
+    }
+
+    /// Get availability, rates and restrictions for a channel.
+    ///
+    /// One item for each night of each public rate plan that is on sale, with all restrictions of the calendar and of
+    /// the rate plan. A stay is offered to guests exactly if these allow it. At most 732 nights and 2,000,000
+    /// amounts; there is one page. Read it again after midnight at the property, when advance-purchase windows move.
+    ///
+    /// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn get_ari(&self, hotel_id: &str, params: &models::GetAriParams) -> Request<models::Ari> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/ari", &[&hotel_id], json).query(params)
     }
 
     /// Get a block.
@@ -1730,7 +1816,8 @@ impl Properties<'_> {
     /// One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732
     /// nights.
     ///
-    /// Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn get_calendar(
         &self,
         hotel_id: &str,
@@ -1751,7 +1838,8 @@ impl Properties<'_> {
     ///
     /// Rates, availability and restrictions for at most 732 nights. There is one page.
     ///
-    /// Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn get_calendars(
         &self,
         hotel_id: &str,
@@ -1790,10 +1878,21 @@ impl Properties<'_> {
         )
     }
 
+    /// Get the connection to a channel manager.
+    ///
+    /// With the channel manager's properties, the mapping, the backlog, the differences and any failure. Tokens are
+    /// never returned.
+    ///
+    /// Scope: `connections:write` or `hotel:manage`.
+    pub fn get_channel_connection(&self, hotel_id: &str) -> Request<models::ChannelConnection> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/channel-connection", &[&hotel_id], json)
+    }
+
     /// Get a portal's reservation.
     ///
     /// With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The
-    /// further parts of a long or large one have the ids `ID%2F2` and so on.
+    /// further parts of a long or large one have the ids `ID%2Fpart-2` and so on. 202 returns its message, if that
+    /// has made no reservation.
     ///
     /// Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
     /// `exports:read` or `hotel:manage`.
@@ -1802,7 +1901,7 @@ impl Properties<'_> {
         hotel_id: &str,
         channel: &str,
         external_id: &str,
-    ) -> Request<models::Reservation> {
+    ) -> Request<models::ChannelDelivery> {
         Request::new(
             self.0,
             Method::GET,
@@ -1911,7 +2010,7 @@ impl Properties<'_> {
     ///
     /// The `ETag` is the version of the property.
     ///
-    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn get_extra(&self, hotel_id: &str, extra_id: &str) -> Request<models::Extra> {
         Request::new(
             self.0,
@@ -1968,7 +2067,7 @@ impl Properties<'_> {
     ///
     /// Its description and its size. The file is at `path`.
     ///
-    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn get_photo(&self, hotel_id: &str, photo_id: &str) -> Request<models::PropertyPhoto> {
         Request::new(
             self.0,
@@ -1998,7 +2097,7 @@ impl Properties<'_> {
     ///
     /// The `ETag` is the version of the property.
     ///
-    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn get_rate_plan(
         &self,
         hotel_id: &str,
@@ -2060,9 +2159,14 @@ impl Properties<'_> {
 
     /// Get a room's calendar feed.
     ///
-    /// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is
-    /// closed or sold out. It has no data about guests.
-    pub fn get_room_calendar(&self, hotel_id: &str, room_id: &str) -> Request<Vec<u8>> {
+    /// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by
+    /// another portal, or its type is closed or sold out. It has no data about guests.
+    pub fn get_room_calendar(
+        &self,
+        hotel_id: &str,
+        room_id: &str,
+        params: &models::GetRoomCalendarParams,
+    ) -> Request<Vec<u8>> {
         Request::new(
             self.0,
             Method::GET,
@@ -2070,12 +2174,12 @@ impl Properties<'_> {
             &[&hotel_id, &room_id],
             bytes,
         )
+        .query(params)
     }
 
     /// Get the address of a room's calendar feed.
     ///
-    /// Portals read the nights on which the room is taken from this address. Keep it secret: it needs no access
-    /// token.
+    /// It has the nights on which the room is taken. Keep it secret: it needs no access token.
     ///
     /// Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
     pub fn get_room_calendar_link(&self, hotel_id: &str, room_id: &str) -> Request<models::RoomCalendarLink> {
@@ -2092,7 +2196,7 @@ impl Properties<'_> {
     ///
     /// With its rate plans. The `ETag` is the version of the property.
     ///
-    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn get_room_type(&self, hotel_id: &str, room_type_id: &str) -> Request<models::PropertyRoomType> {
         Request::new(
             self.0,
@@ -2211,10 +2315,14 @@ impl Properties<'_> {
 
     /// Import reservations.
     ///
-    /// For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`,
-    /// `adults`, `total` and `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`,
-    /// `source`, `room` and `company`. No mail is sent and nothing is charged. A file with an error changes nothing,
-    /// and neither does a second run. Naming a company also needs `reservations:read`.
+    /// For managers. Takes the export of a portal or of another program, or a file with the columns `reference`,
+    /// `check_in`, `check_out`, `room_type`, `adults`, `total` and `status`, and optionally `children`, `name`,
+    /// `email`, `phone`, `country`, `paid`, `source`, `room` and `company`. Rows with one reference are the rooms of
+    /// one reservation. Headings and values are recognised where they have one meaning, and listed in `guesses`; the
+    /// others are `errors` with `settled_by`.
+    ///
+    /// No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run.
+    /// Naming a company also needs `reservations:read`.
     ///
     /// Scope: `imports:write` or `hotel:manage`.
     pub fn import_reservations(
@@ -2277,7 +2385,7 @@ impl Properties<'_> {
     ///
     /// Sorted by id, including those that cannot be booked.
     ///
-    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn list(&self, params: &models::ListPropertiesParams) -> Request<models::PropertyPage> {
         Request::new(self.0, Method::GET, "/v1/properties", &[], json).query(params)
     }
@@ -2385,7 +2493,8 @@ impl Properties<'_> {
     /// The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones
     /// are not kept.
     ///
-    /// Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn list_calendar_changes(
         &self,
         hotel_id: &str,
@@ -2467,6 +2576,68 @@ impl Properties<'_> {
                 json,
             )
             .query(params),
+        )
+    }
+
+    /// List the messages from portals.
+    ///
+    /// The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is
+    /// removed a month or two after the departure.
+    ///
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn list_channel_messages(
+        &self,
+        hotel_id: &str,
+        params: &models::ListChannelMessagesParams,
+    ) -> Request<models::ChannelMessagePage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/channel-messages", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_channel_messages_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListChannelMessagesParams,
+    ) -> Pages<models::ChannelMessage> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{hotel_id}/channel-messages",
+                &[&hotel_id],
+                json,
+            )
+            .query(params),
+        )
+    }
+
+    /// List the closures of rooms.
+    ///
+    /// The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond
+    /// it. They include neither our own nights that a portal repeats, nor the nights of that portal's reservations.
+    ///
+    /// Scope: `rooms:read` or `feeds:read` or `hotel:write` or `rooms:write` or `desk:write` or `feeds:write` or
+    /// `exports:read` or `hotel:manage`.
+    pub fn list_closures(
+        &self,
+        hotel_id: &str,
+        params: &models::ListClosuresParams,
+    ) -> Request<models::ClosurePage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/closures", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_closures_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListClosuresParams,
+    ) -> Pages<models::Closure> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/closures", &[&hotel_id], json)
+                .query(params),
         )
     }
 
@@ -2556,7 +2727,7 @@ impl Properties<'_> {
     ///
     /// In the order in which guests see them.
     ///
-    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn list_extras(
         &self,
         hotel_id: &str,
@@ -2933,7 +3104,7 @@ impl Properties<'_> {
     ///
     /// In their order, without those of other servers, which the property names itself.
     ///
-    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn list_photos(
         &self,
         hotel_id: &str,
@@ -2991,7 +3162,7 @@ impl Properties<'_> {
     ///
     /// Including those that are off sale.
     ///
-    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn list_rate_plans(
         &self,
         hotel_id: &str,
@@ -3088,7 +3259,7 @@ impl Properties<'_> {
     ///
     /// Including those that are off sale.
     ///
-    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn list_room_types(
         &self,
         hotel_id: &str,
@@ -3180,18 +3351,44 @@ impl Properties<'_> {
         .body(body)
     }
 
+    /// Preview what the channel manager gets.
+    ///
+    /// 14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is
+    /// suggested by names. 404 until a property of the channel manager has been read.
+    ///
+    /// Scope: `connections:write` or `hotel:manage`.
+    pub fn preview_channel_connection(
+        &self,
+        hotel_id: &str,
+        params: &models::PreviewChannelConnectionParams,
+    ) -> Request<models::ChannelPreview> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/channel-connection/preview",
+            &[&hotel_id],
+            json,
+        )
+        .query(params)
+    }
+
     /// Deliver a portal's reservation.
     ///
-    /// Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. Restrictions
-    /// do not apply. If no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed.
-    /// Once the guest has arrived, a cancellation no longer changes the stay, and after the stay no revision does:
-    /// `warnings` then has `not_applied`.
+    /// Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision
+    /// applies only its differences from the last one, so the desk's changes stay, and it never refunds or charges.
+    /// Restrictions do not apply. If no room is left, it is still recorded: `warnings` has `overbooked`, and the
+    /// hotel is mailed. Once the guest has arrived, a cancellation no longer changes the stay, and after the stay no
+    /// revision does: `warnings` then has `not_applied`.
     ///
-    /// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The
-    /// response is the first, and `If-Match` takes its `ETag`.
+    /// 202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has
+    /// an unknown room type, another currency, or a change that clashes with the desk's. Its known rooms are taken
+    /// meanwhile.
     ///
-    /// A reservation that another client or a calendar feed has delivered gets 403, unless the token also has
-    /// `desk:write`.
+    /// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on.
+    /// The response is the first, and `If-Match` takes its `ETag`.
+    ///
+    /// A reservation that another client or the property's connection has delivered gets 403, unless the token also
+    /// has `desk:write`.
     ///
     /// Scope: `channel:write` or `hotel:manage`.
     pub fn put_channel_reservation(
@@ -3200,7 +3397,7 @@ impl Properties<'_> {
         channel: &str,
         external_id: &str,
         body: &ChannelReservation,
-    ) -> Request<models::Reservation> {
+    ) -> Request<models::ChannelDelivery> {
         Request::new(
             self.0,
             Method::PUT,
@@ -3276,7 +3473,7 @@ impl Properties<'_> {
 
     /// Replace the address of a room's calendar feed.
     ///
-    /// The earlier address stops working.
+    /// The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
     ///
     /// Scope: `feeds:write` or `hotel:manage`.
     pub fn replace_room_calendar_link(
@@ -3292,6 +3489,30 @@ impl Properties<'_> {
             json,
         )
         .keyed()
+    }
+
+    /// Resolve a message from a portal.
+    ///
+    /// Answers one of its `problems`, and returns the message after it was applied again. A room and a rate also hold
+    /// for the later revisions of this booking. 404 if a later revision has replaced the message, and 409 if it has
+    /// no such problem.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn resolve_channel_message(
+        &self,
+        hotel_id: &str,
+        message_id: &str,
+        body: &ChannelMessageResolve,
+    ) -> Request<models::ChannelMessage> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/channel-messages/{message_id}/resolve",
+            &[&hotel_id, &message_id],
+            json,
+        )
+        .keyed()
+        .body(body)
     }
 
     /// Reverse an entry of the cash book.
@@ -3377,6 +3598,22 @@ impl Properties<'_> {
             .body(body)
     }
 
+    /// Connect a channel manager.
+    ///
+    /// Exchanges an invite code of Beds24 for tokens, and reads the account's properties. If that takes more than a
+    /// few seconds, the `status` is still `connecting`. A refused code is the connection's `failure`. An existing
+    /// connection keeps its mapping. The connection has not been tried against the live service of Beds24.
+    ///
+    /// Scope: `connections:write` or `hotel:manage`.
+    pub fn set_channel_connection(
+        &self,
+        hotel_id: &str,
+        body: &ChannelConnectionCreate,
+    ) -> Request<models::ChannelConnection> {
+        Request::new(self.0, Method::PUT, "/v1/properties/{hotel_id}/channel-connection", &[&hotel_id], json)
+            .body(body)
+    }
+
     /// Set the condition of a room.
     ///
     /// For housekeepers, receptionists and managers.
@@ -3451,6 +3688,27 @@ impl Properties<'_> {
             Method::PATCH,
             "/v1/properties/{hotel_id}/blocks/{block_id}",
             &[&hotel_id, &block_id],
+            json,
+        )
+        .body(body)
+    }
+
+    /// Map rooms and rates, or switch the connection.
+    ///
+    /// While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel
+    /// manager, and its bookings become reservations. A room that leaves the mapping is closed there.
+    ///
+    /// Scope: `connections:write` or `hotel:manage`.
+    pub fn update_channel_connection(
+        &self,
+        hotel_id: &str,
+        body: &ChannelConnectionUpdate,
+    ) -> Request<models::ChannelConnection> {
+        Request::new(
+            self.0,
+            Method::PATCH,
+            "/v1/properties/{hotel_id}/channel-connection",
+            &[&hotel_id],
             json,
         )
         .body(body)
@@ -4602,7 +4860,8 @@ impl Reviews<'_> {
     ///
     /// The oldest first. For operators and staff of all hotels.
     ///
-    /// Scope: `hotel:read` or `cluster:manage` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `cluster:manage` or `hotel:write` or `connections:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn list_pending(&self, params: &models::ListPendingReviewsParams) -> Request<models::ReviewPage> {
         Request::new(self.0, Method::GET, "/v1/reviews/pending", &[], json).query(params)
     }
@@ -4837,7 +5096,7 @@ impl TestClocks<'_> {
     ///
     /// Returns the present time at the property.
     ///
-    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn get(&self, hotel_id: &str) -> Request<models::TestClock> {
         Request::new(self.0, Method::GET, "/v1/test-clocks/{hotel_id}", &[&hotel_id], json)
     }
@@ -4846,7 +5105,7 @@ impl TestClocks<'_> {
     ///
     /// Sorted by the property's id.
     ///
-    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn list(&self, params: &models::ListTestClocksParams) -> Request<models::TestClockPage> {
         Request::new(self.0, Method::GET, "/v1/test-clocks", &[], json).query(params)
     }
@@ -5014,8 +5273,8 @@ impl WebhookEndpoints<'_> {
     ///
     /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
     /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-    /// `hotel:manage`.
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+    /// or `exports:read` or `hotel:manage`.
     pub fn create(&self, body: &WebhookEndpointCreate) -> Request<models::WebhookEndpoint> {
         Request::new(self.0, Method::POST, "/v1/webhook-endpoints", &[], json).keyed().body(body)
     }
@@ -5026,8 +5285,8 @@ impl WebhookEndpoints<'_> {
     ///
     /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
     /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-    /// `hotel:manage`.
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+    /// or `exports:read` or `hotel:manage`.
     pub fn delete(&self, endpoint_id: &str) -> Request<()> {
         Request::new(self.0, Method::DELETE, "/v1/webhook-endpoints/{endpoint_id}", &[&endpoint_id], nothing)
     }
@@ -5038,8 +5297,8 @@ impl WebhookEndpoints<'_> {
     ///
     /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
     /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-    /// `hotel:manage`.
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+    /// or `exports:read` or `hotel:manage`.
     pub fn get(&self, endpoint_id: &str) -> Request<models::WebhookEndpoint> {
         Request::new(self.0, Method::GET, "/v1/webhook-endpoints/{endpoint_id}", &[&endpoint_id], json)
     }
@@ -5050,8 +5309,8 @@ impl WebhookEndpoints<'_> {
     ///
     /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
     /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-    /// `hotel:manage`.
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+    /// or `exports:read` or `hotel:manage`.
     pub fn list(&self, params: &models::ListWebhookEndpointsParams) -> Request<models::WebhookEndpointPage> {
         Request::new(self.0, Method::GET, "/v1/webhook-endpoints", &[], json).query(params)
     }
@@ -5067,8 +5326,8 @@ impl WebhookEndpoints<'_> {
     ///
     /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
     /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-    /// `hotel:manage`.
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+    /// or `exports:read` or `hotel:manage`.
     pub fn list_deliveries(
         &self,
         endpoint_id: &str,
@@ -5109,8 +5368,8 @@ impl WebhookEndpoints<'_> {
     ///
     /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
     /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-    /// `hotel:manage`.
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+    /// or `exports:read` or `hotel:manage`.
     pub fn replay_delivery(&self, endpoint_id: &str, event_id: &str) -> Request<models::WebhookDelivery> {
         Request::new(
             self.0,
@@ -5129,8 +5388,8 @@ impl WebhookEndpoints<'_> {
     ///
     /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
     /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-    /// `hotel:manage`.
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+    /// or `exports:read` or `hotel:manage`.
     pub fn rotate_secret(&self, endpoint_id: &str) -> Request<models::WebhookEndpoint> {
         Request::new(
             self.0,
@@ -5149,8 +5408,8 @@ impl WebhookEndpoints<'_> {
     ///
     /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
     /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-    /// `hotel:manage`.
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+    /// or `exports:read` or `hotel:manage`.
     pub fn test(&self, endpoint_id: &str) -> Request<models::WebhookDelivery> {
         Request::new(self.0, Method::POST, "/v1/webhook-endpoints/{endpoint_id}/test", &[&endpoint_id], json)
             .keyed()
@@ -5162,8 +5421,8 @@ impl WebhookEndpoints<'_> {
     ///
     /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
     /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
-    /// `hotel:manage`.
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
+    /// or `exports:read` or `hotel:manage`.
     pub fn update(
         &self,
         endpoint_id: &str,

@@ -668,7 +668,7 @@ class Events(_Resource):
         after `Last-Event-ID` or `after`, or now. The stream ends when the access token expires: connect again with a new token
         and `Last-Event-ID`, and you miss nothing.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `types`: Only events of these types, separated by commas, such as `reservation.confirmed,reservation.cancelled`
         - `hotel_id`: Only events of this hotel
@@ -1329,7 +1329,7 @@ class Properties(_Resource):
 
         Sorted by id, including those that cannot be booked.
 
-        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `updated_since`: Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
         - `limit`: The maximum number of items of the page.
@@ -1371,7 +1371,7 @@ class Properties(_Resource):
 
         With all of its room types and rate plans, including those that are off sale.
 
-        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(Call("GET", path("/v1/properties/{}", hotel_id)))
         return response.model(models.Property)
@@ -1387,6 +1387,23 @@ class Properties(_Resource):
             Call("PATCH", path("/v1/properties/{}", hotel_id), body=body, if_match=if_match)
         )
         return response.model(models.Property)
+
+    def get_ari(self, hotel_id: str, *, from_: date, to: date) -> models.Ari:
+        """Get availability, rates and restrictions for a channel.
+
+        One item for each night of each public rate plan that is on sale, with all restrictions of the calendar and of the rate plan.
+        A stay is offered to guests exactly if these allow it. At most 732 nights and 2,000,000 amounts; there is one page. Read it
+        again after midnight at the property, when advance-purchase windows move.
+
+        Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/properties/{}/ari", hotel_id), query={"from": from_, "to": to})
+        )
+        return response.model(models.Ari)
 
     def list_arrivals(
         self, hotel_id: str, *, date: date, limit: int | None = None
@@ -1571,7 +1588,7 @@ class Properties(_Resource):
 
         Rates, availability and restrictions for at most 732 nights. There is one page.
 
-        Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `from_`: The first night
         - `to`: The last night, included
@@ -1596,7 +1613,7 @@ class Properties(_Resource):
 
         The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
 
-        Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
@@ -1693,18 +1710,141 @@ class Properties(_Resource):
         )
         return response.model(models.CashEntry)
 
-    def get_channel_reservation(self, hotel_id: str, channel: str, external_id: str) -> models.Reservation:
+    def delete_channel_connection(self, hotel_id: str, *, if_match: str | None = None) -> None:
+        """Disconnect the channel manager.
+
+        Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last values.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/properties/{}/channel-connection", hotel_id), if_match=if_match))
+
+    def get_channel_connection(self, hotel_id: str) -> models.ChannelConnection:
+        """Get the connection to a channel manager.
+
+        With the channel manager's properties, the mapping, the backlog, the differences and any failure. Tokens are never returned.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/properties/{}/channel-connection", hotel_id)))
+        return response.model(models.ChannelConnection)
+
+    def update_channel_connection(
+        self, hotel_id: str, body: models.ChannelConnectionUpdate, *, if_match: str | None = None
+    ) -> models.ChannelConnection:
+        """Map rooms and rates, or switch the connection.
+
+        While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel manager, and its
+        bookings become reservations. A room that leaves the mapping is closed there.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PATCH", path("/v1/properties/{}/channel-connection", hotel_id), body=body, if_match=if_match)
+        )
+        return response.model(models.ChannelConnection)
+
+    def set_channel_connection(
+        self, hotel_id: str, body: models.ChannelConnectionCreate, *, if_match: str | None = None
+    ) -> models.ChannelConnection:
+        """Connect a channel manager.
+
+        Exchanges an invite code of Beds24 for tokens, and reads the account's properties. If that takes more than a few seconds, the
+        `status` is still `connecting`. A refused code is the connection's `failure`. An existing connection keeps its mapping.
+        The connection has not been tried against the live service of Beds24.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PUT", path("/v1/properties/{}/channel-connection", hotel_id), body=body, if_match=if_match)
+        )
+        return response.model(models.ChannelConnection)
+
+    def compare_channel_connection(self, hotel_id: str, *, idempotency_key: str | None = None) -> None:
+        """Compare with the channel manager now.
+
+        Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are daily.
+        The result is in the connection once `comparing` is false.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/channel-connection/compare", hotel_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+    def preview_channel_connection(self, hotel_id: str, *, from_: date | None = None) -> models.ChannelPreview:
+        """Preview what the channel manager gets.
+
+        14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is suggested by names.
+        404 until a property of the channel manager has been read.
+
+        Scope: `connections:write` or `hotel:manage`.
+
+        - `from_`: The first night; today by default. The preview stays within the nights that are sent.
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/properties/{}/channel-connection/preview", hotel_id), query={"from": from_})
+        )
+        return response.model(models.ChannelPreview)
+
+    def list_channel_messages(
+        self,
+        hotel_id: str,
+        *,
+        status: Literal["needs_staff", "pending", "applied", "dismissed"] | str | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.ChannelMessagePage, models.ChannelMessage]:
+        """List the messages from portals.
+
+        The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is removed a month or
+        two after the departure.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `status`: Only those with this status
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET", path("/v1/properties/{}/channel-messages", hotel_id), query={"status": status, "limit": limit}
+        )
+        return Pages(self._transport, call, models.ChannelMessagePage)
+
+    def resolve_channel_message(
+        self, hotel_id: str, message_id: str, body: models.ChannelMessageResolve, *, idempotency_key: str | None = None
+    ) -> models.ChannelMessage:
+        """Resolve a message from a portal.
+
+        Answers one of its `problems`, and returns the message after it was applied again. A room and a rate also hold for the later
+        revisions of this booking. 404 if a later revision has replaced the message, and 409 if it has no such problem.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/channel-messages/{}/resolve", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ChannelMessage)
+
+    def get_channel_reservation(self, hotel_id: str, channel: str, external_id: str) -> models.ChannelDelivery:
         """Get a portal's reservation.
 
         With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The further parts of a long
-        or large one have the ids `ID%2F2` and so on.
+        or large one have the ids `ID%2Fpart-2` and so on. 202 returns its message, if that has made no reservation.
 
         Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(
             Call("GET", path("/v1/properties/{}/channel-reservations/{}/{}", hotel_id, channel, external_id))
         )
-        return response.model(models.Reservation)
+        return response.model(models.ChannelDelivery)
 
     def put_channel_reservation(
         self,
@@ -1714,17 +1854,21 @@ class Properties(_Resource):
         body: models.ChannelReservation,
         *,
         if_match: str | None = None,
-    ) -> models.Reservation:
+    ) -> models.ChannelDelivery:
         """Deliver a portal's reservation.
 
-        Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. Restrictions do not apply. If
+        Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision applies only its
+        differences from the last one, so the desk's changes stay, and it never refunds or charges. Restrictions do not apply. If
         no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed. Once the guest has arrived, a
         cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
 
-        More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The response is the first,
+        202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has an unknown room type,
+        another currency, or a change that clashes with the desk's. Its known rooms are taken meanwhile.
+
+        More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on. The response is the first,
         and `If-Match` takes its `ETag`.
 
-        A reservation that another client or a calendar feed has delivered gets 403, unless the token also has `desk:write`.
+        A reservation that another client or the property's connection has delivered gets 403, unless the token also has `desk:write`.
 
         Scope: `channel:write` or `hotel:manage`.
         """
@@ -1736,7 +1880,26 @@ class Properties(_Resource):
                 if_match=if_match,
             )
         )
-        return response.model(models.Reservation)
+        return response.model(models.ChannelDelivery)
+
+    def list_closures(
+        self, hotel_id: str, *, from_: date, to: date, limit: int | None = None
+    ) -> Pages[models.ClosurePage, models.Closure]:
+        """List the closures of rooms.
+
+        The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond it. They include
+        neither our own nights that a portal repeats, nor the nights of that portal's reservations.
+
+        Scope: `rooms:read` or `feeds:read` or `hotel:write` or `rooms:write` or `desk:write` or `feeds:write` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call(
+            "GET", path("/v1/properties/{}/closures", hotel_id), query={"from": from_, "to": to, "limit": limit}
+        )
+        return Pages(self._transport, call, models.ClosurePage)
 
     def list_companies(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.CompanyPage, models.Company]:
         """List the companies.
@@ -2079,7 +2242,7 @@ class Properties(_Resource):
 
         In the order in which guests see them.
 
-        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
@@ -2125,7 +2288,7 @@ class Properties(_Resource):
 
         The `ETag` is the version of the property.
 
-        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(Call("GET", path("/v1/properties/{}/extras/{}", hotel_id, extra_id)))
         return response.model(models.Extra)
@@ -2163,8 +2326,8 @@ class Properties(_Resource):
     ) -> models.CalendarFeed:
         """Read a portal's calendar feed.
 
-        It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are cancelled when they
-        leave the feed. A file that cannot be read changes nothing. Repeating the request returns the same feed.
+        It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the `calendar_url` in
+        return. A file that cannot be read changes nothing. Repeating the request returns the same feed.
 
         Scope: `feeds:write` or `hotel:manage`.
         """
@@ -2181,11 +2344,26 @@ class Properties(_Resource):
     def delete_calendar_feed(self, hotel_id: str, feed_id: str) -> None:
         """Stop reading a calendar feed.
 
-        Its reservations stay.
+        Its closures end. The reservations that were made of them stay.
 
         Scope: `feeds:write` or `hotel:manage`.
         """
         self._transport.send(Call("DELETE", path("/v1/properties/{}/feeds/{}", hotel_id, feed_id)))
+
+    def dismiss_calendar_feed_tasks(self, hotel_id: str, feed_id: str, *, idempotency_key: str | None = None) -> None:
+        """Dismiss the tasks of a calendar feed.
+
+        They leave `feed_tasks` of the night audit, except for `stale` and `reopening`, which end with their cause. No closure changes.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/feeds/{}/dismiss", hotel_id, feed_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     def refresh_calendar_feed(self, hotel_id: str, feed_id: str, *, idempotency_key: str | None = None) -> None:
         """Fetch a calendar feed now.
@@ -2201,6 +2379,26 @@ class Properties(_Resource):
                 idempotency_key=idempotency_key or new_key(),
             )
         )
+
+    def create_closure_reservation(
+        self, hotel_id: str, feed_id: str, body: models.ClosureReservationCreate, *, idempotency_key: str | None = None
+    ) -> models.Reservation:
+        """Make a reservation of a closure.
+
+        It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you change it. Portals join
+        neighbouring bookings, so it may take only some of the closure's nights. 409 `room-taken` if a night has a stay already.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/feeds/{}/reservations", hotel_id, feed_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
 
     def list_folio_lines(
         self,
@@ -2564,7 +2762,7 @@ class Properties(_Resource):
 
         In their order, without those of other servers, which the property names itself.
 
-        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
@@ -2605,7 +2803,7 @@ class Properties(_Resource):
 
         Its description and its size. The file is at `path`.
 
-        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(Call("GET", path("/v1/properties/{}/photos/{}", hotel_id, photo_id)))
         return response.model(models.PropertyPhoto)
@@ -2866,10 +3064,13 @@ class Properties(_Resource):
     ) -> models.ReservationImportResult:
         """Import reservations.
 
-        For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`, `adults`, `total` and
-        `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source`, `room` and `company`. No mail is
-        sent and nothing is charged. A file with an error changes nothing, and neither does a second run. Naming a company also needs
-        `reservations:read`.
+        For managers. Takes the export of a portal or of another program, or a file with the columns `reference`, `check_in`,
+        `check_out`, `room_type`, `adults`, `total` and `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`,
+        `source`, `room` and `company`. Rows with one reference are the rooms of one reservation. Headings and values are recognised where
+        they have one meaning, and listed in `guesses`; the others are `errors` with `settled_by`.
+
+        No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run. Naming a company also
+        needs `reservations:read`.
 
         Scope: `imports:write` or `hotel:manage`.
 
@@ -2893,7 +3094,7 @@ class Properties(_Resource):
 
         Including those that are off sale.
 
-        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
@@ -2930,7 +3131,7 @@ class Properties(_Resource):
 
         With its rate plans. The `ETag` is the version of the property.
 
-        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(Call("GET", path("/v1/properties/{}/room-types/{}", hotel_id, room_type_id)))
         return response.model(models.PropertyRoomType)
@@ -2956,7 +3157,7 @@ class Properties(_Resource):
 
         One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights.
 
-        Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `from_`: The first night
         - `to`: The last night, included
@@ -2986,7 +3187,7 @@ class Properties(_Resource):
 
         Including those that are off sale.
 
-        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
@@ -3043,7 +3244,7 @@ class Properties(_Resource):
 
         The `ETag` is the version of the property.
 
-        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(
             Call("GET", path("/v1/properties/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id))
@@ -3146,7 +3347,7 @@ class Properties(_Resource):
     def get_room_calendar_link(self, hotel_id: str, room_id: str) -> models.RoomCalendarLink:
         """Get the address of a room's calendar feed.
 
-        Portals read the nights on which the room is taken from this address. Keep it secret: it needs no access token.
+        It has the nights on which the room is taken. Keep it secret: it needs no access token.
 
         Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
         """
@@ -3160,7 +3361,7 @@ class Properties(_Resource):
     ) -> models.RoomCalendarLink:
         """Replace the address of a room's calendar feed.
 
-        The earlier address stops working.
+        The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
 
         Scope: `feeds:write` or `hotel:manage`.
         """
@@ -3173,16 +3374,23 @@ class Properties(_Resource):
         )
         return response.model(models.RoomCalendarLink)
 
-    def get_room_calendar(self, hotel_id: str, room_id: str, *, key: str | None = None) -> str:
+    def get_room_calendar(
+        self, hotel_id: str, room_id: str, *, key: str | None = None, feed_id: str | None = None
+    ) -> str:
         """Get a room's calendar feed.
 
-        iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is closed or sold out.
-        It has no data about guests.
+        iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by another portal, or
+        its type is closed or sold out. It has no data about guests.
 
         - `key`: The secret in the address of the feed
+        - `feed_id`: The feed of the portal that reads it, as in that feed's `calendar_url`
         """
         response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/rooms/{}/calendar.ics", hotel_id, room_id), query={"key": key})
+            Call(
+                "GET",
+                path("/v1/properties/{}/rooms/{}/calendar.ics", hotel_id, room_id),
+                query={"key": key, "feed_id": feed_id},
+            )
         )
         return response.text
 
@@ -4319,7 +4527,7 @@ class Reviews(_Resource):
 
         The oldest first. For operators and staff of all hotels.
 
-        Scope: `hotel:read` or `cluster:manage` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `cluster:manage` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page.
         """
@@ -4495,7 +4703,7 @@ class TestClocks(_Resource):
 
         Sorted by the property's id.
 
-        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page.
         """
@@ -4531,7 +4739,7 @@ class TestClocks(_Resource):
 
         Returns the present time at the property.
 
-        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(Call("GET", path("/v1/test-clocks/{}", hotel_id)))
         return response.model(models.TestClock)
@@ -4730,7 +4938,7 @@ class WebhookEndpoints(_Resource):
 
         Your own, oldest first.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page.
         """
@@ -4748,7 +4956,7 @@ class WebhookEndpoints(_Resource):
         posted again, after growing pauses, for three days; later events of the same object wait. Events can come more than once:
         ignore ids that you have processed. For OAuth clients only, with a token of their own.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(
             Call("POST", path("/v1/webhook-endpoints"), body=body, idempotency_key=idempotency_key or new_key())
@@ -4760,7 +4968,7 @@ class WebhookEndpoints(_Resource):
 
         With its deliveries. The events stay in the feed.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         self._transport.send(Call("DELETE", path("/v1/webhook-endpoints/{}", endpoint_id), if_match=if_match))
 
@@ -4769,7 +4977,7 @@ class WebhookEndpoints(_Resource):
 
         Without its secret, which is only in the responses that create or rotate it.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(Call("GET", path("/v1/webhook-endpoints/{}", endpoint_id)))
         return response.model(models.WebhookEndpoint)
@@ -4781,7 +4989,7 @@ class WebhookEndpoints(_Resource):
 
         Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(
             Call("PATCH", path("/v1/webhook-endpoints/{}", endpoint_id), body=body, if_match=if_match)
@@ -4799,7 +5007,7 @@ class WebhookEndpoints(_Resource):
 
         Those of the newest events first, with their attempts, for 30 days.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `status`: Only with this status. A page may then have few items, or none, and still have a next page.
         - `limit`: The maximum number of items of the page.
@@ -4817,7 +5025,7 @@ class WebhookEndpoints(_Resource):
         For any event that you may see and that is in the feed, also if it was delivered before or the endpoint's filter excludes
         it. The id of a delivery is that of its event.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(
             Call(
@@ -4836,7 +5044,7 @@ class WebhookEndpoints(_Resource):
         The response contains the new secret. For a day, deliveries are signed with both secrets (two `v1` in the header), so that
         you can change your installations one after another.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(
             Call(
@@ -4854,7 +5062,7 @@ class WebhookEndpoints(_Resource):
         Delivers an event of the type `webhook_endpoint.test`. The response has the delivery, whose attempts are in
         `GET /v1/webhook-endpoints/{endpoint_id}/deliveries`.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(
             Call(

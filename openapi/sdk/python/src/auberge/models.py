@@ -34,6 +34,53 @@ class AccountNumber(Model):
     """
 
 
+class AriNight(Model):
+    """
+    A night of a rate plan.
+    """
+
+    amounts: dict[str, int] = Field(..., max_length=20)
+    """
+    The price of a room by the number of adults, in minor units, with included taxes only. It is not sold to other numbers.
+    """
+    available: int
+    """
+    The number of rooms that can be sold. All rate plans of the room type share them.
+    """
+    closed: bool
+    """
+    Whether no stay at this rate plan can contain the night.
+    """
+    closed_to_arrival: bool
+    """
+    Whether the day is closed to arrival.
+    """
+    closed_to_departure: bool
+    """
+    Whether the day is closed to departure.
+    """
+    date: date_aliased
+    """
+    The date on which the night begins.
+    """
+    max_stay: int | None = None
+    """
+    The maximum stay of guests who arrive on this day, in nights. Absent: 60.
+    """
+    min_stay: int
+    """
+    The minimum stay of guests who arrive on this day, in nights.
+    """
+    rate_plan_id: str
+    """
+    The rate plan.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+
+
 class AuditRecord(Model):
     """
     An entry of the audit log.
@@ -403,20 +450,24 @@ class CalendarChangePage(Model):
 
 class CalendarFeed(Model):
     """
-    A portal's feed with the bookings of one room.
+    A portal's feed with the closed nights of one room.
     """
 
-    bookings: int
-    """
-    The number of its bookings that are not over.
-    """
     by: str
     """
     The user or client that added it.
     """
+    calendar_url: str
+    """
+    Secret: the address of the room's own feed for this portal, without the portal's closures.
+    """
     channel: str
     """
     The name of the portal.
+    """
+    closed_nights: int
+    """
+    The number of its nights that were not over when it was last read.
     """
     error: str | None = None
     """
@@ -438,6 +489,10 @@ class CalendarFeed(Model):
     """
     Whether it could not be read for two hours, or not at all.
     """
+    unreadable_events: int
+    """
+    The number of its events that could not be read. The others count.
+    """
     url: str
     """
     The address of the feed.
@@ -454,7 +509,7 @@ class CalendarFeedCreate(Model):
     )
     channel: str
     """
-    The name of the portal, in reports: `Airbnb`.
+    The name of the portal: `Airbnb`.
     """
     room_id: str
     """
@@ -550,6 +605,199 @@ class CashDayPerson(Model):
     """
 
 
+class ChannelConnectionCreate(Model):
+    """
+    The access to an account at Beds24.
+    """
+
+    invite_code: str
+    """
+    An invite code that can read `bookings`, `bookings-personal`, `bookings-financial` and `properties`, and read and write
+    `inventory`. It works once, within 24 hours.
+    """
+
+
+class ChannelDifference(Model):
+    """
+    A value at the channel manager that was not as expected.
+    """
+
+    channel: str | None = None
+    """
+    The portal of the booking.
+    """
+    corrected: bool
+    """
+    Whether both sides agree again.
+    """
+    external_id: str | None = None
+    """
+    The rate at the channel manager, or the portal's number of the booking.
+    """
+    external_room_id: str
+    """
+    The room at the channel manager.
+    """
+    external_value: int | None = None
+    """
+    The same at the channel manager.
+    """
+    found_at: datetime
+    """
+    When it was last found.
+    """
+    from_: date_aliased
+    """
+    The first night.
+    """
+    kind: str
+    """
+    Its subject. Staff has to handle `booking_gone` and `booking_unreadable`; the others are corrected.
+    """
+    own_value: int | None = None
+    """
+    The hotel's number of free rooms, or its `amount` for the rate. Absent for a closed rate.
+    """
+    to: date_aliased
+    """
+    The last night.
+    """
+
+
+class ChannelGuest(Model):
+    """
+    The guest of a portal's reservation. A value that is empty or invalid is left out.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    country: str | None = None
+    """
+    The country of residence (ISO 3166-1 alpha-2, in any case), for statistics.
+    """
+    email: str | None = None
+    """
+    The email address.
+    """
+    language: str | None = None
+    """
+    Ignored, because the portal writes to the guest.
+    """
+    name: str | None = None
+    """
+    The full name.
+    """
+    phone: str | None = None
+    """
+    The phone number.
+    """
+
+
+class ChannelListingRate(Model):
+    """
+    A rate of a room at the channel manager.
+    """
+
+    external_id: str
+    """
+    Its id within the room.
+    """
+    guest_count: int | None = None
+    """
+    Its price is for up to so many guests. Absent: for as many as the room sleeps.
+    """
+    name: str
+    """
+    Its name there.
+    """
+
+
+class ChannelListingRoom(Model):
+    """
+    A room type at the channel manager.
+    """
+
+    external_id: str
+    """
+    Its id there.
+    """
+    name: str
+    """
+    Its name there.
+    """
+    rates: list[ChannelListingRate]
+    """
+    The rates that can be mapped: at Beds24, the daily price rules that are not linked to another.
+    """
+
+
+class ChannelPreviewNote(Model):
+    """
+    A way in which the channel manager's offers differ from the hotel's own.
+    """
+
+    external_id: str | None = None
+    """
+    The rate at the channel manager.
+    """
+    kind: str
+    """
+    Of the room: `other_currency` (no price is sent), `fewer_units`, `sleeps_more`, `stay_through` (the length of stay is checked on
+    each night), or a rule that ARI cannot express. Of a rate: `not_on_sale`, `restricted` (closed where it is stricter than the
+    room's other rates), `highest_occupancy` (some parties pay more), or `linked` (the channel manager derives it).
+    """
+
+
+class ChannelPreviewRate(Model):
+    """
+    The price of a rate for one night.
+    """
+
+    amount: int
+    """
+    In minor units.
+    """
+    external_id: str
+    """
+    The rate at the channel manager.
+    """
+
+
+class ChannelRateMapping(Model):
+    """
+    The rate plan of a rate at the channel manager. It is priced for that rate's number of guests.
+    """
+
+    external_id: str
+    """
+    The rate at the channel manager.
+    """
+    rate_plan_id: str
+    """
+    A rate plan of the room type.
+    """
+
+
+class ChannelRoomMapping(Model):
+    """
+    The room type of a room at the channel manager.
+    """
+
+    external_id: str
+    """
+    The room at the channel manager.
+    """
+    rates: list[ChannelRateMapping]
+    """
+    Each rate at most once. The room's other rates are closed.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+
+
 class ChildAmount(Model):
     """
     The price of a child for a night, in addition to the room.
@@ -632,6 +880,78 @@ class ClosedDay(Model):
     hash: str
     """
     SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+    """
+
+
+class Closure(Model):
+    """
+    Consecutive nights on which a portal's calendar feed has closed a room.
+    """
+
+    channel: str
+    """
+    The name of the portal.
+    """
+    feed_id: str
+    """
+    The feed.
+    """
+    from_: date_aliased
+    """
+    The first night.
+    """
+    room_id: str
+    """
+    The room.
+    """
+    to: date_aliased
+    """
+    The last night, included.
+    """
+
+
+class ClosurePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Closure]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class ClosureReservationCreate(Model):
+    """
+    The nights of a closure that are one booking.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    adults: int = 1
+    """
+    The number of adults.
+    """
+    amount: int = 0
+    """
+    The price of all nights, in minor units.
+    """
+    from_: date_aliased
+    """
+    The first night.
+    """
+    to: date_aliased
+    """
+    The last night, included.
     """
 
 
@@ -2784,6 +3104,71 @@ class PropertyWarning(Model):
     """
 
 
+class RatePlanRestriction(Model):
+    """
+    The restrictions that the calendar has for one rate plan on a day, in addition to those of the room type.
+    """
+
+    closed: bool
+    """
+    Whether the night is closed for sale.
+    """
+    closed_to_arrival: bool
+    """
+    Whether the day is closed to arrival.
+    """
+    closed_to_departure: bool
+    """
+    Whether the day is closed to departure.
+    """
+    max_stay: int | None = None
+    """
+    The maximum stay of guests who arrive on this day, in nights.
+    """
+    min_stay: int
+    """
+    The minimum stay of guests who arrive on this day, in nights.
+    """
+    rate_plan_id: str
+    """
+    The rate plan.
+    """
+
+
+class RatePlanRestrictionUpdate(Model):
+    """
+    Changes to the restrictions of one rate plan. Absent fields are unchanged.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    closed: bool | None = None
+    """
+    Whether the nights are closed for sale.
+    """
+    closed_to_arrival: bool | None = None
+    """
+    Whether these days are closed to arrival.
+    """
+    closed_to_departure: bool | None = None
+    """
+    Whether these days are closed to departure.
+    """
+    max_stay: int | None = None
+    """
+    The maximum stay of guests who arrive on these days, in nights; 0 removes it.
+    """
+    min_stay: int | None = None
+    """
+    The minimum stay of guests who arrive on these days, in nights.
+    """
+    rate_plan_id: str
+    """
+    The rate plan.
+    """
+
+
 class RecordExtra(Model):
     """
     A booked extra in an export.
@@ -3579,7 +3964,10 @@ class ReservationGuest(Model):
 
 class ReservationImport(Model):
     """
-    A file of reservations.
+    A file of reservations, with the answers to the questions that it leaves open.
+
+    - `date_order`: The order in a date such as `01/02/2027`.
+    - `decimal_mark`: The sign before the decimals, which decides the meaning of `1,200`.
     """
 
     model_config = ConfigDict(
@@ -3587,11 +3975,32 @@ class ReservationImport(Model):
     )
     columns: dict[str, str] | None = None
     """
-    The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
+    The heading of each column that is not recognised, such as `{"check_in": "Day"}`. An empty one leaves the column out.
     """
-    csv: str
+    csv: str | None = None
     """
-    The file: a line of headings and at most 2,000 rows, separated by commas, semicolons or tabs.
+    The file as text: headings and at most 2,000 rows, separated by commas, semicolons, tabs or bars.
+    """
+    date_order: Literal["dmy", "mdy"] | str | None = None
+    """
+    The order of day, month and year.
+    """
+    decimal_mark: Literal["point", "comma"] | str | None = None
+    """
+    The sign before the decimals of an amount.
+    """
+    defaults: dict[str, str] | None = None
+    """
+    The value of a column's empty or missing cells, such as `{"status": "confirmed"}`.
+    """
+    file: str | None = None
+    """
+    In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
+    """
+    values: dict[str, str] | None = None
+    """
+    The meaning of each value that is not recognised, such as `{"status:firm": "confirmed"}`. `skip` leaves out the rows of a status
+    or a room type, and any other value itself.
     """
 
 
@@ -3612,6 +4021,29 @@ class ReservationImportError(Model):
     """
     The line of the file, from 1.
     """
+    settled_by: str | None = None
+    """
+    The member of the request that can settle it, such as `values` or `date_order`; absent if the file has to change.
+    """
+    value: str | None = None
+    """
+    The value that needs a meaning in `values`.
+    """
+
+
+class ReservationImportGuess(Model):
+    """
+    An assumption about a file.
+    """
+
+    detail: str
+    """
+    The assumption, as a sentence.
+    """
+    lines: list[int]
+    """
+    The lines of the file that it is about; empty for all.
+    """
 
 
 class ReservationImportResult(Model):
@@ -3621,11 +4053,15 @@ class ReservationImportResult(Model):
 
     created: int
     """
-    The number of valid rows that are new.
+    The number of valid reservations that are new.
     """
     errors: list[ReservationImportError]
     """
     The rows that cannot be imported.
+    """
+    guesses: list[ReservationImportGuess]
+    """
+    The columns, values and notations that were recognised, and the rows and values that were left out.
     """
     imported: bool
     """
@@ -3637,7 +4073,7 @@ class ReservationImportResult(Model):
     """
     unchanged: int
     """
-    The number of rows whose reference was imported before.
+    The number of reservations that the property has already.
     """
 
 
@@ -3776,7 +4212,7 @@ class RoomCalendarLink(Model):
 
     url: str
     """
-    Secret: it needs no access token. Give it to the portals that sell the room.
+    Secret: it needs no access token. A portal whose feed is read here must get that feed's `calendar_url` instead.
     """
 
 
@@ -5282,6 +5718,37 @@ class Books(Model):
     """
 
 
+class CalendarFeedTask(Model):
+    """
+    A matter to check at a portal. A feed has at most one of each kind.
+
+    - `kind`: The reason.
+    """
+
+    feed_id: str
+    """
+    The feed.
+    """
+    from_: date_aliased | None = None
+    """
+    The first affected night. Absent if the task is about the whole feed.
+    """
+    kind: (
+        Literal["stale", "unreadable_events", "possible_double_booking", "reopening", "reopened", "stay_dropped"] | str
+    )
+    """
+    Why a calendar feed needs attention.
+    """
+    room_id: str
+    """
+    Its room.
+    """
+    to: date_aliased | None = None
+    """
+    The last affected night.
+    """
+
+
 class CalendarNight(Model):
     """
     A night of a room type.
@@ -5314,6 +5781,10 @@ class CalendarNight(Model):
     prices: list[NightPrice]
     """
     The prices of the rate plans.
+    """
+    rate_plan_restrictions: list[RatePlanRestriction]
+    """
+    The further restrictions that are set for single rate plans. For all that apply, see `getAri`.
     """
     rooms: int | None = Field(...)
     """
@@ -5379,6 +5850,10 @@ class CalendarUpdate(Model):
     prices: list[NightPriceUpdate] | None = None
     """
     Prices of rate plans.
+    """
+    rate_plan_restrictions: list[RatePlanRestrictionUpdate] | None = None
+    """
+    Restrictions of single rate plans. They apply in addition to those of the room type.
     """
     rooms: int | None = None
     """
@@ -5607,6 +6082,159 @@ class CashEntryPage(Model):
     """
 
 
+class ChannelFailure(Model):
+    """
+    The reason why exchanges fail. They are retried.
+
+    - `kind`: The cause.
+    """
+
+    detail: str
+    """
+    The error of the channel manager or the network, or the missing scopes. It can be empty.
+    """
+    kind: (
+        Literal[
+            "code_refused",
+            "unauthorized",
+            "missing_scopes",
+            "unreachable",
+            "out_of_credits",
+            "rejected",
+            "mapping_outdated",
+            "internal",
+        ]
+        | str
+    )
+    """
+    The cause of a failure. `code_refused`, `unauthorized` and `missing_scopes` need a new invite code.
+    """
+    since: datetime
+    """
+    The first of these failures.
+    """
+
+
+class ChannelListing(Model):
+    """
+    A property at the channel manager.
+    """
+
+    currency: str | None = None
+    """
+    Unless it is the hotel's currency, no price is sent.
+    """
+    external_id: str
+    """
+    Its id there.
+    """
+    name: str
+    """
+    Its name there.
+    """
+    rooms: list[ChannelListingRoom]
+    """
+    Its room types.
+    """
+
+
+class ChannelMapping(Model):
+    """
+    The room types and rate plans that a property at the channel manager sells.
+    """
+
+    external_id: str
+    """
+    One of the connection's `listings`.
+    """
+    rooms: list[ChannelRoomMapping]
+    """
+    Each room and each room type at most once.
+    """
+
+
+class ChannelMessageResolve(Model):
+    """
+    The answer to a problem of a message.
+
+    - `action`: `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered by hand.
+    - `channel_price`: For `set_rate`: any amount in the portal's currency, such as 100.00.
+    - `hotel_price`: For `set_rate`: its value in the property's currency.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    action: Literal["dismiss", "map_room", "set_rate", "keep_desk", "take_channel"] | str
+    """
+    A way to resolve a message.
+    """
+    channel_price: Money | None = None
+    hotel_price: Money | None = None
+    room_code: str | None = None
+    """
+    For `map_room`: that of the problem.
+    """
+    room_type_id: str | None = None
+    """
+    For `map_room`: the property's room type.
+    """
+
+
+class ChannelPreviewNight(Model):
+    """
+    A night of a room at the channel manager.
+    """
+
+    available: int
+    """
+    The rooms for sale.
+    """
+    closed_to_arrival: bool
+    """
+    Whether no stay can begin on this date.
+    """
+    closed_to_departure: bool
+    """
+    Whether no stay can end on this date.
+    """
+    date: date_aliased
+    """
+    The date on which the night begins.
+    """
+    max_stay: int
+    """
+    The most nights of a stay.
+    """
+    min_stay: int
+    """
+    The fewest nights of a stay.
+    """
+    rates: list[ChannelPreviewRate]
+    """
+    The open rates.
+    """
+
+
+class ChannelPreviewRoom(Model):
+    """
+    The calendar of a room at the channel manager.
+    """
+
+    calendar: list[ChannelPreviewNight]
+    """
+    One for each night.
+    """
+    external_id: str
+    """
+    The room at the channel manager.
+    """
+    notes: list[ChannelPreviewNote]
+    """
+    The ways in which its offers differ from the hotel's own.
+    """
+
+
 class ChannelStay(Model):
     """
     One room of a portal's reservation.
@@ -5614,6 +6242,9 @@ class ChannelStay(Model):
     - `total`: The price of all nights, with all taxes other than those that are paid at the hotel.
     """
 
+    model_config = ConfigDict(
+        extra="forbid",
+    )
     adults: int
     """
     The number of adults.
@@ -5630,13 +6261,21 @@ class ChannelStay(Model):
     """
     The age of each child.
     """
+    guest_name: str | None = None
+    """
+    Who sleeps there, if that is not the guest who has booked.
+    """
+    nights: list[int] | None = None
+    """
+    The price of each night, in the unit of `total.amount`. They share the total in this proportion, and by default equally.
+    """
     rate_plan_id: str | None = None
     """
-    The rate plan, for the meals and the cancellation policy. By default the first of the room type.
+    The rate plan, for the meals and the cancellation policy. If it is absent or unknown, the first of the room type.
     """
     room_type_id: str
     """
-    The room type.
+    The room type. If the property has none with this id, staff maps it.
     """
     total: Money
 
@@ -5771,6 +6410,32 @@ class CityMatchPage(Model):
     """
     Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
+
+
+class ClashingStay(Model):
+    """
+    A room as one side of a clash has it.
+
+    - `total`: The price of all nights.
+    """
+
+    check_in: date_aliased
+    """
+    The date of the first night.
+    """
+    check_out: date_aliased
+    """
+    The day after the last night.
+    """
+    guests: int
+    """
+    The number of people, with the children.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+    total: Money
 
 
 class ClusterNode(Model):
@@ -6613,6 +7278,10 @@ class EventNight(Model):
     """
     The prices of a room by rate plan. Only of `rates`.
     """
+    rate_plan_restrictions: list[RatePlanRestriction] | None = None
+    """
+    The further restrictions of single rate plans. Only of `rates`, and absent if there are none.
+    """
     rooms_left: int | None = None
     """
     The number of rooms that can be sold; 0 while the night is not sold. Only of `availability`.
@@ -7214,6 +7883,27 @@ class ImportResults(Model):
     updated: int
     """
     How many properties were updated.
+    """
+
+
+class InexpressibleRule(Model):
+    """
+    A rule of a rate plan that amounts by night cannot express.
+
+    - `kind`: The rule that the amounts are without.
+    """
+
+    kind: Literal["stay_discounts", "child_amounts", "added_taxes", "tourist_taxes", "compulsory_charges"] | str
+    """
+    Discounts for the length of the stay, prices of children, taxes that are added in percent or for each person, or compulsory charges.
+    """
+    rate_plan_id: str
+    """
+    The rate plan.
+    """
+    room_type_id: str
+    """
+    The room type.
     """
 
 
@@ -8914,6 +9604,10 @@ class TapeChart(Model):
     """
     By their first night.
     """
+    closures: list[Closure]
+    """
+    The nights without a stay that portals have closed, each under one feed.
+    """
     rooms: list[Room]
     """
     By number.
@@ -9111,20 +9805,173 @@ class WebhookEndpointPage(Model):
     """
 
 
+class Ari(Model):
+    """
+    The availability, rates and restrictions of a property.
+    """
+
+    currency: str
+    """
+    The currency of all amounts.
+    """
+    inexpressible_rules: list[InexpressibleRule]
+    """
+    The rules by which the total of an offer differs from the sum of its amounts. Set them up at the channel too.
+    """
+    items: list[AriNight]
+    """
+    By room type, then by rate plan, then by date.
+    """
+
+
+class ChannelConnection(Model):
+    """
+    A hotel's connection to a channel manager.
+
+    - `failure`: Absent while exchanges succeed.
+    - `mapping`: Absent until rooms are mapped.
+    - `status`: Its stage.
+    """
+
+    active: bool
+    """
+    Whether it is on.
+    """
+    backlog_nights: int
+    """
+    The nights, counted for each room, that may have changed and are not sent yet.
+    """
+    compared_at: datetime | None = None
+    """
+    The end of the last comparison of all nights and bookings.
+    """
+    comparing: bool
+    """
+    Whether the listings are being read again, or all nights compared.
+    """
+    credits_left: int | None = None
+    """
+    The credits of the channel manager's rate limit that the last exchange left.
+    """
+    differences: list[ChannelDifference]
+    """
+    Values at the channel manager that were not as expected: the open ones first, then the newest.
+    """
+    exchanged_at: datetime | None = None
+    """
+    The last exchange without a failure.
+    """
+    failure: ChannelFailure | None = None
+    listings: list[ChannelListing]
+    """
+    The properties of the account at the channel manager, as they were last read.
+    """
+    mapping: ChannelMapping | None = None
+    omitted_count: int
+    """
+    The differences beyond those listed. They are corrected like the others.
+    """
+    status: Literal["connecting", "needs_code", "off", "on"] | str
+    """
+    The stage of a connection.
+    """
+    webhook_url: str
+    """
+    The address to enter as the channel manager's booking webhook. Without it, bookings arrive by polling.
+    """
+
+
+class ChannelConnectionUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
+
+    - `mapping`: Replaces the whole mapping. Its property changes only while the connection is off.
+    """
+
+    active: bool | None = None
+    """
+    Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
+    """
+    mapping: ChannelMapping | None = None
+
+
+class ChannelPreview(Model):
+    """
+    The values that a mapping sends.
+
+    - `mapping`: The stored mapping, or else a suggestion.
+    """
+
+    currency: str
+    """
+    The currency of the amounts.
+    """
+    mapping: ChannelMapping
+    rooms: list[ChannelPreviewRoom]
+    """
+    The mapped rooms.
+    """
+
+
+class ChannelProblem(Model):
+    """
+    A reason for which a message needs staff.
+
+    - `channel_stay`: The portal's side, unless the portal has cancelled it.
+    - `desk_stay`: For a `clash` about a room: the desk's side, unless the desk has cancelled it.
+    - `guest_field`: For a `clash` about a text: which one. The reservation has the desk's.
+    - `kind`: In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed.
+    """
+
+    channel_stay: ClashingStay | None = None
+    channel_text: str | None = None
+    """
+    The portal's text.
+    """
+    currency: str | None = None
+    """
+    For `currency`: the one that needs a rate of exchange.
+    """
+    desk_stay: ClashingStay | None = None
+    guest_field: Literal["name", "email", "phone", "country", "requests"] | str | None = None
+    """
+    A text that both the desk and a portal can change.
+    """
+    kind: Literal["unmapped_room", "currency", "clash", "invalid"] | str
+    """
+    The kind of a problem of a message.
+    """
+    room_code: str | None = None
+    """
+    For `unmapped_room`: the sender's name or id of the room type.
+    """
+
+
 class ChannelReservation(Model):
     """
     A reservation as a portal has it.
 
+    - `cancellation_fee`: The fee of a cancellation. Without it, the hotel keeps the money that it has received, as far as the rate plan's policy allows.
     - `commission`: The portal's commission, for reports.
     - `guest`: The guest. No mail is sent.
     - `status`: Its status there.
+    - `tourist_tax`: `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays it to the authority,
+    and the totals do not contain it. By default it is as in the property's own prices.
     """
 
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    cancellation_fee: Money | None = None
     commission: Money | None = None
-    guest: DeskGuest
+    guest: ChannelGuest
     paid_at_channel: bool = False
     """
-    Whether the portal has collected the total. Otherwise the guest pays at the hotel.
+    Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
+    """
+    requests: str | None = None
+    """
+    The guest's requests. Card numbers are masked, and the first 1,000 characters are kept.
     """
     revision: int
     """
@@ -9136,7 +9983,15 @@ class ChannelReservation(Model):
     """
     stays: list[ChannelStay]
     """
-    One for each room, also if it is cancelled. Their dates leave no night out.
+    One for each room. A cancellation may have none.
+    """
+    tourist_tax: Literal["as_configured", "in_total", "at_hotel", "remitted_by_channel"] | str | None = None
+    """
+    Who collects the tourist tax of a portal's reservation.
+    """
+    virtual_card: bool = False
+    """
+    Whether the hotel charges a virtual card of the portal, and not the guest. It overrides `paid_at_channel`. Never send its number.
     """
 
 
@@ -10307,17 +11162,21 @@ class NightAudit(Model):
     The decisions that the past business days have left to staff.
     """
 
+    channel_message_count: int
+    """
+    The number of messages from portals with the status `needs_staff`.
+    """
     date: date_aliased
     """
     The present business date.
     """
+    feed_tasks: list[CalendarFeedTask]
+    """
+    The matters that portals' calendar feeds leave to staff.
+    """
     overbookings: list[Overbooking]
     """
     By night, from today on.
-    """
-    stale_feed_room_ids: list[str]
-    """
-    The rooms with a portal's calendar feed that could not be read for two hours.
     """
     tasks: list[NightAuditTask]
     """
@@ -10591,48 +11450,6 @@ class PrivacyErasure(Model):
     review_count: int
     """
     The number of reviews that were removed
-    """
-
-
-class PrivacyExport(Model):
-    """
-    The personal data of one person.
-
-    - `account`: The account with this address. Absent for the managers of hotels
-    """
-
-    account: ExportedAccount | None = None
-    former_reservation_ids: list[str]
-    """
-    The reservations in which another address has replaced this one
-    """
-    guest_records: list[ExportedGuest]
-    """
-    The person's records at properties
-    """
-    invited_hotel_ids: list[str]
-    """
-    The properties to whose staff the address is invited
-    """
-    is_pending_address: bool
-    """
-    Whether an account has requested the address as its new one
-    """
-    other_reservations: list[ExportedRooms]
-    """
-    The guest's rooms in the reservations of other people
-    """
-    payments: list[ExportedPayment]
-    """
-    The payments of the reservations, and all others that were made under this address
-    """
-    reservations: list[ExportedReservation]
-    """
-    The reservations with this address, and those that the account or the guest has made, the oldest first
-    """
-    reviews: list[Review]
-    """
-    The reviews of the stays
     """
 
 
@@ -11735,6 +12552,82 @@ class Staff(Model):
     """
 
 
+class ChannelMessage(Model):
+    """
+    The latest message about a portal's booking.
+
+    - `status`: A `pending` one is stored, and will be applied.
+    """
+
+    cancelled: bool
+    """
+    Whether the portal has cancelled it.
+    """
+    channel: str
+    """
+    The portal.
+    """
+    check_in: date_aliased | None = None
+    """
+    The first arrival.
+    """
+    check_out: date_aliased | None = None
+    """
+    The last departure.
+    """
+    created_at: datetime
+    """
+    When it was received.
+    """
+    external_id: str
+    """
+    The id of the booking there.
+    """
+    guest_name: str | None = None
+    """
+    Absent once the message is applied or dismissed.
+    """
+    id: str
+    """
+    `msg_…`. A later revision has another.
+    """
+    problems: list[ChannelProblem]
+    """
+    The reasons for which it needs staff.
+    """
+    reservation_id: str | None = None
+    """
+    The reservation with the part that could be applied.
+    """
+    revision: int
+    """
+    Its revision.
+    """
+    status: Literal["needs_staff", "pending", "applied", "dismissed"] | str
+    """
+    The progress of a message from a portal.
+    """
+
+
+class ChannelMessagePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[ChannelMessage]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
 class Cluster(Model):
     """
     The state of the whole cluster.
@@ -11799,6 +12692,22 @@ class EventData(Model):
     object: EventObject
 
 
+class ExportedMessage(Model):
+    """
+    A message from a portal in an export.
+    """
+
+    channel_message: ChannelMessage
+    hotel_id: str
+    """
+    The property
+    """
+    other_texts: list[str]
+    """
+    Its other personal texts, such as the address and the requests
+    """
+
+
 class Folio(Model):
     """
     The account of a reservation.
@@ -11819,6 +12728,52 @@ class Folio(Model):
     The booker, and each other payer who has a line.
     """
     routing: FolioRouting
+
+
+class PrivacyExport(Model):
+    """
+    The personal data of one person.
+
+    - `account`: The account with this address. Absent for the managers of hotels
+    """
+
+    account: ExportedAccount | None = None
+    channel_messages: list[ExportedMessage]
+    """
+    The bookings from portals that wait for a hotel's staff
+    """
+    former_reservation_ids: list[str]
+    """
+    The reservations in which another address has replaced this one
+    """
+    guest_records: list[ExportedGuest]
+    """
+    The person's records at properties
+    """
+    invited_hotel_ids: list[str]
+    """
+    The properties to whose staff the address is invited
+    """
+    is_pending_address: bool
+    """
+    Whether an account has requested the address as its new one
+    """
+    other_reservations: list[ExportedRooms]
+    """
+    The guest's rooms in the reservations of other people
+    """
+    payments: list[ExportedPayment]
+    """
+    The payments of the reservations, and all others that were made under this address
+    """
+    reservations: list[ExportedReservation]
+    """
+    The reservations with this address, and those that the account or the guest has made, the oldest first
+    """
+    reviews: list[Review]
+    """
+    The reviews of the stays
+    """
 
 
 class Property(Model):
@@ -12192,6 +13147,208 @@ class PropertyPage(Model):
     unreachable: list[str] | None = None
     """
     Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class ChannelDelivery(Model):
+    """
+    A portal's booking: either the members of its `Reservation`, or only `channel_message`.
+
+    - `balance`: The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from when it is on its
+    way.
+    - `cancellation`: The cancellation terms as quoted.
+    - `cancelled_by`: Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
+    - `change`: The change of the stay that waits for its payment, else the latest one.
+    - `channel_message`: Its message in the inbox, if that waits or has made no reservation.
+    - `company_total`: The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is none.
+    - `fee_if_cancelled_now`: The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
+    - `invoice_address`: Who receives the invoice.
+    - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
+    - `paid`: All payments, less the refunds that were made or ordered.
+    - `payment`: When it is paid, and what a hold waits for.
+    - `penalty`: The fee of a cancellation, a no-show or an early departure.
+    - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
+    the hotel's day, because until then these can be undone.
+    - `refund_if_cancelled_now`: The refund if the guest or partner cancelled it now.
+    - `total`: The total price.
+    """
+
+    arrival_time: str | None = None
+    """
+    When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
+    """
+    balance: Balance | None = None
+    block_id: str | None = None
+    """
+    The block that it is a pick-up of.
+    """
+    booking_number: str | None = None
+    """
+    The booking number that the guest has, short enough to be said over the phone.
+    """
+    cancellation: CancellationTerms | None = None
+    cancelled_by: Literal["guest", "hotel", "partner"] | str | None = None
+    """
+    Who cancelled a reservation.
+    """
+    change: StayChange | None = None
+    channel_message: ChannelMessage | None = None
+    check_in: date_aliased | None = None
+    """
+    The check-in date.
+    """
+    check_out: date_aliased | None = None
+    """
+    The check-out date.
+    """
+    children: list[int] | None = None
+    """
+    The age of each child. Omitted if there are none.
+    """
+    company_id: str | None = None
+    """
+    The company that has booked, or whose rate it has.
+    """
+    company_total: Money | None = None
+    created_at: datetime | None = None
+    """
+    When it was created.
+    """
+    day_use: bool | None = None
+    """
+    Present and true if the guests leave on the day of their arrival. The price is then on the folio, and `check_out` is the next day.
+    """
+    departed_on: date_aliased | None = None
+    """
+    The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
+    releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
+    """
+    extras: list[BookedExtra] | None = None
+    """
+    The extras in the total. Omitted if there are none.
+    """
+    fee_if_cancelled_now: Money | None = None
+    guest: ReservationGuest | None = None
+    guest_id: str | None = None
+    """
+    The guest's record at the property, once the reservation is confirmed. Only for its staff with `reservations:read`.
+    """
+    guests: int | None = None
+    """
+    The number of guests, with the children.
+    """
+    hold_expires_at: datetime | None = None
+    """
+    When the hold ends; only while held.
+    """
+    hotel_id: str | None = None
+    """
+    The hotel.
+    """
+    id: str | None = None
+    """
+    Its id.
+    """
+    invoice_address: InvoiceAddress | None = None
+    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
+    """
+    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
+    """
+    nightly: list[Nightly] | None = None
+    """
+    The price of each night for all rooms, in minor units.
+    """
+    option_until: date_aliased | None = None
+    """
+    The last day of an option, in the hotel's time zone. It stays when the option is accepted or has ended.
+    """
+    paid: Money | None = None
+    payment: ReservationPayment | None = None
+    payment_id: str | None = None
+    """
+    The open payment, or the first that succeeded.
+    """
+    penalty: Money | None = None
+    promo_code: str | None = None
+    """
+    The promotion code whose discount the prices have.
+    """
+    rate_plan_id: str | None = None
+    """
+    The rate plan; for different rooms, of the first.
+    """
+    rate_plan_name: str | None = None
+    """
+    The name of the rate plan at the time of booking.
+    """
+    reference: str | None = None
+    """
+    The booker's own reference.
+    """
+    refund: ReservationRefund | None = None
+    refund_if_cancelled_now: Money | None = None
+    requests: str | None = None
+    """
+    Special requests.
+    """
+    room_type_id: str | None = None
+    """
+    The room type; for different rooms, of the first. See `stays`.
+    """
+    room_type_name: str | None = None
+    """
+    The name of the room type at the time of booking.
+    """
+    rooms: int | None = None
+    """
+    The number of rooms.
+    """
+    source: str | None = None
+    """
+    Where it was made: `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+    """
+    status: (
+        Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str | None
+    ) = None
+    """
+    The status of a reservation in requests and responses.
+    """
+    stays: list[ReservationStay] | None = None
+    """
+    One for each room, and for each that was cancelled alone.
+    """
+    taxes: list[Tax] | None = None
+    """
+    Mandatory taxes and fees, of the nights and the extras.
+    """
+    taxes_at_hotel: list[TaxAtHotel] | None = None
+    """
+    The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
+    """
+    time_zone: str | None = None
+    """
+    The hotel's time zone.
+    """
+    timeline: list[TimelineEntry] | None = None
+    """
+    The history.
+    """
+    total: Money | None = None
+    updated_at: datetime | None = None
+    """
+    When it was last changed.
+    """
+    warnings: (
+        list[
+            Literal[
+                "no_room", "room_occupied", "room_dirty", "open_balance", "overbooked", "old_revision", "not_applied"
+            ]
+            | str
+        ]
+        | None
+    ) = None
+    """
+    Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
     """
 
 

@@ -651,7 +651,7 @@ export class EventsResource extends Resource {
    * after `Last-Event-ID` or `after`, or now. The stream ends when the access token expires: connect again with a new token
    * and `Last-Event-ID`, and you miss nothing.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   list(query?: types.ListEventsQuery, options?: CallOptions): Pages<types.EventPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/events`, query }, options);
@@ -1043,7 +1043,7 @@ export class PropertiesResource extends Resource {
    *
    * Sorted by id, including those that cannot be booked.
    *
-   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   list(query?: types.ListPropertiesQuery, options?: CallOptions): Pages<types.PropertyPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties`, query }, options);
@@ -1079,7 +1079,7 @@ export class PropertiesResource extends Resource {
    *
    * With all of its room types and rate plans, including those that are off sale.
    *
-   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   get(hotelId: string, options?: CallOptions): Promise<types.Property> {
     return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}` }, options);
@@ -1094,6 +1094,19 @@ export class PropertiesResource extends Resource {
    */
   update(hotelId: string, body: types.PropertyUpdate, options?: CallOptions & MatchOption): Promise<types.Property> {
     return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}`, body }, options);
+  }
+
+  /**
+   * Get availability, rates and restrictions for a channel.
+   *
+   * One item for each night of each public rate plan that is on sale, with all restrictions of the calendar and of the rate plan.
+   * A stay is offered to guests exactly if these allow it. At most 732 nights and 2,000,000 amounts; there is one page. Read it
+   * again after midnight at the property, when advance-purchase windows move.
+   *
+   * Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  getAri(hotelId: string, query: types.GetAriQuery, options?: CallOptions): Promise<types.Ari> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/ari`, query }, options);
   }
 
   /**
@@ -1217,7 +1230,7 @@ export class PropertiesResource extends Resource {
    *
    * Rates, availability and restrictions for at most 732 nights. There is one page.
    *
-   * Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   getCalendars(hotelId: string, query: types.GetPropertyCalendarQuery, options?: CallOptions): Pages<types.RoomTypeCalendarPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/calendar`, query }, options);
@@ -1240,7 +1253,7 @@ export class PropertiesResource extends Resource {
    *
    * The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
    *
-   * Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   listCalendarChanges(hotelId: string, query?: types.ListCalendarChangesQuery, options?: CallOptions): Pages<types.CalendarChangePage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/calendar-changes`, query }, options);
@@ -1316,33 +1329,144 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * Disconnect the channel manager.
+   *
+   * Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last values.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  deleteChannelConnection(hotelId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/channel-connection` }, options);
+  }
+
+  /**
+   * Get the connection to a channel manager.
+   *
+   * With the channel manager's properties, the mapping, the backlog, the differences and any failure. Tokens are never returned.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  getChannelConnection(hotelId: string, options?: CallOptions): Promise<types.ChannelConnection> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/channel-connection` }, options);
+  }
+
+  /**
+   * Map rooms and rates, or switch the connection.
+   *
+   * While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel manager, and its
+   * bookings become reservations. A room that leaves the mapping is closed there.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  updateChannelConnection(hotelId: string, body: types.ChannelConnectionUpdate, options?: CallOptions & MatchOption): Promise<types.ChannelConnection> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/channel-connection`, body }, options);
+  }
+
+  /**
+   * Connect a channel manager.
+   *
+   * Exchanges an invite code of Beds24 for tokens, and reads the account's properties. If that takes more than a few seconds, the
+   * `status` is still `connecting`. A refused code is the connection's `failure`. An existing connection keeps its mapping.
+   * The connection has not been tried against the live service of Beds24.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  setChannelConnection(hotelId: string, body: types.ChannelConnectionCreate, options?: CallOptions & MatchOption): Promise<types.ChannelConnection> {
+    return this.transport.json({ method: "PUT", path: path`/v1/properties/${hotelId}/channel-connection`, body }, options);
+  }
+
+  /**
+   * Compare with the channel manager now.
+   *
+   * Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are daily.
+   * The result is in the connection once `comparing` is false.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  compareChannelConnection(hotelId: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/channel-connection/compare`, takesKey: true }, options);
+  }
+
+  /**
+   * Preview what the channel manager gets.
+   *
+   * 14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is suggested by names.
+   * 404 until a property of the channel manager has been read.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  previewChannelConnection(hotelId: string, query?: types.PreviewChannelConnectionQuery, options?: CallOptions): Promise<types.ChannelPreview> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/channel-connection/preview`, query }, options);
+  }
+
+  /**
+   * List the messages from portals.
+   *
+   * The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is removed a month or
+   * two after the departure.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listChannelMessages(hotelId: string, query?: types.ListChannelMessagesQuery, options?: CallOptions): Pages<types.ChannelMessagePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/channel-messages`, query }, options);
+  }
+
+  /**
+   * Resolve a message from a portal.
+   *
+   * Answers one of its `problems`, and returns the message after it was applied again. A room and a rate also hold for the later
+   * revisions of this booking. 404 if a later revision has replaced the message, and 409 if it has no such problem.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  resolveChannelMessage(hotelId: string, messageId: string, body: types.ChannelMessageResolve, options?: CallOptions & KeyOption): Promise<types.ChannelMessage> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/channel-messages/${messageId}/resolve`, body, takesKey: true }, options);
+  }
+
+  /**
    * Get a portal's reservation.
    *
    * With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The further parts of a long
-   * or large one have the ids `ID%2F2` and so on.
+   * or large one have the ids `ID%2Fpart-2` and so on. 202 returns its message, if that has made no reservation.
    *
    * Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  getChannelReservation(hotelId: string, channel: string, externalId: string, options?: CallOptions): Promise<types.Reservation> {
+  getChannelReservation(hotelId: string, channel: string, externalId: string, options?: CallOptions): Promise<types.ChannelDelivery> {
     return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/channel-reservations/${channel}/${externalId}` }, options);
   }
 
   /**
    * Deliver a portal's reservation.
    *
-   * Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. Restrictions do not apply. If
+   * Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision applies only its
+   * differences from the last one, so the desk's changes stay, and it never refunds or charges. Restrictions do not apply. If
    * no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed. Once the guest has arrived, a
    * cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
    *
-   * More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The response is the first,
+   * 202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has an unknown room type,
+   * another currency, or a change that clashes with the desk's. Its known rooms are taken meanwhile.
+   *
+   * More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on. The response is the first,
    * and `If-Match` takes its `ETag`.
    *
-   * A reservation that another client or a calendar feed has delivered gets 403, unless the token also has `desk:write`.
+   * A reservation that another client or the property's connection has delivered gets 403, unless the token also has `desk:write`.
    *
    * Scope: `channel:write` or `hotel:manage`.
    */
-  putChannelReservation(hotelId: string, channel: string, externalId: string, body: types.ChannelReservation, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+  putChannelReservation(hotelId: string, channel: string, externalId: string, body: types.ChannelReservation, options?: CallOptions & MatchOption): Promise<types.ChannelDelivery> {
     return this.transport.json({ method: "PUT", path: path`/v1/properties/${hotelId}/channel-reservations/${channel}/${externalId}`, body }, options);
+  }
+
+  /**
+   * List the closures of rooms.
+   *
+   * The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond it. They include
+   * neither our own nights that a portal repeats, nor the nights of that portal's reservations.
+   *
+   * Scope: `rooms:read` or `feeds:read` or `hotel:write` or `rooms:write` or `desk:write` or `feeds:write` or `exports:read` or `hotel:manage`.
+   */
+  listClosures(hotelId: string, query: types.ListClosuresQuery, options?: CallOptions): Pages<types.ClosurePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/closures`, query }, options);
   }
 
   /**
@@ -1585,7 +1709,7 @@ export class PropertiesResource extends Resource {
    *
    * In the order in which guests see them.
    *
-   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   listExtras(hotelId: string, query?: types.ListExtrasQuery, options?: CallOptions): Pages<types.ExtraPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/extras`, query }, options);
@@ -1618,7 +1742,7 @@ export class PropertiesResource extends Resource {
    *
    * The `ETag` is the version of the property.
    *
-   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   getExtra(hotelId: string, extraId: string, options?: CallOptions): Promise<types.Extra> {
     return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/extras/${extraId}` }, options);
@@ -1649,8 +1773,8 @@ export class PropertiesResource extends Resource {
   /**
    * Read a portal's calendar feed.
    *
-   * It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are cancelled when they
-   * leave the feed. A file that cannot be read changes nothing. Repeating the request returns the same feed.
+   * It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the `calendar_url` in
+   * return. A file that cannot be read changes nothing. Repeating the request returns the same feed.
    *
    * Scope: `feeds:write` or `hotel:manage`.
    */
@@ -1661,12 +1785,23 @@ export class PropertiesResource extends Resource {
   /**
    * Stop reading a calendar feed.
    *
-   * Its reservations stay.
+   * Its closures end. The reservations that were made of them stay.
    *
    * Scope: `feeds:write` or `hotel:manage`.
    */
   deleteCalendarFeed(hotelId: string, feedId: string, options?: CallOptions): Promise<void> {
     return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/feeds/${feedId}` }, options);
+  }
+
+  /**
+   * Dismiss the tasks of a calendar feed.
+   *
+   * They leave `feed_tasks` of the night audit, except for `stale` and `reopening`, which end with their cause. No closure changes.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  dismissCalendarFeedTasks(hotelId: string, feedId: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/feeds/${feedId}/dismiss`, takesKey: true }, options);
   }
 
   /**
@@ -1678,6 +1813,18 @@ export class PropertiesResource extends Resource {
    */
   refreshCalendarFeed(hotelId: string, feedId: string, options?: CallOptions & KeyOption): Promise<void> {
     return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/feeds/${feedId}/refresh`, takesKey: true }, options);
+  }
+
+  /**
+   * Make a reservation of a closure.
+   *
+   * It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you change it. Portals join
+   * neighbouring bookings, so it may take only some of the closure's nights. 409 `room-taken` if a night has a stay already.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  createClosureReservation(hotelId: string, feedId: string, body: types.ClosureReservationCreate, options?: CallOptions & KeyOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/feeds/${feedId}/reservations`, body, takesKey: true }, options);
   }
 
   /**
@@ -1915,7 +2062,7 @@ export class PropertiesResource extends Resource {
    *
    * In their order, without those of other servers, which the property names itself.
    *
-   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   listPhotos(hotelId: string, query?: types.ListPropertyPhotosQuery, options?: CallOptions): Pages<types.PropertyPhotoPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/photos`, query }, options);
@@ -1949,7 +2096,7 @@ export class PropertiesResource extends Resource {
    *
    * Its description and its size. The file is at `path`.
    *
-   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   getPhoto(hotelId: string, photoId: string, options?: CallOptions): Promise<types.PropertyPhoto> {
     return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/photos/${photoId}` }, options);
@@ -2108,10 +2255,13 @@ export class PropertiesResource extends Resource {
   /**
    * Import reservations.
    *
-   * For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`, `adults`, `total` and
-   * `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source`, `room` and `company`. No mail is
-   * sent and nothing is charged. A file with an error changes nothing, and neither does a second run. Naming a company also needs
-   * `reservations:read`.
+   * For managers. Takes the export of a portal or of another program, or a file with the columns `reference`, `check_in`,
+   * `check_out`, `room_type`, `adults`, `total` and `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`,
+   * `source`, `room` and `company`. Rows with one reference are the rooms of one reservation. Headings and values are recognised where
+   * they have one meaning, and listed in `guesses`; the others are `errors` with `settled_by`.
+   *
+   * No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run. Naming a company also
+   * needs `reservations:read`.
    *
    * Scope: `imports:write` or `hotel:manage`.
    */
@@ -2124,7 +2274,7 @@ export class PropertiesResource extends Resource {
    *
    * Including those that are off sale.
    *
-   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   listRoomTypes(hotelId: string, query?: types.ListRoomTypesQuery, options?: CallOptions): Pages<types.PropertyRoomTypePage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/room-types`, query }, options);
@@ -2146,7 +2296,7 @@ export class PropertiesResource extends Resource {
    *
    * With its rate plans. The `ETag` is the version of the property.
    *
-   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   getRoomType(hotelId: string, roomTypeId: string, options?: CallOptions): Promise<types.PropertyRoomType> {
     return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}` }, options);
@@ -2168,7 +2318,7 @@ export class PropertiesResource extends Resource {
    *
    * One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights.
    *
-   * Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   getCalendar(hotelId: string, roomTypeId: string, query: types.GetCalendarQuery, options?: CallOptions): Pages<types.CalendarNightPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/calendar`, query }, options);
@@ -2190,7 +2340,7 @@ export class PropertiesResource extends Resource {
    *
    * Including those that are off sale.
    *
-   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   listRatePlans(hotelId: string, roomTypeId: string, query?: types.ListRatePlansQuery, options?: CallOptions): Pages<types.PropertyRatePlanPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/rate-plans`, query }, options);
@@ -2223,7 +2373,7 @@ export class PropertiesResource extends Resource {
    *
    * The `ETag` is the version of the property.
    *
-   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   getRatePlan(hotelId: string, roomTypeId: string, ratePlanId: string, options?: CallOptions): Promise<types.PropertyRatePlan> {
     return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/rate-plans/${ratePlanId}` }, options);
@@ -2299,7 +2449,7 @@ export class PropertiesResource extends Resource {
   /**
    * Get the address of a room's calendar feed.
    *
-   * Portals read the nights on which the room is taken from this address. Keep it secret: it needs no access token.
+   * It has the nights on which the room is taken. Keep it secret: it needs no access token.
    *
    * Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
    */
@@ -2310,7 +2460,7 @@ export class PropertiesResource extends Resource {
   /**
    * Replace the address of a room's calendar feed.
    *
-   * The earlier address stops working.
+   * The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
    *
    * Scope: `feeds:write` or `hotel:manage`.
    */
@@ -2321,8 +2471,8 @@ export class PropertiesResource extends Resource {
   /**
    * Get a room's calendar feed.
    *
-   * iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is closed or sold out.
-   * It has no data about guests.
+   * iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by another portal, or
+   * its type is closed or sold out. It has no data about guests.
    */
   getRoomCalendar(hotelId: string, roomId: string, query?: types.GetRoomCalendarQuery, options?: CallOptions): Promise<string> {
     return this.transport.text({ method: "GET", path: path`/v1/properties/${hotelId}/rooms/${roomId}/calendar.ics`, query }, options);
@@ -3070,7 +3220,7 @@ export class ReviewsResource extends Resource {
    *
    * The oldest first. For operators and staff of all hotels.
    *
-   * Scope: `hotel:read` or `cluster:manage` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `cluster:manage` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   listPending(query?: types.ListPendingReviewsQuery, options?: CallOptions): Pages<types.ReviewPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/reviews/pending`, query }, options);
@@ -3229,7 +3379,7 @@ export class TestClocksResource extends Resource {
    *
    * Sorted by the property's id.
    *
-   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   list(query?: types.ListTestClocksQuery, options?: CallOptions): Pages<types.TestClockPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/test-clocks`, query }, options);
@@ -3265,7 +3415,7 @@ export class TestClocksResource extends Resource {
    *
    * Returns the present time at the property.
    *
-   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   get(hotelId: string, options?: CallOptions): Promise<types.TestClock> {
     return this.transport.json({ method: "GET", path: path`/v1/test-clocks/${hotelId}` }, options);
@@ -3447,7 +3597,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * Your own, oldest first.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   list(query?: types.ListWebhookEndpointsQuery, options?: CallOptions): Pages<types.WebhookEndpointPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/webhook-endpoints`, query }, options);
@@ -3462,7 +3612,7 @@ export class WebhookEndpointsResource extends Resource {
    * posted again, after growing pauses, for three days; later events of the same object wait. Events can come more than once:
    * ignore ids that you have processed. For OAuth clients only, with a token of their own.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   create(body: types.WebhookEndpointCreate, options?: CallOptions & KeyOption): Promise<types.WebhookEndpoint> {
     return this.transport.json({ method: "POST", path: path`/v1/webhook-endpoints`, body, takesKey: true }, options);
@@ -3473,7 +3623,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * With its deliveries. The events stay in the feed.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   delete(endpointId: string, options?: CallOptions & MatchOption): Promise<void> {
     return this.transport.empty({ method: "DELETE", path: path`/v1/webhook-endpoints/${endpointId}` }, options);
@@ -3484,7 +3634,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * Without its secret, which is only in the responses that create or rotate it.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   get(endpointId: string, options?: CallOptions): Promise<types.WebhookEndpoint> {
     return this.transport.json({ method: "GET", path: path`/v1/webhook-endpoints/${endpointId}` }, options);
@@ -3495,7 +3645,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   update(endpointId: string, body: types.WebhookEndpointUpdate, options?: CallOptions & MatchOption): Promise<types.WebhookEndpoint> {
     return this.transport.json({ method: "PATCH", path: path`/v1/webhook-endpoints/${endpointId}`, body }, options);
@@ -3506,7 +3656,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * Those of the newest events first, with their attempts, for 30 days.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   listDeliveries(endpointId: string, query?: types.ListWebhookDeliveriesQuery, options?: CallOptions): Pages<types.WebhookDeliveryPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/webhook-endpoints/${endpointId}/deliveries`, query }, options);
@@ -3518,7 +3668,7 @@ export class WebhookEndpointsResource extends Resource {
    * For any event that you may see and that is in the feed, also if it was delivered before or the endpoint's filter excludes
    * it. The id of a delivery is that of its event.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   replayDelivery(endpointId: string, eventId: string, options?: CallOptions & KeyOption): Promise<types.WebhookDelivery> {
     return this.transport.json({ method: "POST", path: path`/v1/webhook-endpoints/${endpointId}/deliveries/${eventId}/replay`, takesKey: true }, options);
@@ -3530,7 +3680,7 @@ export class WebhookEndpointsResource extends Resource {
    * The response contains the new secret. For a day, deliveries are signed with both secrets (two `v1` in the header), so that
    * you can change your installations one after another.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   rotateSecret(endpointId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.WebhookEndpoint> {
     return this.transport.json({ method: "POST", path: path`/v1/webhook-endpoints/${endpointId}/rotate-secret`, takesKey: true }, options);
@@ -3542,7 +3692,7 @@ export class WebhookEndpointsResource extends Resource {
    * Delivers an event of the type `webhook_endpoint.test`. The response has the delivery, whose attempts are in
    * `GET /v1/webhook-endpoints/{endpoint_id}/deliveries`.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   test(endpointId: string, options?: CallOptions & KeyOption): Promise<types.WebhookDelivery> {
     return this.transport.json({ method: "POST", path: path`/v1/webhook-endpoints/${endpointId}/test`, takesKey: true }, options);

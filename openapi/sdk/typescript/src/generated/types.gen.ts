@@ -87,6 +87,72 @@ export type AccountingOrNull = {
 } | null;
 
 /**
+ * The availability, rates and restrictions of a property.
+ */
+export type Ari = {
+    /**
+     * The currency of all amounts.
+     */
+    currency: string;
+    /**
+     * The rules by which the total of an offer differs from the sum of its amounts. Set them up at the channel too.
+     */
+    inexpressible_rules: Array<InexpressibleRule>;
+    /**
+     * By room type, then by rate plan, then by date.
+     */
+    items: Array<AriNight>;
+};
+
+/**
+ * A night of a rate plan.
+ */
+export type AriNight = {
+    /**
+     * The price of a room by the number of adults, in minor units, with included taxes only. It is not sold to other numbers.
+     */
+    amounts: {
+        [key: string]: number;
+    };
+    /**
+     * The number of rooms that can be sold. All rate plans of the room type share them.
+     */
+    available: number;
+    /**
+     * Whether no stay at this rate plan can contain the night.
+     */
+    closed: boolean;
+    /**
+     * Whether the day is closed to arrival.
+     */
+    closed_to_arrival: boolean;
+    /**
+     * Whether the day is closed to departure.
+     */
+    closed_to_departure: boolean;
+    /**
+     * The date on which the night begins.
+     */
+    date: string;
+    /**
+     * The maximum stay of guests who arrive on this day, in nights. Absent: 60.
+     */
+    max_stay?: number;
+    /**
+     * The minimum stay of guests who arrive on this day, in nights.
+     */
+    min_stay: number;
+    /**
+     * The rate plan.
+     */
+    rate_plan_id: string;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+};
+
+/**
  * An entry of the audit log.
  */
 export type AuditRecord = {
@@ -664,21 +730,25 @@ export type CalendarChangePage = {
 };
 
 /**
- * A portal's feed with the bookings of one room.
+ * A portal's feed with the closed nights of one room.
  */
 export type CalendarFeed = {
-    /**
-     * The number of its bookings that are not over.
-     */
-    bookings: number;
     /**
      * The user or client that added it.
      */
     by: string;
     /**
+     * Secret: the address of the room's own feed for this portal, without the portal's closures.
+     */
+    calendar_url: string;
+    /**
      * The name of the portal.
      */
     channel: string;
+    /**
+     * The number of its nights that were not over when it was last read.
+     */
+    closed_nights: number;
     /**
      * Why the last attempt failed.
      */
@@ -700,6 +770,10 @@ export type CalendarFeed = {
      */
     stale: boolean;
     /**
+     * The number of its events that could not be read. The others count.
+     */
+    unreadable_events: number;
+    /**
      * The address of the feed.
      */
     url: string;
@@ -710,7 +784,7 @@ export type CalendarFeed = {
  */
 export type CalendarFeedCreate = {
     /**
-     * The name of the portal, in reports: `Airbnb`.
+     * The name of the portal: `Airbnb`.
      */
     channel: string;
     /**
@@ -740,6 +814,36 @@ export type CalendarFeedPage = {
      */
     unreachable?: Array<string>;
 };
+
+/**
+ * A matter to check at a portal. A feed has at most one of each kind.
+ *
+ * - `kind`: The reason.
+ */
+export type CalendarFeedTask = {
+    /**
+     * The feed.
+     */
+    feed_id: string;
+    /**
+     * The first affected night. Absent if the task is about the whole feed.
+     */
+    from?: string;
+    kind: CalendarFeedTaskKind;
+    /**
+     * Its room.
+     */
+    room_id: string;
+    /**
+     * The last affected night.
+     */
+    to?: string;
+};
+
+/**
+ * Why a calendar feed needs attention.
+ */
+export type CalendarFeedTaskKind = 'stale' | 'unreadable_events' | 'possible_double_booking' | 'reopening' | 'reopened' | 'stay_dropped' | (string & {});
 
 /**
  * A night of a room type.
@@ -773,6 +877,10 @@ export type CalendarNight = {
      * The prices of the rate plans.
      */
     prices: Array<NightPrice>;
+    /**
+     * The further restrictions that are set for single rate plans. For all that apply, see `getAri`.
+     */
+    rate_plan_restrictions: Array<RatePlanRestriction>;
     /**
      * The number of rooms, if it differs from the room type's own; null: the same.
      */
@@ -833,6 +941,10 @@ export type CalendarUpdate = {
      * Prices of rate plans.
      */
     prices?: Array<NightPriceUpdate>;
+    /**
+     * Restrictions of single rate plans. They apply in addition to those of the room type.
+     */
+    rate_plan_restrictions?: Array<RatePlanRestrictionUpdate>;
     /**
      * The number of rooms; null: the room type's own number again.
      */
@@ -1118,28 +1230,741 @@ export type CashEntryPage = {
 export type CashPayments = 'on' | 'off' | (string & {});
 
 /**
+ * A hotel's connection to a channel manager.
+ *
+ * - `failure`: Absent while exchanges succeed.
+ * - `mapping`: Absent until rooms are mapped.
+ * - `status`: Its stage.
+ */
+export type ChannelConnection = {
+    /**
+     * Whether it is on.
+     */
+    active: boolean;
+    /**
+     * The nights, counted for each room, that may have changed and are not sent yet.
+     */
+    backlog_nights: number;
+    /**
+     * The end of the last comparison of all nights and bookings.
+     */
+    compared_at?: string;
+    /**
+     * Whether the listings are being read again, or all nights compared.
+     */
+    comparing: boolean;
+    /**
+     * The credits of the channel manager's rate limit that the last exchange left.
+     */
+    credits_left?: number;
+    /**
+     * Values at the channel manager that were not as expected: the open ones first, then the newest.
+     */
+    differences: Array<ChannelDifference>;
+    /**
+     * The last exchange without a failure.
+     */
+    exchanged_at?: string;
+    failure?: ChannelFailure;
+    /**
+     * The properties of the account at the channel manager, as they were last read.
+     */
+    listings: Array<ChannelListing>;
+    mapping?: ChannelMapping;
+    /**
+     * The differences beyond those listed. They are corrected like the others.
+     */
+    omitted_count: number;
+    status: ChannelConnectionStatus;
+    /**
+     * The address to enter as the channel manager's booking webhook. Without it, bookings arrive by polling.
+     */
+    webhook_url: string;
+};
+
+/**
+ * The access to an account at Beds24.
+ */
+export type ChannelConnectionCreate = {
+    /**
+     * An invite code that can read `bookings`, `bookings-personal`, `bookings-financial` and `properties`, and read and write
+     * `inventory`. It works once, within 24 hours.
+     */
+    invite_code: string;
+};
+
+/**
+ * The stage of a connection.
+ */
+export type ChannelConnectionStatus = 'connecting' | 'needs_code' | 'off' | 'on' | (string & {});
+
+/**
+ * Changes. Absent members are unchanged.
+ *
+ * - `mapping`: Replaces the whole mapping. Its property changes only while the connection is off.
+ */
+export type ChannelConnectionUpdate = {
+    /**
+     * Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
+     */
+    active?: boolean;
+    mapping?: ChannelMapping;
+};
+
+/**
+ * A portal's booking: either the members of its `Reservation`, or only `channel_message`.
+ *
+ * - `balance`: The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from when it is on its
+ * way.
+ * - `cancellation`: The cancellation terms as quoted.
+ * - `cancelled_by`: Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
+ * - `change`: The change of the stay that waits for its payment, else the latest one.
+ * - `channel_message`: Its message in the inbox, if that waits or has made no reservation.
+ * - `company_total`: The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is none.
+ * - `fee_if_cancelled_now`: The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
+ * - `invoice_address`: Who receives the invoice.
+ * - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
+ * - `paid`: All payments, less the refunds that were made or ordered.
+ * - `payment`: When it is paid, and what a hold waits for.
+ * - `penalty`: The fee of a cancellation, a no-show or an early departure.
+ * - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
+ * the hotel's day, because until then these can be undone.
+ * - `refund_if_cancelled_now`: The refund if the guest or partner cancelled it now.
+ * - `total`: The total price.
+ */
+export type ChannelDelivery = {
+    /**
+     * When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
+     */
+    arrival_time?: string;
+    balance?: Balance;
+    /**
+     * The block that it is a pick-up of.
+     */
+    block_id?: string;
+    /**
+     * The booking number that the guest has, short enough to be said over the phone.
+     */
+    booking_number?: string;
+    cancellation?: CancellationTerms;
+    cancelled_by?: CancelledBy;
+    change?: StayChange;
+    channel_message?: ChannelMessage;
+    /**
+     * The check-in date.
+     */
+    check_in?: string;
+    /**
+     * The check-out date.
+     */
+    check_out?: string;
+    /**
+     * The age of each child. Omitted if there are none.
+     */
+    children?: Array<number>;
+    /**
+     * The company that has booked, or whose rate it has.
+     */
+    company_id?: string;
+    company_total?: Money;
+    /**
+     * When it was created.
+     */
+    created_at?: string;
+    /**
+     * Present and true if the guests leave on the day of their arrival. The price is then on the folio, and `check_out` is the next day.
+     */
+    day_use?: boolean;
+    /**
+     * The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
+     * releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
+     */
+    departed_on?: string;
+    /**
+     * The extras in the total. Omitted if there are none.
+     */
+    extras?: Array<BookedExtra>;
+    fee_if_cancelled_now?: Money;
+    guest?: ReservationGuest;
+    /**
+     * The guest's record at the property, once the reservation is confirmed. Only for its staff with `reservations:read`.
+     */
+    guest_id?: string;
+    /**
+     * The number of guests, with the children.
+     */
+    guests?: number;
+    /**
+     * When the hold ends; only while held.
+     */
+    hold_expires_at?: string;
+    /**
+     * The hotel.
+     */
+    hotel_id?: string;
+    /**
+     * Its id.
+     */
+    id?: string;
+    invoice_address?: InvoiceAddress;
+    meal_plan?: MealPlan;
+    /**
+     * The price of each night for all rooms, in minor units.
+     */
+    nightly?: Array<Nightly>;
+    /**
+     * The last day of an option, in the hotel's time zone. It stays when the option is accepted or has ended.
+     */
+    option_until?: string;
+    paid?: Money;
+    payment?: ReservationPayment;
+    /**
+     * The open payment, or the first that succeeded.
+     */
+    payment_id?: string;
+    penalty?: Money;
+    /**
+     * The promotion code whose discount the prices have.
+     */
+    promo_code?: string;
+    /**
+     * The rate plan; for different rooms, of the first.
+     */
+    rate_plan_id?: string;
+    /**
+     * The name of the rate plan at the time of booking.
+     */
+    rate_plan_name?: string;
+    /**
+     * The booker's own reference.
+     */
+    reference?: string;
+    refund?: ReservationRefund;
+    refund_if_cancelled_now?: Money;
+    /**
+     * Special requests.
+     */
+    requests?: string;
+    /**
+     * The room type; for different rooms, of the first. See `stays`.
+     */
+    room_type_id?: string;
+    /**
+     * The name of the room type at the time of booking.
+     */
+    room_type_name?: string;
+    /**
+     * The number of rooms.
+     */
+    rooms?: number;
+    /**
+     * Where it was made: `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+     */
+    source?: string;
+    status?: ReservationStatus;
+    /**
+     * One for each room, and for each that was cancelled alone.
+     */
+    stays?: Array<ReservationStay>;
+    /**
+     * Mandatory taxes and fees, of the nights and the extras.
+     */
+    taxes?: Array<Tax>;
+    /**
+     * The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
+     */
+    taxes_at_hotel?: Array<TaxAtHotel>;
+    /**
+     * The hotel's time zone.
+     */
+    time_zone?: string;
+    /**
+     * The history.
+     */
+    timeline?: Array<TimelineEntry>;
+    total?: Money;
+    /**
+     * When it was last changed.
+     */
+    updated_at?: string;
+    /**
+     * Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
+     */
+    warnings?: Array<ReservationWarning>;
+};
+
+/**
+ * A value at the channel manager that was not as expected.
+ */
+export type ChannelDifference = {
+    /**
+     * The portal of the booking.
+     */
+    channel?: string;
+    /**
+     * Whether both sides agree again.
+     */
+    corrected: boolean;
+    /**
+     * The rate at the channel manager, or the portal's number of the booking.
+     */
+    external_id?: string;
+    /**
+     * The room at the channel manager.
+     */
+    external_room_id: string;
+    /**
+     * The same at the channel manager.
+     */
+    external_value?: number;
+    /**
+     * When it was last found.
+     */
+    found_at: string;
+    /**
+     * The first night.
+     */
+    from: string;
+    /**
+     * Its subject. Staff has to handle `booking_gone` and `booking_unreadable`; the others are corrected.
+     */
+    kind: string;
+    /**
+     * The hotel's number of free rooms, or its `amount` for the rate. Absent for a closed rate.
+     */
+    own_value?: number;
+    /**
+     * The last night.
+     */
+    to: string;
+};
+
+/**
+ * The reason why exchanges fail. They are retried.
+ *
+ * - `kind`: The cause.
+ */
+export type ChannelFailure = {
+    /**
+     * The error of the channel manager or the network, or the missing scopes. It can be empty.
+     */
+    detail: string;
+    kind: ChannelFailureKind;
+    /**
+     * The first of these failures.
+     */
+    since: string;
+};
+
+/**
+ * The cause of a failure. `code_refused`, `unauthorized` and `missing_scopes` need a new invite code.
+ */
+export type ChannelFailureKind = 'code_refused' | 'unauthorized' | 'missing_scopes' | 'unreachable' | 'out_of_credits' | 'rejected' | 'mapping_outdated' | 'internal' | (string & {});
+
+/**
+ * The guest of a portal's reservation. A value that is empty or invalid is left out.
+ */
+export type ChannelGuest = {
+    /**
+     * The country of residence (ISO 3166-1 alpha-2, in any case), for statistics.
+     */
+    country?: string;
+    /**
+     * The email address.
+     */
+    email?: string;
+    /**
+     * Ignored, because the portal writes to the guest.
+     */
+    language?: string;
+    /**
+     * The full name.
+     */
+    name?: string;
+    /**
+     * The phone number.
+     */
+    phone?: string;
+};
+
+/**
+ * A text that both the desk and a portal can change.
+ */
+export type ChannelGuestField = 'name' | 'email' | 'phone' | 'country' | 'requests' | (string & {});
+
+/**
+ * A property at the channel manager.
+ */
+export type ChannelListing = {
+    /**
+     * Unless it is the hotel's currency, no price is sent.
+     */
+    currency?: string;
+    /**
+     * Its id there.
+     */
+    external_id: string;
+    /**
+     * Its name there.
+     */
+    name: string;
+    /**
+     * Its room types.
+     */
+    rooms: Array<ChannelListingRoom>;
+};
+
+/**
+ * A rate of a room at the channel manager.
+ */
+export type ChannelListingRate = {
+    /**
+     * Its id within the room.
+     */
+    external_id: string;
+    /**
+     * Its price is for up to so many guests. Absent: for as many as the room sleeps.
+     */
+    guest_count?: number;
+    /**
+     * Its name there.
+     */
+    name: string;
+};
+
+/**
+ * A room type at the channel manager.
+ */
+export type ChannelListingRoom = {
+    /**
+     * Its id there.
+     */
+    external_id: string;
+    /**
+     * Its name there.
+     */
+    name: string;
+    /**
+     * The rates that can be mapped: at Beds24, the daily price rules that are not linked to another.
+     */
+    rates: Array<ChannelListingRate>;
+};
+
+/**
+ * The room types and rate plans that a property at the channel manager sells.
+ */
+export type ChannelMapping = {
+    /**
+     * One of the connection's `listings`.
+     */
+    external_id: string;
+    /**
+     * Each room and each room type at most once.
+     */
+    rooms: Array<ChannelRoomMapping>;
+};
+
+/**
+ * The latest message about a portal's booking.
+ *
+ * - `status`: A `pending` one is stored, and will be applied.
+ */
+export type ChannelMessage = {
+    /**
+     * Whether the portal has cancelled it.
+     */
+    cancelled: boolean;
+    /**
+     * The portal.
+     */
+    channel: string;
+    /**
+     * The first arrival.
+     */
+    check_in?: string;
+    /**
+     * The last departure.
+     */
+    check_out?: string;
+    /**
+     * When it was received.
+     */
+    created_at: string;
+    /**
+     * The id of the booking there.
+     */
+    external_id: string;
+    /**
+     * Absent once the message is applied or dismissed.
+     */
+    guest_name?: string;
+    /**
+     * `msg_…`. A later revision has another.
+     */
+    id: string;
+    /**
+     * The reasons for which it needs staff.
+     */
+    problems: Array<ChannelProblem>;
+    /**
+     * The reservation with the part that could be applied.
+     */
+    reservation_id?: string;
+    /**
+     * Its revision.
+     */
+    revision: number;
+    status: ChannelMessageStatus;
+};
+
+/**
+ * A way to resolve a message.
+ */
+export type ChannelMessageAction = 'dismiss' | 'map_room' | 'set_rate' | 'keep_desk' | 'take_channel';
+
+/**
+ * One page of a list.
+ */
+export type ChannelMessagePage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<ChannelMessage>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The answer to a problem of a message.
+ *
+ * - `action`: `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered by hand.
+ * - `channel_price`: For `set_rate`: any amount in the portal's currency, such as 100.00.
+ * - `hotel_price`: For `set_rate`: its value in the property's currency.
+ */
+export type ChannelMessageResolve = {
+    action: ChannelMessageAction;
+    channel_price?: Money;
+    hotel_price?: Money;
+    /**
+     * For `map_room`: that of the problem.
+     */
+    room_code?: string;
+    /**
+     * For `map_room`: the property's room type.
+     */
+    room_type_id?: string;
+};
+
+/**
+ * The progress of a message from a portal.
+ */
+export type ChannelMessageStatus = 'needs_staff' | 'pending' | 'applied' | 'dismissed' | (string & {});
+
+/**
+ * The values that a mapping sends.
+ *
+ * - `mapping`: The stored mapping, or else a suggestion.
+ */
+export type ChannelPreview = {
+    /**
+     * The currency of the amounts.
+     */
+    currency: string;
+    mapping: ChannelMapping;
+    /**
+     * The mapped rooms.
+     */
+    rooms: Array<ChannelPreviewRoom>;
+};
+
+/**
+ * A night of a room at the channel manager.
+ */
+export type ChannelPreviewNight = {
+    /**
+     * The rooms for sale.
+     */
+    available: number;
+    /**
+     * Whether no stay can begin on this date.
+     */
+    closed_to_arrival: boolean;
+    /**
+     * Whether no stay can end on this date.
+     */
+    closed_to_departure: boolean;
+    /**
+     * The date on which the night begins.
+     */
+    date: string;
+    /**
+     * The most nights of a stay.
+     */
+    max_stay: number;
+    /**
+     * The fewest nights of a stay.
+     */
+    min_stay: number;
+    /**
+     * The open rates.
+     */
+    rates: Array<ChannelPreviewRate>;
+};
+
+/**
+ * A way in which the channel manager's offers differ from the hotel's own.
+ */
+export type ChannelPreviewNote = {
+    /**
+     * The rate at the channel manager.
+     */
+    external_id?: string;
+    /**
+     * Of the room: `other_currency` (no price is sent), `fewer_units`, `sleeps_more`, `stay_through` (the length of stay is checked on
+     * each night), or a rule that ARI cannot express. Of a rate: `not_on_sale`, `restricted` (closed where it is stricter than the
+     * room's other rates), `highest_occupancy` (some parties pay more), or `linked` (the channel manager derives it).
+     */
+    kind: string;
+};
+
+/**
+ * The price of a rate for one night.
+ */
+export type ChannelPreviewRate = {
+    /**
+     * In minor units.
+     */
+    amount: number;
+    /**
+     * The rate at the channel manager.
+     */
+    external_id: string;
+};
+
+/**
+ * The calendar of a room at the channel manager.
+ */
+export type ChannelPreviewRoom = {
+    /**
+     * One for each night.
+     */
+    calendar: Array<ChannelPreviewNight>;
+    /**
+     * The room at the channel manager.
+     */
+    external_id: string;
+    /**
+     * The ways in which its offers differ from the hotel's own.
+     */
+    notes: Array<ChannelPreviewNote>;
+};
+
+/**
+ * A reason for which a message needs staff.
+ *
+ * - `channel_stay`: The portal's side, unless the portal has cancelled it.
+ * - `desk_stay`: For a `clash` about a room: the desk's side, unless the desk has cancelled it.
+ * - `guest_field`: For a `clash` about a text: which one. The reservation has the desk's.
+ * - `kind`: In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed.
+ */
+export type ChannelProblem = {
+    channel_stay?: ClashingStay;
+    /**
+     * The portal's text.
+     */
+    channel_text?: string;
+    /**
+     * For `currency`: the one that needs a rate of exchange.
+     */
+    currency?: string;
+    desk_stay?: ClashingStay;
+    guest_field?: ChannelGuestField;
+    kind: ChannelProblemKind;
+    /**
+     * For `unmapped_room`: the sender's name or id of the room type.
+     */
+    room_code?: string;
+};
+
+/**
+ * The kind of a problem of a message.
+ */
+export type ChannelProblemKind = 'unmapped_room' | 'currency' | 'clash' | 'invalid' | (string & {});
+
+/**
+ * The rate plan of a rate at the channel manager. It is priced for that rate's number of guests.
+ */
+export type ChannelRateMapping = {
+    /**
+     * The rate at the channel manager.
+     */
+    external_id: string;
+    /**
+     * A rate plan of the room type.
+     */
+    rate_plan_id: string;
+};
+
+/**
  * A reservation as a portal has it.
  *
+ * - `cancellation_fee`: The fee of a cancellation. Without it, the hotel keeps the money that it has received, as far as the rate plan's policy allows.
  * - `commission`: The portal's commission, for reports.
  * - `guest`: The guest. No mail is sent.
  * - `status`: Its status there.
+ * - `tourist_tax`: `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays it to the authority,
+ * and the totals do not contain it. By default it is as in the property's own prices.
  */
 export type ChannelReservation = {
+    cancellation_fee?: Money;
     commission?: Money;
-    guest: DeskGuest;
+    guest: ChannelGuest;
     /**
-     * Whether the portal has collected the total. Otherwise the guest pays at the hotel.
+     * Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
      */
     paid_at_channel?: boolean;
+    /**
+     * The guest's requests. Card numbers are masked, and the first 1,000 characters are kept.
+     */
+    requests?: string;
     /**
      * Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
      */
     revision: number;
     status: ChannelStatus;
     /**
-     * One for each room, also if it is cancelled. Their dates leave no night out.
+     * One for each room. A cancellation may have none.
      */
     stays: Array<ChannelStay>;
+    tourist_tax?: ChannelTouristTax;
+    /**
+     * Whether the hotel charges a virtual card of the portal, and not the guest. It overrides `paid_at_channel`. Never send its number.
+     */
+    virtual_card?: boolean;
+};
+
+/**
+ * The room type of a room at the channel manager.
+ */
+export type ChannelRoomMapping = {
+    /**
+     * The room at the channel manager.
+     */
+    external_id: string;
+    /**
+     * Each rate at most once. The room's other rates are closed.
+     */
+    rates: Array<ChannelRateMapping>;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
 };
 
 /**
@@ -1170,15 +1995,28 @@ export type ChannelStay = {
      */
     children?: Array<number>;
     /**
-     * The rate plan, for the meals and the cancellation policy. By default the first of the room type.
+     * Who sleeps there, if that is not the guest who has booked.
+     */
+    guest_name?: string;
+    /**
+     * The price of each night, in the unit of `total.amount`. They share the total in this proportion, and by default equally.
+     */
+    nights?: Array<number>;
+    /**
+     * The rate plan, for the meals and the cancellation policy. If it is absent or unknown, the first of the room type.
      */
     rate_plan_id?: string;
     /**
-     * The room type.
+     * The room type. If the property has none with this id, staff maps it.
      */
     room_type_id: string;
     total: Money;
 };
+
+/**
+ * Who collects the tourist tax of a portal's reservation.
+ */
+export type ChannelTouristTax = 'as_configured' | 'in_total' | 'at_hotel' | 'remitted_by_channel';
 
 /**
  * A standard chart of accounts of DATEV.
@@ -1378,6 +2216,31 @@ export type CityMatchPage = {
 };
 
 /**
+ * A room as one side of a clash has it.
+ *
+ * - `total`: The price of all nights.
+ */
+export type ClashingStay = {
+    /**
+     * The date of the first night.
+     */
+    check_in: string;
+    /**
+     * The day after the last night.
+     */
+    check_out: string;
+    /**
+     * The number of people, with the children.
+     */
+    guests: number;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+    total: Money;
+};
+
+/**
  * A day whose entries never change.
  */
 export type ClosedDay = {
@@ -1393,6 +2256,72 @@ export type ClosedDay = {
      * SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
      */
     hash: string;
+};
+
+/**
+ * Consecutive nights on which a portal's calendar feed has closed a room.
+ */
+export type Closure = {
+    /**
+     * The name of the portal.
+     */
+    channel: string;
+    /**
+     * The feed.
+     */
+    feed_id: string;
+    /**
+     * The first night.
+     */
+    from: string;
+    /**
+     * The room.
+     */
+    room_id: string;
+    /**
+     * The last night, included.
+     */
+    to: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type ClosurePage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<Closure>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The nights of a closure that are one booking.
+ */
+export type ClosureReservationCreate = {
+    /**
+     * The number of adults.
+     */
+    adults?: number;
+    /**
+     * The price of all nights, in minor units.
+     */
+    amount?: number;
+    /**
+     * The first night.
+     */
+    from: string;
+    /**
+     * The last night, included.
+     */
+    to: string;
 };
 
 /**
@@ -2395,6 +3324,16 @@ export type CreditNotePage = {
 };
 
 /**
+ * The order of day, month and year.
+ */
+export type DateOrder = 'dmy' | 'mdy';
+
+/**
+ * The sign before the decimals of an amount.
+ */
+export type DecimalMark = 'point' | 'comma';
+
+/**
  * The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount` and
  * `amount_per_person`.
  */
@@ -2797,6 +3736,10 @@ export type EventNight = {
      */
     prices?: Array<EventPrice>;
     /**
+     * The further restrictions of single rate plans. Only of `rates`, and absent if there are none.
+     */
+    rate_plan_restrictions?: Array<RatePlanRestriction>;
+    /**
      * The number of rooms that can be sold; 0 while the night is not sold. Only of `availability`.
      */
     rooms_left?: number;
@@ -3144,6 +4087,21 @@ export type ExportedGuest = {
     notes: Array<string>;
     /**
      * Other names, addresses and phone numbers with which the guest has booked
+     */
+    other_texts: Array<string>;
+};
+
+/**
+ * A message from a portal in an export.
+ */
+export type ExportedMessage = {
+    channel_message: ChannelMessage;
+    /**
+     * The property
+     */
+    hotel_id: string;
+    /**
+     * Its other personal texts, such as the address and the requests
      */
     other_texts: Array<string>;
 };
@@ -4817,6 +5775,28 @@ export type ImportResults = {
 export type ImportStatus = 'created' | 'updated' | 'unchanged' | 'failed' | (string & {});
 
 /**
+ * A rule of a rate plan that amounts by night cannot express.
+ *
+ * - `kind`: The rule that the amounts are without.
+ */
+export type InexpressibleRule = {
+    kind: InexpressibleRuleKind;
+    /**
+     * The rate plan.
+     */
+    rate_plan_id: string;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+};
+
+/**
+ * Discounts for the length of the stay, prices of children, taxes that are added in percent or for each person, or compulsory charges.
+ */
+export type InexpressibleRuleKind = 'stay_discounts' | 'child_amounts' | 'added_taxes' | 'tourist_taxes' | 'compulsory_charges' | (string & {});
+
+/**
  * An invitation to the staff of a property.
  *
  * - `role`: The role that it gives
@@ -5470,17 +6450,21 @@ export type NextAction = {
  */
 export type NightAudit = {
     /**
+     * The number of messages from portals with the status `needs_staff`.
+     */
+    channel_message_count: number;
+    /**
      * The present business date.
      */
     date: string;
     /**
+     * The matters that portals' calendar feeds leave to staff.
+     */
+    feed_tasks: Array<CalendarFeedTask>;
+    /**
      * By night, from today on.
      */
     overbookings: Array<Overbooking>;
-    /**
-     * The rooms with a portal's calendar feed that could not be read for two hours.
-     */
-    stale_feed_room_ids: Array<string>;
     /**
      * By kind.
      */
@@ -6722,6 +7706,10 @@ export type PrivacyErasure = {
  */
 export type PrivacyExport = {
     account?: ExportedAccount;
+    /**
+     * The bookings from portals that wait for a hotel's staff
+     */
+    channel_messages: Array<ExportedMessage>;
     /**
      * The reservations in which another address has replaced this one
      */
@@ -8059,6 +9047,66 @@ export type RatePlan = {
 };
 
 /**
+ * The restrictions that the calendar has for one rate plan on a day, in addition to those of the room type.
+ */
+export type RatePlanRestriction = {
+    /**
+     * Whether the night is closed for sale.
+     */
+    closed: boolean;
+    /**
+     * Whether the day is closed to arrival.
+     */
+    closed_to_arrival: boolean;
+    /**
+     * Whether the day is closed to departure.
+     */
+    closed_to_departure: boolean;
+    /**
+     * The maximum stay of guests who arrive on this day, in nights.
+     */
+    max_stay?: number;
+    /**
+     * The minimum stay of guests who arrive on this day, in nights.
+     */
+    min_stay: number;
+    /**
+     * The rate plan.
+     */
+    rate_plan_id: string;
+};
+
+/**
+ * Changes to the restrictions of one rate plan. Absent fields are unchanged.
+ */
+export type RatePlanRestrictionUpdate = {
+    /**
+     * Whether the nights are closed for sale.
+     */
+    closed?: boolean;
+    /**
+     * Whether these days are closed to arrival.
+     */
+    closed_to_arrival?: boolean;
+    /**
+     * Whether these days are closed to departure.
+     */
+    closed_to_departure?: boolean;
+    /**
+     * The maximum stay of guests who arrive on these days, in nights; 0 removes it.
+     */
+    max_stay?: number;
+    /**
+     * The minimum stay of guests who arrive on these days, in nights.
+     */
+    min_stay?: number;
+    /**
+     * The rate plan.
+     */
+    rate_plan_id: string;
+};
+
+/**
  * The open items of all companies of a property.
  *
  * - `ages`: The sums of all companies.
@@ -9383,19 +10431,41 @@ export type ReservationGuest = {
 };
 
 /**
- * A file of reservations.
+ * A file of reservations, with the answers to the questions that it leaves open.
+ *
+ * - `date_order`: The order in a date such as `01/02/2027`.
+ * - `decimal_mark`: The sign before the decimals, which decides the meaning of `1,200`.
  */
 export type ReservationImport = {
     /**
-     * The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
+     * The heading of each column that is not recognised, such as `{"check_in": "Day"}`. An empty one leaves the column out.
      */
     columns?: {
         [key: string]: string;
     };
     /**
-     * The file: a line of headings and at most 2,000 rows, separated by commas, semicolons or tabs.
+     * The file as text: headings and at most 2,000 rows, separated by commas, semicolons, tabs or bars.
      */
-    csv: string;
+    csv?: string;
+    date_order?: DateOrder;
+    decimal_mark?: DecimalMark;
+    /**
+     * The value of a column's empty or missing cells, such as `{"status": "confirmed"}`.
+     */
+    defaults?: {
+        [key: string]: string;
+    };
+    /**
+     * In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
+     */
+    file?: string;
+    /**
+     * The meaning of each value that is not recognised, such as `{"status:firm": "confirmed"}`. `skip` leaves out the rows of a status
+     * or a room type, and any other value itself.
+     */
+    values?: {
+        [key: string]: string;
+    };
 };
 
 /**
@@ -9414,6 +10484,28 @@ export type ReservationImportError = {
      * The line of the file, from 1.
      */
     line: number;
+    /**
+     * The member of the request that can settle it, such as `values` or `date_order`; absent if the file has to change.
+     */
+    settled_by?: string;
+    /**
+     * The value that needs a meaning in `values`.
+     */
+    value?: string;
+};
+
+/**
+ * An assumption about a file.
+ */
+export type ReservationImportGuess = {
+    /**
+     * The assumption, as a sentence.
+     */
+    detail: string;
+    /**
+     * The lines of the file that it is about; empty for all.
+     */
+    lines: Array<number>;
 };
 
 /**
@@ -9421,13 +10513,17 @@ export type ReservationImportError = {
  */
 export type ReservationImportResult = {
     /**
-     * The number of valid rows that are new.
+     * The number of valid reservations that are new.
      */
     created: number;
     /**
      * The rows that cannot be imported.
      */
     errors: Array<ReservationImportError>;
+    /**
+     * The columns, values and notations that were recognised, and the rows and values that were left out.
+     */
+    guesses: Array<ReservationImportGuess>;
     /**
      * Whether the rows were recorded: false for a dry run, and if there are `errors`.
      */
@@ -9437,7 +10533,7 @@ export type ReservationImportResult = {
      */
     overbooked_lines: Array<number>;
     /**
-     * The number of rows whose reference was imported before.
+     * The number of reservations that the property has already.
      */
     unchanged: number;
 };
@@ -9920,7 +11016,7 @@ export type RoomAssignment = {
  */
 export type RoomCalendarLink = {
     /**
-     * Secret: it needs no access token. Give it to the portals that sell the room.
+     * Secret: it needs no access token. A portal whose feed is read here must get that feed's `calendar_url` instead.
      */
     url: string;
 };
@@ -10816,6 +11912,10 @@ export type TapeChart = {
      * By their first night.
      */
     bars: Array<TapeChartBar>;
+    /**
+     * The nights without a stay that portals have closed, each under one feed.
+     */
+    closures: Array<Closure>;
     /**
      * By number.
      */
@@ -12149,6 +13249,20 @@ export type ListPropertiesQuery = {
 };
 
 /**
+ * Query parameters of `properties.getAri`.
+ */
+export type GetAriQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
  * Query parameters of `properties.listArrivals`.
  */
 export type ListArrivalsQuery = {
@@ -12292,6 +13406,53 @@ export type ListCashEntriesQuery = {
     date?: string;
     /**
      * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.previewChannelConnection`.
+ */
+export type PreviewChannelConnectionQuery = {
+    /**
+     * The first night; today by default. The preview stays within the nights that are sent.
+     */
+    from?: string;
+};
+
+/**
+ * Query parameters of `properties.listChannelMessages`.
+ */
+export type ListChannelMessagesQuery = {
+    status?: ChannelMessageStatus;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listClosures`.
+ */
+export type ListClosuresQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
      */
     limit?: number;
     /**
@@ -12867,6 +14028,10 @@ export type GetRoomCalendarQuery = {
      * The secret in the address of the feed
      */
     key?: string;
+    /**
+     * The feed of the portal that reads it, as in that feed's `calendar_url`
+     */
+    feed_id?: string;
 };
 
 /**

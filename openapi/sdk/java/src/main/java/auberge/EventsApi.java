@@ -29,8 +29,7 @@ public final class EventsApi {
      * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
      * or
      * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * exports:read} or
-     * {@code hotel:manage}.
+     * connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public EventPage list() {
         return list(null, RequestOptions.NONE);

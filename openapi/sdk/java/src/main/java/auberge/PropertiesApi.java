@@ -16,9 +16,9 @@ public final class PropertiesApi {
     /**
      * Read a portal's calendar feed.
      *
-     * It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are
-     * cancelled when they leave the feed. A file that cannot be read changes nothing. Repeating the request returns
-     * the same feed.
+     * It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the
+     * {@code calendar_url} in return. A file that cannot be read changes nothing. Repeating the request returns the same
+     * feed.
      *
      * Scope: {@code feeds:write} or {@code hotel:manage}.
      */
@@ -77,7 +77,7 @@ public final class PropertiesApi {
      *
      * Sorted by id, including those that cannot be booked.
      *
-     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public PropertyPage list() {
         return list(null, RequestOptions.NONE);
@@ -96,6 +96,24 @@ public final class PropertiesApi {
     /** Returns the items of all pages. Pages are read when they are needed. */
     public Listing<Property> listAll(ListPropertiesParams params) {
         return new Listing<>(transport, new Call("GET", "/v1/properties", List.of(), params, null, false), Property.class, false);
+    }
+
+    /**
+     * Compare with the channel manager now.
+     *
+     * Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are
+     * daily. The result is in the connection once {@code comparing} is false.
+     *
+     * Scope: {@code connections:write} or {@code hotel:manage}.
+     */
+    public void compareChannelConnection(String hotelId) {
+        compareChannelConnection(hotelId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void compareChannelConnection(String hotelId, RequestOptions options) {
+        transport.sendForBytes(
+                new Call("POST", "/v1/properties/{hotel_id}/channel-connection/compare", List.of(hotelId), null, null, true), options);
     }
 
     /**
@@ -150,6 +168,26 @@ public final class PropertiesApi {
     public CashEntry createCashEntry(String hotelId, CashEntryCreate body, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/properties/{hotel_id}/cash-book/entries", List.of(hotelId), null, body, true), options,
                 CashEntry.class);
+    }
+
+    /**
+     * Make a reservation of a closure.
+     *
+     * It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you
+     * change it. Portals join neighbouring bookings, so it may take only some of the closure's nights. 409
+     * {@code room-taken} if a night has a stay already.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Reservation createClosureReservation(String hotelId, String feedId, ClosureReservationCreate body) {
+        return createClosureReservation(hotelId, feedId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation createClosureReservation(String hotelId, String feedId, ClosureReservationCreate body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/feeds/{feed_id}/reservations", List.of(hotelId, feedId), null, body, true),
+                options, Reservation.class);
     }
 
     /**
@@ -372,7 +410,7 @@ public final class PropertiesApi {
     /**
      * Stop reading a calendar feed.
      *
-     * Its reservations stay.
+     * Its closures end. The reservations that were made of them stay.
      *
      * Scope: {@code feeds:write} or {@code hotel:manage}.
      */
@@ -384,6 +422,24 @@ public final class PropertiesApi {
     public void deleteCalendarFeed(String hotelId, String feedId, RequestOptions options) {
         transport.sendForBytes(
                 new Call("DELETE", "/v1/properties/{hotel_id}/feeds/{feed_id}", List.of(hotelId, feedId), null, null, false), options);
+    }
+
+    /**
+     * Disconnect the channel manager.
+     *
+     * Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last
+     * values.
+     *
+     * Scope: {@code connections:write} or {@code hotel:manage}.
+     */
+    public void deleteChannelConnection(String hotelId) {
+        deleteChannelConnection(hotelId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void deleteChannelConnection(String hotelId, RequestOptions options) {
+        transport.sendForBytes(
+                new Call("DELETE", "/v1/properties/{hotel_id}/channel-connection", List.of(hotelId), null, null, false), options);
     }
 
     /**
@@ -489,6 +545,24 @@ public final class PropertiesApi {
     public void deleteRoom(String hotelId, String roomId, RequestOptions options) {
         transport.sendForBytes(
                 new Call("DELETE", "/v1/properties/{hotel_id}/rooms/{room_id}", List.of(hotelId, roomId), null, null, false), options);
+    }
+
+    /**
+     * Dismiss the tasks of a calendar feed.
+     *
+     * They leave {@code feed_tasks} of the night audit, except for {@code stale} and {@code reopening}, which end with their cause. No
+     * closure changes.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public void dismissCalendarFeedTasks(String hotelId, String feedId) {
+        dismissCalendarFeedTasks(hotelId, feedId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void dismissCalendarFeedTasks(String hotelId, String feedId, RequestOptions options) {
+        transport.sendForBytes(
+                new Call("POST", "/v1/properties/{hotel_id}/feeds/{feed_id}/dismiss", List.of(hotelId, feedId), null, null, true), options);
     }
 
     /**
@@ -621,7 +695,7 @@ public final class PropertiesApi {
      *
      * With all of its room types and rate plans, including those that are off sale.
      *
-     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public Property get(String hotelId) {
         return get(hotelId, RequestOptions.NONE);
@@ -630,6 +704,25 @@ public final class PropertiesApi {
     /** The same with options for this request. */
     public Property get(String hotelId, RequestOptions options) {
         return transport.send(new Call("GET", "/v1/properties/{hotel_id}", List.of(hotelId), null, null, false), options, Property.class);
+    }
+
+    /**
+     * Get availability, rates and restrictions for a channel.
+     *
+     * One item for each night of each public rate plan that is on sale, with all restrictions of the calendar and of
+     * the rate plan. A stay is offered to guests exactly if these allow it. At most 732 nights and 2,000,000
+     * amounts; there is one page. Read it again after midnight at the property, when advance-purchase windows move.
+     *
+     * Scope: {@code rates:read} or {@code rates:write} or {@code channel:write} or {@code connections:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public Ari getAri(String hotelId, GetAriParams params) {
+        return getAri(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Ari getAri(String hotelId, GetAriParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/ari", List.of(hotelId), params, null, false), options, Ari.class);
     }
 
     /**
@@ -699,7 +792,8 @@ public final class PropertiesApi {
      * One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732
      * nights.
      *
-     * Scope: {@code rates:read} or {@code rates:write} or {@code channel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code rates:read} or {@code rates:write} or {@code channel:write} or {@code connections:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public CalendarNightPage getCalendar(String hotelId, String roomTypeId, GetCalendarParams params) {
         return getCalendar(hotelId, roomTypeId, params, RequestOptions.NONE);
@@ -717,7 +811,8 @@ public final class PropertiesApi {
      *
      * Rates, availability and restrictions for at most 732 nights. There is one page.
      *
-     * Scope: {@code rates:read} or {@code rates:write} or {@code channel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code rates:read} or {@code rates:write} or {@code channel:write} or {@code connections:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public RoomTypeCalendarPage getCalendars(String hotelId, GetPropertyCalendarParams params) {
         return getCalendars(hotelId, params, RequestOptions.NONE);
@@ -770,23 +865,42 @@ public final class PropertiesApi {
     }
 
     /**
+     * Get the connection to a channel manager.
+     *
+     * With the channel manager's properties, the mapping, the backlog, the differences and any failure. Tokens are
+     * never returned.
+     *
+     * Scope: {@code connections:write} or {@code hotel:manage}.
+     */
+    public ChannelConnection getChannelConnection(String hotelId) {
+        return getChannelConnection(hotelId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ChannelConnection getChannelConnection(String hotelId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/channel-connection", List.of(hotelId), null, null, false), options,
+                ChannelConnection.class);
+    }
+
+    /**
      * Get a portal's reservation.
      *
      * With {@code channel:write}, one that you have delivered; with {@code reservations:read}, any of the property's. The
-     * further parts of a long or large one have the ids {@code ID%2F2} and so on.
+     * further parts of a long or large one have the ids {@code ID%2Fpart-2} and so on. 202 returns its message, if that
+     * has made no reservation.
      *
      * Scope: {@code channel:write} or {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or
      * {@code exports:read} or {@code hotel:manage}.
      */
-    public Reservation getChannelReservation(String hotelId, String channel, String externalId) {
+    public ChannelDelivery getChannelReservation(String hotelId, String channel, String externalId) {
         return getChannelReservation(hotelId, channel, externalId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Reservation getChannelReservation(String hotelId, String channel, String externalId, RequestOptions options) {
+    public ChannelDelivery getChannelReservation(String hotelId, String channel, String externalId, RequestOptions options) {
         return transport.send(new Call("GET", "/v1/properties/{hotel_id}/channel-reservations/{channel}/{external_id}",
                                       List.of(hotelId, channel, externalId), null, null, false),
-                options, Reservation.class);
+                options, ChannelDelivery.class);
     }
 
     /**
@@ -889,7 +1003,7 @@ public final class PropertiesApi {
      *
      * The {@code ETag} is the version of the property.
      *
-     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public Extra getExtra(String hotelId, String extraId) {
         return getExtra(hotelId, extraId, RequestOptions.NONE);
@@ -961,7 +1075,7 @@ public final class PropertiesApi {
      *
      * Its description and its size. The file is at {@code path}.
      *
-     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public PropertyPhoto getPhoto(String hotelId, String photoId) {
         return getPhoto(hotelId, photoId, RequestOptions.NONE);
@@ -996,7 +1110,7 @@ public final class PropertiesApi {
      *
      * The {@code ETag} is the version of the property.
      *
-     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public PropertyRatePlan getRatePlan(String hotelId, String roomTypeId, String ratePlanId) {
         return getRatePlan(hotelId, roomTypeId, ratePlanId, RequestOptions.NONE);
@@ -1064,25 +1178,29 @@ public final class PropertiesApi {
     /**
      * Get a room's calendar feed.
      *
-     * iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is
-     * closed or sold out. It has no data about guests.
+     * iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by
+     * another portal, or its type is closed or sold out. It has no data about guests.
      */
     public byte[] getRoomCalendar(String hotelId, String roomId) {
-        return getRoomCalendar(hotelId, roomId, RequestOptions.NONE);
+        return getRoomCalendar(hotelId, roomId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public byte[] getRoomCalendar(String hotelId, String roomId, GetRoomCalendarParams params) {
+        return getRoomCalendar(hotelId, roomId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public byte[] getRoomCalendar(String hotelId, String roomId, RequestOptions options) {
+    public byte[] getRoomCalendar(String hotelId, String roomId, GetRoomCalendarParams params, RequestOptions options) {
         return transport.sendForBytes(
-                new Call("GET", "/v1/properties/{hotel_id}/rooms/{room_id}/calendar.ics", List.of(hotelId, roomId), null, null, false),
+                new Call("GET", "/v1/properties/{hotel_id}/rooms/{room_id}/calendar.ics", List.of(hotelId, roomId), params, null, false),
                 options);
     }
 
     /**
      * Get the address of a room's calendar feed.
      *
-     * Portals read the nights on which the room is taken from this address. Keep it secret: it needs no access
-     * token.
+     * It has the nights on which the room is taken. Keep it secret: it needs no access token.
      *
      * Scope: {@code feeds:read} or {@code feeds:write} or {@code hotel:manage}.
      */
@@ -1102,7 +1220,7 @@ public final class PropertiesApi {
      *
      * With its rate plans. The {@code ETag} is the version of the property.
      *
-     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public PropertyRoomType getRoomType(String hotelId, String roomTypeId) {
         return getRoomType(hotelId, roomTypeId, RequestOptions.NONE);
@@ -1268,11 +1386,15 @@ public final class PropertiesApi {
     /**
      * Import reservations.
      *
-     * For managers. Each row is one room, with the columns {@code reference}, {@code check_in}, {@code check_out}, {@code room_type},
-     * {@code adults}, {@code total} and {@code status}, and optionally {@code children}, {@code name}, {@code email}, {@code phone}, {@code
-     * country}, {@code paid},
-     * {@code source}, {@code room} and {@code company}. No mail is sent and nothing is charged. A file with an error changes nothing,
-     * and neither does a second run. Naming a company also needs {@code reservations:read}.
+     * For managers. Takes the export of a portal or of another program, or a file with the columns {@code reference},
+     * {@code check_in}, {@code check_out}, {@code room_type}, {@code adults}, {@code total} and {@code status}, and optionally {@code
+     * children}, {@code name},
+     * {@code email}, {@code phone}, {@code country}, {@code paid}, {@code source}, {@code room} and {@code company}. Rows with one
+     * reference are the rooms of one reservation. Headings and values are recognised where they have one meaning, and listed in {@code
+     * guesses}; the others are {@code errors} with {@code settled_by}.
+     *
+     * No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run.
+     * Naming a company also needs {@code reservations:read}.
      *
      * Scope: {@code imports:write} or {@code hotel:manage}.
      */
@@ -1430,7 +1552,8 @@ public final class PropertiesApi {
      * The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones
      * are not kept.
      *
-     * Scope: {@code rates:read} or {@code rates:write} or {@code channel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code rates:read} or {@code rates:write} or {@code channel:write} or {@code connections:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public CalendarChangePage listCalendarChanges(String hotelId) {
         return listCalendarChanges(hotelId, null, RequestOptions.NONE);
@@ -1509,6 +1632,63 @@ public final class PropertiesApi {
         return new Listing<>(transport,
                 new Call("GET", "/v1/properties/{hotel_id}/cash-book/entries", List.of(hotelId), params, null, false), CashEntry.class,
                 false);
+    }
+
+    /**
+     * List the messages from portals.
+     *
+     * The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is
+     * removed a month or two after the departure.
+     *
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public ChannelMessagePage listChannelMessages(String hotelId) {
+        return listChannelMessages(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ChannelMessagePage listChannelMessages(String hotelId, ListChannelMessagesParams params) {
+        return listChannelMessages(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ChannelMessagePage listChannelMessages(String hotelId, ListChannelMessagesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/channel-messages", List.of(hotelId), params, null, false), options,
+                ChannelMessagePage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<ChannelMessage> listChannelMessagesAll(String hotelId, ListChannelMessagesParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/properties/{hotel_id}/channel-messages", List.of(hotelId), params, null, false), ChannelMessage.class,
+                false);
+    }
+
+    /**
+     * List the closures of rooms.
+     *
+     * The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond
+     * it. They include neither our own nights that a portal repeats, nor the nights of that portal's reservations.
+     *
+     * Scope: {@code rooms:read} or {@code feeds:read} or {@code hotel:write} or {@code rooms:write} or {@code desk:write} or {@code
+     * feeds:write} or
+     * {@code exports:read} or {@code hotel:manage}.
+     */
+    public ClosurePage listClosures(String hotelId, ListClosuresParams params) {
+        return listClosures(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ClosurePage listClosures(String hotelId, ListClosuresParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/closures", List.of(hotelId), params, null, false), options, ClosurePage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Closure> listClosuresAll(String hotelId, ListClosuresParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/closures", List.of(hotelId), params, null, false),
+                Closure.class, false);
     }
 
     /**
@@ -1599,7 +1779,7 @@ public final class PropertiesApi {
      *
      * In the order in which guests see them.
      *
-     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public ExtraPage listExtras(String hotelId) {
         return listExtras(hotelId, null, RequestOptions.NONE);
@@ -1943,7 +2123,7 @@ public final class PropertiesApi {
      *
      * In their order, without those of other servers, which the property names itself.
      *
-     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public PropertyPhotoPage listPhotos(String hotelId) {
         return listPhotos(hotelId, null, RequestOptions.NONE);
@@ -1999,7 +2179,7 @@ public final class PropertiesApi {
      *
      * Including those that are off sale.
      *
-     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public PropertyRatePlanPage listRatePlans(String hotelId, String roomTypeId) {
         return listRatePlans(hotelId, roomTypeId, null, RequestOptions.NONE);
@@ -2086,7 +2266,7 @@ public final class PropertiesApi {
      *
      * Including those that are off sale.
      *
-     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public PropertyRoomTypePage listRoomTypes(String hotelId) {
         return listRoomTypes(hotelId, null, RequestOptions.NONE);
@@ -2191,31 +2371,60 @@ public final class PropertiesApi {
     }
 
     /**
+     * Preview what the channel manager gets.
+     *
+     * 14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is
+     * suggested by names. 404 until a property of the channel manager has been read.
+     *
+     * Scope: {@code connections:write} or {@code hotel:manage}.
+     */
+    public ChannelPreview previewChannelConnection(String hotelId) {
+        return previewChannelConnection(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ChannelPreview previewChannelConnection(String hotelId, PreviewChannelConnectionParams params) {
+        return previewChannelConnection(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ChannelPreview previewChannelConnection(String hotelId, PreviewChannelConnectionParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/channel-connection/preview", List.of(hotelId), params, null, false), options,
+                ChannelPreview.class);
+    }
+
+    /**
      * Deliver a portal's reservation.
      *
-     * Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. Restrictions
-     * do not apply. If no room is left, it is still recorded: {@code warnings} has {@code overbooked}, and the hotel is mailed.
-     * Once the guest has arrived, a cancellation no longer changes the stay, and after the stay no revision does:
-     * {@code warnings} then has {@code not_applied}.
+     * Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision
+     * applies only its differences from the last one, so the desk's changes stay, and it never refunds or charges.
+     * Restrictions do not apply. If no room is left, it is still recorded: {@code warnings} has {@code overbooked}, and the
+     * hotel is mailed. Once the guest has arrived, a cancellation no longer changes the stay, and after the stay no
+     * revision does: {@code warnings} then has {@code not_applied}.
      *
-     * More than 60 nights or 10 rooms become several reservations, with the references {@code ID}, {@code ID/2} and so on. The
-     * response is the first, and {@code If-Match} takes its {@code ETag}.
+     * 202 returns the stored {@code channel_message} instead, which need not be sent again. It waits for staff if it has
+     * an unknown room type, another currency, or a change that clashes with the desk's. Its known rooms are taken
+     * meanwhile.
      *
-     * A reservation that another client or a calendar feed has delivered gets 403, unless the token also has
-     * {@code desk:write}.
+     * More than 60 nights or 10 rooms become several reservations, with the references {@code ID}, {@code ID/part-2} and so on.
+     * The response is the first, and {@code If-Match} takes its {@code ETag}.
+     *
+     * A reservation that another client or the property's connection has delivered gets 403, unless the token also
+     * has {@code desk:write}.
      *
      * Scope: {@code channel:write} or {@code hotel:manage}.
      */
-    public Reservation putChannelReservation(String hotelId, String channel, String externalId, ChannelReservation body) {
+    public ChannelDelivery putChannelReservation(String hotelId, String channel, String externalId, ChannelReservation body) {
         return putChannelReservation(hotelId, channel, externalId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Reservation putChannelReservation(
+    public ChannelDelivery putChannelReservation(
             String hotelId, String channel, String externalId, ChannelReservation body, RequestOptions options) {
         return transport.send(new Call("PUT", "/v1/properties/{hotel_id}/channel-reservations/{channel}/{external_id}",
                                       List.of(hotelId, channel, externalId), null, body, false),
-                options, Reservation.class);
+                options, ChannelDelivery.class);
     }
 
     /**
@@ -2291,7 +2500,7 @@ public final class PropertiesApi {
     /**
      * Replace the address of a room's calendar feed.
      *
-     * The earlier address stops working.
+     * The earlier address stops working, and so does the earlier {@code calendar_url} of each of its feeds.
      *
      * Scope: {@code feeds:write} or {@code hotel:manage}.
      */
@@ -2304,6 +2513,26 @@ public final class PropertiesApi {
         return transport.send(
                 new Call("POST", "/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link", List.of(hotelId, roomId), null, null, true),
                 options, RoomCalendarLink.class);
+    }
+
+    /**
+     * Resolve a message from a portal.
+     *
+     * Answers one of its {@code problems}, and returns the message after it was applied again. A room and a rate also hold
+     * for the later revisions of this booking. 404 if a later revision has replaced the message, and 409 if it has
+     * no such problem.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public ChannelMessage resolveChannelMessage(String hotelId, String messageId, ChannelMessageResolve body) {
+        return resolveChannelMessage(hotelId, messageId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ChannelMessage resolveChannelMessage(String hotelId, String messageId, ChannelMessageResolve body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/channel-messages/{message_id}/resolve",
+                                      List.of(hotelId, messageId), null, body, true),
+                options, ChannelMessage.class);
     }
 
     /**
@@ -2399,6 +2628,25 @@ public final class PropertiesApi {
     }
 
     /**
+     * Connect a channel manager.
+     *
+     * Exchanges an invite code of Beds24 for tokens, and reads the account's properties. If that takes more than a
+     * few seconds, the {@code status} is still {@code connecting}. A refused code is the connection's {@code failure}. An existing
+     * connection keeps its mapping. The connection has not been tried against the live service of Beds24.
+     *
+     * Scope: {@code connections:write} or {@code hotel:manage}.
+     */
+    public ChannelConnection setChannelConnection(String hotelId, ChannelConnectionCreate body) {
+        return setChannelConnection(hotelId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ChannelConnection setChannelConnection(String hotelId, ChannelConnectionCreate body, RequestOptions options) {
+        return transport.send(new Call("PUT", "/v1/properties/{hotel_id}/channel-connection", List.of(hotelId), null, body, false), options,
+                ChannelConnection.class);
+    }
+
+    /**
      * Set the condition of a room.
      *
      * For housekeepers, receptionists and managers.
@@ -2487,6 +2735,24 @@ public final class PropertiesApi {
         return transport.send(
                 new Call("PATCH", "/v1/properties/{hotel_id}/blocks/{block_id}", List.of(hotelId, blockId), null, body, false), options,
                 Block.class);
+    }
+
+    /**
+     * Map rooms and rates, or switch the connection.
+     *
+     * While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel
+     * manager, and its bookings become reservations. A room that leaves the mapping is closed there.
+     *
+     * Scope: {@code connections:write} or {@code hotel:manage}.
+     */
+    public ChannelConnection updateChannelConnection(String hotelId, ChannelConnectionUpdate body) {
+        return updateChannelConnection(hotelId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ChannelConnection updateChannelConnection(String hotelId, ChannelConnectionUpdate body, RequestOptions options) {
+        return transport.send(new Call("PATCH", "/v1/properties/{hotel_id}/channel-connection", List.of(hotelId), null, body, false),
+                options, ChannelConnection.class);
     }
 
     /**

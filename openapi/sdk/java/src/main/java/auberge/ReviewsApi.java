@@ -34,7 +34,8 @@ public final class ReviewsApi {
      *
      * The oldest first. For operators and staff of all hotels.
      *
-     * Scope: {@code hotel:read} or {@code cluster:manage} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code cluster:manage} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public ReviewPage listPending() {
         return listPending(null, RequestOptions.NONE);

@@ -35,7 +35,7 @@ public final class TestClocksApi {
      *
      * Sorted by the property's id.
      *
-     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public TestClockPage list() {
         return list(null, RequestOptions.NONE);
@@ -96,7 +96,7 @@ public final class TestClocksApi {
      *
      * Returns the present time at the property.
      *
-     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public TestClock get(String hotelId) {
         return get(hotelId, RequestOptions.NONE);

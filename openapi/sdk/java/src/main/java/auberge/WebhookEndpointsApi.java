@@ -21,8 +21,7 @@ public final class WebhookEndpointsApi {
      * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
      * or
      * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * exports:read} or
-     * {@code hotel:manage}.
+     * connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookEndpointPage list() {
         return list(null, RequestOptions.NONE);
@@ -58,8 +57,7 @@ public final class WebhookEndpointsApi {
      * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
      * or
      * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * exports:read} or
-     * {@code hotel:manage}.
+     * connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookEndpoint create(WebhookEndpointCreate body) {
         return create(body, RequestOptions.NONE);
@@ -79,8 +77,7 @@ public final class WebhookEndpointsApi {
      * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
      * or
      * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * exports:read} or
-     * {@code hotel:manage}.
+     * connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public void delete(String endpointId) {
         delete(endpointId, RequestOptions.NONE);
@@ -100,8 +97,7 @@ public final class WebhookEndpointsApi {
      * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
      * or
      * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * exports:read} or
-     * {@code hotel:manage}.
+     * connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookEndpoint get(String endpointId) {
         return get(endpointId, RequestOptions.NONE);
@@ -122,8 +118,7 @@ public final class WebhookEndpointsApi {
      * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
      * or
      * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * exports:read} or
-     * {@code hotel:manage}.
+     * connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookDeliveryPage listDeliveries(String endpointId) {
         return listDeliveries(endpointId, null, RequestOptions.NONE);
@@ -157,8 +152,7 @@ public final class WebhookEndpointsApi {
      * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
      * or
      * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * exports:read} or
-     * {@code hotel:manage}.
+     * connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookDelivery replayDelivery(String endpointId, String eventId) {
         return replayDelivery(endpointId, eventId, RequestOptions.NONE);
@@ -181,8 +175,7 @@ public final class WebhookEndpointsApi {
      * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
      * or
      * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * exports:read} or
-     * {@code hotel:manage}.
+     * connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookEndpoint rotateSecret(String endpointId) {
         return rotateSecret(endpointId, RequestOptions.NONE);
@@ -203,7 +196,7 @@ public final class WebhookEndpointsApi {
      * Scope: }reservations:read{@code  or }payments:read{@code  or }invoices:read{@code  or }hotel:read{@code  or }rates:read{@code  or
      * }rooms:read{@code  or }profile{@code  or }cluster:manage{@code  or }hotel:write{@code  or }rates:write{@code  or }rooms:write{@code
      * or }desk:write{@code  or }billing:write{@code  or }refunds:write{@code  or }books:read{@code  or }channel:write{@code  or
-     * }exports:read{@code  or }hotel:manage`.
+     * }connections:write{@code or }exports:read{@code  or }hotel:manage`.
      */
     public WebhookDelivery test(String endpointId) {
         return test(endpointId, RequestOptions.NONE);
@@ -224,8 +217,7 @@ public final class WebhookEndpointsApi {
      * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
      * or
      * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * exports:read} or
-     * {@code hotel:manage}.
+     * connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookEndpoint update(String endpointId, WebhookEndpointUpdate body) {
         return update(endpointId, body, RequestOptions.NONE);

@@ -5,14 +5,16 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
 /**
- * A portal's feed with the bookings of one room.
+ * A portal's feed with the closed nights of one room.
  */
 public final class CalendarFeed {
-    @JsonProperty("bookings") private long bookings;
-
     @JsonProperty("by") private String by;
 
+    @JsonProperty("calendar_url") private String calendarUrl;
+
     @JsonProperty("channel") private String channel;
+
+    @JsonProperty("closed_nights") private int closedNights;
 
     @JsonProperty("error") private String error;
 
@@ -24,20 +26,9 @@ public final class CalendarFeed {
 
     @JsonProperty("stale") private boolean stale;
 
+    @JsonProperty("unreadable_events") private int unreadableEvents;
+
     @JsonProperty("url") private String url;
-
-    /**
-     * The number of its bookings that are not over.
-     */
-    public long bookings() {
-        return bookings;
-    }
-
-    /** Sets {@link #bookings()}. */
-    public CalendarFeed bookings(long bookings) {
-        this.bookings = bookings;
-        return this;
-    }
 
     /**
      * The user or client that added it.
@@ -53,6 +44,19 @@ public final class CalendarFeed {
     }
 
     /**
+     * Secret: the address of the room's own feed for this portal, without the portal's closures.
+     */
+    public String calendarUrl() {
+        return calendarUrl;
+    }
+
+    /** Sets {@link #calendarUrl()}. */
+    public CalendarFeed calendarUrl(String calendarUrl) {
+        this.calendarUrl = calendarUrl;
+        return this;
+    }
+
+    /**
      * The name of the portal.
      */
     public String channel() {
@@ -62,6 +66,19 @@ public final class CalendarFeed {
     /** Sets {@link #channel()}. */
     public CalendarFeed channel(String channel) {
         this.channel = channel;
+        return this;
+    }
+
+    /**
+     * The number of its nights that were not over when it was last read.
+     */
+    public int closedNights() {
+        return closedNights;
+    }
+
+    /** Sets {@link #closedNights()}. */
+    public CalendarFeed closedNights(int closedNights) {
+        this.closedNights = closedNights;
         return this;
     }
 
@@ -127,6 +144,19 @@ public final class CalendarFeed {
     /** Sets {@link #stale()}. */
     public CalendarFeed stale(boolean stale) {
         this.stale = stale;
+        return this;
+    }
+
+    /**
+     * The number of its events that could not be read. The others count.
+     */
+    public int unreadableEvents() {
+        return unreadableEvents;
+    }
+
+    /** Sets {@link #unreadableEvents()}. */
+    public CalendarFeed unreadableEvents(int unreadableEvents) {
+        this.unreadableEvents = unreadableEvents;
         return this;
     }
 

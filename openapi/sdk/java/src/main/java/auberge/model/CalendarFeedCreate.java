@@ -14,7 +14,7 @@ public final class CalendarFeedCreate {
     @JsonProperty("url") private String url;
 
     /**
-     * The name of the portal, in reports: {@code Airbnb}.
+     * The name of the portal: {@code Airbnb}.
      */
     public String channel() {
         return channel;

@@ -23,6 +23,8 @@ public final class CalendarNight {
 
     @JsonProperty("prices") private List<NightPrice> prices;
 
+    @JsonProperty("rate_plan_restrictions") private List<RatePlanRestriction> ratePlanRestrictions;
+
     @JsonProperty("rooms") private Integer rooms;
 
     @JsonProperty("rooms_left") private int roomsLeft;
@@ -119,6 +121,19 @@ public final class CalendarNight {
     /** Sets {@link #prices()}. */
     public CalendarNight prices(List<NightPrice> prices) {
         this.prices = prices;
+        return this;
+    }
+
+    /**
+     * The further restrictions that are set for single rate plans. For all that apply, see {@code getAri}.
+     */
+    public List<RatePlanRestriction> ratePlanRestrictions() {
+        return ratePlanRestrictions;
+    }
+
+    /** Sets {@link #ratePlanRestrictions()}. */
+    public CalendarNight ratePlanRestrictions(List<RatePlanRestriction> ratePlanRestrictions) {
+        this.ratePlanRestrictions = ratePlanRestrictions;
         return this;
     }
 

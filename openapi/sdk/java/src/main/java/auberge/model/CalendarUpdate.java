@@ -20,6 +20,8 @@ public final class CalendarUpdate {
 
     @JsonProperty("prices") private List<NightPriceUpdate> prices;
 
+    @JsonProperty("rate_plan_restrictions") private List<RatePlanRestrictionUpdate> ratePlanRestrictions;
+
     @JsonProperty("rooms") private Optional<Integer> rooms;
 
     @JsonProperty("stop_sell") private Boolean stopSell;
@@ -65,6 +67,14 @@ public final class CalendarUpdate {
      */
     public CalendarUpdate prices(List<NightPriceUpdate> prices) {
         this.prices = prices;
+        return this;
+    }
+
+    /**
+     * Restrictions of single rate plans. They apply in addition to those of the room type.
+     */
+    public CalendarUpdate ratePlanRestrictions(List<RatePlanRestrictionUpdate> ratePlanRestrictions) {
+        this.ratePlanRestrictions = ratePlanRestrictions;
         return this;
     }
 

@@ -8,17 +8,39 @@ import java.util.List;
  * A reservation as a portal has it.
  */
 public final class ChannelReservation {
+    @JsonProperty("cancellation_fee") private Money cancellationFee;
+
     @JsonProperty("commission") private Money commission;
 
-    @JsonProperty("guest") private DeskGuest guest;
+    @JsonProperty("guest") private ChannelGuest guest;
 
     @JsonProperty("paid_at_channel") private Boolean paidAtChannel;
+
+    @JsonProperty("requests") private String requests;
 
     @JsonProperty("revision") private long revision;
 
     @JsonProperty("status") private ChannelStatus status;
 
     @JsonProperty("stays") private List<ChannelStay> stays;
+
+    @JsonProperty("tourist_tax") private ChannelTouristTax touristTax;
+
+    @JsonProperty("virtual_card") private Boolean virtualCard;
+
+    /**
+     * The fee of a cancellation. Without it, the hotel keeps the money that it has received, as far as the rate
+     * plan's policy allows.
+     */
+    public Money cancellationFee() {
+        return cancellationFee;
+    }
+
+    /** Sets {@link #cancellationFee()}. */
+    public ChannelReservation cancellationFee(Money cancellationFee) {
+        this.cancellationFee = cancellationFee;
+        return this;
+    }
 
     /**
      * The portal's commission, for reports.
@@ -36,18 +58,18 @@ public final class ChannelReservation {
     /**
      * The guest. No mail is sent.
      */
-    public DeskGuest guest() {
+    public ChannelGuest guest() {
         return guest;
     }
 
     /** Sets {@link #guest()}. */
-    public ChannelReservation guest(DeskGuest guest) {
+    public ChannelReservation guest(ChannelGuest guest) {
         this.guest = guest;
         return this;
     }
 
     /**
-     * Whether the portal has collected the total. Otherwise the guest pays at the hotel.
+     * Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
      */
     public Boolean paidAtChannel() {
         return paidAtChannel;
@@ -56,6 +78,19 @@ public final class ChannelReservation {
     /** Sets {@link #paidAtChannel()}. */
     public ChannelReservation paidAtChannel(boolean paidAtChannel) {
         this.paidAtChannel = paidAtChannel;
+        return this;
+    }
+
+    /**
+     * The guest's requests. Card numbers are masked, and the first 1,000 characters are kept.
+     */
+    public String requests() {
+        return requests;
+    }
+
+    /** Sets {@link #requests()}. */
+    public ChannelReservation requests(String requests) {
+        this.requests = requests;
         return this;
     }
 
@@ -86,7 +121,7 @@ public final class ChannelReservation {
     }
 
     /**
-     * One for each room, also if it is cancelled. Their dates leave no night out.
+     * One for each room. A cancellation may have none.
      */
     public List<ChannelStay> stays() {
         return stays;
@@ -95,6 +130,34 @@ public final class ChannelReservation {
     /** Sets {@link #stays()}. */
     public ChannelReservation stays(List<ChannelStay> stays) {
         this.stays = stays;
+        return this;
+    }
+
+    /**
+     * {@code in_total}: the totals contain it. {@code at_hotel}: the guest pays it there. {@code remitted_by_channel}: the portal pays
+     * it to the authority, and the totals do not contain it. By default it is as in the property's own prices.
+     */
+    public ChannelTouristTax touristTax() {
+        return touristTax;
+    }
+
+    /** Sets {@link #touristTax()}. */
+    public ChannelReservation touristTax(ChannelTouristTax touristTax) {
+        this.touristTax = touristTax;
+        return this;
+    }
+
+    /**
+     * Whether the hotel charges a virtual card of the portal, and not the guest. It overrides {@code paid_at_channel}.
+     * Never send its number.
+     */
+    public Boolean virtualCard() {
+        return virtualCard;
+    }
+
+    /** Sets {@link #virtualCard()}. */
+    public ChannelReservation virtualCard(boolean virtualCard) {
+        this.virtualCard = virtualCard;
         return this;
     }
 }

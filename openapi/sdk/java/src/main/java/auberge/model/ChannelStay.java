@@ -17,6 +17,10 @@ public final class ChannelStay {
 
     @JsonProperty("children") private List<Integer> children;
 
+    @JsonProperty("guest_name") private String guestName;
+
+    @JsonProperty("nights") private List<Long> nights;
+
     @JsonProperty("rate_plan_id") private String ratePlanId;
 
     @JsonProperty("room_type_id") private String roomTypeId;
@@ -76,7 +80,35 @@ public final class ChannelStay {
     }
 
     /**
-     * The rate plan, for the meals and the cancellation policy. By default the first of the room type.
+     * Who sleeps there, if that is not the guest who has booked.
+     */
+    public String guestName() {
+        return guestName;
+    }
+
+    /** Sets {@link #guestName()}. */
+    public ChannelStay guestName(String guestName) {
+        this.guestName = guestName;
+        return this;
+    }
+
+    /**
+     * The price of each night, in the unit of {@code total.amount}. They share the total in this proportion, and by
+     * default equally.
+     */
+    public List<Long> nights() {
+        return nights;
+    }
+
+    /** Sets {@link #nights()}. */
+    public ChannelStay nights(List<Long> nights) {
+        this.nights = nights;
+        return this;
+    }
+
+    /**
+     * The rate plan, for the meals and the cancellation policy. If it is absent or unknown, the first of the room
+     * type.
      */
     public String ratePlanId() {
         return ratePlanId;
@@ -89,7 +121,7 @@ public final class ChannelStay {
     }
 
     /**
-     * The room type.
+     * The room type. If the property has none with this id, staff maps it.
      */
     public String roomTypeId() {
         return roomTypeId;

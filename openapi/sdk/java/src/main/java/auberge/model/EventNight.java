@@ -19,6 +19,8 @@ public final class EventNight {
 
     @JsonProperty("prices") private List<EventPrice> prices;
 
+    @JsonProperty("rate_plan_restrictions") private List<RatePlanRestriction> ratePlanRestrictions;
+
     @JsonProperty("rooms_left") private Integer roomsLeft;
 
     /**
@@ -83,6 +85,19 @@ public final class EventNight {
     /** Sets {@link #prices()}. */
     public EventNight prices(List<EventPrice> prices) {
         this.prices = prices;
+        return this;
+    }
+
+    /**
+     * The further restrictions of single rate plans. Only of {@code rates}, and absent if there are none.
+     */
+    public List<RatePlanRestriction> ratePlanRestrictions() {
+        return ratePlanRestrictions;
+    }
+
+    /** Sets {@link #ratePlanRestrictions()}. */
+    public EventNight ratePlanRestrictions(List<RatePlanRestriction> ratePlanRestrictions) {
+        this.ratePlanRestrictions = ratePlanRestrictions;
         return this;
     }
 

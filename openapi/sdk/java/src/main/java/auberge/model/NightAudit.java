@@ -9,13 +9,28 @@ import java.util.List;
  * The decisions that the past business days have left to staff.
  */
 public final class NightAudit {
+    @JsonProperty("channel_message_count") private long channelMessageCount;
+
     @JsonProperty("date") private LocalDate date;
+
+    @JsonProperty("feed_tasks") private List<CalendarFeedTask> feedTasks;
 
     @JsonProperty("overbookings") private List<Overbooking> overbookings;
 
-    @JsonProperty("stale_feed_room_ids") private List<String> staleFeedRoomIds;
-
     @JsonProperty("tasks") private List<NightAuditTask> tasks;
+
+    /**
+     * The number of messages from portals with the status {@code needs_staff}.
+     */
+    public long channelMessageCount() {
+        return channelMessageCount;
+    }
+
+    /** Sets {@link #channelMessageCount()}. */
+    public NightAudit channelMessageCount(long channelMessageCount) {
+        this.channelMessageCount = channelMessageCount;
+        return this;
+    }
 
     /**
      * The present business date.
@@ -31,6 +46,19 @@ public final class NightAudit {
     }
 
     /**
+     * The matters that portals' calendar feeds leave to staff.
+     */
+    public List<CalendarFeedTask> feedTasks() {
+        return feedTasks;
+    }
+
+    /** Sets {@link #feedTasks()}. */
+    public NightAudit feedTasks(List<CalendarFeedTask> feedTasks) {
+        this.feedTasks = feedTasks;
+        return this;
+    }
+
+    /**
      * By night, from today on.
      */
     public List<Overbooking> overbookings() {
@@ -40,19 +68,6 @@ public final class NightAudit {
     /** Sets {@link #overbookings()}. */
     public NightAudit overbookings(List<Overbooking> overbookings) {
         this.overbookings = overbookings;
-        return this;
-    }
-
-    /**
-     * The rooms with a portal's calendar feed that could not be read for two hours.
-     */
-    public List<String> staleFeedRoomIds() {
-        return staleFeedRoomIds;
-    }
-
-    /** Sets {@link #staleFeedRoomIds()}. */
-    public NightAudit staleFeedRoomIds(List<String> staleFeedRoomIds) {
-        this.staleFeedRoomIds = staleFeedRoomIds;
         return this;
     }
 

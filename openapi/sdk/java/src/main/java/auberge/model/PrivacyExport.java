@@ -10,6 +10,8 @@ import java.util.List;
 public final class PrivacyExport {
     @JsonProperty("account") private ExportedAccount account;
 
+    @JsonProperty("channel_messages") private List<ExportedMessage> channelMessages;
+
     @JsonProperty("former_reservation_ids") private List<String> formerReservationIds;
 
     @JsonProperty("guest_records") private List<ExportedGuest> guestRecords;
@@ -36,6 +38,19 @@ public final class PrivacyExport {
     /** Sets {@link #account()}. */
     public PrivacyExport account(ExportedAccount account) {
         this.account = account;
+        return this;
+    }
+
+    /**
+     * The bookings from portals that wait for a hotel's staff
+     */
+    public List<ExportedMessage> channelMessages() {
+        return channelMessages;
+    }
+
+    /** Sets {@link #channelMessages()}. */
+    public PrivacyExport channelMessages(List<ExportedMessage> channelMessages) {
+        this.channelMessages = channelMessages;
         return this;
     }
 

@@ -13,6 +13,10 @@ public final class ReservationImportError {
 
     @JsonProperty("line") private int line;
 
+    @JsonProperty("settled_by") private String settledBy;
+
+    @JsonProperty("value") private String value;
+
     /**
      * The column; absent if the error is about the whole line.
      */
@@ -49,6 +53,33 @@ public final class ReservationImportError {
     /** Sets {@link #line()}. */
     public ReservationImportError line(int line) {
         this.line = line;
+        return this;
+    }
+
+    /**
+     * The member of the request that can settle it, such as {@code values} or {@code date_order}; absent if the file has to
+     * change.
+     */
+    public String settledBy() {
+        return settledBy;
+    }
+
+    /** Sets {@link #settledBy()}. */
+    public ReservationImportError settledBy(String settledBy) {
+        this.settledBy = settledBy;
+        return this;
+    }
+
+    /**
+     * The value that needs a meaning in {@code values}.
+     */
+    public String value() {
+        return value;
+    }
+
+    /** Sets {@link #value()}. */
+    public ReservationImportError value(String value) {
+        this.value = value;
         return this;
     }
 }

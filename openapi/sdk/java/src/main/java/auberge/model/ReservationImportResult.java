@@ -12,6 +12,8 @@ public final class ReservationImportResult {
 
     @JsonProperty("errors") private List<ReservationImportError> errors;
 
+    @JsonProperty("guesses") private List<ReservationImportGuess> guesses;
+
     @JsonProperty("imported") private boolean imported;
 
     @JsonProperty("overbooked_lines") private List<Long> overbookedLines;
@@ -19,7 +21,7 @@ public final class ReservationImportResult {
     @JsonProperty("unchanged") private int unchanged;
 
     /**
-     * The number of valid rows that are new.
+     * The number of valid reservations that are new.
      */
     public int created() {
         return created;
@@ -41,6 +43,19 @@ public final class ReservationImportResult {
     /** Sets {@link #errors()}. */
     public ReservationImportResult errors(List<ReservationImportError> errors) {
         this.errors = errors;
+        return this;
+    }
+
+    /**
+     * The columns, values and notations that were recognised, and the rows and values that were left out.
+     */
+    public List<ReservationImportGuess> guesses() {
+        return guesses;
+    }
+
+    /** Sets {@link #guesses()}. */
+    public ReservationImportResult guesses(List<ReservationImportGuess> guesses) {
+        this.guesses = guesses;
         return this;
     }
 
@@ -71,7 +86,7 @@ public final class ReservationImportResult {
     }
 
     /**
-     * The number of rows whose reference was imported before.
+     * The number of reservations that the property has already.
      */
     public int unchanged() {
         return unchanged;

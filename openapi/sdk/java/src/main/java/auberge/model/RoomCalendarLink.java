@@ -10,7 +10,8 @@ public final class RoomCalendarLink {
     @JsonProperty("url") private String url;
 
     /**
-     * Secret: it needs no access token. Give it to the portals that sell the room.
+     * Secret: it needs no access token. A portal whose feed is read here must get that feed's {@code calendar_url}
+     * instead.
      */
     public String url() {
         return url;

@@ -10,6 +10,8 @@ import java.util.List;
 public final class TapeChart {
     @JsonProperty("bars") private List<TapeChartBar> bars;
 
+    @JsonProperty("closures") private List<Closure> closures;
+
     @JsonProperty("rooms") private List<Room> rooms;
 
     /**
@@ -22,6 +24,19 @@ public final class TapeChart {
     /** Sets {@link #bars()}. */
     public TapeChart bars(List<TapeChartBar> bars) {
         this.bars = bars;
+        return this;
+    }
+
+    /**
+     * The nights without a stay that portals have closed, each under one feed.
+     */
+    public List<Closure> closures() {
+        return closures;
+    }
+
+    /** Sets {@link #closures()}. */
+    public TapeChart closures(List<Closure> closures) {
+        this.closures = closures;
         return this;
     }
 

@@ -1,0 +1,29 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * Changes. Absent members are unchanged.
+ */
+public final class ChannelConnectionUpdate {
+    @JsonProperty("active") private Boolean active;
+
+    @JsonProperty("mapping") private ChannelMapping mapping;
+
+    /**
+     * Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
+     */
+    public ChannelConnectionUpdate active(boolean active) {
+        this.active = active;
+        return this;
+    }
+
+    /**
+     * Replaces the whole mapping. Its property changes only while the connection is off.
+     */
+    public ChannelConnectionUpdate mapping(ChannelMapping mapping) {
+        this.mapping = mapping;
+        return this;
+    }
+}

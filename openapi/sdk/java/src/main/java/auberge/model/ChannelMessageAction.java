@@ -1,0 +1,31 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonValue;
+
+/**
+ * A way to resolve a message.
+ */
+public enum ChannelMessageAction {
+    DISMISS("dismiss"),
+    MAP_ROOM("map_room"),
+    SET_RATE("set_rate"),
+    KEEP_DESK("keep_desk"),
+    TAKE_CHANNEL("take_channel"),
+    /** A value that this version of the package does not know. */
+    @JsonEnumDefaultValue UNKNOWN("unknown");
+
+    private final String value;
+
+    ChannelMessageAction(String value) {
+        this.value = value;
+    }
+
+    /** Returns the value as it is sent. */
+    @JsonValue
+    @Override
+    public String toString() {
+        return value;
+    }
+}

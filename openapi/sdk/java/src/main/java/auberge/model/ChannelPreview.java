@@ -1,0 +1,55 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The values that a mapping sends.
+ */
+public final class ChannelPreview {
+    @JsonProperty("currency") private String currency;
+
+    @JsonProperty("mapping") private ChannelMapping mapping;
+
+    @JsonProperty("rooms") private List<ChannelPreviewRoom> rooms;
+
+    /**
+     * The currency of the amounts.
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public ChannelPreview currency(String currency) {
+        this.currency = currency;
+        return this;
+    }
+
+    /**
+     * The stored mapping, or else a suggestion.
+     */
+    public ChannelMapping mapping() {
+        return mapping;
+    }
+
+    /** Sets {@link #mapping()}. */
+    public ChannelPreview mapping(ChannelMapping mapping) {
+        this.mapping = mapping;
+        return this;
+    }
+
+    /**
+     * The mapped rooms.
+     */
+    public List<ChannelPreviewRoom> rooms() {
+        return rooms;
+    }
+
+    /** Sets {@link #rooms()}. */
+    public ChannelPreview rooms(List<ChannelPreviewRoom> rooms) {
+        this.rooms = rooms;
+        return this;
+    }
+}
