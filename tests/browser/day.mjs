@@ -94,7 +94,7 @@ export async function day() {
   await signIn(rico.page, "rico@inn.example", "/desk");
   await rico.page.waitForURL(desk);
   assert.deepEqual(await rico.page.locator("nav[aria-label='Front desk'] a").allTextContents(),
-    ["Today", "Tape chart", "New booking", "Bookings", "Guests", "Blocks", "Invoices", "Guest register", "Companies", "Housekeeping"]);
+    ["Today", "Tape chart", "New booking", "Bookings", "Guests", "Blocks", "Invoices", "Guest register", "Companies", "Housekeeping", "Channels"]);
   await rico.page.goto(`${desk}/rates`);
   await rico.notice("Your role does not include this.");
   await hanna.page.reload();

@@ -7,6 +7,7 @@ import * as booking from "./booking.mjs";
 import * as history from "./history.mjs";
 import * as live from "./live.mjs";
 import * as operator from "./operator.mjs";
+import { channelManager } from "./channel-manager.mjs";
 import { day } from "./day.mjs";
 import { desk } from "./desk.mjs";
 import { family } from "./family.mjs";
@@ -22,7 +23,7 @@ import { wedding } from "./wedding.mjs";
 import { week } from "./week.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...live, ...operator, day, desk, family, goldens, inn, oneForm, phone, reference, selling, site, tour, wedding, week };
+const journeys = { ...account, ...booking, ...history, ...live, ...operator, channelManager, day, desk, family, goldens, inn, oneForm, phone, reference, selling, site, tour, wedding, week };
 
 const [, , name] = process.argv;
 try {

@@ -189,6 +189,24 @@ async fn a_hotel_has_its_own_site_and_a_widget_for_others() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_manager_connects_a_channel_manager_gets_a_booking_and_sees_a_failure() {
+    if browser().is_none() {
+        return;
+    }
+    let beds24 = beds24_stand_in::Server::start("127.0.0.1:0").await.unwrap();
+    let plan = TestServer::plan().hotels(vec![]).variable("AUBERGE_CHANNELS__BEDS24_URL", beds24.api_url());
+    let server = plan.open().await;
+    let Some(mut journey) = journey("channelManager", &server.url, server.path()) else { return };
+    journey
+        .env("BEDS24_URL", beds24.url())
+        .env("OUTBOX", server.data.join("outbox"))
+        .env("ADMIN", server.data.join("admin.json"));
+    run(journey);
+    server.wait_until_outboxes_empty().await;
+    server.assert_invariants().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn developers_read_the_reference() {
     play("reference").await;
 }

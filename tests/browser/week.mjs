@@ -31,12 +31,12 @@ export async function week() {
   await page.goto(`${desk}/import`);
   const row = (id, name, from, to, status, room = "") => [id, day(from), day(to), "Double", 2, `${(to - from) * 110},00`, status, name, room, "DE"].join(";");
   const rows = [row(1, "Paula Past", -4, -1, "checked_out"), row(2, "Lena Leaving", -2, 0, "checked_in", 1), row(3, "Anton Arriving", 0, 3, "confirmed", 1), row(4, "Mona Moving", 2, 5, "confirmed", 2)];
-  const file = ["reference;Arrival;check_out;room_type;adults;total;status;name;room;country", ...rows].join("\r\n");
+  const file = ["reference;Coming;check_out;room_type;adults;total;status;name;room;country", ...rows].join("\r\n");
   await page.getByLabel("CSV file").setInputFiles({ name: "old.csv", mimeType: "text/csv", buffer: Buffer.from(file) });
   await press(page, "Preview");
-  await notice(page, "check_in: this column is missing");
-  await page.getByLabel("check_in").selectOption("Arrival");
-  await press(page, "Check again");
+  await notice(page, "Some things in the file are not clear");
+  await page.getByLabel("Arrival").selectOption("Coming");
+  await press(page, "Continue");
   await shoot(page, "desk-import");
   await press(page, "Import 4 reservations");
   await notice(page, "4 reservations imported.");

@@ -9,7 +9,7 @@ use crate::cluster::history::{History, inn};
 use crate::cluster::text;
 
 const MEANWHILE: usize = 40;
-const OTHERS: [&str; 7] = ["auth", "events", "payments", "pdf", "reservations", "ui", "users"];
+const OTHERS: [&str; 8] = ["auth", "channels", "events", "payments", "pdf", "reservations", "ui", "users"];
 
 /// The groups with a replica on each node.
 fn places(shown: &Value) -> BTreeMap<String, Vec<String>> {

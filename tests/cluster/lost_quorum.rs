@@ -139,7 +139,7 @@ async fn an_operator_sees_what_is_lost_and_recovers_it_without_a_quorum() {
     }
     assert_eq!(
         (&recovered[..2], recovered.len()),
-        (&["directory/0".to_owned(), "auth/0".to_owned()][..], 11)
+        (&["directory/0".to_owned(), "auth/0".to_owned()][..], 12)
     );
     cluster.ready("n3").await;
     let shown = run(&cluster, &["cluster", "status"]).status();
@@ -243,8 +243,18 @@ async fn with_service_apart(service: &str) -> Cluster {
         ..NodePlan::default()
     };
     let mut settings = format!("[services.{service}]\nonly_on = [\"apart\"]\n");
-    let services =
-        ["directory", "auth", "events", "payments", "pdf", "reservations", "search", "ui", "users"];
+    let services = [
+        "directory",
+        "auth",
+        "channels",
+        "events",
+        "payments",
+        "pdf",
+        "reservations",
+        "search",
+        "ui",
+        "users",
+    ];
     for other in services.into_iter().filter(|other| *other != service) {
         settings.push_str(&format!("[services.{other}]\nonly_on = [\"rest\"]\nreplicas = 1\n"));
     }

@@ -55,6 +55,7 @@ const OPEN: &[&str] = &[
     "getFolio",
     "getReservationCalendar",
     // Authorized by the secret in its address.
+    "receiveChannelEvent",
     "getRoomCalendar",
 ];
 /// Those of [`OPEN`] that return data of one owner.

@@ -31,7 +31,7 @@ fn the_document_states_the_conventions() {
                 "a reply with a secret is an `edge::Secret`",
             );
         }
-        if !operation.method.is_safe() && status == "200" && operation.has_etag() {
+        if !operation.method.is_safe() && matches!(status, "200" | "2XX") && operation.has_etag() {
             require(takes("If-Match"), "a write whose reply has a version takes If-Match");
         }
         let is_table = ["from", "to"]

@@ -6,10 +6,11 @@ use serde_json::Value;
 
 use crate::conformance::{cargo, golden, goldens};
 
-const SERVICES: [&str; 8] = ["auth", "events", "payments", "pdf", "reservations", "search", "ui", "users"];
+const SERVICES: [&str; 9] =
+    ["auth", "channels", "events", "payments", "pdf", "reservations", "search", "ui", "users"];
 
 /// Third-party crates that only one crate of the workspace may use.
-const HOMES: [(&str, &str); 16] = [
+const HOMES: [(&str, &str); 17] = [
     ("openraft", "consensus"),
     ("sled", "store"),
     ("pasetors", "token"),
@@ -22,6 +23,7 @@ const HOMES: [(&str, &str); 16] = [
     ("argon2", "users"),
     ("orion", "server"),
     ("fst", "gazetteer"),
+    ("calamine", "spreadsheets"),
     ("rmcp", "mcp"),
     ("fluent-bundle", "language"),
     ("icu_datetime", "language"),
@@ -153,6 +155,7 @@ fn foreign_crates_have_one_home_each() {
             "sandbox-bank",
             "visitor",
             "gallery",
+            "beds24-stand-in",
         ];
         if one.uses.contains("poem") && !apis.contains(&one.name.as_str()) {
             assert!(SERVICES.contains(&one.name.as_str()), "{} has no api, and uses poem", one.name);

@@ -7,8 +7,8 @@ use serde_json::Value;
 
 use crate::conformance::{golden, goldens};
 
-const SERVICES: [&str; 8] =
-    ["auth", "cluster", "events", "payments", "pdf", "reservations", "search", "users"];
+const SERVICES: [&str; 9] =
+    ["auth", "channels", "cluster", "events", "payments", "pdf", "reservations", "search", "users"];
 
 /// The files that `auberge openapi --write` writes: name and content.
 pub fn documents() -> Vec<(String, String)> {

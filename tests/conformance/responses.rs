@@ -82,7 +82,9 @@ fn faults(schema: &Value, value: &Value, at: &str, found: &mut Vec<String>) {
 
 /// Compares a response with its documentation.
 pub fn check(operation: &Operation, answer: &Answer, wrong: &mut Findings) {
-    let response = resolved(&operation.documented["responses"][answer.status.to_string()]);
+    let responses = &operation.documented["responses"];
+    let of_range = &responses[format!("{}XX", answer.status / 100)];
+    let response = resolved(responses.get(answer.status.to_string()).unwrap_or(of_range));
     let media_type = answer.header("content-type").split(';').next().unwrap_or_default();
     let content = &response["content"][media_type];
     let is_documented = content.is_object()

@@ -10,7 +10,7 @@ use jiff::civil::{Date, date};
 use regex::{Captures, Regex};
 use serde::Deserialize;
 use serde_json::{Value, json};
-use test_support::{Answer, Caller, RequestBuilder, TestServer, WebhookReceiver};
+use test_support::{Answer, Caller, Plan, RequestBuilder, TestServer, WebhookReceiver};
 
 use crate::conformance::operations::Operation;
 use crate::journeys::sign_in::Person;
@@ -110,16 +110,25 @@ pub struct Scene {
     values: BTreeMap<String, String>,
     begun: u32,
     receiver: WebhookReceiver,
+    beds24: beds24_stand_in::Server,
 }
 
 impl Scene {
     pub async fn set() -> Self {
-        Self::on(TestServer::open().await).await
+        Self::on(TestServer::plan()).await
     }
 
-    pub async fn on(server: TestServer) -> Self {
-        let mut scene =
-            Self { server, values: BTreeMap::new(), begun: 0, receiver: WebhookReceiver::start().await };
+    pub async fn on(plan: Plan) -> Self {
+        let beds24 = beds24_stand_in::Server::start("127.0.0.1:0").await.unwrap();
+        beds24.control("settings", json!({"creditLimit": 100_000})).unwrap();
+        let server = plan.variable("AUBERGE_CHANNELS__BEDS24_URL", beds24.api_url()).open().await;
+        let mut scene = Self {
+            server,
+            values: BTreeMap::new(),
+            begun: 0,
+            receiver: WebhookReceiver::start().await,
+            beds24,
+        };
         scene.begin();
         scene
     }
@@ -162,12 +171,25 @@ impl Scene {
     /// # Errors
     /// The step that failed.
     pub async fn value(&mut self, name: &str) -> Result<Option<String>, String> {
+        if name == "invite_code" {
+            return Ok(Some(self.invite_code()));
+        }
         for step in
             ARRANGEMENTS.made_by.get(name).filter(|_| !self.values.contains_key(name)).into_iter().flatten()
         {
             self.run(step).await?;
         }
         Ok(self.values.get(name).cloned())
+    }
+
+    /// A code for the channel manager, at which it creates `<listing>` and `<listed_room>`.
+    fn invite_code(&mut self) -> String {
+        let rooms = json!([{"name": "Double", "qty": 10, "maxPeople": 2}]);
+        let property = json!({"name": "Inn by the Lake", "currency": "EUR", "roomTypes": rooms});
+        let property = self.beds24.control("property", property).unwrap();
+        self.values.insert("listing".to_owned(), plain(&property["id"]));
+        self.values.insert("listed_room".to_owned(), plain(&property["roomTypes"][0]["id"]));
+        plain(&self.beds24.control("invite", json!({})).unwrap()["code"])
     }
 
     /// Registers a user with a confirmed address, and returns the address.

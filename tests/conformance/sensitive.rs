@@ -13,7 +13,7 @@ use crate::journeys::sign_in::{Person, Session};
 #[tokio::test]
 async fn what_needs_a_recent_sign_in_is_logged() {
     let Some(clock) = WallClock::new() else { return };
-    let mut scene = Scene::on(TestServer::plan().variables(clock.variables()).open().await).await;
+    let mut scene = Scene::on(TestServer::plan().variables(clock.variables())).await;
     let email = scene.user().await;
     scene.server.operate(&["user", "grant", &email, "--administrator"]).done();
     let person = Person::new(&email, PASSWORD);

@@ -70,8 +70,18 @@ type Members = Vec<(String, Vec<String>)>;
 fn refusals_are_codes() {
     let types = types();
     let mut texts = BTreeSet::new();
-    for module in ["auth", "directory", "events", "payments", "pdf", "reservations", "search", "ui", "users"]
-    {
+    for module in [
+        "auth",
+        "channels",
+        "directory",
+        "events",
+        "payments",
+        "pdf",
+        "reservations",
+        "search",
+        "ui",
+        "users",
+    ] {
         let (mut open, mut seen) = (vec![(module.to_owned(), "Refusal".to_owned())], BTreeSet::new());
         while let Some(one) = open.pop() {
             if !seen.insert(one.clone()) {

@@ -12,15 +12,18 @@ use crate::conformance::documents::documents;
 use crate::journeys::sign_in::register;
 
 /// Writes that do not change the resource that is read.
-const OTHER_WRITES: [&str; 4] = [
+const OTHER_WRITES: &[&str] = &[
     // It delivers a portal's own record, in the portal's revisions.
     "putChannelReservation",
     // A review is written once.
     "reviewStay",
     // It has only a list, and no member for `CHANGED`. The tests of `reservations` write it back.
     "setRegistration",
-    // It takes secrets, which are never read.
+    // They take secrets, which are never read.
     "setStripeAccount",
+    "setChannelConnection",
+    // It needs a channel manager, and has no member for `CHANGED`. The browser's journey writes it back.
+    "updateChannelConnection",
 ];
 
 /// The member that is changed: the first of these that a resource has and its write accepts.

@@ -45,6 +45,31 @@ async fn a_channel_manager_reads_and_revises_only_its_own_bookings() {
     desk.put(&path, &booking(3, 4)).await.expect(200);
     assert_eq!(own.get(&path).await.expect(200).json()["check_out"], day(24));
 
+    // Odd values are tolerated, and a room that is not the hotel's waits for staff.
+    let (waiting, inbox) = (
+        format!("{base}/channel-reservations/portal/A2"),
+        format!("{base}/channel-messages?status=needs_staff"),
+    );
+    let mut odd = portal_booking(&json!("DBL"), 1, "confirmed", 2);
+    odd["guest"] = json!({"name": "Odd Guest", "email": "odd@example.org", "phone": "N/A", "country": "gb"});
+    (odd["requests"], odd["stays"][0]["nights"]) = (json!("Use 4242424242424242"), json!([5_000, 15_000]));
+    let message = own.put(&waiting, &odd).await.expect(202).json()["channel_message"].clone();
+    assert_eq!(message["problems"], json!([{"kind": "unmapped_room", "room_code": "DBL"}]));
+    assert_eq!(own.get(&waiting).await.expect(202).json()["channel_message"], message);
+    assert_eq!(reader.get(&inbox).await.expect(200).json()["items"], json!([message]));
+    let person = json!({"email": "odd@example.org"});
+    let export = admin.post("/v1/privacy/exports", &person).await.expect(200).json();
+    assert_eq!(
+        export["channel_messages"][0]["other_texts"],
+        json!(["GB", "Use ****************", "odd@example.org"])
+    );
+    admin.post("/v1/privacy/erasures", &person).await.expect(200);
+    let resolve = format!("{base}/channel-messages/{}/resolve", message["id"].as_str().unwrap());
+    let mapping = json!({"action": "map_room", "room_code": "DBL", "room_type_id": room_type});
+    assert_eq!(desk.post(&resolve, &mapping).await.expect(200).json()["status"], "applied");
+    assert_eq!(own.get(&waiting).await.expect(200).json()["guest"]["name"], "Anonymised guest");
+    assert_eq!(reader.get(&inbox).await.expect(200).json()["items"], json!([]));
+
     // An export has the bookings of portals. An importer may repeat them, and revises none.
     let importer = client(&server, "imports:write", &river).await;
     let records = format!("{base}/export/records");

@@ -42,7 +42,8 @@ async fn importing_an_export_gives_the_same_hotel() {
             .await
             .expect(201);
     }
-    let nights = (0..500).map(|night| json!({"from": day(night), "to": day(night), "prices": [{"rate_plan_id": plan, "amount": 9_000 + night}]}));
+    let nights = (0..500).map(|night| json!({"from": day(night), "to": day(night), "prices": [{"rate_plan_id": plan, "amount": 9_000 + night}],
+        "rate_plan_restrictions": [{"rate_plan_id": plan, "closed": night == 499, "max_stay": 20}]}));
     let calendar =
         json!({"room_types": [{"room_type_id": room_type, "updates": nights.collect::<Vec<_>>()}]});
     admin.put(&format!("{base}/calendar"), &calendar).await.expect(204);

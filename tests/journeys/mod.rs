@@ -15,6 +15,7 @@ mod documentation;
 mod erased_addresses;
 mod events;
 mod export;
+mod feed_replay;
 mod going_live;
 mod guest;
 mod guides;

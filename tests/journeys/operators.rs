@@ -21,7 +21,7 @@ async fn a_single_server_reports_its_status() {
     assert_eq!(nodes["items"][0]["name"], cluster["nodes"][0]["name"]);
     let node = &nodes["items"][0];
     assert_eq!((text(&node["state"]), &node["safe_to_stop"]), ("up", &json!(false)));
-    assert_eq!((node["groups"].as_u64(), node["leaders"].as_u64()), (Some(10), Some(10)), "{node}");
+    assert_eq!((node["groups"].as_u64(), node["leaders"].as_u64()), (Some(11), Some(11)), "{node}");
     let name = text(&node["name"]);
     assert_eq!(admin.get(&format!("/v1/cluster/nodes/{name}")).await.expect(200).json()["name"], *name);
     let groups = admin.get("/v1/cluster/groups").await.expect(200).json();
@@ -174,7 +174,7 @@ async fn events_begin_with_a_snapshot_and_end_when_the_server_stops() {
     let lines: Vec<&str> = events[1].lines().collect();
     assert!(lines[0].starts_with("id: ") && lines[1] == "event: snapshot", "{}", events[1]);
     let snapshot: Value = serde_json::from_str(lines[2].strip_prefix("data: ").unwrap()).unwrap();
-    assert_eq!(snapshot["groups"].as_array().unwrap().len(), 10);
+    assert_eq!(snapshot["groups"].as_array().unwrap().len(), 11);
     // At least one event or keep-alive comment arrives every five seconds.
     assert!(events.len() > 2 && events[2..].iter().any(|one| !one.is_empty()), "{body}");
 }

@@ -110,6 +110,22 @@ async fn reservations_are_imported_once_and_reported() {
     assert!(refused.contains("line 4, total: not an amount"), "{refused}");
     assert_eq!(import("99").done().trim(), "2 created, 0 unchanged");
     assert_eq!(import("99").done().trim(), "0 created, 2 unchanged");
+    std::fs::write(&file, b"Nr;Tag;Abreise;Zimmer;Pax;Preis\n3;01/04/2020;02/04/2020;S\xfcdseite;2;90,50\n")
+        .unwrap();
+    let meaning = format!("room_type:Südseite={room_type}");
+    let mut command = vec!["import", "reservations", file.to_str().unwrap(), "--hotel", &river];
+    for option in [
+        ["--column", "check_in=Tag"],
+        ["--default", "status=cancelled"],
+        ["--date-order", "dmy"],
+        ["--value", &meaning],
+    ] {
+        let asked = server.operate(&command);
+        assert!(asked.err.contains(option[0]), "{asked:?}");
+        assert!(asked.refused().contains("nothing was imported"));
+        command.extend(option);
+    }
+    assert_eq!(server.operate(&command).done().trim(), "1 created, 0 unchanged");
     let report = format!("/v1/properties/{river}/reports/performance?from=2020-03-01&to=2020-03-02");
     assert_eq!(admin.get(&report).await.expect(200).json()["items"][1]["rooms_sold"], 2);
     let table = admin.get(&report).header("accept", "text/csv").await.expect(200).text();

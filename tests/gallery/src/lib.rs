@@ -104,6 +104,11 @@ impl Gallery {
         self.call(&Principal::service("payments"), request).await
     }
 
+    /// Sends a request as the service `channels`, such as the result of a fetch.
+    pub async fn as_channels<M: Variant>(&self, request: M) -> M::Reply {
+        self.call(&Principal::service("channels"), request).await
+    }
+
     /// Sends a request as the partner that makes the sample bookings.
     pub async fn as_partner<M: Variant>(&self, request: M) -> M::Reply {
         let scopes = [scope::RESERVATIONS_READ, scope::RESERVATIONS_WRITE, scope::PAYMENTS_WRITE];
@@ -163,6 +168,7 @@ fn dependencies(public_url: &str, bank: &sandbox_bank::Running, mails: &Path) ->
         brand_name: "Auberge".to_owned(),
         reconcile_every: Duration::from_secs(60),
         review_invitations: true,
+        beds24_url: String::new(),
     }
 }
 

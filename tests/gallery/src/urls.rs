@@ -82,8 +82,11 @@ impl Gallery {
             ("ledger of companies", "books/companies"),
             ("ledger of portals", "books/portals"),
             ("files for the accountant", "books/accountant"),
+            ("import", "import"),
+            ("inbox", "channels"),
             ("new guest", "guests/new"),
             ("Stripe account", "stripe"),
+            ("channel manager", "channels/manager/code"),
             ("guest", guest.as_str()),
             ("merging guests", format!("{guest}/merge").as_str()),
         ] {

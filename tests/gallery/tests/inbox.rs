@@ -1,0 +1,97 @@
+//! The inbox of the portals' bookings at the desk.
+
+use contracts::channels::{
+    AwaitBooking, ChannelBooking, ChannelMessage, ChannelPayment, ChannelStay, ChannelTouristTax,
+    DeliverBooking,
+};
+use contracts::reservations::{GetHotel, Guest};
+use domain::Money;
+use gallery::STAFF_EMAIL;
+
+use crate::desk_booking::{open, submit};
+use crate::site::{Site, TODAY};
+use crate::steps::sign_in;
+
+/// A first revision, without rooms.
+pub fn booking(id: &str) -> ChannelBooking {
+    ChannelBooking {
+        channel: "booking.com".to_owned(),
+        id: id.to_owned(),
+        revision: 1,
+        is_cancelled: false,
+        guest: Guest { name: "Jo Roe".to_owned(), email: String::new(), phone: None },
+        country: None,
+        requests: None,
+        stays: Vec::new(),
+        cancellation_fee: None,
+        commission: None,
+        payment: ChannelPayment::AtHotel,
+        tourist_tax: ChannelTouristTax::InTotal,
+    }
+}
+
+pub async fn deliver(site: &Site, booking: ChannelBooking) -> ChannelMessage {
+    let (hotel, channel, id) = (gallery::hotel(0), booking.channel.clone(), booking.id.clone());
+    site.as_administrator(DeliverBooking { hotel, booking, expect: None }).await;
+    site.as_administrator(AwaitBooking { hotel, channel, id, waits: true }).await
+}
+
+#[tokio::test]
+async fn staff_maps_a_room_sets_a_rate_picks_a_side_and_dismisses() {
+    let site = Site::start().await;
+    let hotel = site.as_administrator(GetHotel { hotel: gallery::hotel(0) }).await;
+    let (browser, path) = (&mut site.browser(), &format!("/desk/{}/channels", hotel.id));
+    sign_in(browser, STAFF_EMAIL, path).await;
+    assert!(open(browser, path).await.has("No messages yet."));
+    let revision = |revision: u64, nights: i32| {
+        let stay = ChannelStay {
+            key: None,
+            room: "DBL".to_owned(),
+            room_type: None,
+            rate_plan: None,
+            check_in: TODAY.plus_days(30),
+            check_out: TODAY.plus_days(30 + nights),
+            adults: 2,
+            children: Vec::new(),
+            total: Money::new(10_000 * i64::from(nights), "GBP".parse().unwrap()),
+            nights: Vec::new(),
+            guest_name: None,
+        };
+        ChannelBooking { revision, stays: vec![stay], ..booking("71") }
+    };
+    deliver(&site, revision(1, 2)).await;
+    let (first, room_type) = (open(browser, path).await.body, hotel.room_types[0].id.to_string());
+    let mut page = first.clone();
+    for (label, typed, answer) in [
+        ("Room type for “DBL”", ("room_type", ""), "aria-invalid"),
+        ("Room type for “DBL”", ("room_type", room_type.as_str()), "needs another decision"),
+        ("1 GBP in EUR", ("rate", "1,200"), "Enter a rate such as"),
+        ("1 GBP in EUR", ("rate", "1.2"), "The booking is up to date."),
+    ] {
+        let form =
+            page[..page.find(label).unwrap_or_else(|| panic!("{label}: {page}"))].rfind("<form").unwrap();
+        page = submit(browser, &page[form..], "/channels", &[typed]).await.body;
+        assert!(page.contains(answer), "{answer}: {page}");
+    }
+    assert!(submit(browser, &first, "/channels", &[("dismiss", "1")]).await.has("settled or replaced"));
+    let id = deliver(&site, revision(1, 2)).await.outcome.reservation.unwrap();
+    assert_eq!(site.reservation(id).await.booked_total(), 24_000);
+
+    let change = open(browser, &format!("/desk/{}/bookings/{id}/change?stay=1", hotel.id)).await;
+    let change =
+        submit(browser, &change.body, "/change", &[("check_out", &TODAY.plus_days(33).to_string())]).await;
+    assert!(submit(browser, &change.body, "/change", &[]).await.has("The stay has been changed."));
+    browser.language = "de";
+    for (nth, at_portal, button, nights) in [(2, 4, "keep", 3), (3, 5, "take", 5)] {
+        deliver(&site, revision(nth, at_portal)).await;
+        let page = open(browser, path).await;
+        assert!(page.has("unterschiedlich geändert"), "{}", page.body);
+        assert!(submit(browser, &page.body, "/channels", &[(button, "1")]).await.has("Keine Buchung wartet"));
+        assert_eq!(site.reservation(id).await.dates().length(), nights);
+    }
+
+    deliver(&site, booking("72")).await;
+    let page = open(browser, path).await;
+    assert!(page.has("keine oder zu viele Zimmer"), "{}", page.body);
+    assert!(submit(browser, &page.body, "/channels", &[("dismiss", "1")]).await.has("ist verworfen"));
+}
