@@ -7,8 +7,8 @@ use contracts::reservations::FeedTaskKind::{
 use contracts::reservations::{
     AddOutage, AssignRoom, BookClosure, ClosureStay, DeskAction, DismissFeedTasks, EndOutage, ExternalStatus,
     FeedReading, FeedTaskKind, ForgetFeed, GetFeedKey, GetNightAudit, GetReport, InvalidField,
-    ListBusyPeriods, ListClosures, Nights, NoShow, Refusal, RemoveRoom, ReportFeed, Reservation, Source,
-    Undo, UpdateRoom,
+    ListBusyPeriods, ListClosures, Nights, NoShow, RecordOutcome, Refusal, RemoveRoom, ReportFeed,
+    Reservation, Source, Undo, UpdateRoom,
 };
 use domain::{Date, FeedId, RoomId, StayDates};
 use proptest::prelude::*;
@@ -128,6 +128,33 @@ fn assign(bench: &ReservationBench, booked: &Reservation, room: RoomId) -> Resul
         &clerk(),
         AssignRoom { reservation: booked.id, expect: None, stay: 1, room: Some(room), from: None },
     )
+}
+
+#[test]
+fn a_stay_from_a_closure_becomes_its_booking_only_if_that_is_certain() {
+    let (bench, rooms) = with_rooms();
+    let feed = Portal::new(&bench, rooms[0], "Booking.com");
+    feed.lists(&[(24, 25)]);
+    let own = feed.book((24, 25)).unwrap();
+    let mut message = portal::booking(1, [portal::room(stay((24, 25)), 20_000)]);
+    assert_ne!(portal::applied(&bench, message.clone()).id, own.id);
+
+    let source = Source::Import { id: "4002".into(), name: Some("booking".into()) };
+    let mut row = external(source, ExternalStatus::Confirmed, stay((24, 25)), 20_000, 0);
+    (row.guest, row.stays[0].room_type) = (own.guest.clone(), hotel().room_types[0].id);
+    assert_eq!(record(&bench, row.clone()).reservation, own.id);
+    (message.id, message.guest) = ("4002".into(), own.guest);
+    let found = portal::applied(&bench, message.clone());
+    assert_eq!(
+        (found.id, found.totals().charges, found.reference.as_deref()),
+        (own.id, 20_000, Some("4002"))
+    );
+    assert_eq!(doubles_taken(&bench, 24), 2);
+
+    row.stays[0].dates = stay((24, 26));
+    assert_eq!(record(&bench, row).outcome, RecordOutcome::Differs);
+    message.id = "4003".into();
+    assert_ne!(portal::applied(&bench, message).id, own.id);
 }
 
 #[test]

@@ -145,7 +145,10 @@ fn a_file_and_a_channel_have_the_same_booking() {
         (imported, Status::Cancelled, 5_000, 0)
     );
     applied(&bench, ChannelBooking { id: "4002".into(), ..booking(1, [room(nights(DAY, 2), 20_000)]) });
-    assert_eq!(["4001", "4002"].map(|id| import(id).outcome), [RecordOutcome::Unchanged; 2]);
+    assert_eq!(
+        ["4001", "4002"].map(|id| import(id).outcome),
+        [RecordOutcome::Differs, RecordOutcome::Unchanged]
+    );
 }
 
 #[test]

@@ -63,6 +63,21 @@ fn a_cancellation_keeps_its_fee_and_leaves_the_rest_to_staff() {
 }
 
 #[test]
+fn a_dropped_room_has_the_fee_of_its_policy() {
+    for (plan, fee) in [(1, 30_000), (0, 0)] {
+        let (bench, rate_plan) = (open(), Some(hotel().room_types[0].rate_plans[plan].id));
+        let one = ChannelStay { rate_plan, ..room(nights(DAY, 3), 30_000) };
+        pay_all(&bench, &applied(&bench, booking(1, [one.clone(), one.clone()])));
+        for revision in [2, 3] {
+            let found = applied(&bench, booking(revision, [one.clone()]));
+            assert_eq!((found.totals().charges, found.owed_to_guest()), (30_000 + fee, 30_000 - fee));
+        }
+        assert_eq!(applied(&bench, cancellation(4, None)).totals().charges, 2 * fee);
+        assert_eq!(refunds_ordered(&bench), []);
+    }
+}
+
+#[test]
 fn the_portal_can_correct_its_fee_and_take_a_cancellation_back() {
     let bench = open();
     for (message, charges) in [

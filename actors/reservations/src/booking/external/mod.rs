@@ -5,21 +5,23 @@ mod details;
 pub(crate) mod moved;
 pub(crate) mod portal;
 mod quote;
+pub(crate) mod unnumbered;
 
 use contracts::channels::booking_key;
 use contracts::reservations::{
     BookingNumber, CancelledBy, CompanyRefusal, ExternalReservation, ExternalStatus, FeeKind, FolioItem,
     Hold, InvalidField, NUMBERED_ROOMS_MAX, Owner, PortalRecord, RECORDED_MAX, RecordOutcome,
-    RecordReservations, Recorded, Refusal, Reservation, Room, Settlement, Source, State, StayState,
+    RecordReservations, Recorded, Refusal, Reservation, Room, Settlement, Source, State, Status, StayState,
     TimelineEntry, TimelineEvent,
 };
 use contracts::scope;
 use domain::text::lower_case;
-use domain::{Date, Hotel, HotelId, ReservationId};
+use domain::{Date, Hotel, HotelId, ReservationId, StayDates};
 use group::{Turn, View};
 use protocol::Principal;
 
 use self::quote::Priced;
+use self::unnumbered::Arrived;
 use super::{author, find, list_for_owner, list_for_staff, record, save};
 use crate::folio::Posting;
 use crate::inventory::taken::{self, Rooms};
@@ -79,8 +81,12 @@ pub(crate) fn preview(
             .find_map(|key| view.get(&BY_EXTERNAL_ID, &key))
             .or_else(|| Some(view.scan(&BY_NUMBER, &own_number(&external.source)?).next()?.0.1))
             .and_then(|id| view.get(&RESERVATIONS, &id))
-            .filter(|known| known.hotel == hotel.id);
-        Ok(if known.is_some() { RecordOutcome::Unchanged } else { RecordOutcome::Created })
+            .filter(|known| known.hotel == hotel.id)
+            .or_else(|| {
+                arrived(external)?
+                    .find(&hotel, |key| view.get(&RESERVATIONS, &view.get(&BY_EXTERNAL_ID, &key)?))
+            });
+        Ok(known.map_or(RecordOutcome::Created, |known| compare(&known, external)))
     };
     Ok(request.reservations.iter().map(outcome).collect())
 }
@@ -91,6 +97,31 @@ fn check(caller: &Principal, request: &RecordReservations) -> Result<(), Refusal
         return Err(Refusal::Invalid(InvalidField::TooManyReservations { max: RECORDED_MAX as u32 }));
     }
     Ok(())
+}
+
+/// An import's row, if it may have become a stay by a feed already.
+fn arrived(external: &ExternalReservation) -> Option<Arrived<'_>> {
+    let (Source::Import { name: Some(channel), .. }, [stay]) = (&external.source, &external.stays[..]) else {
+        return None;
+    };
+    let arrived =
+        Arrived { channel, name: &external.guest.name, room_type: stay.room_type, dates: stay.dates };
+    (external.status != ExternalStatus::Cancelled).then_some(arrived)
+}
+
+fn compare(known: &Reservation, external: &ExternalReservation) -> RecordOutcome {
+    let has = |dates: StayDates| {
+        known
+            .stays
+            .iter()
+            .any(|own| (own.check_in(), own.check_out()) == (dates.check_in(), dates.check_out()))
+    };
+    let is_same = match (known.status(), external.status) {
+        (Status::Cancelled, ExternalStatus::Cancelled) | (Status::CheckedOut | Status::NoShow, _) => true,
+        (Status::Cancelled, _) | (_, ExternalStatus::Cancelled) => false,
+        _ => external.stays.iter().all(|stay| has(stay.dates)),
+    };
+    if is_same { RecordOutcome::Unchanged } else { RecordOutcome::Differs }
 }
 
 /// The key in [`BY_EXTERNAL_ID`].
@@ -144,11 +175,12 @@ impl<'a> Recorder<'a> {
         let known = keys(self.hotel.id, &external.source)
             .find_map(|key| turn.get(&BY_EXTERNAL_ID, &key))
             .or_else(own);
-        if let Some(known) = known.and_then(|id| find(turn, id)).filter(|known| known.hotel == self.hotel.id)
-        {
+        let known = known.and_then(|id| find(turn, id)).filter(|known| known.hotel == self.hotel.id);
+        let stored = |key| find(turn, turn.get(&BY_EXTERNAL_ID, &key)?);
+        if let Some(known) = known.or_else(|| arrived(external)?.find(self.hotel, stored)) {
             return Recorded {
                 reservation: known.id,
-                outcome: RecordOutcome::Unchanged,
+                outcome: compare(&known, external),
                 overbooked: Vec::new(),
             };
         }

@@ -22,6 +22,7 @@ use protocol::Principal;
 use self::wanted::{Part, RESERVATIONS_MAX};
 use super::Recorder;
 use super::quote::Priced;
+use super::unnumbered::Arrived;
 use crate::booking::find;
 use crate::state::{BY_EXTERNAL_ID, Claim, HOTELS, RESERVATIONS};
 use crate::{Reservations, access, zone};
@@ -116,7 +117,7 @@ impl Revision<'_> {
             .map(|(found, _)| found.as_ref().map(|found| base::of(found).stays).unwrap_or_default());
         wanted::keep_places(&mut parts, bases.collect());
         for ((found, id), part) in known.into_iter().zip(parts) {
-            let result = match found {
+            let result = match found.or_else(|| self.unnumbered(turn, &part)) {
                 Some(found) => self.revise(turn, found, id, part),
                 None => self.create(turn, id, part),
             };
@@ -124,6 +125,17 @@ impl Revision<'_> {
                 self.report(Problem::Invalid(why));
             }
         }
+    }
+
+    /// The stay that staff has made of this booking's closure.
+    fn unnumbered(&self, turn: &Turn<'_, Reservations>, part: &Part) -> Option<Reservation> {
+        let (booking, [wanted]) = (&self.request.booking, &part.stays[..]) else { return None };
+        if booking.is_cancelled || !wanted.is_mapped {
+            return None;
+        }
+        let PortalStay { room_type, dates, .. } = wanted.stay;
+        Arrived { channel: &booking.channel, name: &booking.guest.name, room_type, dates }
+            .find(self.recorder.hotel, |key| find(turn, turn.get(&BY_EXTERNAL_ID, &key)?))
     }
 
     fn report(&mut self, problem: Problem) {

@@ -13,10 +13,10 @@ use super::{Revision, base, money};
 use crate::Reservations;
 use crate::booking::change::{kept_nights, pending, terms};
 use crate::booking::dues::collect;
-use crate::booking::{self, list_for_staff};
+use crate::booking::{self, external, list_for_staff};
 use crate::folio::{self, split};
 use crate::inventory::taken;
-use crate::state::BY_HOTEL;
+use crate::state::{BY_EXTERNAL_ID, BY_HOTEL};
 
 impl Revision<'_> {
     pub(super) fn revise(
@@ -49,6 +49,9 @@ impl Revision<'_> {
         };
         let commission = part.commission.unwrap_or(commission);
         reservation.source = Source::Channel { name, id, revision: message.revision, commission };
+        if !turn.has(&BY_EXTERNAL_ID, &external::key(reservation.hotel, &reservation.source)) {
+            external::unnumbered::number(turn, &mut reservation);
+        }
         record.owner.clone_from(&self.outcome.owner);
         record.stays = std::mem::take(&mut plan.base);
         if !message.is_cancelled {
@@ -166,7 +169,11 @@ impl Revision<'_> {
         let cancelled: Vec<Stay> =
             cancelled.iter().filter_map(|number| reservation.stay(*number)).cloned().collect();
         let mut fee = 0;
-        if self.request.booking.is_cancelled {
+        // A room that another one replaces is a change.
+        let has_fewer_rooms = quote.as_ref().is_none_or(|left| {
+            left.stays(&reservation.stays, reservation.last_stay_number()).len() < reservation.stays.len()
+        });
+        if self.request.booking.is_cancelled || has_fewer_rooms {
             // The money that the portal gives back is not there for a fee.
             money::post_collected(posting, reservation, record);
             let parts = cancelled.iter().filter_map(|stay| reservation.part(stay.part_number));
@@ -203,7 +210,10 @@ impl Revision<'_> {
             collect::restart(turn, reservation);
             booking::record(reservation, now, TimelineEvent::Cancelled);
         }
-        record.fee_lines = money::fees_after(reservation, since);
+        // The fee for a dropped room stays: no later message states it again.
+        if self.request.booking.is_cancelled {
+            record.fee_lines = money::fees_after(reservation, since);
+        }
         taken::exchange(turn, reservation, &before, &taken::of_reservation(reservation), now);
     }
 }

@@ -1,0 +1,66 @@
+//! Stays that were made from closures. A feed has no booking numbers, so they have provisional ids until their booking arrives.
+
+use contracts::channels::booking_key;
+use contracts::reservations::{Reservation, Status};
+use domain::text::lower_case;
+use domain::{Date, Hotel, HotelId, RoomTypeId, StayDates};
+use group::Turn;
+
+use crate::Reservations;
+use crate::booking::list_for_owner;
+use crate::state::{BY_EXTERNAL_ID, BY_REFERENCE, rank, short_hash};
+
+/// A portal's booking of one room, whose number is not known here.
+pub(super) struct Arrived<'a> {
+    pub channel: &'a str,
+    pub name: &'a str,
+    pub room_type: RoomTypeId,
+    pub dates: StayDates,
+}
+
+fn ids(check_in: Date) -> impl Iterator<Item = String> {
+    (1..u32::MAX).map(move |nth| format!("ical-{check_in}-{nth}"))
+}
+
+pub(crate) fn next_id(
+    turn: &Turn<'_, Reservations>,
+    hotel: HotelId,
+    channel: &str,
+    check_in: Date,
+) -> String {
+    let is_free = |id: &String| !turn.has(&BY_EXTERNAL_ID, &(hotel, booking_key(channel, id)));
+    ids(check_in).find(is_free).expect("a day has fewer arrivals")
+}
+
+impl Arrived<'_> {
+    /// The stay that is certainly this booking. A guess could merge two bookings, and so lose one.
+    pub(super) fn find(
+        &self,
+        hotel: &Hotel,
+        stored: impl Fn((HotelId, u128)) -> Option<Reservation>,
+    ) -> Option<Reservation> {
+        let is_only_room = hotel.room_types.iter().any(|own| own.id == self.room_type && own.rooms == 1);
+        let is_it = |(found, id): &(Reservation, String)| {
+            found.source.external_id().is_some_and(|(_, own)| own == id)
+                && (found.status() != Status::Cancelled && found.erased_at.is_none())
+                && found.dates() == self.dates
+                && found.stays.iter().all(|stay| stay.last_night().room_type == self.room_type)
+                && (is_only_room || lower_case(&found.guest.name) == lower_case(self.name))
+        };
+        ids(self.dates.check_in())
+            .map_while(|id| Some((stored((hotel.id, booking_key(self.channel, &id)))?, id)))
+            .find(is_it)
+            .map(|(found, _)| found)
+    }
+}
+
+/// Lists a stay under the number that its source has just got. The provisional key remains, so that later ones are still found.
+pub(super) fn number(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
+    turn.put(&BY_EXTERNAL_ID, &super::key(reservation.hotel, &reservation.source), &reservation.id);
+    let number = reservation.source.external_id().map(|(_, id)| id.to_owned());
+    if let Some(old) = std::mem::replace(&mut reservation.reference, number) {
+        let owner = short_hash(&reservation.owner.subject());
+        turn.remove(&BY_REFERENCE, &(owner, short_hash(&old), rank(reservation.created_at), reservation.id));
+    }
+    list_for_owner(turn, reservation);
+}
