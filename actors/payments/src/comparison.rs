@@ -2,7 +2,7 @@
 
 use contracts::payments::{
     AreRecorded, CapturedPayment, FindIntentPayments, Finding, FindingDetails, FindingKind, GetFinding,
-    IntentPayment, ListCaptured, ListFindings, PAGE_MAX, Recorded, Refusal,
+    IntentPayment, ListCaptured, ListFindings, ListHotelFindings, PAGE_MAX, Recorded, Refusal,
 };
 use contracts::scope;
 use domain::PaymentId;
@@ -86,6 +86,21 @@ pub(crate) fn list_findings(view: &View<'_>, caller: &Principal, request: &ListF
     let rows = view.scan_after(tree, &(), &after, true);
     let findings = rows.filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment)).filter(may);
     findings.take(request.limit.min(PAGE_MAX + 1) as usize).collect()
+}
+
+/// A shard has few open findings, so they have no index by hotel.
+pub(crate) fn list_hotel_findings(
+    view: &View<'_>,
+    caller: &Principal,
+    request: ListHotelFindings,
+) -> Result<Vec<FindingDetails>, Refusal> {
+    let hotel = Some(request.hotel);
+    if !access::may(caller, hotel, scope::PAYMENTS_READ) {
+        return Err(Refusal::NotYourHotel);
+    }
+    let open = view.all(&OPEN_FINDINGS).filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment));
+    let own = open.filter(|finding| finding.hotel == hotel && finding.kind.needs_staff());
+    own.map(|finding| get_finding(view, caller, GetFinding { payment: finding.payment })).collect()
 }
 
 /// A finding that the caller may see, with its payment.

@@ -233,6 +233,7 @@ impl Service for Payments {
             | Query::GetHotelBank(_)
             | Query::GetAccountSecrets(_)
             | Query::GetReconciliationHealth(_)
+            | Query::ListHotelFindings(_)
             | Query::ListFindings(_) => None,
         }
     }

@@ -55,8 +55,9 @@ pub(super) struct PropertyPhoto {
 /// A photo to add.
 #[derive(Debug, Clone, Object)]
 pub(super) struct PropertyPhotoCreate {
-    /// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 10 MB and 50 megapixels, and at least 480 pixels wide and high.
-    #[oai(validator(min_length = 4, max_length = 13981016))]
+    /// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A baseline JPEG can have 210
+    /// megapixels, and other files 50.
+    #[oai(validator(min_length = 4, max_length = 34952536))]
     pub image: String,
     /// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
     #[oai(default)]

@@ -97,6 +97,7 @@ pub fn hotel(reference: &str, room_types: Vec<RoomType>) -> Hotel {
         colour: None,
         invoicing: Default::default(),
         card_incidentals_max: None,
+        articles: Vec::new(),
         ..Default::default()
     };
     with_ids(&mut hotel);

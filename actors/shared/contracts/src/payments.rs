@@ -30,8 +30,8 @@ pub use dispute::{
     IntentPayment,
 };
 pub use finding::{
-    Finding, FindingDetails, FindingKind, FindingOutcome, GetFinding, ListFindings, MailAffectedGuest,
-    ReportFinding, ResolveFinding,
+    Finding, FindingDetails, FindingKind, FindingOutcome, GetFinding, ListFindings, ListHotelFindings,
+    MailAffectedGuest, ReportFinding, ResolveFinding,
 };
 pub use imported::ImportPayment;
 pub use invalid::InvalidField;
@@ -147,6 +147,7 @@ protocol::contract! {
         GetHotelBank,
         GetAccountSecrets,
         FindIntentPayments,
+        ListHotelFindings,
     }
 
     /// The replies to queries.
@@ -172,6 +173,7 @@ protocol::contract! {
         HotelBank(HotelBank),
         AccountSecrets(Option<AccountSecrets>),
         IntentPayments(Vec<IntentPayment>),
+        HotelFindings(Vec<FindingDetails>),
     }
 }
 

@@ -33,6 +33,7 @@ mod figures;
 mod folio;
 mod going_live;
 mod guest_record;
+mod head_count;
 mod hold;
 mod hotel;
 mod invalid;
@@ -44,6 +45,7 @@ mod kept_reply;
 mod link;
 mod list;
 mod mandate;
+mod message;
 mod night_set;
 mod note;
 mod number;
@@ -156,6 +158,7 @@ pub use guest_record::{
     GuestPosition, GuestRecord, IMPORTED_NAME, ListGuestReservations, ListGuests, MERGED_MAX, MergeGuests,
     RemoveGuestNote, UpdateGuest,
 };
+pub use head_count::{HeadCount, ListHeadCounts};
 pub use hold::{Cancel, CancelRoom, GetReservation, GetReservationByLink, Hold, Modify, PreviewCancelRoom};
 pub use hotel::{
     AddRoomType, GetHotel, GetManagedHotel, IMPORT_MAX, ImportHotels, Imported, ListManagedHotels,
@@ -178,6 +181,10 @@ pub use kept_reply::KeepReply;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
 pub use list::{ListBy, ListReservations, Position, ReservationPage, merge_pages};
 pub use mandate::Mandate;
+pub use message::{
+    GuestMessage, MESSAGE_CHARS_MAX, MESSAGES_MAX, MessageHandled, MessageRefusal, MessageStatus,
+    SUBJECT_CHARS_MAX, SendMessage,
+};
 pub use night_set::NightSet;
 pub use note::{AddNote, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
 pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
@@ -227,7 +234,8 @@ pub use settings::{Configure, Reindex, Settings};
 pub use state::{CancelledBy, Settlement, State, Status, StayState, StayStatus};
 pub use stay::{Night, Stay, continued_stays};
 pub use tape_chart::{
-    AssignRoom, Bar, CHART_NIGHTS_MAX, GetChartRevision, GetTapeChart, RoomWarning, TapeChart,
+    AssignRoom, Bar, CHART_NIGHTS_MAX, GetChartRevision, GetTapeChart, RoomWarning, SwapRooms, SwappedStay,
+    TapeChart,
 };
 pub use test_clock::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, GetHotelTime, GetTestClock, ListTestClocks,
@@ -357,6 +365,9 @@ protocol::contract! {
         WatchAri,
         ApplyChannelBooking,
         DismissChannelBooking,
+        SwapRooms,
+        SendMessage,
+        MessageHandled,
     }
 
     /// The replies to commands.
@@ -462,6 +473,7 @@ protocol::contract! {
         GetBalances,
         GetCashDay,
         GetAri,
+        ListHeadCounts,
     }
 
     /// The replies to queries.
@@ -531,5 +543,6 @@ protocol::contract! {
         Balances(Balances),
         CashDay(CashDay),
         Ari(Ari),
+        HeadCounts(Vec<HeadCount>),
     }
 }

@@ -23,9 +23,9 @@ pub use second_factor::{
 };
 pub use security_log::{FailedSignIn, FindUser, GetAccount, RecordFailedSignIn};
 pub use staff::{
-    AcceptInvitations, GetOwnRole, GetStaffNames, INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff,
-    ListStaff, NAMES_MAX, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffRole, Staff, StaffMember,
-    WithdrawInvitations,
+    AcceptInvitations, GetInvitation, GetOwnRole, GetStaffNames, INVITATION_DAYS, INVITATIONS_MAX,
+    Invitation, InvitationLink, InviteStaff, JoinStaff, ListStaff, NAMES_MAX, NewColleague, NewInvitation,
+    OpenInvitation, RemoveStaff, RevokeInvitation, SetStaffRole, Staff, StaffMember, WithdrawInvitations,
 };
 
 use std::collections::BTreeMap;
@@ -403,6 +403,7 @@ protocol::contract! {
         Erase,
         ApplyRetention,
         BeginAccountList,
+        JoinStaff,
     }
 
     /// Replies to commands, stored by position.
@@ -431,6 +432,7 @@ protocol::contract! {
         ListErasures,
         ListUnverified,
         HasHadAdministrator,
+        GetInvitation,
     }
 
     /// Replies to queries.
@@ -453,6 +455,7 @@ protocol::contract! {
         Erasures(Vec<Erasure>),
         Unverified(crate::privacy::Scanned<UserId>),
         Yes(bool),
+        Invitation(OpenInvitation),
     }
 }
 
@@ -496,6 +499,7 @@ impl VariantOf<Answer> for Option<Grants> {
             | Answer::DataSubject(_)
             | Answer::Erasures(_)
             | Answer::Yes(_)
+            | Answer::Invitation(_)
             | Answer::Unverified(_) => None,
         }
     }

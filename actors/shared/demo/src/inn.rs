@@ -117,6 +117,14 @@ pub fn hotel() -> Hotel {
             extra("Breakfast", 1_400, ExtraUnit::PersonNight, 700),
             extra("Parking", 900, ExtraUnit::Night, 1_900),
         ],
+        articles: [("Mineral water", 300), ("Beer", 420), ("Wine", 750), ("Laundry", 1_200)]
+            .map(|(name, amount)| domain::Article {
+                id: ExtraId::of_name(id, name),
+                name: name.into(),
+                amount,
+                tax: Some(vat(1_900)),
+            })
+            .into(),
         invoicing: Invoicing {
             prefix: Some("RE-".into()),
             iban: Some("DE89370400440532013000".into()),

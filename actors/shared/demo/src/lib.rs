@@ -124,6 +124,7 @@ fn hotel(
         colour: None,
         invoicing: domain::Invoicing::default(),
         card_incidentals_max: None,
+        articles: Vec::new(),
         ..Default::default()
     };
     info::add_to(&mut hotel);

@@ -36,6 +36,30 @@ pub struct Extra {
     pub room_type_names: Vec<String>,
 }
 
+/// An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub struct Article {
+    /// Its id, by which it is posted to a folio like an extra. It changes with the name.
+    #[input(read_only)]
+    pub id: ExtraId,
+    /// The name on bills; unique among the property's articles and extras.
+    #[input(Name)]
+    pub name: String,
+    /// The price of one, in minor units.
+    #[input(Amount)]
+    pub amount: i64,
+    /// Its only tax: one of the property's `taxes`, whose changes it follows.
+    #[input(Option<Via<ExtraTaxRule>>)]
+    pub tax: Option<ExtraTax>,
+}
+
+impl From<Article> for Extra {
+    fn from(Article { id, name, amount, tax }: Article) -> Self {
+        let (per, room_type_names) = (ExtraUnit::Stay, Vec::new());
+        Self { id, name, amount, per, quantity_max: None, tax, is_compulsory: false, room_type_names }
+    }
+}
+
 /// The unit that the price of an extra is for.
 ///
 /// Stored: variants are only appended.
@@ -134,6 +158,17 @@ impl Extra {
 }
 
 impl Hotel {
+    /// The articles and then the extras: everything that staff can post at a listed price.
+    pub fn postable_items(&self) -> impl Iterator<Item = Extra> {
+        self.articles.iter().cloned().map(Extra::from).chain(self.extras.iter().cloned())
+    }
+
+    /// The tax of each extra, and then of each article.
+    pub fn item_taxes_mut(&mut self) -> impl Iterator<Item = &mut Option<ExtraTax>> {
+        let of_articles = self.articles.iter_mut().map(|article| &mut article.tax);
+        self.extras.iter_mut().map(|extra| &mut extra.tax).chain(of_articles)
+    }
+
     /// The extras that guests can choose.
     pub fn optional_extras(&self) -> impl Iterator<Item = &Extra> {
         self.extras.iter().filter(|extra| !extra.is_compulsory)

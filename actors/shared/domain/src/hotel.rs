@@ -14,8 +14,8 @@ use crate::input::{
 };
 use crate::party::beds_needed;
 use crate::{
-    Accounting, Cancellation, CancellationPolicy, Colour, Currency, Date, Extra, HotelId, Inventory,
-    Invoicing, MealPlan, NamedPaymentTerms, PaymentTerms, PriceRules, Promotion, RatePlanId,
+    Accounting, Article, Cancellation, CancellationPolicy, Colour, Currency, Date, Extra, HotelId, Inventory,
+    Invoicing, MailTexts, MealPlan, NamedPaymentTerms, PaymentTerms, PriceRules, Promotion, RatePlanId,
     RegisterSettings, RoomDetails, RoomTypeId, Season, TaxRule, TimeOfDay, TouristTax, Translation,
 };
 
@@ -108,7 +108,7 @@ pub struct Hotel {
     /// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
     #[input(List<Via<PromotionRule>, 0, 100>, sparse, kept)]
     pub promotions: Vec<Promotion>,
-    /// The language of its own texts (ISO 639-1), if it is known.
+    /// The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default.
     #[input(Option<Language>, kept)]
     pub language: Option<String>,
     /// Its texts in other languages, with at most 100,000 characters together.
@@ -149,6 +149,12 @@ pub struct Hotel {
     /// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
     #[input(default, kept)]
     pub cash_payments: CashPayments,
+    /// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+    #[input(List<MailTexts, 0, 10>, sparse, kept)]
+    pub mail_texts: Vec<MailTexts>,
+    /// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+    #[input(List<Article, 0, 60>, sparse, kept)]
+    pub articles: Vec<Article>,
 }
 
 /// Whether a property records payments in cash: `on` or `off`.
@@ -169,11 +175,12 @@ impl Hotel {
         matches!(self.cash_payments, CashPayments::On)
     }
 
-    /// The hotel as everybody may see it: without promotion codes and account numbers, and with its private rate plans off sale. These
+    /// The hotel as everybody may see it: without promotion codes, account numbers and mail texts, and with its private rate plans off sale. These
     /// stay, because public ones can be derived from them.
     #[must_use]
     pub fn public(mut self) -> Self {
         self.promotions.clear();
+        self.mail_texts.clear();
         self.accounting = Accounting::default();
         for plan in self.room_types.iter_mut().flat_map(|room_type| &mut room_type.rate_plans) {
             plan.active &= !plan.is_private;

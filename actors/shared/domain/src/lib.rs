@@ -19,6 +19,7 @@ pub mod identity;
 pub mod input;
 mod inventory;
 mod invoicing;
+mod mail_texts;
 mod meal_plan;
 mod money;
 pub mod party;
@@ -43,7 +44,7 @@ mod translation;
 pub use accounting::{AccountNumber, Accounting, ChartOfAccounts};
 pub use colour::{Colour, ColourError};
 pub use date::{Date, StayDates, StayError};
-pub use extra::{BookedExtra, Extra, ExtraTax, ExtraUnit};
+pub use extra::{Article, BookedExtra, Extra, ExtraTax, ExtraUnit};
 pub use fee_kind::FeeKind;
 pub use hotel::{CashPayments, Hotel, HotelTimes, RatePlan, RoomType, SeasonFactors, with_postcode};
 pub use id::{
@@ -53,6 +54,7 @@ pub use id::{
 };
 pub use inventory::Inventory;
 pub use invoicing::{DocumentNumber, Invoicing, iban_in_groups, is_iban};
+pub use mail_texts::{MailTexts, StayMail};
 pub use meal_plan::{MealPlan, MealPlanError};
 pub use money::{Currency, CurrencyError, Money};
 pub use payer::Payer;

@@ -319,7 +319,8 @@ fn rooms(found: GuestReservation) -> ExportedRooms {
     let GuestReservation { mut reservation, hotel_name, mut invoices, register, rooms, .. } = found;
     let is_own = |stay: Option<u16>| stay.is_some_and(|stay| rooms.contains(&stay));
     reservation.folio.lines.retain(|line| is_own(line.stay) || is_own(line.payer.stay()));
-    let texts = [reservation.folio.texts(), invoices.texts()].concat();
+    reservation.messages.retain(|message| is_own(message.payer.stay()));
+    let texts = [reservation.folio.texts(), reservation.messages.texts(), invoices.texts()].concat();
     let stays = reservation.all_stays().map(|(one, _)| one).filter(|one| is_own(Some(one.number)));
     let exported = ExportedRooms {
         reservation_id: reservation.id.to_string(),
@@ -334,6 +335,7 @@ fn rooms(found: GuestReservation) -> ExportedRooms {
 fn reservation(found: GuestReservation) -> ExportedReservation {
     let GuestReservation { reservation: whole, hotel_name, mut invoices, register, .. } = found;
     let mut reservation = whole.without_paying_guests();
+    reservation.messages.retain(|message| message.payer == domain::Payer::Booker);
     invoices.retain(|invoice| reservation.invoices.iter().any(|own| own.invoice.id == invoice.content.id));
     let texts = [reservation.texts(), invoices.texts()].concat();
     let language = Some(reservation.details.language.clone()).filter(|tag| !tag.is_empty());

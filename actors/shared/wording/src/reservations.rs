@@ -2,7 +2,8 @@
 
 use contracts::payments::NotPayable;
 use contracts::reservations::{
-    CASH_REASON_CHARS_MAX, CancelledBy, CashRefusal, CurrencyUse, InvalidField, Refusal, Restriction,
+    CASH_REASON_CHARS_MAX, CancelledBy, CashRefusal, CurrencyUse, InvalidField, MESSAGES_MAX, MessageRefusal,
+    Refusal, Restriction,
 };
 use domain::party::{PartyError, ROOMS_MAX};
 use domain::{Money, StayDates, StayError};
@@ -125,6 +126,12 @@ impl Coded for Refusal {
             Self::Company(why) => why.code(locale),
             Self::NotPayable(NotPayable::CashTurnedOff) => CashRefusal::TurnedOff.code(locale),
             Self::Cash(why) => why.code(locale),
+            Self::Message(MessageRefusal::NoAddress) => Code::new("invalid-message-address"),
+            Self::Message(MessageRefusal::Empty) => Code::new("invalid-message-empty"),
+            Self::Message(MessageRefusal::TooLong) => Code::new("invalid-message-length"),
+            Self::Message(MessageRefusal::TooMany) => {
+                code!(locale, "refused-too-many-messages", max = MESSAGES_MAX as u32)
+            }
             Self::CurrencyInUse { currency, used: CurrencyUse::Accounts } => {
                 code!(locale, "refused-currency-in-accounts", currency)
             }
@@ -151,6 +158,8 @@ impl Coded for Refusal {
             Self::NothingChanges => "offer",
             Self::SameGuest | Self::TooManyToMerge { .. } => "duplicate_id",
             Self::Company(why) => why.field()?,
+            Self::Message(MessageRefusal::NoAddress) => "email",
+            Self::Message(_) => "text",
             Self::Cash(CashRefusal::Amount) => "amount",
             Self::Cash(CashRefusal::Reason) => "reason",
             Self::TestClockIsLater { .. } => "now",

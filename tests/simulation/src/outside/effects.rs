@@ -139,6 +139,10 @@ impl World {
     fn desk_mail(&mut self, id: &str, effect: reservations::Effect) -> Result<Outcome, Violation> {
         let (reservation, occasion, to) = match effect {
             reservations::Effect::Mail { reservation, occasion, to } => (reservation, occasion, to),
+            reservations::Effect::MailMessage { reservation, index, .. } => {
+                let about = format!("message-{index}.{reservation}");
+                return Ok(self.mail(id, format!("{about}@auberge.example"), about));
+            }
             reservations::Effect::MailInvoice { invoice } => {
                 return Ok(self.mail(
                     id,

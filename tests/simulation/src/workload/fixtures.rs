@@ -146,6 +146,7 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
         invoicing: domain::Invoicing { iban: Some("DE89370400440532013000".into()), ..Default::default() },
         transfer_days: Some(2),
         card_incidentals_max: None,
+        articles: Vec::new(),
         ..Default::default()
     }
 }

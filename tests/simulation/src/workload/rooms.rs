@@ -3,9 +3,9 @@
 use channels::Channels;
 use contracts::channels::{AddFeed, FeedError, FeedFetched, FeedUrl, ListFeeds, RefreshFeed, RemoveFeed};
 use contracts::reservations::{
-    AddOutage, AddRooms, AssignRoom, BookClosure, Buyer, ClosureStay, Command, EndOutage, FeedReading,
-    GetManagedHotel, IssueCreditNote, IssueInvoice, ListRooms, NewLine, Nights, PostLine, PostalAddress,
-    RemoveRoom, Reservation,
+    AddOutage, AddRooms, AssignRoom, Bar, BookClosure, Buyer, ClosureStay, Command, EndOutage, FeedReading,
+    GetManagedHotel, GetTapeChart, IssueCreditNote, IssueInvoice, ListRooms, NewLine, Nights, PostLine,
+    PostalAddress, RemoveRoom, Reservation, SwapRooms, SwappedStay,
 };
 use domain::{FeedId, HotelId, Percent, RoomId};
 use reservations::Reservations;
@@ -31,7 +31,8 @@ impl World {
         let night = found.dates().check_in().plus_days(self.rng.below(2) as i32);
         let stay = found.stays[self.rng.below(found.stays.len())].number;
         let command: Command = match (room, self.rng.below(13)) {
-            (Some(room), 0..5) => {
+            (Some(_), 4) => return self.swap_rooms(hotel, night),
+            (Some(room), 0..4) => {
                 let from = self.rng.chance(30).then_some(night);
                 AssignRoom { reservation, expect: None, stay, room: Some(room.id), from }.into()
             }
@@ -70,6 +71,20 @@ impl World {
             }
         };
         self.send::<Reservations>(&manager, command).map(|_| ())
+    }
+
+    fn swap_rooms(&mut self, hotel: HotelId, night: domain::Date) -> Result<(), Violation> {
+        let (manager, nights) = (staff(hotel), Nights { from: night, to: night.plus_days(3) });
+        let Ok(chart) = self.call::<Reservations, _>(&manager, GetTapeChart { hotel, nights })? else {
+            return Ok(());
+        };
+        let side = |bar: Option<&Bar>, partner: Option<&Bar>| {
+            let (Bar { reservation, stay, .. }, room) = (bar?, partner?.room?);
+            Some(SwappedStay { reservation: *reservation, expect: None, stay: *stay, room, from: None })
+        };
+        let (one, other) = (self.rng.pick(&chart.bars), self.rng.pick(&chart.bars));
+        let Some((one, other)) = side(one, other).zip(side(other, one)) else { return Ok(()) };
+        self.send::<Reservations>(&manager, SwapRooms { one, other }.into()).map(|_| ())
     }
 
     fn manage_feeds(&mut self, hotel: HotelId, room: RoomId) -> Result<(), Violation> {

@@ -109,6 +109,13 @@ pub struct ListFindings {
     pub limit: u32,
 }
 
+/// Reads the findings of a hotel that wait for staff, the oldest first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<FindingDetails>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(PAYMENTS_READ))]
+pub struct ListHotelFindings {
+    pub hotel: HotelId,
+}
+
 /// Staff has resolved a difference that could not be mended.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Finding, route = Route::Slot(self.payment.slot()), access = crate::any_of!(BILLING_WRITE, CLUSTER_MANAGE))]

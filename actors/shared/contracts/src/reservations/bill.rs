@@ -51,7 +51,7 @@ pub struct PostedLine {
 pub enum NewLine {
     /// An incidental that is not on the price list.
     Charge { description: String, amount: i64, tax: Percent },
-    /// An incidental with the price and the tax of an extra.
+    /// An incidental with the price and the tax of an extra or an article.
     Extra { extra: ExtraId, quantity: u32 },
     /// It lowers the nights with their taxes, in proportion, and the other charges only if the nights do not suffice. Money that was paid
     /// for them is not refunded by itself.

@@ -189,4 +189,6 @@ pub struct Recorded {
 pub enum RecordOutcome {
     Created,
     Unchanged,
+    /// It is known with other dates, or only one side has cancelled it. It stays as it is.
+    Differs,
 }

@@ -317,6 +317,7 @@ impl InvoiceStatus {
 #[request(reply = InvoiceStatus, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct IssueInvoice {
     pub reservation: ReservationId,
+    /// The default, which is empty, makes it a simplified invoice.
     pub buyer: Buyer,
     /// `None`: that of the `lines`, or else the booker.
     pub payer: Option<super::Payer>,

@@ -145,6 +145,7 @@ pub enum Refusal {
     /// A line of a rooming list is refused; `index` counts from 0.
     InLine { index: u32, why: Box<Refusal> },
     Cash(super::CashRefusal),
+    Message(super::MessageRefusal),
 }
 
 /// Why a currency is in use.

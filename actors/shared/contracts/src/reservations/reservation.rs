@@ -109,7 +109,7 @@ pub struct Reservation {
     pub invoices: Vec<Invoiced>,
     /// Whether only staff issues its documents: it ended on another server, or while its hotel's invoices were turned off.
     pub is_invoiced_by_staff: bool,
-    /// Whether the guest was invited to check in online.
+    /// Whether the guest has had the mail before arrival.
     pub invited_to_register: bool,
     /// The guests leave on the day of their arrival. The price is an incidental, and the stays have one night without a price, which
     /// keeps their rooms until check-out.
@@ -140,6 +140,10 @@ pub struct Reservation {
     /// Only a booking from a portal has it.
     #[serde(default)]
     pub portal: Option<Box<super::PortalRecord>>,
+    /// The mails that staff has written, the oldest first. Only staff are shown them.
+    #[serde(default)]
+    #[personal(erased = Vec::new())]
+    pub messages: Vec<super::GuestMessage>,
 }
 
 impl Reservation {
@@ -193,6 +197,7 @@ impl Reservation {
             invited_to_review: false,
             review: None,
             notes: Vec::new(),
+            messages: Vec::new(),
             erased_at: None,
             extras: quote.extras,
             cancelled_stays: Vec::new(),

@@ -82,6 +82,29 @@ pub struct AssignRoom {
     pub from: Option<Date>,
 }
 
+/// Two stays of a hotel exchange their rooms, each as with [`AssignRoom`], or neither moves. It needs no free room. The reply is the
+/// reservation of `one`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.one.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+pub struct SwapRooms {
+    pub one: SwappedStay,
+    pub other: SwappedStay,
+}
+
+/// One side of [`SwapRooms`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SwappedStay {
+    pub reservation: ReservationId,
+    /// The version that the reservation must have.
+    pub expect: Option<u32>,
+    /// The number of the stay.
+    pub stay: u16,
+    /// Its new room. The command names it so that a retry does not swap back.
+    pub room: RoomId,
+    /// The first night in this room. `None`: the first that is not over.
+    pub from: Option<Date>,
+}
+
 /// A reason to hesitate before a check-in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RoomWarning<'a> {

@@ -5,7 +5,8 @@ use input::Input;
 use protocol::{Access, Principal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::AccountEmail;
+use super::{Account, AccountEmail};
+use crate::privacy::AddressHash;
 use crate::{HotelRole, scope};
 
 /// The most open invitations of a hotel.
@@ -45,6 +46,51 @@ pub struct AcceptInvitations {
     /// Refused if the account has another version.
     #[serde(default)]
     pub expect: Option<u64>,
+}
+
+/// The invitation that the link in a mail names. The link is signed, and `ui` checks the signature.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvitationLink {
+    pub hotel: HotelId,
+    pub address: AddressHash,
+    /// Tells it from a later invitation to the same address.
+    pub expires_at: Timestamp,
+}
+
+/// Reads the invitation of a link.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = OpenInvitation, route = Route::SINGLE, access = Access::services(&["ui"]))]
+pub struct GetInvitation {
+    pub link: InvitationLink,
+}
+
+/// An invitation as its recipient sees it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OpenInvitation {
+    pub email: String,
+    pub role: HotelRole,
+    /// Whether the address has a verified account.
+    pub has_account: bool,
+}
+
+/// Accepts the invitation of a link, which also verifies the address. Ends the sessions of its account.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = Account, route = Route::SINGLE, access = Access::services(&["ui"]))]
+pub struct JoinStaff {
+    pub link: InvitationLink,
+    /// Required if the address has no verified account, and refused if it has one.
+    pub account: Option<NewColleague>,
+}
+
+/// The account that is created with an invitation.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct NewColleague {
+    /// Checked by [`super::check_name`].
+    pub name: String,
+    /// argon2id, as a PHC string.
+    pub password_hash: String,
+    /// See [`Account::language`].
+    pub language: String,
 }
 
 /// Takes the role away from a member of staff, and signs this user out.

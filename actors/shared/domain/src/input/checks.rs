@@ -19,10 +19,17 @@ pub(crate) fn hotel(hotel: &mut Hotel, faults: &mut Faults) {
         let is_clear = extra.is_compulsory || extra.room_type_names.is_empty();
         faults.require(&format!("extras/{index}/room_type_names"), is_clear, Code::new("not-compulsory"));
     }
+    faults.require_unique("articles", "name", hotel.articles.iter().map(|article| Some(&article.name)));
+    for (index, article) in hotel.articles.iter_mut().enumerate() {
+        article.id = ExtraId::of_name(hotel.id, &article.name);
+        let is_unique = hotel.extras.iter().all(|extra| extra.id != article.id);
+        faults.require(&format!("articles/{index}/name"), is_unique, Code::new("repeated"));
+    }
     faults.require_unique("promotions", "code", hotel.promotions.iter().map(|one| Some(&one.code)));
     let policies = hotel.cancellation_policies.iter();
     faults.require_unique("cancellation_policies", "name", policies.map(|one| Some(&one.name)));
     faults.require_unique("payment_terms", "name", hotel.payment_terms.iter().map(|one| Some(&one.name)));
+    faults.require_unique("mail_texts", "language", hotel.mail_texts.iter().map(|one| Some(&one.language)));
     let translations = || hotel.translations.iter();
     let keys = translations().map(|one| Some((&one.language, &one.original)));
     faults.require_unique("translations", "original", keys);

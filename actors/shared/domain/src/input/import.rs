@@ -45,6 +45,7 @@ impl ImportLine {
         if new.hotel.currency != hotel.currency {
             (hotel.tourist_taxes, hotel.extras, hotel.promotions, hotel.card_incidentals_max) =
                 Default::default();
+            hotel.articles.clear();
             room_types.iter_mut().for_each(|room_type| room_type.rate_plans.clear());
         }
         keep(&mut new.hotel, &hotel, &self.json);

@@ -106,24 +106,27 @@ pub(super) fn check(hotel: &Hotel, faults: &mut Faults) {
     }
 }
 
-/// Gives each tax an id, adds those to the list that only extras have, and gives each extra the present values of its tax.
+/// Gives each tax an id, adds those to the list that only extras or articles have, and gives each of these the present values of its tax.
 pub(super) fn resolve(hotel: &mut Hotel, stored: Option<&Hotel>, faults: &mut Faults) {
     let stored = stored.map(|stored| stored.clone().with_listed_taxes()).unwrap_or_default();
     identify(hotel, &stored);
     let mut positions = Vec::new();
-    for (index, extra) in hotel.extras.iter().enumerate() {
+    let of_extras = hotel.extras.iter().enumerate().map(|(index, extra)| ("extras", index, &extra.tax));
+    let of_articles = hotel.articles.iter().enumerate().map(|(index, one)| ("articles", index, &one.tax));
+    for (list, index, tax) in of_extras.chain(of_articles) {
         let position = |tax| {
-            faults.at(&format!("extras/{index}/tax"), |faults| {
+            faults.at(&format!("{list}/{index}/tax"), |faults| {
                 choose(tax, &mut hotel.taxes, &stored.taxes, faults)
             })
         };
-        positions.push(extra.tax.as_ref().and_then(position));
+        positions.push(tax.as_ref().and_then(position));
     }
     let too_many = Code::new("too-many").with("max", Hotel::TAXES_MAX);
     faults.require("taxes", hotel.taxes.len() <= Hotel::TAXES_MAX, too_many);
     identify(hotel, &stored);
-    for (extra, position) in hotel.extras.iter_mut().zip(positions) {
-        extra.tax = position.map(|position| ExtraTax::from(&hotel.taxes[position]));
+    let listed: Vec<_> = hotel.taxes.iter().map(ExtraTax::from).collect();
+    for (tax, position) in hotel.item_taxes_mut().zip(positions) {
+        *tax = position.map(|position| listed[position].clone());
     }
 }
 

@@ -286,3 +286,8 @@ refused-nothing-mapped = Ordnen Sie vor dem Einschalten mindestens ein Zimmer zu
 refused-connection-is-on = Schalten Sie die Verbindung aus, bevor Sie eine andere Unterkunft wählen.
 refused-no-such-message = Diese Nachricht gibt es nicht. Vielleicht hat das Portal eine neuere gesendet.
 refused-wrong-resolution = Die Nachricht ist bereits erledigt oder braucht eine andere Antwort.
+
+invalid-message-address = Für diesen Empfänger ist keine E-Mail-Adresse bekannt. Bitte geben Sie eine ein.
+invalid-message-empty = Bitte schreiben Sie eine Nachricht.
+invalid-message-length = Die Nachricht oder ihr Betreff ist zu lang.
+refused-too-many-messages = Aus einer Buchung lassen sich höchstens { $max } E-Mails schreiben. Bitte nutzen Sie Ihr E-Mail-Programm.

@@ -289,3 +289,8 @@ refused-nothing-mapped = Map at least one room before you switch on.
 refused-connection-is-on = Switch the connection off before you choose another property.
 refused-no-such-message = This message does not exist. The portal may have sent a newer one.
 refused-wrong-resolution = The message has been resolved already, or needs a different answer.
+
+invalid-message-address = No email address is known for this recipient. Please enter one.
+invalid-message-empty = Please write a message.
+invalid-message-length = The message or its subject is too long.
+refused-too-many-messages = At most { $max } emails can be written from one booking. Please use your email program.

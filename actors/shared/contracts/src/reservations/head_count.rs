@@ -1,0 +1,35 @@
+//! The people in each room, for housekeeping and the kitchen.
+
+use domain::{Date, HotelId, MealPlan, RoomId};
+use protocol::{Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::{Occupant, StayStatus};
+
+/// Reads the stays that include a night, whether or not their guests have arrived.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<HeadCount>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_READ))]
+pub struct ListHeadCounts {
+    pub hotel: HotelId,
+    pub night: Date,
+}
+
+/// The people of one stay in one night.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HeadCount {
+    pub room: Option<RoomId>,
+    /// [`Stay::room_name`](super::Stay::room_name).
+    pub room_name: String,
+    pub status: StayStatus,
+    pub is_last_night: bool,
+    pub adults: u32,
+    /// With the infants.
+    pub children: u32,
+    /// One for each infant, as far as the room type has cots.
+    pub cots: u32,
+    pub meal_plan: Option<MealPlan>,
+    /// The name and the quantity of each extra that was chosen by the night, such as breakfast.
+    pub extras: Vec<(String, u32)>,
+    /// Only for callers who may read reservations. Without the number of the room.
+    pub occupant: Option<Occupant>,
+}

@@ -1,0 +1,107 @@
+//! The mails that staff writes about a reservation.
+
+use domain::{InvoiceId, Payer, ReservationId};
+use protocol::{Access, Personal, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::Reservation;
+
+/// The longest subject of a message, in characters.
+pub const SUBJECT_CHARS_MAX: usize = 150;
+/// The longest text of a message, in characters.
+pub const MESSAGE_CHARS_MAX: usize = 3_000;
+/// The most messages of a reservation.
+pub const MESSAGES_MAX: usize = 40;
+
+/// Mails a text, an invoice or both, and appends the message to [`Reservation::messages`]. The mail has no secret link.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
+#[request(
+    reply = Reservation,
+    route = Route::Slot(self.reservation.slot()),
+    access = crate::any_of!(DESK_WRITE),
+)]
+pub struct SendMessage {
+    pub reservation: ReservationId,
+    /// Without it, the address of the invoice's payer, or without an invoice that of the guest.
+    pub to: Option<String>,
+    /// If it is empty, the mail names the booking or the invoice.
+    pub subject: String,
+    pub text: String,
+    /// An invoice or a credit note of the reservation.
+    pub invoice: Option<InvoiceId>,
+    /// Refused if the reservation has another version.
+    pub expect: Option<u32>,
+}
+
+/// From this service's own effects: the answer of the mail server.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["reservations"]))]
+pub struct MessageHandled {
+    pub reservation: ReservationId,
+    /// In [`Reservation::messages`].
+    pub index: u16,
+    pub status: MessageStatus,
+}
+
+/// A mail that staff has written. The erasure of only its recipient leaves it without address, subject and text.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+pub struct GuestMessage {
+    pub at: Timestamp,
+    /// The user or client that wrote it.
+    #[impersonal]
+    pub by: String,
+    pub to: String,
+    /// See [`SendMessage::subject`].
+    pub subject: String,
+    pub text: String,
+    /// The number of the attached document.
+    #[impersonal]
+    pub invoice: Option<String>,
+    /// The payer of that document, or else the booker.
+    pub payer: Payer,
+    #[impersonal]
+    pub status: MessageStatus,
+}
+
+/// Whether the mail server has taken a message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MessageStatus {
+    Queued,
+    Sent,
+    /// It is not tried again.
+    Failed,
+}
+
+impl MessageStatus {
+    /// The name in REST responses and on pages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Queued => "queued",
+            Self::Sent => "sent",
+            Self::Failed => "failed",
+        }
+    }
+}
+
+/// Why a message is not sent.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MessageRefusal {
+    NoAddress,
+    /// It has neither a text nor an invoice.
+    Empty,
+    TooLong,
+    TooMany,
+}
+
+// Personal data is never logged.
+impl std::fmt::Debug for SendMessage {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("SendMessage")
+    }
+}
+
+impl std::fmt::Debug for GuestMessage {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("GuestMessage")
+    }
+}

@@ -1,0 +1,64 @@
+//! A hotel's own words in the mails to its guests.
+
+use input::{Input, Lines};
+use serde::{Deserialize, Serialize};
+
+use crate::Hotel;
+use crate::input::Language;
+use crate::text::is_blank;
+
+/// The property's own texts for emails to guests, in one language. Without a text in their language, guests get the English one, else
+/// the one in the property's language.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub struct MailTexts {
+    /// The language of the texts (ISO 639-1).
+    #[input(Language)]
+    pub language: String,
+    /// Plain text for the confirmation.
+    #[input(Lines<0, { MailTexts::CHARS_MAX }>, default)]
+    pub on_confirmation: String,
+    /// Plain text for the email before arrival. Guests who book too late for that email get it with their confirmation.
+    #[input(Lines<0, { MailTexts::CHARS_MAX }>, default)]
+    pub before_arrival: String,
+    /// Plain text for the email on the day after departure.
+    #[input(Lines<0, { MailTexts::CHARS_MAX }>, default)]
+    pub after_departure: String,
+}
+
+/// A mail that can have a text of the hotel.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum StayMail {
+    Confirmation,
+    BeforeArrival,
+    AfterDeparture,
+}
+
+impl StayMail {
+    pub const ALL: [Self; 3] = [Self::Confirmation, Self::BeforeArrival, Self::AfterDeparture];
+}
+
+impl MailTexts {
+    /// The longest text.
+    pub const CHARS_MAX: usize = 2_000;
+
+    /// The text for a mail, unless it is blank.
+    pub fn of(&self, mail: StayMail) -> Option<&str> {
+        let text = match mail {
+            StayMail::Confirmation => &self.on_confirmation,
+            StayMail::BeforeArrival => &self.before_arrival,
+            StayMail::AfterDeparture => &self.after_departure,
+        };
+        (!is_blank(text)).then_some(text.as_str())
+    }
+}
+
+impl Hotel {
+    /// Its text for a guest with a language (BCP 47). Directions in another language are better than none.
+    pub fn mail_text(&self, mail: StayMail, language: &str) -> Option<&str> {
+        let mut wanted =
+            [language.split('-').next(), Some("en"), self.language.as_deref()].into_iter().flatten();
+        wanted.find_map(|code| {
+            self.mail_texts.iter().find(|texts| texts.language.eq_ignore_ascii_case(code))?.of(mail)
+        })
+    }
+}
