@@ -1,4 +1,4 @@
-//! The texts of all emails and documents for guests, in seven languages, and the layout that all emails share.
+//! The texts of all emails and documents for guests and hotels, in seven languages, and the layout that all emails share.
 //!
 //! It is a separate crate because `reservations`, `payments`, `pdf` and `users` write to the same guests: the same thing has the
 //! same name in a mail and in its attachment. Their templates are with the services.
@@ -7,7 +7,7 @@
 //! - all languages have the same messages with the same variables, and each message is used;
 //! - dates, times and amounts are formatted in the language of the text around them.
 //!
-//! Deliberately absent: mails to hotels, which are in English; the texts of pages, which belong to `ui`.
+//! Deliberately absent: the texts of pages, which belong to `ui`.
 
 mod brand;
 mod deposit;
@@ -26,4 +26,4 @@ pub use format::{amount, instant};
 pub use language::{Locale, Value};
 pub use mails::{MailParts, MailTemplates};
 pub use taxes::{tax_data, tax_label, tax_name};
-pub use texts::{locale, meals, message, messages};
+pub use texts::{hotel_locale, locale, meals, message, messages};

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use domain::MealPlan;
+use domain::{Hotel, MealPlan};
 use language::{Catalogue, Language, Locale, Value};
 
 macro_rules! files {
@@ -11,6 +11,7 @@ macro_rules! files {
             (Language::$Language, include_str!(concat!("../locales/", $folder, "/account.ftl"))),
             (Language::$Language, include_str!(concat!("../locales/", $folder, "/common.ftl"))),
             (Language::$Language, include_str!(concat!("../locales/", $folder, "/booking.ftl"))),
+            (Language::$Language, include_str!(concat!("../locales/", $folder, "/hotel.ftl"))),
             (Language::$Language, include_str!(concat!("../locales/", $folder, "/payment.ftl"))),
         )+]
     };
@@ -31,6 +32,11 @@ pub fn messages() -> &'static Catalogue {
 /// The locale of a stored language. One that has no texts, and an empty one, is English.
 pub fn locale(tag: &str) -> Locale {
     Locale::of_tag(tag).unwrap_or(Locale::DEFAULT)
+}
+
+/// The locale of mails to a hotel.
+pub fn hotel_locale(hotel: &Hotel) -> Locale {
+    locale(hotel.language.as_deref().unwrap_or_default())
 }
 
 /// The text of a message. [`text!`](crate::text) is shorter.

@@ -20,7 +20,7 @@ fn files(folder: &Path, extensions: &[&str], found: &mut Vec<(String, String)>) 
     }
 }
 
-/// The templates and the programs of all services, except mails to hotels, which are in English.
+/// The templates and the programs of all services.
 fn sources() -> Vec<(String, String)> {
     let actors = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).unwrap();
     let mut found = Vec::new();
@@ -28,7 +28,6 @@ fn sources() -> Vec<(String, String)> {
         files(&actors.join(service).join("templates"), &["html", "txt", "md"], &mut found);
         files(&actors.join(service).join("src"), &["rs"], &mut found);
     }
-    found.retain(|(path, _)| !path.contains("/templates/hotel_"));
     assert!(found.len() > 50, "only {} files were found", found.len());
     found
 }

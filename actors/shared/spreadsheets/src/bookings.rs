@@ -10,10 +10,12 @@ use contracts::reservations::{
 use domain::{BlockId, CompanyId, HotelId};
 use group::{Call, Client, Failure};
 use jiff::tz::TimeZone;
+use language::Locale;
 
+use crate::dialect::Dialect;
 use crate::formula::harmless;
-use crate::report::decimal;
-use crate::{minor_digits, sheet};
+use crate::minor_digits;
+use crate::report::source_name;
 
 const HEADINGS: [&str; 20] = [
     "booking_number",
@@ -47,7 +49,7 @@ struct Names {
     blocks: BTreeMap<BlockId, String>,
 }
 
-/// The name and the text of the file with all reservations that match a filter.
+/// The name and the text of the file with all reservations that match a filter. Without a `reader`, it is for a script.
 ///
 /// # Errors
 /// If the list cannot be read.
@@ -56,13 +58,15 @@ pub async fn csv(
     call: &Call,
     hotel: HotelId,
     filter: &BookingFilter,
+    reader: Option<Locale>,
 ) -> Result<(String, String), Failure<Refusal>> {
     let companies = client.call(call, ListCompanies { hotel }).await?;
     let companies = companies.into_iter().map(|company| (company.id, company.details.name)).collect();
     let mut names = Names { companies, blocks: BTreeMap::new() };
     let zone = client.call(call, GetManagedHotel { hotel }).await?.hotel.time_zone;
     let zone = TimeZone::get(&zone).unwrap_or(TimeZone::UTC);
-    let mut text = sheet::write(std::iter::once(HEADINGS.map(str::to_owned).to_vec()));
+    let dialect = Dialect(reader);
+    let mut text = dialect.headings(&HEADINGS);
     let mut after = None;
     loop {
         let call = Call { deadline: Call::anonymous(PAGE_TIMEOUT).deadline, ..call.clone() };
@@ -73,7 +77,7 @@ pub async fn csv(
         for block in unknown {
             names.blocks.insert(block, client.call(&call, GetBlock { hotel, block }).await?.details.name);
         }
-        text.push_str(&sheet::write(page.items.iter().map(|(_, found)| row(found, &names, &zone))));
+        text.push_str(&dialect.rows(page.items.iter().map(|(_, found)| row(dialect, found, &names, &zone))));
         after = page.scanned_to;
         if after.is_none() {
             let dates = filter.from.into_iter().chain(filter.to).map(|date| date.to_string());
@@ -83,12 +87,13 @@ pub async fn csv(
     }
 }
 
-fn row(found: &Reservation, names: &Names, zone: &TimeZone) -> Vec<String> {
+fn row(dialect: Dialect, found: &Reservation, names: &Names, zone: &TimeZone) -> Vec<String> {
     let booked = jiff::Timestamp::from_millisecond(found.created_at.millis()).unwrap_or_default();
     let room_types: BTreeSet<_> = found.stays.iter().map(|stay| stay.room_name.as_str()).collect();
+    let source = found.source.name();
     let texts = [
         BookingNumber::from(found.id).to_string(),
-        found.status().as_str().to_owned(),
+        dialect.word(found.status().as_str()),
         found.guest.name.clone(),
         found.guest.email.clone(),
         found.guest.phone.clone().unwrap_or_default(),
@@ -96,7 +101,7 @@ fn row(found: &Reservation, names: &Names, zone: &TimeZone) -> Vec<String> {
         found.dates().check_in().to_string(),
         found.last_day().to_string(),
         room_types.into_iter().collect::<Vec<_>>().join(", "),
-        found.source.name().to_owned(),
+        dialect.0.map_or_else(|| source.to_owned(), |reader| source_name(reader, source)),
         found.reference.clone().unwrap_or_default(),
         found.company.and_then(|id| names.companies.get(&id)).cloned().unwrap_or_default(),
         found.block.and_then(|id| names.blocks.get(&id)).cloned().unwrap_or_default(),
@@ -107,6 +112,7 @@ fn row(found: &Reservation, names: &Names, zone: &TimeZone) -> Vec<String> {
     ];
     // A negative amount is a number, and must stay one.
     let (totals, digits) = (found.totals(), minor_digits(found.currency));
-    let amounts = [found.total().amount, totals.paid, totals.balance].map(|amount| decimal(amount, digits));
+    let amounts =
+        [found.total().amount, totals.paid, totals.balance].map(|amount| dialect.amount(amount, digits));
     texts.iter().map(|text| harmless(text)).chain(amounts).collect()
 }

@@ -7,6 +7,7 @@
 
 pub mod bookings;
 mod columns;
+mod dialect;
 pub mod export;
 pub mod file;
 mod formula;

@@ -5,9 +5,10 @@ use contracts::reservations::{
 };
 use domain::HotelId;
 use group::{Call, Client, Failure};
+use language::Locale;
 
+use crate::dialect::Dialect;
 use crate::formula::harmless;
-use crate::sheet;
 
 const HEADINGS: [&str; 15] = [
     "check_in",
@@ -27,7 +28,7 @@ const HEADINGS: [&str; 15] = [
     "document_country",
 ];
 
-/// The name and the text of the file with all entries whose arrival is in a period.
+/// The name and the text of the file with all entries whose arrival is in a period. Without a `reader`, it is for a script.
 ///
 /// # Errors
 /// If the register cannot be read.
@@ -36,13 +37,15 @@ pub async fn csv(
     call: &Call,
     hotel: HotelId,
     arrivals: Nights,
+    reader: Option<Locale>,
 ) -> Result<(String, String), Failure<Refusal>> {
-    let mut text = sheet::write(std::iter::once(HEADINGS.map(str::to_owned).to_vec()));
+    let dialect = Dialect(reader);
+    let mut text = dialect.headings(&HEADINGS);
     let mut after = None;
     loop {
         let request = ListRegister { hotel, arrivals, after, limit: REGISTER_PAGE_MAX };
         let entries = client.call(call, request).await?;
-        text.push_str(&sheet::write(entries.iter().flat_map(rows)));
+        text.push_str(&dialect.rows(entries.iter().flat_map(|entry| rows(dialect, entry))));
         after = entries.get(REGISTER_PAGE_MAX as usize - 1).map(RegisterEntry::position);
         if after.is_none() {
             return Ok((format!("register-{}-{}.csv", arrivals.from, arrivals.to), text));
@@ -50,7 +53,7 @@ pub async fn csv(
     }
 }
 
-fn rows(entry: &RegisterEntry) -> Vec<Vec<String>> {
+fn rows(dialect: Dialect, entry: &RegisterEntry) -> Vec<Vec<String>> {
     let mut rows = Vec::new();
     for (index, person) in entry.registration.people.iter().enumerate() {
         let PostalAddress { street, postcode, city, country } =
@@ -69,7 +72,7 @@ fn rows(entry: &RegisterEntry) -> Vec<Vec<String>> {
             postcode,
             city,
             country,
-            document.map(|own| own.kind.as_str().to_owned()).unwrap_or_default(),
+            document.map(|own| dialect.word(own.kind.as_str())).unwrap_or_default(),
             document.map(|own| own.number.clone()).unwrap_or_default(),
             document.and_then(|own| own.country.clone()).unwrap_or_default(),
         ];

@@ -27,7 +27,7 @@ static MESSAGES: LazyLock<Catalogue> = LazyLock::new(|| {
     Catalogue::new(files).expect("the tests read the files")
 });
 
-fn word(locale: Locale, key: &str) -> String {
+pub(crate) fn word(locale: Locale, key: &str) -> String {
     MESSAGES.text(locale, key, &[])
 }
 
@@ -312,7 +312,7 @@ fn compare(locale: Locale, mut table: Table, before: &[Row]) -> Table {
 }
 
 /// A [source](contracts::reservations::Source::name), for people.
-fn source_name(locale: Locale, name: &str) -> String {
+pub(crate) fn source_name(locale: Locale, name: &str) -> String {
     let key = match name {
         "website" => "website",
         "front_desk" => "front-desk",

@@ -233,8 +233,15 @@ pub(crate) fn records(
 
 /// RFC 4180.
 pub(crate) fn write(lines: impl Iterator<Item = Vec<String>>) -> String {
-    let mut writer =
-        csv::WriterBuilder::new().flexible(true).terminator(csv::Terminator::CRLF).from_writer(Vec::new());
+    write_with(b',', lines)
+}
+
+pub(crate) fn write_with(delimiter: u8, lines: impl Iterator<Item = Vec<String>>) -> String {
+    let mut writer = csv::WriterBuilder::new()
+        .delimiter(delimiter)
+        .flexible(true)
+        .terminator(csv::Terminator::CRLF)
+        .from_writer(Vec::new());
     for line in lines {
         writer.write_record(line).expect("writing to memory cannot fail");
     }

@@ -10,7 +10,7 @@ use intl_memoizer::Memoizable;
 use intl_memoizer::concurrent::IntlLangMemoizer;
 use unic_langid::LanguageIdentifier;
 
-use crate::{Language, Locale, number};
+use crate::{Language, Locale, number, pseudo};
 
 /// The messages of a service in all languages. Shared between threads.
 pub struct Catalogue {
@@ -168,6 +168,9 @@ fn new_bundle(language: Language) -> FluentBundle<FluentResource> {
     let mut bundle = FluentBundle::new_concurrent(vec![tag]);
     bundle.set_use_isolating(language.direction() == "rtl");
     bundle.set_formatter(Some(format_number));
+    if pseudo::replaces(language) {
+        bundle.set_transform(Some(pseudo::accented));
+    }
     bundle
 }
 

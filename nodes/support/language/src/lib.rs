@@ -18,6 +18,7 @@ mod fold;
 mod locale;
 mod months;
 mod numbers;
+mod pseudo;
 
 pub use catalogue::{Catalogue, CatalogueError, Value};
 pub use dates::{DateStyle, date, date_time, time};
@@ -25,3 +26,4 @@ pub use fold::folded;
 pub use locale::{Language, Locale};
 pub use months::{first_weekday, month, weekday, weekdays};
 pub use numbers::{country, decimal_separator, money, number, percentage};
+pub use pseudo::use_pseudo_language;

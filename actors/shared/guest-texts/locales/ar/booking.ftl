@@ -68,7 +68,6 @@ price = السعر
 night-of = ليلة
 due-at-hotel = يُدفع في الفندق
 cancellation = الإلغاء
-open-online = افتح هذا العنوان أو امسح الرمز أعلاه:
 
 extra = خدمة إضافية
 promo-code = الرمز الترويجي
@@ -123,3 +122,6 @@ offer-title = عرض لك من { $hotel }
 offer-text = نحتفظ لك بهذه الغرف حتى نهاية يوم { $date }. لا يتم الحجز إلا بعد قبولك العرض.
 offer-terms = تسري هذه الشروط بعد قبولك:
 offer-open = قبول العرض أو رفضه
+
+welcome-title = قبل وصولك إلى { $hotel }
+thanks-title = شكرًا لإقامتك في { $hotel }

@@ -40,8 +40,14 @@ passkey-removed-text = Ein Passkey wurde aus Ihrem Konto entfernt. Damit können
 passkeys-kept-title = Ihre Passkeys gelten weiterhin
 passkeys-kept-text = Ihr Passwort wurde zurückgesetzt. Da Ihr Konto eine Mitarbeiterrolle hat, bleiben seine Passkeys erhalten und gelten weiterhin für die Anmeldung.
 advice-passkeys-kept = Bitte prüfen Sie sie auf Ihrer Kontoseite und entfernen Sie alle, die Sie nicht kennen.
-invited-title = Einladung an die Rezeption eines Hotels
-invited-text = { $hotel } hat Sie eingeladen, an seiner Rezeption zu arbeiten. Um anzunehmen, öffnen Sie bitte innerhalb von zwei Wochen diese Seite, und melden Sie sich mit dieser E-Mail-Adresse an. Falls Sie noch kein Konto haben, legen Sie zuerst eines mit dieser Adresse an.
+invited-title = Einladung ins Team: { $hotel }
+invited-text =
+    { $hotel } lädt Sie ins Team ein, für { $role ->
+        [manager] die Hotelleitung
+       *[receptionist] die Rezeption
+        [revenue_manager] das Revenue-Management
+        [housekeeper] das Housekeeping
+    }. Öffnen Sie diesen Link innerhalb von zwei Wochen, um zu beginnen. Er ist nur für Sie bestimmt; bitte leiten Sie ihn nicht weiter.
 invited-label = Einladung annehmen
 closed-title = Ihr Konto ist geschlossen
 closed-text = Ihr Konto wurde geschlossen. Wir haben Ihren Namen und Ihre E-Mail-Adresse daraus gelöscht.

@@ -68,7 +68,6 @@ price = Preis
 night-of = Nacht vom
 due-at-hotel = Im Hotel zu zahlen
 cancellation = Stornierung
-open-online = Öffnen Sie diese Adresse, oder scannen Sie den Code oben:
 
 extra = Zusatzleistung
 promo-code = Aktionscode
@@ -123,3 +122,6 @@ offer-title = Ihr Angebot von { $hotel }
 offer-text = Wir halten diese Zimmer bis einschließlich { $date } für Sie frei. Gebucht ist erst, wenn Sie das Angebot annehmen.
 offer-terms = Ab der Annahme gelten diese Bedingungen:
 offer-open = Angebot annehmen oder ablehnen
+
+welcome-title = Vor Ihrer Anreise: { $hotel }
+thanks-title = Vielen Dank für Ihren Aufenthalt: { $hotel }

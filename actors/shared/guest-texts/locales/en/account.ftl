@@ -42,8 +42,14 @@ passkey-removed-text = A passkey was removed from your account. It no longer sig
 passkeys-kept-title = Your passkeys still work
 passkeys-kept-text = Your password was reset. Because your account has a staff role, its passkeys were kept and still sign you in.
 advice-passkeys-kept = Please check them on your account page, and remove any that you do not recognise.
-invited-title = You have been invited to join a hotel’s front desk
-invited-text = { $hotel } has invited you to work at its front desk. To accept, please open this page within two weeks, and sign in with this email address. If you have no account yet, create one with this address first.
+invited-title = Join the team of { $hotel }
+invited-text =
+    { $hotel } has invited you to its team as { $role ->
+        [manager] a manager
+       *[receptionist] a receptionist
+        [revenue_manager] a revenue manager
+        [housekeeper] a housekeeper
+    }. Open this link within two weeks to start. It is for you alone, so please do not forward it.
 invited-label = Accept the invitation
 closed-title = Your account is closed
 closed-text = Your account was closed. We have deleted your name and your email address from it.

@@ -71,7 +71,6 @@ price = Price
 night-of = Night of
 due-at-hotel = To pay at the hotel
 cancellation = Cancellation
-open-online = Open this address, or scan the code above:
 
 extra = Extra
 promo-code = Promotion code
@@ -126,3 +125,6 @@ offer-title = Your offer from { $hotel }
 offer-text = We are holding these rooms for you until the end of { $date }. Nothing is booked until you accept.
 offer-terms = These terms apply once you accept:
 offer-open = Accept or decline the offer
+
+welcome-title = Before you arrive at { $hotel }
+thanks-title = Thank you for staying at { $hotel }

@@ -40,8 +40,14 @@ passkey-removed-text = Se ha eliminado una llave de acceso de su cuenta. Ya no s
 passkeys-kept-title = Sus llaves de acceso siguen activas
 passkeys-kept-text = Se ha restablecido su contraseña. Como su cuenta tiene un rol de personal, sus llaves de acceso se conservan y siguen sirviendo para iniciar sesión.
 advice-passkeys-kept = Revíselas en la página de su cuenta y elimine las que no reconozca.
-invited-title = Invitación a la recepción de un hotel
-invited-text = { $hotel } le ha invitado a trabajar en su recepción. Para aceptar, abra esta página en un plazo de dos semanas e inicie sesión con esta dirección de correo. Si aún no tiene cuenta, cree primero una con esta dirección.
+invited-title = Únase al equipo de { $hotel }
+invited-text =
+    { $hotel } le invita a su equipo, en { $role ->
+        [manager] la dirección
+       *[receptionist] la recepción
+        [revenue_manager] la gestión de ingresos
+        [housekeeper] el servicio de limpieza
+    }. Abra este enlace en un plazo de dos semanas para empezar. Es personal: no lo reenvíe.
 invited-label = Aceptar la invitación
 closed-title = Su cuenta está cerrada
 closed-text = Su cuenta se ha cerrado. Hemos borrado de ella su nombre y su dirección de correo.

@@ -68,7 +68,6 @@ price = Precio
 night-of = Noche del
 due-at-hotel = A pagar en el hotel
 cancellation = Cancelación
-open-online = Abra esta dirección o escanee el código de arriba:
 
 extra = Extra
 promo-code = Código promocional
@@ -123,3 +122,6 @@ offer-title = Su oferta de { $hotel }
 offer-text = Le guardamos estas habitaciones hasta el { $date } inclusive. No hay reserva hasta que acepte la oferta.
 offer-terms = Al aceptar se aplican estas condiciones:
 offer-open = Aceptar o rechazar la oferta
+
+welcome-title = Antes de su llegada: { $hotel }
+thanks-title = Gracias por su estancia: { $hotel }

@@ -40,8 +40,14 @@ passkey-removed-text = Une clé d’accès a été supprimée de votre compte. E
 passkeys-kept-title = Vos clés d’accès restent valables
 passkeys-kept-text = Votre mot de passe a été réinitialisé. Comme votre compte a un rôle de personnel, ses clés d’accès sont conservées et permettent toujours de vous connecter.
 advice-passkeys-kept = Vérifiez-les sur la page de votre compte et supprimez celles que vous ne reconnaissez pas.
-invited-title = Invitation à la réception d’un hôtel
-invited-text = { $hotel } vous invite à travailler à sa réception. Pour accepter, ouvrez cette page dans les deux semaines et connectez-vous avec cette adresse e-mail. Si vous n’avez pas encore de compte, créez-en d’abord un avec cette adresse.
+invited-title = Rejoignez l’équipe : { $hotel }
+invited-text =
+    { $hotel } vous invite à rejoindre son équipe, { $role ->
+        [manager] à la direction
+       *[receptionist] à la réception
+        [revenue_manager] au revenue management
+        [housekeeper] au service des étages
+    }. Ouvrez ce lien dans les deux semaines pour commencer. Il est personnel, merci de ne pas le transférer.
 invited-label = Accepter l’invitation
 closed-title = Votre compte est fermé
 closed-text = Votre compte a été fermé. Nous en avons supprimé votre nom et votre adresse e-mail.

@@ -68,7 +68,6 @@ price = Prix
 night-of = Nuit du
 due-at-hotel = À payer à l’hôtel
 cancellation = Annulation
-open-online = Ouvrez cette adresse ou scannez le code ci-dessus :
 
 extra = Supplément
 promo-code = Code promo
@@ -123,3 +122,6 @@ offer-title = Votre offre : { $hotel }
 offer-text = Nous vous gardons ces chambres jusqu’au { $date } inclus. Rien n’est réservé tant que vous n’avez pas accepté.
 offer-terms = Ces conditions s’appliquent dès votre acceptation :
 offer-open = Accepter ou refuser l’offre
+
+welcome-title = Avant votre arrivée : { $hotel }
+thanks-title = Merci de votre séjour : { $hotel }

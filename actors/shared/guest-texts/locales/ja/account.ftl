@@ -37,8 +37,14 @@ passkey-removed-text = アカウントからパスキーが削除されました
 passkeys-kept-title = パスキーは引き続き有効です
 passkeys-kept-text = パスワードが再設定されました。このアカウントにはスタッフの権限があるため、パスキーは削除されず、引き続きログインに使用できます。
 advice-passkeys-kept = アカウントページでパスキーを確認し、お心当たりのないものは削除してください。
-invited-title = ホテルのフロント業務への招待
-invited-text = { $hotel }からフロント業務に招待されました。承諾するには、2週間以内にこのページを開き、このメールアドレスでログインしてください。アカウントをお持ちでない場合は、先にこのアドレスでご登録ください。
+invited-title = { $hotel }のチームへの招待
+invited-text =
+    { $hotel }から{ $role ->
+        [manager] マネージャー
+       *[receptionist] フロント担当
+        [revenue_manager] レベニューマネージャー
+        [housekeeper] 客室清掃担当
+    }として招待されました。2週間以内にこのリンクを開いてください。ご本人専用のリンクですので、転送しないでください。
 invited-label = 招待を承諾する
 closed-title = アカウントを閉鎖しました
 closed-text = アカウントを閉鎖し、お名前とメールアドレスを削除しました。

@@ -68,7 +68,6 @@ price = 料金
 night-of = 宿泊日
 due-at-hotel = ホテルでのお支払い
 cancellation = キャンセル
-open-online = 次のアドレスを開くか、上のコードを読み取ってください。
 
 extra = オプション
 promo-code = プロモーションコード
@@ -123,3 +122,6 @@ offer-title = { $hotel }からのご提案
 offer-text = { $date }まで、こちらのお部屋をお取り置きしております。ご承諾いただくまでご予約は確定しません。
 offer-terms = ご承諾後は次の条件が適用されます。
 offer-open = ご提案を承諾または辞退する
+
+welcome-title = ご到着前のご案内：{ $hotel }
+thanks-title = ご宿泊ありがとうございました：{ $hotel }

@@ -40,8 +40,14 @@ passkey-removed-text = Uma chave de acesso foi removida da sua conta. Ela não s
 passkeys-kept-title = Suas chaves de acesso continuam válidas
 passkeys-kept-text = Sua senha foi redefinida. Como sua conta tem uma função na equipe, as chaves de acesso foram mantidas e ainda servem para entrar.
 advice-passkeys-kept = Confira-as na página da sua conta e remova as que você não reconhecer.
-invited-title = Convite para a recepção de um hotel
-invited-text = { $hotel } convidou você para trabalhar na recepção. Para aceitar, abra esta página em até duas semanas e entre com este endereço de e-mail. Se ainda não tem conta, crie primeiro uma com este endereço.
+invited-title = Junte-se à equipe de { $hotel }
+invited-text =
+    { $hotel } convidou você para a equipe, na { $role ->
+        [manager] gerência
+       *[receptionist] recepção
+        [revenue_manager] gestão de receitas
+        [housekeeper] governança
+    }. Abra este link em até duas semanas para começar. Ele é pessoal: não o encaminhe.
 invited-label = Aceitar o convite
 closed-title = Sua conta está encerrada
 closed-text = Sua conta foi encerrada. Apagamos dela o seu nome e o seu endereço de e-mail.

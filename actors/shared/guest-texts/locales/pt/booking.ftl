@@ -68,7 +68,6 @@ price = Preço
 night-of = Noite de
 due-at-hotel = A pagar no hotel
 cancellation = Cancelamento
-open-online = Abra este endereço ou escaneie o código acima:
 
 extra = Adicional
 promo-code = Código promocional
@@ -123,3 +122,6 @@ offer-title = A sua proposta de { $hotel }
 offer-text = Guardamos estes quartos para si até { $date }, inclusive. Nada fica reservado até aceitar.
 offer-terms = Depois de aceitar, aplicam-se estas condições:
 offer-open = Aceitar ou recusar a proposta
+
+welcome-title = Antes da sua chegada: { $hotel }
+thanks-title = Agradecemos sua estadia: { $hotel }

@@ -141,6 +141,10 @@ pub async fn run(
             match outcome {
                 Ok(RecordOutcome::Created) => new.push(row.clone()),
                 Ok(RecordOutcome::Unchanged) => summary.unchanged += 1,
+                Ok(RecordOutcome::Differs) => {
+                    summary.unchanged += 1;
+                    summary.notes.entry(words(layout.locale, "note-differs", &[])).or_default().push(row.0);
+                }
                 Err(why) => summary.errors.push(LineError::new(
                     row.0,
                     column_of(why),

@@ -1,0 +1,55 @@
+hotel-new-title = حجز جديد: { $days }
+hotel-changed-title = تعديل حجز: { $days }
+hotel-room-cancelled-title = إلغاء غرفة واحدة: { $days }
+hotel-cancelled-title = إلغاء: { $days }
+hotel-declined-title = رفض العرض: { $days }
+hotel-overbooked-title = حجز زائد: { $days }
+hotel-unpaid-title = دفعة مستحقة: { $booking }، { $days }
+hotel-refund-title = استرداد عبر Stripe: { $booking }، { $days }
+hotel-dispute-opened-title = فتح نزاع على دفعة: { $booking }، { $days }
+hotel-dispute-won-title = كسب النزاع: { $booking }، { $days }
+hotel-dispute-lost-title = خسارة النزاع: { $booking }، { $days }
+hotel-dispute-closed-title = إغلاق النزاع: { $booking }، { $days }
+hotel-days = من { $from } إلى { $to }
+
+hotel-email = البريد الإلكتروني
+hotel-phone = الهاتف
+hotel-language = اللغة
+hotel-arrival = وقت الوصول
+hotel-requests = الطلبات
+hotel-fee = الرسوم
+hotel-open = عرض الحجز (سجّل الدخول بحساب الموظف):
+
+hotel-new = لديك حجز جديد.
+hotel-new-cancelled = وقد أُلغي بعد ذلك.
+hotel-new-free = لا يوجد مبلغ مستحق.
+hotel-new-due = يدفع الضيف { $amount } في الفندق.
+hotel-new-paid = وهو مدفوع بالكامل.
+hotel-changed = عُدّل هذا الحجز. هذه هي التفاصيل الجديدة:
+hotel-room-cancelled = أُلغيت غرفة من هذا الحجز وعادت متاحة للبيع:
+hotel-rest = بقية الحجز:
+hotel-cancelled-by-hotel = ألغى الفندق هذا الحجز.
+hotel-cancelled-by-partner = ألغى شريك الحجز هذا الحجز.
+hotel-cancelled-by-guest = ألغى الضيف هذا الحجز.
+hotel-on-sale = عادت الغرف متاحة للبيع.
+hotel-overbooked = باعت إحدى المنصات غرفة لم تعد متاحة. سُجّل الحجز، وأصبحت الحجوزات أكثر من الغرف.
+hotel-overbooked-advice = يرجى نقل أحد الضيوف إلى غرفة شاغرة من نوع آخر أو إلى فندق آخر. يعرض التدقيق الليلي الليالي المعنية.
+
+hotel-unpaid = لم يُدفع مبلغ { $amount } المستحق عن هذا الحجز:
+hotel-unpaid-cancelled = لم يُدفع مبلغ { $amount } المستحق عن هذا الحجز الملغى:
+hotel-unpaid-no-show = لم يُدفع مبلغ { $amount } المستحق عن عدم الحضور:
+hotel-charge-failed = فشل الخصم من { $card }.
+hotel-authenticate = تطلب جهة إصدار { $card } التحقق عبر 3-D Secure.
+hotel-not-agreed = لم يوافق الضيف على هذا الخصم من { $card }.
+hotel-no-card = لا توجد بطاقة محفوظة.
+hotel-link-sent = أُرسل إلى الضيف رابط للدفع.
+hotel-link-not-sent = ليس للضيف بريد إلكتروني، لذا لم يُرسل رابط للدفع.
+
+hotel-refund = رُدّ مبلغ { $amount } من دفعة بالبطاقة عبر لوحة Stripe. لم يتغير الحجز، فألغِه إن كان الضيف لن يحضر.
+hotel-refund-advice = سُجّل الاسترداد في الحساب، وما لم يكن مستحقًا للضيف يُعدّ خصمًا. إن كنت قد رددت المبلغ بطريقة أخرى، نقدًا مثلًا، فقد حصل عليه مرتين. اطلب منه إعادة ما يزيد على دفعته.
+hotel-dispute-opened = يعترض حامل البطاقة على { $amount } من إحدى الدفعات. يحتجز البنك المبلغ حتى صدور القرار، وتُعلَّق استردادات الدفعة حتى ذلك الحين.
+hotel-dispute-inquiry = استفسر بنك الضيف عن دفعة بقيمة { $amount }. لم يُسحب أي مبلغ، لكن عدم الرد قد يؤدي إلى استرجاعه.
+hotel-dispute-won = كسبت النزاع على { $amount } وتحتفظ بالمبلغ. يُنفَّذ الآن أي استرداد معلّق.
+hotel-dispute-lost = خسرت النزاع على { $amount }. عاد المبلغ إلى حامل البطاقة وسُجّل ذلك في الحساب. لن يُخصم من بطاقة محفوظة، فاطلب من الضيف دفع المستحق.
+hotel-dispute-closed = أُغلق النزاع على { $amount }. لم يُسحب أي مبلغ.
+hotel-dispute-respond = يرجى الرد عبر لوحة Stripe قبل { $until }.

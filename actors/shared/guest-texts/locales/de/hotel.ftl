@@ -1,0 +1,55 @@
+hotel-new-title = Neue Buchung: { $days }
+hotel-changed-title = Geänderte Buchung: { $days }
+hotel-room-cancelled-title = Ein Zimmer storniert: { $days }
+hotel-cancelled-title = Storniert: { $days }
+hotel-declined-title = Angebot abgelehnt: { $days }
+hotel-overbooked-title = Überbuchung: { $days }
+hotel-unpaid-title = Zahlung offen: { $booking }, { $days }
+hotel-refund-title = Erstattung bei Stripe: { $booking }, { $days }
+hotel-dispute-opened-title = Kartenzahlung angefochten: { $booking }, { $days }
+hotel-dispute-won-title = Anfechtung gewonnen: { $booking }, { $days }
+hotel-dispute-lost-title = Anfechtung verloren: { $booking }, { $days }
+hotel-dispute-closed-title = Anfechtung beendet: { $booking }, { $days }
+hotel-days = { $from } bis { $to }
+
+hotel-email = E-Mail
+hotel-phone = Telefon
+hotel-language = Sprache
+hotel-arrival = Ankunft
+hotel-requests = Wünsche
+hotel-fee = Gebühr
+hotel-open = Zur Buchung (mit Ihrem Mitarbeiterkonto anmelden):
+
+hotel-new = Sie haben eine neue Buchung.
+hotel-new-cancelled = Sie wurde inzwischen storniert.
+hotel-new-free = Es ist nichts zu zahlen.
+hotel-new-due = Der Gast zahlt { $amount } vor Ort.
+hotel-new-paid = Sie ist vollständig bezahlt.
+hotel-changed = Diese Buchung wurde geändert. Der neue Stand:
+hotel-room-cancelled = Ein Zimmer dieser Buchung wurde storniert und ist wieder buchbar:
+hotel-rest = Die übrige Buchung:
+hotel-cancelled-by-hotel = Das Hotel hat diese Buchung storniert.
+hotel-cancelled-by-partner = Der Buchungspartner hat diese Buchung storniert.
+hotel-cancelled-by-guest = Der Gast hat diese Buchung storniert.
+hotel-on-sale = Die Zimmer sind wieder buchbar.
+hotel-overbooked = Ein Portal hat ein Zimmer verkauft, das nicht mehr frei war. Die Buchung ist eingetragen, das Haus ist überbucht.
+hotel-overbooked-advice = Bitte geben Sie einem der Gäste ein freies Zimmer einer anderen Kategorie, oder bringen Sie ihn in einem anderen Hotel unter. Der Tagesabschluss nennt die Nächte.
+
+hotel-unpaid = Für diese Buchung sind { $amount } fällig und nicht bezahlt:
+hotel-unpaid-cancelled = Für diese stornierte Buchung sind { $amount } fällig und nicht bezahlt:
+hotel-unpaid-no-show = Für diese Nichtanreise sind { $amount } fällig und nicht bezahlt:
+hotel-charge-failed = Die Belastung von { $card } ist fehlgeschlagen.
+hotel-authenticate = Die Bank verlangt für { $card } 3-D Secure.
+hotel-not-agreed = Der Gast hat dieser Belastung von { $card } nicht zugestimmt.
+hotel-no-card = Es ist keine Karte hinterlegt.
+hotel-link-sent = Der Gast hat per E-Mail einen Zahlungslink erhalten.
+hotel-link-not-sent = Der Gast hat keine E-Mail-Adresse und daher keinen Zahlungslink erhalten.
+
+hotel-refund = Im Stripe-Dashboard wurden { $amount } einer Kartenzahlung erstattet. Die Buchung selbst bleibt bestehen: Stornieren Sie sie, falls der Gast nicht kommt.
+hotel-refund-advice = Die Erstattung ist verbucht; was dem Gast nicht zustand, gilt als Nachlass. Falls Sie den Betrag schon anders erstattet haben, etwa in bar, hat der Gast ihn nun doppelt. Was seine Zahlung übersteigt, schuldet er Ihnen: Bitten Sie ihn um Rückzahlung.
+hotel-dispute-opened = Der Karteninhaber ficht { $amount } einer Kartenzahlung an. Die Bank behält den Betrag bis zur Entscheidung ein; so lange warten auch Erstattungen dieser Zahlung.
+hotel-dispute-inquiry = Die Bank des Gastes hat eine Rückfrage zu einer Kartenzahlung von { $amount }. Es ist kein Geld geflossen, doch ohne Antwort kann daraus eine Rückbuchung werden.
+hotel-dispute-won = Die Anfechtung über { $amount } wurde zu Ihren Gunsten entschieden, Sie behalten das Geld. Eine wartende Erstattung wird jetzt ausgeführt.
+hotel-dispute-lost = Die Anfechtung über { $amount } wurde gegen Sie entschieden. Das Geld ging an den Karteninhaber zurück, die Rückbuchung ist verbucht. Eine hinterlegte Karte wird dafür nicht belastet: Bitten Sie den Gast, einen offenen Betrag zu zahlen.
+hotel-dispute-closed = Die Anfechtung über { $amount } ist beendet. Es ist kein Geld geflossen.
+hotel-dispute-respond = Antworten Sie im Stripe-Dashboard bis { $until }.

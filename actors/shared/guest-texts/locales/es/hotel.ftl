@@ -1,0 +1,55 @@
+hotel-new-title = Nueva reserva: { $days }
+hotel-changed-title = Reserva modificada: { $days }
+hotel-room-cancelled-title = Una habitación cancelada: { $days }
+hotel-cancelled-title = Cancelación: { $days }
+hotel-declined-title = Oferta rechazada: { $days }
+hotel-overbooked-title = Sobreventa: { $days }
+hotel-unpaid-title = Pago pendiente: { $booking }, { $days }
+hotel-refund-title = Reembolso hecho en Stripe: { $booking }, { $days }
+hotel-dispute-opened-title = Disputa de tarjeta abierta: { $booking }, { $days }
+hotel-dispute-won-title = Disputa de tarjeta ganada: { $booking }, { $days }
+hotel-dispute-lost-title = Disputa de tarjeta perdida: { $booking }, { $days }
+hotel-dispute-closed-title = Disputa de tarjeta cerrada: { $booking }, { $days }
+hotel-days = del { $from } al { $to }
+
+hotel-email = Correo electrónico
+hotel-phone = Teléfono
+hotel-language = Idioma
+hotel-arrival = Llegada
+hotel-requests = Peticiones
+hotel-fee = Cargo
+hotel-open = Ver la reserva (con su cuenta de personal):
+
+hotel-new = Tiene una nueva reserva.
+hotel-new-cancelled = Ya se ha cancelado.
+hotel-new-free = No hay nada que pagar.
+hotel-new-due = El huésped paga { $amount } en el hotel.
+hotel-new-paid = Está pagada por completo.
+hotel-changed = Esta reserva se ha modificado. Estos son los nuevos datos:
+hotel-room-cancelled = Una habitación de esta reserva se ha cancelado y vuelve a estar a la venta:
+hotel-rest = El resto de la reserva:
+hotel-cancelled-by-hotel = El hotel ha cancelado esta reserva.
+hotel-cancelled-by-partner = La agencia ha cancelado esta reserva.
+hotel-cancelled-by-guest = El huésped ha cancelado esta reserva.
+hotel-on-sale = Las habitaciones vuelven a estar a la venta.
+hotel-overbooked = Un portal ha vendido una habitación que ya no estaba libre. La reserva está registrada y el hotel tiene sobreventa.
+hotel-overbooked-advice = Dé a uno de los huéspedes una habitación libre de otro tipo, o búsquele otro hotel. La auditoría nocturna indica las noches.
+
+hotel-unpaid = Quedan { $amount } por pagar de esta reserva:
+hotel-unpaid-cancelled = Quedan { $amount } por pagar de esta reserva cancelada:
+hotel-unpaid-no-show = Quedan { $amount } por pagar de esta no presentación:
+hotel-charge-failed = el cargo en { $card } ha fallado.
+hotel-authenticate = el emisor de { $card } exige 3-D Secure.
+hotel-not-agreed = el huésped no ha autorizado este cargo en { $card }.
+hotel-no-card = no hay ninguna tarjeta guardada.
+hotel-link-sent = Se ha enviado al huésped un enlace de pago.
+hotel-link-not-sent = El huésped no tiene correo electrónico, por lo que no se ha enviado un enlace de pago.
+
+hotel-refund = Se han reembolsado { $amount } de un pago con tarjeta en el panel de Stripe. La reserva no cambia: cancélela si el huésped no viene.
+hotel-refund-advice = El reembolso figura en la cuenta, y la parte que no se debía al huésped es un descuento. Si ya lo había devuelto de otro modo, por ejemplo en efectivo, lo ha recibido dos veces. El huésped debe lo que supere su pago: pídale que lo devuelva.
+hotel-dispute-opened = El titular de la tarjeta disputa { $amount } de un pago. El banco retiene el importe hasta la decisión, y los reembolsos del pago esperan hasta entonces.
+hotel-dispute-inquiry = El banco del huésped pide información sobre un pago de { $amount }. No se ha movido dinero, pero sin respuesta puede haber un contracargo.
+hotel-dispute-won = Ha ganado la disputa por { $amount } y conserva el dinero. Si había un reembolso en espera, se hace ahora.
+hotel-dispute-lost = Ha perdido la disputa por { $amount }. El dinero ha vuelto al titular y la cuenta tiene un contracargo. No se cobra a ninguna tarjeta guardada: pida al huésped que pague lo pendiente.
+hotel-dispute-closed = La disputa por { $amount } se ha cerrado. No se ha movido dinero.
+hotel-dispute-respond = Responda en el panel de Stripe antes del { $until }.

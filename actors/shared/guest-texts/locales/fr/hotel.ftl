@@ -1,0 +1,55 @@
+hotel-new-title = Nouvelle réservation : { $days }
+hotel-changed-title = Réservation modifiée : { $days }
+hotel-room-cancelled-title = Une chambre annulée : { $days }
+hotel-cancelled-title = Annulation : { $days }
+hotel-declined-title = Offre refusée : { $days }
+hotel-overbooked-title = Surréservation : { $days }
+hotel-unpaid-title = Paiement en attente : { $booking }, { $days }
+hotel-refund-title = Remboursement effectué sur Stripe : { $booking }, { $days }
+hotel-dispute-opened-title = Litige de carte ouvert : { $booking }, { $days }
+hotel-dispute-won-title = Litige de carte gagné : { $booking }, { $days }
+hotel-dispute-lost-title = Litige de carte perdu : { $booking }, { $days }
+hotel-dispute-closed-title = Litige de carte clos : { $booking }, { $days }
+hotel-days = du { $from } au { $to }
+
+hotel-email = E-mail
+hotel-phone = Téléphone
+hotel-language = Langue
+hotel-arrival = Heure d’arrivée
+hotel-requests = Demandes
+hotel-fee = Frais
+hotel-open = Voir la réservation (avec votre compte professionnel) :
+
+hotel-new = Vous avez une nouvelle réservation.
+hotel-new-cancelled = Elle a été annulée depuis.
+hotel-new-free = Il n’y a rien à payer.
+hotel-new-due = Le client paie { $amount } sur place.
+hotel-new-paid = Elle est entièrement payée.
+hotel-changed = Cette réservation a été modifiée. Voici les nouveaux détails :
+hotel-room-cancelled = Une chambre de cette réservation a été annulée et remise en vente :
+hotel-rest = Le reste de la réservation :
+hotel-cancelled-by-hotel = L’hôtel a annulé cette réservation.
+hotel-cancelled-by-partner = Le partenaire a annulé cette réservation.
+hotel-cancelled-by-guest = Le client a annulé cette réservation.
+hotel-on-sale = Les chambres sont remises en vente.
+hotel-overbooked = Un portail a vendu une chambre qui n’était plus disponible. La réservation est enregistrée et l’hôtel est en surréservation.
+hotel-overbooked-advice = Surclassez l’un des clients dans une chambre libre d’un autre type, ou relogez-le. La clôture journalière indique les nuits concernées.
+
+hotel-unpaid = Un montant de { $amount } reste dû pour cette réservation :
+hotel-unpaid-cancelled = Un montant de { $amount } reste dû pour cette réservation annulée :
+hotel-unpaid-no-show = Un montant de { $amount } reste dû pour cette non-présentation :
+hotel-charge-failed = le débit de { $card } a échoué.
+hotel-authenticate = l’émetteur de { $card } exige 3-D Secure.
+hotel-not-agreed = le client n’a pas autorisé ce débit de { $card }.
+hotel-no-card = aucune carte n’est enregistrée.
+hotel-link-sent = Le client a reçu un lien de paiement par e-mail.
+hotel-link-not-sent = Le client n’a pas d’adresse e-mail : aucun lien de paiement n’a été envoyé.
+
+hotel-refund = Un montant de { $amount } a été remboursé dans le tableau de bord Stripe. La réservation est inchangée : annulez-la si le client ne vient pas.
+hotel-refund-advice = Le remboursement figure sur la note, et la part qui n’était pas due au client compte comme remise. Si vous l’aviez déjà remboursé autrement, par exemple en espèces, il l’a reçu deux fois. Il vous doit ce qui dépasse son paiement : demandez-lui de le restituer.
+hotel-dispute-opened = Le titulaire de la carte conteste { $amount } d’un paiement. La banque retient ce montant jusqu’à la décision, et les remboursements de ce paiement attendent jusque-là.
+hotel-dispute-inquiry = La banque du client demande des informations sur un paiement de { $amount }. Rien n’a été prélevé, mais une demande sans réponse peut entraîner une rétrofacturation.
+hotel-dispute-won = Vous avez gagné le litige de { $amount } et gardez l’argent. Tout remboursement en attente est maintenant effectué.
+hotel-dispute-lost = Vous avez perdu le litige de { $amount }. L’argent a été rendu au titulaire de la carte, et la note indique une rétrofacturation. Aucune carte enregistrée n’est débitée : demandez au client de régler le solde.
+hotel-dispute-closed = Le litige de { $amount } est clos. Rien n’a été prélevé.
+hotel-dispute-respond = Répondez dans le tableau de bord Stripe avant le { $until }.

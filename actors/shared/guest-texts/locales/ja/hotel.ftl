@@ -1,0 +1,55 @@
+hotel-new-title = 新規予約：{ $days }
+hotel-changed-title = 予約変更：{ $days }
+hotel-room-cancelled-title = 1室キャンセル：{ $days }
+hotel-cancelled-title = キャンセル：{ $days }
+hotel-declined-title = ご提案の辞退：{ $days }
+hotel-overbooked-title = オーバーブッキング：{ $days }
+hotel-unpaid-title = 未払い：{ $booking }、{ $days }
+hotel-refund-title = Stripeでの返金：{ $booking }、{ $days }
+hotel-dispute-opened-title = カード決済への異議申し立て：{ $booking }、{ $days }
+hotel-dispute-won-title = 異議申し立ての棄却：{ $booking }、{ $days }
+hotel-dispute-lost-title = チャージバック確定：{ $booking }、{ $days }
+hotel-dispute-closed-title = 異議申し立ての終了：{ $booking }、{ $days }
+hotel-days = { $from }～{ $to }
+
+hotel-email = メール
+hotel-phone = 電話
+hotel-language = 言語
+hotel-arrival = 到着
+hotel-requests = ご要望
+hotel-fee = 手数料
+hotel-open = 予約を見る（スタッフアカウントでログイン）：
+
+hotel-new = 新しい予約が入りました。
+hotel-new-cancelled = その後キャンセルされました。
+hotel-new-free = お支払いはありません。
+hotel-new-due = { $amount }は現地払いです。
+hotel-new-paid = 全額支払い済みです。
+hotel-changed = この予約は変更されました。変更後の内容：
+hotel-room-cancelled = この予約の1室がキャンセルされ、販売を再開しました：
+hotel-rest = 残りの予約：
+hotel-cancelled-by-hotel = ホテルがこの予約をキャンセルしました。
+hotel-cancelled-by-partner = 予約パートナーがこの予約をキャンセルしました。
+hotel-cancelled-by-guest = お客様がこの予約をキャンセルしました。
+hotel-on-sale = 客室の販売を再開しました。
+hotel-overbooked = 予約サイトが空きのない客室を販売しました。予約は登録され、オーバーブッキングになっています。
+hotel-overbooked-advice = いずれかのお客様を別タイプの空室か他のホテルにご案内ください。該当日はナイトオーディットに表示されます。
+
+hotel-unpaid = この予約の{ $amount }が未払いです：
+hotel-unpaid-cancelled = キャンセルされたこの予約の{ $amount }が未払いです：
+hotel-unpaid-no-show = この不泊の{ $amount }が未払いです：
+hotel-charge-failed = { $card }への請求に失敗しました。
+hotel-authenticate = { $card }には3Dセキュア認証が必要です。
+hotel-not-agreed = お客様は{ $card }へのこの請求に同意していません。
+hotel-no-card = カードが登録されていません。
+hotel-link-sent = お客様に支払いリンクを送信しました。
+hotel-link-not-sent = メールアドレスがないため、支払いリンクは送信されていません。
+
+hotel-refund = Stripeのダッシュボードでカード決済のうち{ $amount }が返金されました。予約はそのままです。ご来館がない場合はキャンセルしてください。
+hotel-refund-advice = 返金は明細に記録され、返金義務のなかった分は値引きになります。現金などですでに返金していた場合は二重返金です。支払額を超える分は、お客様に返還をご依頼ください。
+hotel-dispute-opened = カード名義人が{ $amount }の決済に異議を申し立てました。結果が出るまで、この金額とこの決済の返金は保留されます。
+hotel-dispute-inquiry = お客様の銀行から{ $amount }の決済について照会がありました。資金の移動はありませんが、回答しないとチャージバックになる場合があります。
+hotel-dispute-won = { $amount }の異議申し立ては退けられ、代金はホテルに残ります。保留中の返金があれば実行されます。
+hotel-dispute-lost = { $amount }の異議申し立てが認められました。代金はカード名義人に戻り、明細にチャージバックが記録されています。登録済みカードには請求されません。未払い分はお客様にご請求ください。
+hotel-dispute-closed = { $amount }の異議申し立ては終了しました。資金の移動はありません。
+hotel-dispute-respond = { $until }までにStripeのダッシュボードで回答してください。

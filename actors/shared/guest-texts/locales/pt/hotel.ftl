@@ -1,0 +1,55 @@
+hotel-new-title = Nova reserva: { $days }
+hotel-changed-title = Reserva alterada: { $days }
+hotel-room-cancelled-title = Um quarto cancelado: { $days }
+hotel-cancelled-title = Cancelamento: { $days }
+hotel-declined-title = Oferta recusada: { $days }
+hotel-overbooked-title = Overbooking: { $days }
+hotel-unpaid-title = Pagamento pendente: { $booking }, { $days }
+hotel-refund-title = Reembolso feito na Stripe: { $booking }, { $days }
+hotel-dispute-opened-title = Contestação aberta: { $booking }, { $days }
+hotel-dispute-won-title = Contestação ganha: { $booking }, { $days }
+hotel-dispute-lost-title = Contestação perdida: { $booking }, { $days }
+hotel-dispute-closed-title = Contestação encerrada: { $booking }, { $days }
+hotel-days = { $from } a { $to }
+
+hotel-email = E-mail
+hotel-phone = Telefone
+hotel-language = Idioma
+hotel-arrival = Chegada
+hotel-requests = Pedidos
+hotel-fee = Taxa
+hotel-open = Ver a reserva (com sua conta da equipe):
+
+hotel-new = Você tem uma nova reserva.
+hotel-new-cancelled = Ela já foi cancelada.
+hotel-new-free = Não há nada a pagar.
+hotel-new-due = O hóspede paga { $amount } no hotel.
+hotel-new-paid = Ela está totalmente paga.
+hotel-changed = Esta reserva foi alterada. Estes são os novos dados:
+hotel-room-cancelled = Um quarto desta reserva foi cancelado e voltou à venda:
+hotel-rest = O restante da reserva:
+hotel-cancelled-by-hotel = O hotel cancelou esta reserva.
+hotel-cancelled-by-partner = O parceiro cancelou esta reserva.
+hotel-cancelled-by-guest = O hóspede cancelou esta reserva.
+hotel-on-sale = Os quartos voltaram à venda.
+hotel-overbooked = Um portal vendeu um quarto que não estava mais livre. A reserva foi registrada e o hotel está com overbooking.
+hotel-overbooked-advice = Dê a um dos hóspedes um quarto livre de outro tipo, ou acomode-o em outro hotel. A auditoria noturna lista as noites.
+
+hotel-unpaid = Falta pagar { $amount } desta reserva:
+hotel-unpaid-cancelled = Falta pagar { $amount } desta reserva cancelada:
+hotel-unpaid-no-show = Falta pagar { $amount } deste não comparecimento:
+hotel-charge-failed = a cobrança em { $card } falhou.
+hotel-authenticate = o emissor de { $card } exige 3-D Secure.
+hotel-not-agreed = o hóspede não autorizou esta cobrança em { $card }.
+hotel-no-card = não há cartão salvo.
+hotel-link-sent = O hóspede recebeu um link de pagamento por e-mail.
+hotel-link-not-sent = O hóspede não tem e-mail, por isso nenhum link de pagamento foi enviado.
+
+hotel-refund = O valor de { $amount } de um pagamento com cartão foi reembolsado no painel da Stripe. A reserva não muda: cancele-a se o hóspede não vier.
+hotel-refund-advice = O reembolso está na conta, e a parte que não era devida ao hóspede é um desconto. Se você já o havia pago de outra forma, como em dinheiro, ele o recebeu duas vezes. O hóspede deve o que exceder o pagamento: peça a devolução.
+hotel-dispute-opened = O titular do cartão contesta { $amount } de um pagamento. O banco retém o valor até a decisão, e os reembolsos do pagamento aguardam até lá.
+hotel-dispute-inquiry = O banco do hóspede pediu informações sobre um pagamento de { $amount }. Nada foi debitado, mas sem resposta pode haver um estorno.
+hotel-dispute-won = Você ganhou a contestação de { $amount } e fica com o dinheiro. Se havia um reembolso em espera, ele é feito agora.
+hotel-dispute-lost = Você perdeu a contestação de { $amount }. O dinheiro voltou ao titular e a conta tem um estorno. Nenhum cartão salvo é cobrado: peça ao hóspede que pague o saldo.
+hotel-dispute-closed = A contestação de { $amount } foi encerrada. Nada foi debitado.
+hotel-dispute-respond = Responda no painel da Stripe até { $until }.
