@@ -1,7 +1,7 @@
-//! The mail with an invoice or a credit note. Only its payer gets it.
+//! The mail with an invoice or a credit note. Only its payer gets it, unless staff sends it.
 
 use contracts::reservations::{
-    BookingLink, InvoiceDocument, InvoiceForm, InvoiceSubject, Payer, Reservation, Source,
+    BookingLink, GuestMessage, InvoiceDocument, InvoiceForm, InvoiceSubject, Payer, Reservation, Source,
 };
 use domain::{Hotel, InvoiceId};
 use group::{EffectContext, Failure, View};
@@ -9,7 +9,7 @@ use guest_texts::text;
 use mail::{Address, Attachment, Message};
 use serde_json::json;
 
-use super::{MailError, Mails, TIMEOUT};
+use super::{MailError, Mails, TIMEOUT, hotel_address, own_words};
 use crate::invoices::document::{invoice_file_name, invoice_pdf, title};
 use crate::invoices::queries;
 use crate::state::{COMPANIES, GUESTS, HOTELS, INVOICES, RESERVATIONS};
@@ -17,7 +17,8 @@ use crate::state::{COMPANIES, GUESTS, HOTELS, INVOICES, RESERVATIONS};
 /// A document with its addressee.
 pub(crate) struct InvoiceMail {
     pub document: InvoiceDocument,
-    pub email: String,
+    /// `None` if nobody gets it when it is issued.
+    pub email: Option<String>,
     hotel: Hotel,
     /// For the greeting; empty if the mail may not have it.
     name: String,
@@ -26,7 +27,6 @@ pub(crate) struct InvoiceMail {
 }
 
 impl InvoiceMail {
-    /// `None` if nobody gets the document by mail.
     pub fn read(view: &View<'_>, id: InvoiceId) -> Option<Self> {
         let invoice = view.get(&INVOICES, &id)?;
         let (hotel, subject, form) = (invoice.content.hotel, invoice.content.subject, invoice.content.form);
@@ -35,8 +35,8 @@ impl InvoiceMail {
         let document = queries::document(view, invoice, reservation.as_ref());
         let payer = document.status.payer;
         let email = match subject {
-            InvoiceSubject::Company(company) => view.get(&COMPANIES, &(hotel, company))?.details.email?,
-            InvoiceSubject::Reservation(_) => email_of(view, reservation.as_ref()?, payer, form)?,
+            InvoiceSubject::Company(company) => view.get(&COMPANIES, &(hotel, company))?.details.email,
+            InvoiceSubject::Reservation(_) => email_of(view, reservation.as_ref()?, payer, form),
         };
         let lacks_address = |found: &Reservation| {
             form == InvoiceForm::Simplified
@@ -75,9 +75,27 @@ fn email_of(view: &View<'_>, reservation: &Reservation, payer: Payer, form: Invo
 
 impl Mails {
     pub(crate) async fn send_invoice(&self, context: &EffectContext, id: InvoiceId) -> Result<(), MailError> {
+        let Some(message) = self.invoice_message(context, id, None).await? else { return Ok(()) };
+        self.deliver(&message).await
+    }
+
+    /// The mail to the payer, or the one that staff has `written`. `None` without a recipient.
+    pub(super) async fn invoice_message(
+        &self,
+        context: &EffectContext,
+        id: InvoiceId,
+        written: Option<&GuestMessage>,
+    ) -> Result<Option<Message>, MailError> {
         let found = context.read(move |view| InvoiceMail::read(view, id)).await;
         let found = found.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-        let Some(InvoiceMail { document, email, hotel, name, link }) = found else { return Ok(()) };
+        let Some(InvoiceMail { document, email, hotel, mut name, link }) = found else { return Ok(None) };
+        let Some(email) = written.map(|own| own.to.clone()).or(email) else { return Ok(None) };
+        // Staff can write to any address, and has no right to the guest's link.
+        let link = link.filter(|_| written.is_none());
+        let own_text = own_words::lines(written.map(|own| own.text.as_str()));
+        if !own_text.is_empty() {
+            name.clear();
+        }
         let to = Address::new(String::new(), email)
             .map_err(|_| MailError::Permanent("the recipient's mail address is invalid".to_owned()))?;
         let call = context.call(TIMEOUT).await;
@@ -91,13 +109,15 @@ impl Mails {
             })?;
         let (invoice, content) = (&document.status.invoice, &document.status.invoice.content);
         let locale = guest_texts::locale(&content.language);
-        let subject = format!("{} {} · {}", title(content), content.number, hotel.name);
+        let heading = format!("{} {} · {}", title(content), content.number, hotel.name);
+        let subject =
+            written.map(|own| &own.subject).filter(|own| !own.is_empty()).unwrap_or(&heading).clone();
         let brand = guest_texts::brand(&context.client, &call, hotel.id).await;
         let money = |amount: i64| json!({"amount": amount, "currency": content.currency.code()});
         let due = Some(document.status.open).filter(|open| *open > 0 && content.cancels.is_none());
         let data = json!({
-            "total": money(content.total), "due": due.map(money),
-            "title": subject, "test": content.is_test, "public_url": self.links.root(), "time_zone": hotel.time_zone, "brand": brand,
+            "total": money(content.total), "due": due.map(money), "own_text": own_text,
+            "title": heading, "test": content.is_test, "public_url": self.links.root(), "time_zone": hotel.time_zone, "brand": brand,
             "hotel": {"name": hotel.name, "address": hotel.address, "city": hotel.city, "country": hotel.country},
             "booking": {"guest_name": name, "url": link.map(|link| self.links.secret_link(link))},
             "cancels": content.cancels.as_ref().map(|one| json!({"number": one.number, "issued_on": one.issued_on.to_string()})),
@@ -109,20 +129,16 @@ impl Mails {
             (render("invoice.txt")?, render("invoice.html")?)
         };
         let name = invoice_file_name(invoice) + ".pdf";
-        let message = Message {
+        Ok(Some(Message {
             to,
             cc: Vec::new(),
             from: self.from.clone(),
-            reply_to: hotel
-                .email
-                .as_ref()
-                .and_then(|email| Address::new(hotel.name.clone(), email.clone()).ok()),
+            reply_to: hotel_address(&hotel),
             subject: if content.is_test { text!(locale, "test-subject", subject = subject) } else { subject },
             text,
             html,
             attachments: vec![Attachment { name, content_type: "application/pdf".into(), bytes }],
             message_id: format!("invoice.{id}@{}", self.links.host()),
-        };
-        self.deliver(&message).await
+        }))
     }
 }

@@ -2,8 +2,11 @@
 
 mod attachments;
 mod invoice;
+pub(crate) mod messages;
 mod occasions;
+mod own_words;
 mod templates;
+mod written;
 
 use std::time::Duration;
 
@@ -15,6 +18,7 @@ use mail::{Address, Mailer, Message, SendError};
 use serde_json::json;
 
 pub(crate) use self::invoice::InvoiceMail;
+pub use self::own_words::preview_mail;
 use self::templates::TEMPLATES;
 use crate::documents::booking_links::BookingLinks;
 use crate::documents::rooms::Reader;
@@ -68,17 +72,7 @@ impl Mails {
         occasion: Occasion,
         to: Recipient,
     ) -> Result<(), MailError> {
-        if occasion == Occasion::ReviewInvited && !self.invites_to_review {
-            return Ok(());
-        }
-        let found = context.read(|view| {
-            let reservation = view.get(&RESERVATIONS, &id)?;
-            let hotel = view.get(&HOTELS, &reservation.hotel)?.hotel;
-            Some(Booking { reservation, hotel })
-        });
-        let found = found.await.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-        let mut booking =
-            found.ok_or_else(|| MailError::Permanent(format!("{id} or its hotel does not exist")))?;
+        let mut booking = Booking::read(context, id).await?;
         if to == Recipient::Guest && !booking.reservation.may_mail_typed_texts() {
             remove_typed_texts(&mut booking.reservation);
         }
@@ -109,6 +103,15 @@ impl Mails {
         else {
             return Ok(None);
         };
+        let own_text = own_words::of(occasion, reservation, hotel);
+        let invites = match occasion {
+            Occasion::ReviewInvited => self.invites_to_review && reservation.review.is_none(),
+            Occasion::RegistrationInvited => reservation.unregistered_stay().is_some(),
+            _ => true,
+        };
+        if !invites && own_text.is_empty() {
+            return Ok(None);
+        }
         let guest_name = if occasions::is_anonymous(occasion) { "" } else { &reservation.guest.name };
         let guest = (guest_name, occasion.guest_email(reservation));
         let (name, email) = match (to, &hotel.email) {
@@ -137,8 +140,7 @@ impl Mails {
                 locale: guest_texts::locale(&reservation.details.language),
                 translations: Some(hotel),
             },
-            // Hotels get their mails in English.
-            Recipient::Hotel => Reader { locale: Locale::DEFAULT, translations: None },
+            Recipient::Hotel => Reader { locale: guest_texts::hotel_locale(hotel), translations: None },
         };
         let locale = reader.locale;
         let mut data =
@@ -166,20 +168,22 @@ impl Mails {
             });
         }
         if let Occasion::Dispute { state, .. } = occasion {
-            data["dispute"] = dispute_data(state, &hotel.time_zone);
+            data["dispute"] = dispute_data(locale, state, &hotel.time_zone);
         }
         if let Occasion::RefundAtBank { amount, .. } = occasion {
             data["bank_refund"] = json!({"amount": amount.amount, "currency": amount.currency.code()});
         }
+        let subject = occasions::subject(locale, reservation, hotel, occasion, to, invites);
+        data["title"] = subject.as_str().into();
+        data["own_text"] = own_text.into();
+        data["invites"] = invites.into();
         let parts = self.templates.of_mail(locale, &data);
         let render = |name: &str| parts.render(name).map_err(|error| MailError::Permanent(error.to_string()));
         let (text, html) = (render(form.text)?, form.html.map(render).transpose()?.unwrap_or_default());
-        let subject = occasions::subject(locale, reservation, hotel, occasion, to);
         let (attachments, reply_to) = match to {
-            Recipient::Guest => (
-                self.attachments(context, reservation, hotel, occasion, &data).await?,
-                hotel.email.as_ref().and_then(|email| Address::new(hotel.name.clone(), email.clone()).ok()),
-            ),
+            Recipient::Guest => {
+                (self.attachments(context, reservation, hotel, occasion, &data).await?, hotel_address(hotel))
+            }
             // An answer to the mail reaches the guest.
             Recipient::Hotel => (Vec::new(), guest_address(reservation)),
         };
@@ -212,8 +216,20 @@ struct Booking {
     hotel: Hotel,
 }
 
-fn dispute_data(state: contracts::payments::DisputeState, zone: &str) -> serde_json::Value {
-    let respond_by = state.respond_by.map(|at| guest_texts::instant(Locale::DEFAULT, at.millis(), zone));
+impl Booking {
+    async fn read(context: &EffectContext, id: ReservationId) -> Result<Self, MailError> {
+        let found = context.read(move |view| {
+            let reservation = view.get(&RESERVATIONS, &id)?;
+            let hotel = view.get(&HOTELS, &reservation.hotel)?.hotel;
+            Some(Self { reservation, hotel })
+        });
+        let found = found.await.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
+        found.ok_or_else(|| MailError::Permanent(format!("{id} or its hotel does not exist")))
+    }
+}
+
+fn dispute_data(locale: Locale, state: contracts::payments::DisputeState, zone: &str) -> serde_json::Value {
+    let respond_by = state.respond_by.map(|at| guest_texts::instant(locale, at.millis(), zone));
     json!({
         "amount": state.amount.amount, "currency": state.amount.currency.code(), "status": state.status.as_str(),
         "is_inquiry": state.is_inquiry, "respond_by": respond_by.unwrap_or_default(),
@@ -231,4 +247,9 @@ fn remove_typed_texts(reservation: &mut Reservation) {
 /// The guest's address, if the mail library accepts it.
 fn guest_address(reservation: &Reservation) -> Option<Address> {
     Address::new(reservation.guest.name.clone(), reservation.guest.email.clone()).ok()
+}
+
+/// The hotel's address, for the replies of guests.
+fn hotel_address(hotel: &Hotel) -> Option<Address> {
+    Address::new(hotel.name.clone(), hotel.email.clone()?).ok()
 }

@@ -1,18 +1,18 @@
 //! For each occasion: whether its mail is still sent, and its templates, subject and message id.
 
+use contracts::payments::DisputeStatus;
 use contracts::reservations::{BookingNumber, Reservation, Status};
-use domain::Hotel;
+use domain::{Hotel, StayMail};
 use guest_texts::{Locale, text};
+use language::DateStyle;
 
+use super::own_words;
 use crate::{Occasion, Recipient};
 
 /// Whether the reservation has changed since, so that the mail would mislead.
 pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool {
     match occasion {
-        Occasion::ReviewInvited => reservation.review.is_some(),
-        Occasion::RegistrationInvited => {
-            reservation.unregistered_stay().is_none() || reservation.status() != Status::Confirmed
-        }
+        Occasion::RegistrationInvited => reservation.status() != Status::Confirmed,
         Occasion::LinkReplaced { number } => number != reservation.link,
         Occasion::EmailCode { number } => {
             let check = reservation.email_check;
@@ -26,6 +26,7 @@ pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool
         // The confirmation would name a night.
         Occasion::Confirmed => reservation.is_day_use,
         Occasion::Cancelled
+        | Occasion::ReviewInvited
         | Occasion::StayChanged { .. }
         | Occasion::LinkRequested { .. }
         | Occasion::Dispute { .. }
@@ -122,48 +123,53 @@ pub(super) fn subject(
     hotel: &Hotel,
     occasion: Occasion,
     to: Recipient,
+    invites: bool,
 ) -> String {
     let (stay, name) = (reservation.dates(), &hotel.name);
-    let days = format!("{} to {}", stay.check_in(), stay.check_out());
+    let for_hotel = |key: &str| {
+        let [from, until] = [stay.check_in(), stay.check_out()]
+            .map(|day| language::date(locale, day.civil(), DateStyle::Short));
+        let days = text!(locale, "hotel-days", from = from, to = until);
+        text!(locale, key, days = days, booking = BookingNumber::from(reservation.id).to_string())
+    };
+    let of_stay = |mail| own_words::subject(locale, hotel, mail, invites);
     let is_room_cancelled =
         reservation.changes.latest.as_ref().is_some_and(|change| change.cancelled_room.is_some());
     match (occasion, to) {
         (Occasion::LinkReplaced { .. }, _) => text!(locale, "link-title", hotel = name),
         (Occasion::LinkRequested { .. }, _) => text!(locale, "found-title", hotel = name),
         (Occasion::EmailReplaced { .. }, _) => text!(locale, "email-replaced-title", hotel = name),
-        (Occasion::ReviewInvited, _) => text!(locale, "review-title", hotel = name),
-        (Occasion::RegistrationInvited, _) => text!(locale, "register-title", hotel = name),
+        (Occasion::ReviewInvited, _) => of_stay(StayMail::AfterDeparture),
+        (Occasion::RegistrationInvited, _) => of_stay(StayMail::BeforeArrival),
         (Occasion::Offered { .. }, _) => text!(locale, "offer-title", hotel = name),
         (Occasion::EmailCode { .. }, _) => {
             text!(locale, "code-subject", code = code(reservation), hotel = name)
         }
         (Occasion::PaymentRequested { .. }, Recipient::Guest) => text!(locale, "pay-title", hotel = name),
-        (Occasion::Confirmed, Recipient::Guest) => text!(locale, "confirmed-title", hotel = name),
+        (Occasion::Confirmed, Recipient::Guest) => of_stay(StayMail::Confirmation),
         (Occasion::StayChanged { .. }, Recipient::Guest) if is_room_cancelled => {
             text!(locale, "room-cancelled-title", hotel = name)
         }
         (Occasion::StayChanged { .. }, Recipient::Guest) => text!(locale, "changed-title", hotel = name),
         (Occasion::Cancelled, Recipient::Guest) => text!(locale, "cancelled-title", hotel = name),
-        (Occasion::PaymentRequested { .. }, Recipient::Hotel) => {
-            format!("Payment outstanding: {}, {days}", BookingNumber::from(reservation.id))
-        }
-        (Occasion::Overbooked { .. }, _) => format!("Overbooking: {days}"),
-        (Occasion::Dispute { state, .. }, _) => {
-            let event = if state.status.is_open() { "opened" } else { state.status.as_str() };
-            format!("Card dispute {event}: {}, {days}", BookingNumber::from(reservation.id))
-        }
-        (Occasion::RefundAtBank { .. }, _) => {
-            format!("Refund made at Stripe: {}, {days}", BookingNumber::from(reservation.id))
-        }
-        (Occasion::Confirmed, Recipient::Hotel) => format!("New booking: {days}"),
+        (Occasion::PaymentRequested { .. }, Recipient::Hotel) => for_hotel("hotel-unpaid-title"),
+        (Occasion::Overbooked { .. }, _) => for_hotel("hotel-overbooked-title"),
+        (Occasion::Dispute { state, .. }, _) => for_hotel(match state.status {
+            DisputeStatus::NeedsResponse | DisputeStatus::UnderReview => "hotel-dispute-opened-title",
+            DisputeStatus::Won => "hotel-dispute-won-title",
+            DisputeStatus::Lost => "hotel-dispute-lost-title",
+            DisputeStatus::Closed => "hotel-dispute-closed-title",
+        }),
+        (Occasion::RefundAtBank { .. }, _) => for_hotel("hotel-refund-title"),
+        (Occasion::Confirmed, Recipient::Hotel) => for_hotel("hotel-new-title"),
         (Occasion::StayChanged { .. }, Recipient::Hotel) if is_room_cancelled => {
-            format!("One room cancelled: {days}")
+            for_hotel("hotel-room-cancelled-title")
         }
-        (Occasion::StayChanged { .. }, Recipient::Hotel) => format!("Changed booking: {days}"),
+        (Occasion::StayChanged { .. }, Recipient::Hotel) => for_hotel("hotel-changed-title"),
         (Occasion::Cancelled, Recipient::Hotel) if !reservation.was_confirmed() => {
-            format!("Offer declined: {days}")
+            for_hotel("hotel-declined-title")
         }
-        (Occasion::Cancelled, Recipient::Hotel) => format!("Cancelled: {days}"),
+        (Occasion::Cancelled, Recipient::Hotel) => for_hotel("hotel-cancelled-title"),
     }
 }
 

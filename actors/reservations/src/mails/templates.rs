@@ -16,22 +16,24 @@ pub(super) const TEMPLATES: &[(&str, &str)] = &[
     ("email.txt", include_str!("../../templates/email.txt")),
     ("found.html", include_str!("../../templates/found.html")),
     ("found.txt", include_str!("../../templates/found.txt")),
-    ("hotel_booking.txt", include_str!("../../templates/hotel_booking.txt")),
     ("hotel_cancelled.txt", include_str!("../../templates/hotel_cancelled.txt")),
     ("hotel_changed.txt", include_str!("../../templates/hotel_changed.txt")),
     ("hotel_confirmed.txt", include_str!("../../templates/hotel_confirmed.txt")),
     ("hotel_dispute.txt", include_str!("../../templates/hotel_dispute.txt")),
-    ("hotel_guest.txt", include_str!("../../templates/hotel_guest.txt")),
+    ("hotel_layout.txt", include_str!("../../templates/hotel_layout.txt")),
     ("hotel_overbooked.txt", include_str!("../../templates/hotel_overbooked.txt")),
     ("hotel_pay.txt", include_str!("../../templates/hotel_pay.txt")),
     ("hotel_refund.txt", include_str!("../../templates/hotel_refund.txt")),
-    ("hotel_room.txt", include_str!("../../templates/hotel_room.txt")),
     ("invoice.html", include_str!("../../templates/invoice.html")),
     ("invoice.txt", include_str!("../../templates/invoice.txt")),
     ("link.html", include_str!("../../templates/link.html")),
     ("link.txt", include_str!("../../templates/link.txt")),
+    ("message.html", include_str!("../../templates/message.html")),
+    ("message.txt", include_str!("../../templates/message.txt")),
     ("offer.html", include_str!("../../templates/offer.html")),
     ("offer.txt", include_str!("../../templates/offer.txt")),
+    ("own_text.html", include_str!("../../templates/own_text.html")),
+    ("own_text.txt", include_str!("../../templates/own_text.txt")),
     ("pay.html", include_str!("../../templates/pay.html")),
     ("pay.txt", include_str!("../../templates/pay.txt")),
     ("pay_reason.txt", include_str!("../../templates/pay_reason.txt")),
@@ -72,7 +74,7 @@ mod tests {
                     "check_out": "2026-12-26", "nights": 2, "requests": requests, "reference": null,
                     "arrival_time": "", "language": "German", "meals": "Breakfast included"},
                 "times": {"check_in": "15:00", "check_out": "11:00"},
-                "rooms": [], "payments": [], "is_paid": true, "is_anonymous": false,
+                "rooms": [], "payments": [], "is_paid": true, "is_anonymous": false, "own_text": [], "invites": true, "title": "The subject",
                 "code": {"digits": "042917", "until": "Monday, 23 November 2026, 13:15 CET"},
                 "lines": [], "taxes": [], "total": {"amount": 21000, "currency": "EUR"},
                 "penalty": {"amount": penalty, "currency": "EUR"},
@@ -106,6 +108,12 @@ mod tests {
             let mut data = data(false, 0, None, None, "");
             data["request"] =
                 json!({"amount": 14_700, "currency": "EUR", "reason": reason, "card": "Visa •••• 4242"});
+            data
+        };
+        let own = |invites: bool| {
+            let mut data = data(false, 0, None, None, "");
+            (data["own_text"], data["invites"]) =
+                (json!(["Park in the yard.", "", "<script>"]), json!(invites));
             data
         };
         let mut text = String::new();
@@ -149,6 +157,13 @@ mod tests {
             ("pay.html", request("authentication_required")),
             ("hotel_pay.txt", request("charge_failed")),
             ("hotel_overbooked.txt", data(false, 0, None, None, "")),
+            ("confirmed.txt", own(true)),
+            ("register.txt", own(true)),
+            ("register.txt", own(false)),
+            ("review.txt", own(false)),
+            ("review.html", own(false)),
+            ("message.txt", own(false)),
+            ("message.html", own(false)),
         ] {
             let mail = templates.of_mail(Locale::DEFAULT, &data).render(name).unwrap();
             // Markup is escaped in HTML, and line breaks are removed in text.

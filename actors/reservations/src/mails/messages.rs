@@ -1,0 +1,99 @@
+//! The mails that staff writes about a reservation. Like notes, they make no new version: guests and partners see no change.
+
+use contracts::reservations::{
+    GuestMessage, InvoiceSubject, MESSAGE_CHARS_MAX, MESSAGES_MAX, MessageHandled, MessageRefusal,
+    MessageStatus, Payer, Refusal, Reservation, SUBJECT_CHARS_MAX, SendMessage,
+};
+use contracts::scope;
+use domain::InvoiceId;
+use domain::text::is_blank;
+use group::Turn;
+
+use crate::access::require_version;
+use crate::booking::guest::erase::require_guest;
+use crate::booking::{find, find_with_scope};
+use crate::state::{COMPANIES, GUESTS, INVOICES, RESERVATIONS};
+use crate::{Effect, Reservations, clock};
+
+/// The limit of SMTP.
+const ADDRESS_CHARS_MAX: usize = 254;
+
+pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendMessage) -> Result<Reservation, Refusal> {
+    let SendMessage { reservation: id, to, subject, text, invoice, expect } = request;
+    let mut reservation = find_with_scope(turn, id, scope::DESK_WRITE)?;
+    require_version(reservation.version, expect)?;
+    require_guest(&reservation)?;
+    let attached = invoice.map(|id| document(turn, &reservation, id).ok_or(Refusal::NoSuchInvoice));
+    let (number, payer) = attached.transpose()?.unzip();
+    let payer = payer.unwrap_or_default();
+    let to = to.or_else(|| address_of(turn, &reservation, payer)).filter(|to| !is_blank(to));
+    let message = GuestMessage {
+        at: clock::now(turn, reservation.hotel),
+        by: turn.caller().effective_subject().to_owned(),
+        to: to.ok_or(Refusal::Message(MessageRefusal::NoAddress))?,
+        subject,
+        text,
+        invoice: number,
+        payer,
+        status: MessageStatus::Queued,
+    };
+    if invoice.is_none() && is_blank(&message.text) {
+        return Err(Refusal::Message(MessageRefusal::Empty));
+    }
+    if !fits(&message) {
+        return Err(Refusal::Message(MessageRefusal::TooLong));
+    }
+    if reservation.messages.len() >= MESSAGES_MAX {
+        return Err(Refusal::Message(MessageRefusal::TooMany));
+    }
+    // No writes above this line, no refusals below it.
+    let index = reservation.messages.len() as u16;
+    reservation.messages.push(message);
+    turn.put(&RESERVATIONS, &id, &reservation);
+    // An ordering key of its own: a confirmation to a wrong address must not hold up the mail to the right one.
+    turn.effect(id.0 ^ 2, &Effect::MailMessage { reservation: id, index, invoice });
+    Ok(reservation)
+}
+
+pub(crate) fn handled(turn: &mut Turn<'_, Reservations>, report: MessageHandled) {
+    let Some(mut reservation) = find(turn, report.reservation) else { return };
+    let Some(message) = reservation.messages.get_mut(usize::from(report.index)) else { return };
+    message.status = report.status;
+    turn.put(&RESERVATIONS, &report.reservation, &reservation);
+}
+
+/// Whether its texts are within their limits.
+pub(crate) fn fits(GuestMessage { to, subject, text, .. }: &GuestMessage) -> bool {
+    [(to, ADDRESS_CHARS_MAX), (subject, SUBJECT_CHARS_MAX), (text, MESSAGE_CHARS_MAX)]
+        .into_iter()
+        .all(|(text, max)| text.chars().count() <= max)
+}
+
+/// The number and the payer of a document that has charges of the reservation.
+fn document(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    id: InvoiceId,
+) -> Option<(String, Payer)> {
+    let own = reservation.invoices.iter().flat_map(|one| one.documents());
+    let of_companies = reservation.company_invoices.iter();
+    let mut all = own.chain(of_companies.flat_map(|one| one.credit_note.iter().chain([&one.invoice])));
+    let number = all.find(|document| document.id == id)?.number.clone();
+    let invoice = turn.get(&INVOICES, &id)?;
+    let payer = match invoice.content.subject {
+        InvoiceSubject::Company(company) => Payer::Company(company),
+        InvoiceSubject::Reservation(_) => crate::invoices::status(invoice, reservation).payer,
+    };
+    Some((number, payer))
+}
+
+fn address_of(turn: &Turn<'_, Reservations>, reservation: &Reservation, payer: Payer) -> Option<String> {
+    let hotel = reservation.hotel;
+    match payer {
+        Payer::Booker => Some(reservation.guest.email.clone()),
+        Payer::Guest(_) => {
+            turn.get(&GUESTS, &(hotel, reservation.stay_of_payer(payer)?.guest_id?))?.details.email
+        }
+        Payer::Company(company) => turn.get(&COMPANIES, &(hotel, company))?.details.email,
+    }
+}

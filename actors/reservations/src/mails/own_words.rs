@@ -1,0 +1,88 @@
+//! The hotel's own texts in the mails about a stay, and their preview.
+
+use std::sync::LazyLock;
+
+use contracts::reservations::{BookingNumber, Reservation, Status};
+use domain::{Date, Hotel, ReservationId, StayMail};
+use guest_texts::{Locale, MailTemplates, text};
+use serde_json::json;
+
+use super::templates::TEMPLATES;
+use crate::booking::guest::register::misses_invitation;
+use crate::{BookingLinks, Occasion};
+
+/// Texts as templates take them, with an empty line between two. A single value would lose its line breaks.
+pub(super) fn lines<'a>(texts: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
+    texts.into_iter().flat_map(|text| std::iter::once("").chain(text.trim().lines())).skip(1).collect()
+}
+
+/// The [`lines`] of the hotel for a mail to the guest.
+pub(super) fn of<'a>(occasion: Occasion, reservation: &Reservation, hotel: &'a Hotel) -> Vec<&'a str> {
+    let is_expected = reservation.status() == Status::Confirmed;
+    let (mail, adds_arrival) = match occasion {
+        Occasion::Confirmed => (Some(StayMail::Confirmation), misses_invitation(reservation)),
+        // It replaces the mails that were lost, or went to a wrong address.
+        Occasion::LinkReplaced { .. } if is_expected => {
+            (Some(StayMail::Confirmation), reservation.invited_to_register || misses_invitation(reservation))
+        }
+        Occasion::StayChanged { .. } => (None, misses_invitation(reservation)),
+        Occasion::RegistrationInvited => (None, true),
+        Occasion::ReviewInvited => (Some(StayMail::AfterDeparture), false),
+        _ => (None, false),
+    };
+    let mails = mail.into_iter().chain(adds_arrival.then_some(StayMail::BeforeArrival));
+    lines(mails.filter_map(|mail| hotel.mail_text(mail, &reservation.details.language)))
+}
+
+/// `invites`: the mail asks the guest to check in online, or for a review.
+pub(super) fn subject(locale: Locale, hotel: &Hotel, mail: StayMail, invites: bool) -> String {
+    let (name, has_text) = (&hotel.name, hotel.mail_text(mail, locale.tag()).is_some());
+    match mail {
+        StayMail::Confirmation => text!(locale, "confirmed-title", hotel = name),
+        StayMail::BeforeArrival if invites && !has_text => text!(locale, "register-title", hotel = name),
+        StayMail::BeforeArrival => text!(locale, "welcome-title", hotel = name),
+        StayMail::AfterDeparture if invites => text!(locale, "review-title", hotel = name),
+        StayMail::AfterDeparture => text!(locale, "thanks-title", hotel = name),
+    }
+}
+
+/// The subject and the plain text of a mail about an invented booking for one night. `None` if such a mail is not sent.
+pub fn preview_mail(
+    links: &BookingLinks,
+    invites_to_review: bool,
+    hotel: &Hotel,
+    mail: StayMail,
+    language: &str,
+    check_in: Date,
+) -> Option<(String, String)> {
+    static COMPILED: LazyLock<MailTemplates> =
+        LazyLock::new(|| MailTemplates::new(TEMPLATES).expect("the built-in templates compile"));
+    let (template, invites) = match mail {
+        StayMail::Confirmation => ("confirmed.txt", true),
+        StayMail::BeforeArrival => ("register.txt", true),
+        StayMail::AfterDeparture => ("review.txt", invites_to_review),
+    };
+    let (locale, own_text) = (guest_texts::locale(language), lines(hotel.mail_text(mail, language)));
+    if !invites && own_text.is_empty() {
+        return None;
+    }
+    let room = hotel.room_types.iter().find(|room| room.active);
+    let plan = room.and_then(|room| room.rate_plans.iter().find(|plan| plan.active));
+    let data = json!({
+        "hotel": {
+            "name": hotel.name, "address": hotel.address, "city": hotel.city, "country": hotel.country,
+            "check_in": hotel.times.check_in.to_string(), "check_out": hotel.times.check_out.to_string(),
+        },
+        "booking": {
+            "number": BookingNumber::from(ReservationId(0)).to_string(), "url": format!("{}/…", links.root()), "guest_name": "…",
+            "check_in": check_in.to_string(), "check_out": check_in.plus_days(1).to_string(), "nights": 1, "rooms": 1, "guests": 2,
+            "room_type": room.map_or("…", |room| hotel.translate(language, &room.name)),
+            "rate_plan": plan.map_or("…", |plan| hotel.translate(language, &plan.name)), "meals": "", "arrival_time": "",
+        },
+        "total": {"amount": plan.map_or(0, |plan| plan.amount), "currency": hotel.currency.code()},
+        "rooms": [], "payments": [], "cancellation": {"text": "…"}, "time_zone": hotel.time_zone, "test": false,
+        "own_text": own_text, "invites": invites,
+    });
+    let body = COMPILED.of_mail(locale, &data).render(template).ok()?;
+    Some((subject(locale, hotel, mail, invites), body))
+}

@@ -1,0 +1,71 @@
+//! The mail that staff has written.
+
+use contracts::reservations::{BookingNumber, GuestMessage};
+use domain::{InvoiceId, ReservationId};
+use group::EffectContext;
+use guest_texts::text;
+use mail::{Address, Message};
+use serde_json::json;
+
+use super::{Booking, MailError, Mails, TIMEOUT, hotel_address, own_words};
+
+impl Mails {
+    pub(crate) async fn send_message(
+        &self,
+        context: &EffectContext,
+        id: ReservationId,
+        index: u16,
+        invoice: Option<InvoiceId>,
+    ) -> Result<(), MailError> {
+        let booking = Booking::read(context, id).await?;
+        let erased = || MailError::Permanent("the message was erased".to_owned());
+        let written = booking.reservation.messages.get(usize::from(index)).ok_or_else(erased)?;
+        let message = match invoice {
+            Some(invoice) => {
+                self.invoice_message(context, invoice, Some(written)).await?.ok_or_else(erased)?
+            }
+            None => self.letter(context, &booking, written).await?,
+        };
+        // After a restore, another message can have the same index.
+        let message_id = format!("message-{index}-{}.{id}@{}", written.at.seconds(), self.links.host());
+        self.deliver(&Message { message_id, ..message }).await
+    }
+
+    async fn letter(
+        &self,
+        context: &EffectContext,
+        Booking { reservation, hotel }: &Booking,
+        written: &GuestMessage,
+    ) -> Result<Message, MailError> {
+        let to = Address::new(String::new(), written.to.clone())
+            .map_err(|_| MailError::Permanent("the recipient's mail address is invalid".to_owned()))?;
+        let call = context.call(TIMEOUT).await;
+        let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
+        let brand = guest_texts::brand(&context.client, &call, hotel.id).await;
+        let locale = guest_texts::locale(&reservation.details.language);
+        let subject = match written.subject.as_str() {
+            "" => text!(locale, "found-title", hotel = &hotel.name),
+            own => own.to_owned(),
+        };
+        let is_test = self.links.is_test(hotel, reservation);
+        let data = json!({
+            "title": subject, "test": is_test, "public_url": self.links.root(), "time_zone": hotel.time_zone, "brand": brand,
+            "hotel": {"name": hotel.name, "address": hotel.address, "city": hotel.city, "country": hotel.country},
+            "booking": {"number": BookingNumber::from(reservation.id).to_string()},
+            "own_text": own_words::lines([written.text.as_str()]),
+        });
+        let parts = self.templates.of_mail(locale, &data);
+        let render = |name: &str| parts.render(name).map_err(|error| MailError::Permanent(error.to_string()));
+        Ok(Message {
+            to,
+            cc: Vec::new(),
+            from: self.from.clone(),
+            reply_to: hotel_address(hotel),
+            subject: if is_test { text!(locale, "test-subject", subject = subject) } else { subject },
+            text: render("message.txt")?,
+            html: render("message.html")?,
+            attachments: Vec::new(),
+            message_id: String::new(),
+        })
+    }
+}
