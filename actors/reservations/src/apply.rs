@@ -14,6 +14,7 @@ use crate::books::cash_book;
 use crate::hotel::{put, reindex};
 use crate::inventory::{ari_watch, calendar_history, set_calendar};
 use crate::invoices::issue;
+use crate::mails::messages;
 use crate::rooms::{edit, outages};
 use crate::{Reservations, companies, configure, feeds, guests, test_clock};
 
@@ -70,6 +71,8 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::DeleteTestClock(request) => test_clock::delete(turn, &request)?.into(),
         Command::BookForGuest(request) => book_for_guest::book_for_guest(turn, request)?.into(),
         Command::UndoCalendarChange(request) => calendar_history::undo(turn, &request)?.into(),
+        Command::SendMessage(request) => messages::send(turn, request)?.into(),
+        Command::MessageHandled(report) => messages::handled(turn, report).into(),
         Command::AddNote(request) => notes::add_note(turn, request)?.into(),
         Command::MarkReconciled(request) => reconciliation::mark_reconciled(turn, request).into(),
         Command::ChangeStay(request) => {
@@ -96,6 +99,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::SetCondition(request) => edit::set_condition(turn, &request)?.into(),
         Command::AddOutage(request) => outages::add(turn, request)?.into(),
         Command::EndOutage(request) => outages::end(turn, &request)?.into(),
+        Command::SwapRooms(request) => assign_room::swap_rooms(turn, &request)?.into(),
         Command::AssignRoom(request) => assign_room::assign_room(turn, &request)?.into(),
         Command::PostLine(request) => postings::post_line(turn, request)?.into(),
         Command::MoveLines(request) => crate::booking::dues::payers::move_lines(turn, &request)?.into(),

@@ -1,6 +1,6 @@
 //! The leader's calls to the outside world: mails.
 
-use contracts::reservations::Command;
+use contracts::reservations::{Command, MessageHandled, MessageStatus};
 use group::{EffectContext, EffectDescription, Effects, Outcome, View};
 
 use crate::mails::{InvoiceMail, MailError, Mails};
@@ -26,6 +26,15 @@ impl Effects<Reservations> for ReservationEffects {
                 outcome(self.mails.send(context, reservation, occasion, to).await)
             }
             Effect::MailInvoice { invoice } => outcome(self.mails.send_invoice(context, invoice).await),
+            Effect::MailMessage { reservation, index, invoice } => {
+                let status = match self.mails.send_message(context, reservation, index, invoice).await {
+                    Ok(()) => MessageStatus::Sent,
+                    Err(MailError::Transient(why)) => return Outcome::Retry(why),
+                    // Staff sees it at the booking and can write again, so no operator is needed.
+                    Err(MailError::Permanent(_)) => MessageStatus::Failed,
+                };
+                Outcome::Report(Command::MessageHandled(MessageHandled { reservation, index, status }))
+            }
         }
     }
 
@@ -51,12 +60,17 @@ impl Effects<Reservations> for ReservationEffects {
                 });
                 EffectDescription::mail(occasion, address.as_deref()).about(id)
             }
+            Effect::MailMessage { reservation: id, index, .. } => {
+                let messages = view.get(&RESERVATIONS, id).map(|found| found.messages).unwrap_or_default();
+                let address = messages.get(usize::from(*index)).map(|message| message.to.as_str());
+                EffectDescription::mail(effect, address).about(id)
+            }
             Effect::MailInvoice { invoice } => {
                 let mail = InvoiceMail::read(view, *invoice);
                 let about =
                     mail.as_ref().and_then(|mail| mail.document.status.invoice.content.subject.reservation());
                 let description =
-                    EffectDescription::mail(effect, mail.as_ref().map(|mail| mail.email.as_str()));
+                    EffectDescription::mail(effect, mail.as_ref().and_then(|mail| mail.email.as_deref()));
                 description.about(about.map_or_else(|| invoice.to_string(), |id| id.to_string()))
             }
         }

@@ -61,7 +61,7 @@ pub use effects::ReservationEffects;
 pub use feeds::outgoing::file as feed_file;
 pub use invoices::document::{Described, described, invoice_file_name, invoice_pdf};
 pub use invoices::xml::of as invoice_xml;
-pub use mails::Mails;
+pub use mails::{Mails, preview_mail};
 pub use state::Timer;
 
 use contracts::reservations::{Answer, Command, Query, Refusal, Reply};
@@ -91,6 +91,8 @@ pub enum Effect {
     Mail { reservation: domain::ReservationId, occasion: Occasion, to: Recipient },
     /// Sends an invoice or a credit note to its payer.
     MailInvoice { invoice: domain::InvoiceId },
+    /// Sends the message of staff with this index.
+    MailMessage { reservation: domain::ReservationId, index: u16, invoice: Option<domain::InvoiceId> },
 }
 
 /// The subject matter of a mail.
@@ -110,7 +112,7 @@ pub enum Occasion {
     LinkRequested {
         at: protocol::Timestamp,
     },
-    /// The stay has been over for a day, and has no review.
+    /// The stay has been over for a day. It has no review, or the hotel has a text for this mail.
     ReviewInvited,
     /// The guest's address was replaced. The mail goes to the former address with this index.
     EmailReplaced {
@@ -128,7 +130,7 @@ pub enum Occasion {
     Overbooked {
         version: u32,
     },
-    /// The stay begins soon, and its registration form is not filled in.
+    /// The stay begins soon. Its registration form is not filled in, or the hotel has a text for this mail.
     RegistrationInvited,
     /// An option was made or changed, after this version.
     Offered {
@@ -231,6 +233,7 @@ impl Service for Reservations {
         match query {
             Query::GetDayList(_)
             | Query::GetDay(_)
+            | Query::ListHeadCounts(_)
             | Query::GetAri(_)
             | Query::ListStays(_)
             | Query::ListPaymentRequests(_)

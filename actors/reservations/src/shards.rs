@@ -103,7 +103,7 @@ pub(crate) fn distribution() -> Distribution {
 
 fn of_effect(effect: &Effect) -> Slot {
     match effect {
-        Effect::Mail { reservation, .. } => reservation.slot(),
+        Effect::Mail { reservation, .. } | Effect::MailMessage { reservation, .. } => reservation.slot(),
         Effect::MailInvoice { invoice } => invoice.slot(),
     }
 }

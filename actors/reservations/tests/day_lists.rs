@@ -2,11 +2,11 @@
 
 use contracts::events::{Command, EventObject, Events};
 use contracts::reservations::{
-    AssignRoom, AuditTask, CheckIn, CheckOut, DayList, DeskAction, FoundStays, GetDay, GetDayList, ListStays,
-    NoShow, Refusal, Reservation, StayStatus, Undo,
+    AssignRoom, AuditTask, CheckIn, CheckOut, DayList, DeskAction, ExtraChoice, FoundStays, GetDay,
+    GetDayList, GetOffers, ListHeadCounts, ListStays, NoShow, Refusal, Reservation, StayStatus, Undo,
 };
-use contracts::scope;
-use domain::RoomId;
+use contracts::{HotelRole, scope};
+use domain::{Extra, ExtraId, ExtraUnit, RoomId};
 use protocol::Principal;
 
 use crate::common::*;
@@ -137,4 +137,41 @@ fn events_name_the_room_that_has_changed() {
         events(),
         [("stay.no_show", 2, None), ("stay.checked_in", 1, own.clone()), ("stay.checked_out", 1, own)]
     );
+}
+
+#[test]
+fn head_counts_have_cots_and_each_breakfast_once_and_no_names_for_housekeepers() {
+    let mut inn = hotel();
+    let (hotel, extra) = (inn.id, ExtraId::of_name(inn.id, "Breakfast"));
+    inn.room_types[0].cots = 1;
+    inn.extras = vec![Extra {
+        id: extra,
+        name: "Breakfast".into(),
+        amount: 1_000,
+        per: ExtraUnit::PersonNight,
+        quantity_max: None,
+        is_compulsory: false,
+        room_type_names: Vec::new(),
+        tax: None,
+    }];
+    let bench = open_with(inn);
+    let extras = Some(vec![ExtraChoice { extra, quantity: Some(3) }]);
+    let request =
+        GetOffers { children: Some(vec![1]), extras, ..GetOffers::new(hotel, nights(DAYS[0], 2), 5, 2) };
+    let quote = bench.call(&user("ann"), request).unwrap().offers.remove(0).quote;
+    pay(&bench, &hold(&bench, &user("ann"), quote).unwrap(), 1);
+
+    let counts =
+        |caller: &Principal, day: &str| bench.call(caller, ListHeadCounts { hotel, night: date(day) });
+    let last = counts(&clerk(), DAYS[1]).unwrap();
+    let figures: Vec<_> =
+        last.iter().map(|one| (one.adults, one.children, one.cots, one.extras[0].1)).collect();
+    assert_eq!(figures, [(2, 1, 1, 2), (2, 0, 0, 1)]);
+    assert!(last.iter().all(|one| one.is_last_night && one.occupant.is_some()));
+    assert!(counts(&clerk(), DAYS[2]).unwrap().is_empty());
+
+    let housekeeper = Principal { resources: vec![HotelRole::Housekeeper.in_token(hotel)], ..clerk() };
+    let first = counts(&housekeeper, DAYS[0]).unwrap();
+    assert!(first.len() == 2 && first.iter().all(|one| !one.is_last_night && one.occupant.is_none()));
+    assert!(counts(&staff(hotel_in("other", "Europe/Berlin").id), DAYS[0]).is_err());
 }

@@ -51,6 +51,7 @@ mod links;
 mod long_lists;
 mod lost_period;
 mod markers;
+mod messages;
 mod model;
 mod night_audit;
 mod overbooking;

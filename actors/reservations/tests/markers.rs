@@ -11,7 +11,7 @@ use contracts::reservations::{
     ExternalCharge, ExternalStatus, FolioItem, GetBlock, GetOffers, Guest, GuestDetails, Hold,
     IdentityDocument, IdentityDocumentKind, InvoiceAddress, IssueInvoice, Modify, NewLine, PostLine,
     PostalAddress, PutBlock, RecordReservations, Register, RegisteredPerson, Registration, ReviewStay,
-    SavedCard, Source, UpdateCompany, UpdateGuest,
+    SavedCard, SendMessage, Source, UpdateCompany, UpdateGuest,
 };
 use contracts::search::{ReviewText, Search};
 use domain::{BlockId, GuestId, PaymentId, Percent, ReservationId, RoomId, RoomTypeId};
@@ -155,6 +155,8 @@ fn book(marking: &mut Marking) -> ReservationId {
 /// Staff writes about the stay, and invoices it.
 fn host(marking: &mut Marking, reservation: ReservationId) {
     marking.send(&clerk(), AddNote { reservation, text: "Left a coat".into(), expect: None });
+    let message = crate::messages::letter(reservation);
+    marking.send(&clerk(), SendMessage { to: text("office@guest.example"), ..message });
     let line = NewLine::Charge { description: "Flowers".into(), amount: 1_000, tax: Percent::default() };
     marking.send(&clerk(), PostLine { reference: text("check-1"), ..PostLine::new(reservation, line) });
     let registration = Registration { people: vec![registered()] };

@@ -3,7 +3,7 @@
 use contracts::HotelRole;
 use contracts::reservations::{
     AddOutage, AddRooms, AssignRoom, CheckIn, CheckOut, Condition, DeskAction, EndOutage, GetTapeChart,
-    ListRooms, Nights, NoShow, Refusal, Reservation, RoomWarning, SetCondition, Undo,
+    ListRooms, Nights, NoShow, Refusal, Reservation, RoomWarning, SetCondition, SwapRooms, SwappedStay, Undo,
 };
 use domain::{RoomId, StayDates};
 use protocol::Principal;
@@ -60,6 +60,54 @@ fn a_room_is_never_given_twice_and_an_upgrade_keeps_the_price() {
     assert_eq!(taken, [1, 1]);
     cancel(&bench, &clerk(), one.id).unwrap();
     assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+fn swap(bench: &ReservationBench, sides: [(&Reservation, u16, RoomId); 2]) -> Result<Reservation, Refusal> {
+    let [one, other] = sides.map(|(booked, stay, room)| SwappedStay {
+        reservation: booked.id,
+        expect: None,
+        stay,
+        room,
+        from: None,
+    });
+    bench.call(&clerk(), SwapRooms { one, other })
+}
+
+#[test]
+fn guests_swap_rooms_of_different_types_in_a_full_house() {
+    let (bench, rooms) = with_rooms();
+    let stay = nights("2026-11-24", 3);
+    let single = assign(&bench, &book(&bench, stay), rooms[2], None).unwrap();
+    let (double, third) = (book(&bench, stay), book(&bench, stay));
+    bench.set_now(at("2026-11-24T15:00:00Z"));
+    for booked in [&single, &double] {
+        bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();
+    }
+    bench.set_now(at("2026-11-25T15:00:00Z"));
+    let sides = [(&double, 1, rooms[2]), (&single, 1, rooms[0])];
+    let swapped = swap(&bench, sides).unwrap();
+    assert_eq!(swap(&bench, sides).as_ref(), Ok(&swapped), "a retry changes nothing");
+    let after = [&double, &single, &third].map(|booked| rooms_of(&bench, &rooms, booked));
+    assert_eq!(after, [[0, 2, 2], [2, 0, 0], [1, 1, 1]]);
+    assert_eq!(swapped.total(), double.total());
+}
+
+#[test]
+fn a_swap_that_does_not_fit_moves_nobody() {
+    let (bench, rooms) = with_rooms();
+    let [short, long, next] = [("2026-11-24", 1), ("2026-11-24", 2), ("2026-11-25", 1)]
+        .map(|(from, count)| book(&bench, nights(from, count)));
+    let taken = |night| Refusal::RoomTaken { night: date(night) };
+    for (other, refusal) in [
+        ((&long, 1, rooms[0]), taken("2026-11-25")),
+        ((&long, 1, rooms[1]), taken("2026-11-24")),
+        ((&next, 1, rooms[0]), taken("2026-11-24")),
+    ] {
+        assert_eq!(swap(&bench, [(&short, 1, rooms[1]), other]), Err(refusal));
+    }
+    assert_eq!(swap(&bench, [(&short, 1, rooms[0]), (&short, 1, rooms[2])]), Err(Refusal::NoSuchStay));
+    let after = [&short, &long, &next].map(|booked| rooms_of(&bench, &rooms, booked));
+    assert_eq!(after, [vec![0], vec![1, 1], vec![0]]);
 }
 
 #[test]

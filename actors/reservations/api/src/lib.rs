@@ -181,6 +181,7 @@ pub fn api(
             companies::accounts::Api(shared.clone()),
             front_desk::guests::Api(shared.clone()),
             front_desk::notes::Api(shared.clone()),
+            front_desk::messages::Api(shared.clone()),
             cash_book::Api(shared.clone()),
         ),
         (
@@ -309,6 +310,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::NothingChanges
         | Refusal::SameGuest
         | Refusal::Cash(_)
+        | Refusal::Message(_)
         | Refusal::TooManyToMerge { .. }
         | Refusal::NotPayable(NotPayable::WrongAmount { .. } | NotPayable::BeyondBankLimits { .. }) => {
             of(&problem_types::UNPROCESSABLE)

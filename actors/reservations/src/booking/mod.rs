@@ -21,7 +21,7 @@ use contracts::reservations::{
     StayState, TimelineEntry, TimelineEvent,
 };
 use contracts::{payments, scope};
-use domain::ReservationId;
+use domain::{ReservationId, StayMail};
 use group::Turn;
 use protocol::Timestamp;
 
@@ -31,7 +31,7 @@ use crate::folio::Posting;
 use crate::inventory::taken::{self, Rooms};
 use crate::rooms::assignment;
 use crate::state::{
-    BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, RESERVATIONS, SETTINGS, Timer, rank, short_hash,
+    BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, HOTELS, RESERVATIONS, SETTINGS, Timer, rank, short_hash,
 };
 use crate::{Effect, Occasion, Recipient, Reservations, access, changes, guests};
 
@@ -281,6 +281,11 @@ fn cancel_open_payment(turn: &mut Turn<'_, Reservations>, reservation: &Reservat
     if let Some(payment) = reservation.open_payment {
         turn.emit(reservation.id.0, payments::CancelPayment { payment, expect: None });
     }
+}
+
+fn has_mail_text(turn: &Turn<'_, Reservations>, reservation: &Reservation, mail: StayMail) -> bool {
+    let row = turn.get(&HOTELS, &reservation.hotel);
+    row.is_some_and(|row| row.hotel.mail_text(mail, &reservation.details.language).is_some())
 }
 
 /// Sends a mail to the guest only.

@@ -22,7 +22,13 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
         reservation.details.invoice.is_none() && matches!(request.details.invoice, Some(Some(_)));
     let details = DetailsChange { invoice: request.details.invoice.clone(), ..DetailsChange::default() };
     let only_address = Modify { details, expect: request.expect, ..Modify::new(request.reservation) };
+    let details = DetailsChange { language: request.details.language.clone(), ..DetailsChange::default() };
+    let only_language = Modify { details, ..only_address.clone() };
     match reservation.status() {
+        // Invoices and mails follow the stay.
+        _ if request.details.language.is_some()
+            && reservation.was_confirmed()
+            && request == only_language => {}
         // It turns a simplified invoice into a full one.
         _ if adds_address && reservation.was_confirmed() && request == only_address => {}
         Status::Held | Status::Confirmed | Status::CheckedIn => {}

@@ -117,6 +117,16 @@ pub(crate) fn data_for(
         json!({"date": night.to_string(), "amount": amount, "room": room})
     };
     let lines: Vec<_> = quote.nights_with_rooms().map(line).collect();
+    // Consecutive nights in the same rooms. With them, the confirmation of a long stay has one page.
+    let nights: Vec<_> = quote.nights_with_rooms().zip(&lines).collect();
+    let periods: Vec<_> = nights
+        .chunk_by(|((one, _), line), ((next, _), other)| one.plus_days(1) == *next && line["room"] == other["room"])
+        .map(|run| {
+            let (first, last) = (run[0].1, run[run.len() - 1].1);
+            let amount: i64 = run.iter().map(|((_, amount), _)| amount).sum();
+            json!({"date": first["date"], "last": last["date"], "nights": run.len(), "room": first["room"], "amount": amount})
+        })
+        .collect();
     let extra = |booked| json!({"text": guest_texts::extra_text(locale, booked), "amount": booked.price(quote.currency)});
     let extras: Vec<_> = quote.extras.iter().map(extra).collect();
     let taxes: Vec<_> = quote.all_taxes().iter().map(guest_texts::tax_data).collect();
@@ -150,7 +160,7 @@ pub(crate) fn data_for(
             "requests": reservation.requests.as_deref().unwrap_or_default(),
             "reference": reservation.reference.as_deref().unwrap_or_default(),
             "arrival_time": details.arrival.map(|time| time.to_string()).unwrap_or_default(),
-            "language": language_name(&details.language),
+            "language": language_name(locale, &details.language),
             "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)).unwrap_or_default(),
             "awaits": reservation.awaited().map_or("", Awaited::as_str), "children": ages.join(", "),
             "promo_code": quote.promo_code.as_deref().unwrap_or_default(),
@@ -158,6 +168,7 @@ pub(crate) fn data_for(
         },
         "rooms": rooms::list(reader, reservation),
         "lines": lines,
+        "periods": periods,
         "extras": extras,
         "taxes": taxes,
         "taxes_at_hotel": taxes_at_hotel,
@@ -180,9 +191,11 @@ pub(crate) fn data_for(
     })
 }
 
-/// The language of the guest, for the hotel: its English name, or its tag.
-fn language_name(tag: &str) -> &str {
-    language::Language::of_tag(tag).map_or(tag, |language| language.english_name())
+/// The language of the guest, for the hotel: its name in English or in itself, or its tag.
+fn language_name(reader: language::Locale, tag: &str) -> &str {
+    let is_english = reader.language == language::Language::English;
+    language::Language::of_tag(tag)
+        .map_or(tag, |known| if is_english { known.english_name() } else { known.name() })
 }
 
 fn instant(at: Timestamp) -> String {

@@ -26,11 +26,14 @@ pub(crate) fn issue_invoice(
     require_version(reservation.version, request.expect)?;
     erase::require_guest(&reservation)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
-    check(&request, &reservation).map_err(Refusal::Invalid)?;
+    let form = if request.buyer == Buyer::default() { InvoiceForm::Simplified } else { InvoiceForm::Written };
+    check(&request, &reservation, form).map_err(Refusal::Invalid)?;
     let payer = payer(&request, &reservation)?;
-    // A refusal drops these credit notes with the other writes of the turn.
-    cancel_simplified(turn, &hotel, &mut reservation, payer, request.lines.as_deref(), InvoiceForm::Written)?;
-    let invoice = write_invoice(turn, &hotel, &mut reservation, payer, request, InvoiceForm::Written)?;
+    if form == InvoiceForm::Written {
+        // A refusal drops these credit notes with the other writes of the turn.
+        cancel_simplified(turn, &hotel, &mut reservation, payer, request.lines.as_deref(), form)?;
+    }
+    let invoice = write_invoice(turn, &hotel, &mut reservation, payer, request, form)?;
     let now = invoice.content.issued_at;
     Ok(status(invoice, &save(turn, reservation, now)))
 }
@@ -216,8 +219,7 @@ fn author(turn: &Turn<'_, Reservations>, form: InvoiceForm) -> String {
     if form == InvoiceForm::Written { turn.caller().effective_subject().to_owned() } else { String::new() }
 }
 
-fn check(request: &IssueInvoice, reservation: &Reservation) -> Result<(), InvalidField> {
-    let Buyer { name, address, vat_id, reference } = &request.buyer;
+fn check_buyer(Buyer { name, address, vat_id, reference }: &Buyer) -> Result<(), InvalidField> {
     TextField::BuyerName.check(name, INVOICE_NAME_CHARS_MAX)?;
     address.check([
         TextField::BuyerStreet,
@@ -226,7 +228,13 @@ fn check(request: &IssueInvoice, reservation: &Reservation) -> Result<(), Invali
         TextField::BuyerCountry,
     ])?;
     vat_id.as_ref().map_or(Ok(()), |id| TextField::BuyerVatId.check(id, VAT_ID_CHARS_MAX))?;
-    reference.as_ref().map_or(Ok(()), |text| TextField::BuyerReference.check(text, 100))?;
+    reference.as_ref().map_or(Ok(()), |text| TextField::BuyerReference.check(text, 100))
+}
+
+fn check(request: &IssueInvoice, reservation: &Reservation, form: InvoiceForm) -> Result<(), InvalidField> {
+    if form == InvoiceForm::Written {
+        check_buyer(&request.buyer)?;
+    }
     if !request.language.as_deref().is_none_or(is_language_tag) {
         return Err(InvalidField::Language);
     }

@@ -19,7 +19,7 @@ pub(crate) mod xml;
 
 use contracts::reservations::{Invoice, InvoiceStatus, Reservation};
 
-fn status(invoice: Invoice, reservation: &Reservation) -> InvoiceStatus {
+pub(crate) fn status(invoice: Invoice, reservation: &Reservation) -> InvoiceStatus {
     let id = invoice.content.id;
     let original = invoice.content.cancels.as_ref().map_or(id, |cancelled| cancelled.id);
     let invoiced = reservation.invoices.iter().find(|invoiced| invoiced.invoice.id == original);

@@ -168,6 +168,15 @@ pub(crate) fn successors(
     first.map_or(Ok(()), |from| require_movable(&found, from)).map(|()| found)
 }
 
+/// Stores a stay with its rows in the index, and nothing else. The caller stores the former one again before it saves the reservation.
+pub(crate) fn store_stay(turn: &mut Turn<'_, Reservations>, id: ReservationId, stay: &Stay) {
+    let Some(mut reservation) = turn.get(&RESERVATIONS, &id) else { return };
+    segments::remove(turn, &segments::of_reservation(&reservation));
+    reservation.stays.iter_mut().filter(|old| old.number == stay.number).for_each(|old| old.clone_from(stay));
+    segments::put(turn, &segments::of_reservation(&reservation));
+    turn.put(&RESERVATIONS, &id, &reservation);
+}
+
 /// Gives a stored segment another room.
 pub(crate) fn move_to(turn: &mut Turn<'_, Reservations>, row @ ((.., id, _), _): Row, room: Option<RoomId>) {
     let Some(mut reservation) = turn.get(&RESERVATIONS, &id) else { return };

@@ -7,6 +7,7 @@ pub(crate) mod assignment;
 mod board;
 pub(crate) mod closures;
 pub(crate) mod edit;
+pub(crate) mod head_counts;
 pub(crate) mod outages;
 pub(crate) mod queries;
 pub(crate) mod segments;

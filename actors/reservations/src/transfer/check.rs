@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 
 use contracts::reservations::{
     ALIASES_MAX, AccountItem, Block, BookedPart, CHILD_AGE_MAX, Company, DiscountKind, Folio, FolioItem,
-    FolioLine, Guest, GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MovedEntry, NOTE_CHARS_MAX, NOTES_MAX,
-    Nights, Quote, Reduction, Reservation, RevenueKind, Share, Source, State, Stay, StayState,
+    FolioLine, Guest, GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MESSAGES_MAX, MovedEntry,
+    NOTE_CHARS_MAX, NOTES_MAX, Nights, Quote, Reduction, Reservation, RevenueKind, Share, Source, State,
+    Stay, StayState,
 };
 use domain::{BookedExtra, Date, Penalty, Percent, StayDates, TaxAmount, TimeOfDay};
 use protocol::{Personal, Timestamp};
@@ -14,6 +15,7 @@ use protocol::{Personal, Timestamp};
 use crate::booking::consistency;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::calendar::check_bounds;
+use crate::mails::messages;
 
 /// The most stays of a reservation, with those that were cancelled, and the most extras.
 const STAYS_MAX: usize = 500;
@@ -206,6 +208,12 @@ fn has_texts(found: &Reservation) -> bool {
         && found.details.check().is_ok()
         && found.details.arrival.is_none_or(|time| time.to_string().parse::<TimeOfDay>() == Ok(time))
         && found.requests.iter().all(|text| text.chars().count() <= NOTE_CHARS_MAX)
+        && found.messages.len() <= MESSAGES_MAX
+        && found.messages.iter().all(|one| {
+            messages::fits(one)
+                && is_time(one.at)
+                && one.invoice.iter().chain([&one.by]).all(|text| is_line(text))
+        })
         && found.notes.len() <= 2 * NOTES_MAX
         && found.notes.iter().all(|note| is_note(&note.text, &note.by, note.at))
 }

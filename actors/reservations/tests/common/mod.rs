@@ -131,6 +131,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
         colour: None,
         invoicing: Default::default(),
         card_incidentals_max: None,
+        articles: Vec::new(),
         ..Default::default()
     }
 }

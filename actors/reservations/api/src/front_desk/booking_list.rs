@@ -33,7 +33,7 @@ pub(super) async fn list(
     }
     let (call, empty) = (caller.call(), || Csv { name: String::new(), bytes: String::new().into() });
     if matches!(JsonOrCsv::negotiate(request, || (), empty), JsonOrCsv::Csv(_)) {
-        let file = spreadsheets::bookings::csv(&shared.client, &call, hotel, &filter).await;
+        let file = spreadsheets::bookings::csv(&shared.client, &call, hotel, &filter, None).await;
         let (name, text) = file.map_err(|failure| edge::api_error(failure, problem))?;
         return Ok(JsonOrCsv::Csv(Csv { name, bytes: text.into() }));
     }

@@ -4,6 +4,8 @@ mod booking_list;
 pub(super) mod check_in_out;
 pub(super) mod deadlines;
 pub(super) mod guests;
+mod history;
+pub(super) mod messages;
 pub(super) mod notes;
 pub(super) mod register;
 pub(super) mod staff_bookings;

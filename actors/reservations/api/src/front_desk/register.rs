@@ -128,7 +128,7 @@ impl Api {
         let empty = || Csv { name: String::new(), bytes: String::new().into() };
         let wants_csv = matches!(JsonOrCsv::negotiate(request, || (), empty), JsonOrCsv::Csv(_));
         if wants_csv {
-            let file = spreadsheets::register::csv(&self.0.client, &call, hotel, arrivals).await;
+            let file = spreadsheets::register::csv(&self.0.client, &call, hotel, arrivals, None).await;
             let (name, text) = file.map_err(|failure| edge::api_error(failure, problem))?;
             return Ok(JsonOrCsv::Csv(Csv { name, bytes: text.into() }));
         }

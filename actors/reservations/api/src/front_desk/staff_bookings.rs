@@ -4,7 +4,7 @@
 use api_types::scope;
 use contracts::reservations::{
     BookForGuest, BookingFilter, DeskPayment, DeskTerms, GetReservation, Guest, GuestDetails,
-    ListCalendarChanges, ListNotes, Note, RecordedChange, Reservation, TimelineEntry, UndoCalendarChange,
+    ListCalendarChanges, ListNotes, RecordedChange, UndoCalendarChange,
 };
 use domain::HotelId;
 use edge::{
@@ -14,6 +14,7 @@ use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 
 use super::booking_list::{self, BookingDateType};
+use super::history::{HistoryEntry, entries};
 use crate::reservation::operations::{line, prose};
 use crate::reservation::response::ReservationResponse;
 use crate::reservation::stays::StayCreate;
@@ -111,22 +112,6 @@ struct DeskReservationCreate {
     /// a payment or a deposit.
     #[oai(validator(max_length = 64))]
     company_id: Option<String>,
-}
-
-/// An entry in the history of a reservation.
-#[derive(Debug, Clone, Object)]
-#[oai(skip_serializing_if_is_none)]
-struct HistoryEntry {
-    /// When it happened.
-    at: edge::Instant,
-    /// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden`, `line_posted` and `line_moved`.
-    what: String,
-    /// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
-    by: Option<String>,
-    /// The text of a note, the reason for an override, or the description of a line.
-    text: Option<String>,
-    /// The room, if it happened to one of several, or if a line was posted to one.
-    stay_id: Option<String>,
 }
 
 /// A change of a calendar that was made.
@@ -273,7 +258,7 @@ impl Api {
 
     /// Get the history of a reservation
     ///
-    /// For staff: events, who caused them, and colleagues' notes, in chronological order.
+    /// For staff: events, who caused them, and colleagues' notes and emails, in chronological order.
     #[oai(
         path = "/reservations/:reservation_id/history",
         method = "get",
@@ -358,35 +343,4 @@ fn checked_guest(
     let guest = api_types::Guest { name, email, phone, language: None }.checked(at)?;
     let email = if has_email { guest.email } else { String::new() };
     Ok(Guest { name: guest.name, email, phone: guest.phone })
-}
-
-fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<HistoryEntry> {
-    let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by, stay }| HistoryEntry {
-        stay_id: stay.map(|stay| stay.to_string()),
-        at: at.into(),
-        what: event.as_str().to_owned(),
-        by,
-        text: None,
-    });
-    let notes = notes.into_iter().map(|Note { at, by, text, is_override, .. }| HistoryEntry {
-        at: at.into(),
-        what: if is_override { "restrictions_overridden" } else { "note" }.to_owned(),
-        by: Some(by),
-        text: Some(text),
-        stay_id: None,
-    });
-    // The copy of a line that has moved has the author of the first posting.
-    let lines =
-        reservation.folio.lines.into_iter().filter(|line| line.moved_from.is_none() || line.is_moved_away());
-    let lines = lines.filter(|line| line.by.is_some() && line.replaces.is_none()).map(|line| HistoryEntry {
-        at: line.posted_at.into(),
-        what: if line.is_moved_away() { "line_moved" } else { "line_posted" }.to_owned(),
-        text: Some(guest_texts::folio_text(guest_texts::Locale::DEFAULT, &line.item, line.amount)),
-        by: line.by,
-        stay_id: line.stay.map(|stay| stay.to_string()),
-    });
-    let mut entries: Vec<_> = events.chain(notes).chain(lines).collect();
-    // Stable: events of one instant keep their order.
-    entries.sort_by_key(|entry| entry.at);
-    entries
 }

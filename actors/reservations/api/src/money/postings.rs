@@ -31,7 +31,7 @@ struct FolioLineCreate {
     /// a sales tax if the property has sales taxes and no VAT.
     #[oai(validator(minimum(value = "0"), maximum(value = "100")))]
     tax_percent: Option<f64>,
-    /// One of the property's extras, at its present price and with its tax.
+    /// One of the property's extras or articles, at its present price and with its tax.
     #[oai(validator(max_length = 40))]
     extra_id: Option<String>,
     /// How many of the extra; 1 by default.

@@ -7,7 +7,7 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use domain::text::is_blank;
-use domain::{BookedExtra, Date, Extra, ExtraId, ExtraTax, ExtraUnit, Hotel, Percent, ReservationId};
+use domain::{Article, BookedExtra, Date, Extra, ExtraId, ExtraTax, Hotel, Percent, ReservationId};
 use group::Turn;
 
 use super::collect::require_idle;
@@ -60,21 +60,12 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
                 }));
             }
             let (amount, tax) = (check_amount(amount, AMOUNT_MAX)?, included_tax(&hotel, tax));
-            let extra = Extra {
-                id: ExtraId(0),
-                name: description,
-                amount,
-                per: ExtraUnit::Stay,
-                quantity_max: None,
-                is_compulsory: false,
-                room_type_names: Vec::new(),
-                tax,
-            };
+            let extra = Article { id: ExtraId(0), name: description, amount, tax }.into();
             posting.incidental(&mut reservation, &once(extra, 1, posting.today), stay);
         }
         NewLine::Extra { extra, quantity } => {
             let listed =
-                hotel.extras.into_iter().find(|listed| listed.id == extra && hotel.currency == currency);
+                hotel.postable_items().find(|listed| listed.id == extra && hotel.currency == currency);
             let extra = listed.ok_or(Refusal::Invalid(InvalidField::UnknownExtra))?;
             if !(1..=QUANTITY_MAX).contains(&quantity) {
                 return Err(Refusal::Invalid(InvalidField::Quantity { max: QUANTITY_MAX }));
@@ -226,7 +217,7 @@ fn is_same(line: &FolioLine, new: &NewLine, hotel: &Hotel) -> bool {
             (name, line.amount, rate) == (description, *amount, tax.millionths())
         }
         (NewLine::Extra { extra, quantity }, FolioItem::Incidental { name, quantity: posted }) => {
-            let listed = hotel.extras.iter().find(|listed| listed.id == *extra);
+            let listed = hotel.postable_items().find(|listed| listed.id == *extra);
             quantity == posted && listed.is_none_or(|listed| listed.name == *name)
         }
         (NewLine::Discount { amount, .. }, FolioItem::Discount) => -line.amount == *amount,

@@ -14,7 +14,7 @@ use protocol::{Personal, Timestamp};
 use super::links::replace_link;
 use super::register;
 use crate::booking::{find, save};
-use crate::state::{BLOCKS, BY_OWNER, BY_REFERENCE, COMPANIES, INVOICES, period, rank, short_hash};
+use crate::state::{BLOCKS, BY_OWNER, BY_REFERENCE, COMPANIES, GUESTS, INVOICES, period, rank, short_hash};
 use crate::{Reservations, clock, guests};
 
 /// How much of a reservation is erased.
@@ -140,6 +140,8 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
                 .iter_mut()
                 .filter(|email| address.matches(email))
                 .for_each(String::clear);
+            let messages = reservation.messages.iter_mut();
+            messages.filter(|message| address.matches(&message.to)).for_each(Personal::erase);
         }
         Some(Extent::Rooms(guest)) => erase_rooms(turn, &mut reservation, guest),
         Some(extent) => {
@@ -176,7 +178,8 @@ pub(crate) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
     if reservation.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
 }
 
-/// Removes the guest of some rooms, with the descriptions of their charges, their entries in the register and their receipts.
+/// Removes the guest of some rooms, with the descriptions of their charges, their messages, their entries in the register and
+/// their receipts.
 fn erase_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, guest: GuestId) {
     let (id, hotel, rooms) = (reservation.id, reservation.hotel, rooms_of(reservation, guest));
     register::entries::erase(turn, reservation, Some(rooms.as_slice()));
@@ -184,6 +187,13 @@ fn erase_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
     for stay in stays.filter(|stay| rooms.contains(&stay.number)) {
         stay.erase();
         stay.guest_id = None;
+    }
+    let email = turn.get(&GUESTS, &(hotel, guest)).and_then(|record| record.details.email);
+    for message in &mut reservation.messages {
+        let is_to_guest = email.as_ref().is_some_and(|email| email.eq_ignore_ascii_case(&message.to));
+        if is_to_guest || message.payer.stay().is_some_and(|stay| rooms.contains(&stay)) {
+            message.erase();
+        }
     }
     // A charge that has moved to the guest also has lines of other payers.
     let is_paid = |line: &&FolioLine| line.payer.stay().is_some_and(|stay| rooms.contains(&stay));

@@ -9,13 +9,14 @@ use contracts::reservations::{
     InvalidField, REGISTERED_MAX, Refusal, Register, Registration, Reservation, State, Status, StayState,
     TextField, TimelineEvent,
 };
-use domain::{Date, ReservationId, TimeOfDay};
+use domain::{Date, ReservationId, StayMail, TimeOfDay};
 use group::Turn;
+use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
 use super::erase::require_guest;
 use crate::access::{self, require_version};
-use crate::booking::{find, find_visible, mail_guest, record_for, save};
+use crate::booking::{find, find_visible, has_mail_text, mail_guest, record_for, save};
 use crate::clock::HotelClock;
 use crate::state::{HOTELS, REGISTER, RESERVATIONS, Timer};
 use crate::{Occasion, Reservations, clock, zone};
@@ -104,6 +105,11 @@ pub(crate) fn invite(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     if now < at || now > at.plus_secs(i64::from(INVITATION_DAYS) * 86_400) {
         return;
     }
+    if reservation.unregistered_stay().is_none()
+        && !has_mail_text(turn, &reservation, StayMail::BeforeArrival)
+    {
+        return;
+    }
     // Not a new version: no response shows it.
     reservation.invited_to_register = true;
     turn.put(&RESERVATIONS, &id, &reservation);
@@ -114,12 +120,21 @@ pub(crate) fn invite(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
 fn is_invited(reservation: &Reservation) -> bool {
     reservation.status() == Status::Confirmed
         && reservation.source.external_id().is_none()
-        && reservation.unregistered_stay().is_some()
         && !reservation.invited_to_register
 }
 
-/// In the morning. The second keeps it apart from the reservation's other timers, which are at whole minutes.
+/// Whether it was booked or moved too late for the mail before arrival.
+pub(crate) fn misses_invitation(reservation: &Reservation) -> bool {
+    is_invited(reservation)
+        && reservation.updated_at >= due_in(&zone::named(&reservation.time_zone), reservation)
+}
+
 fn due_at(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Timestamp {
+    due_in(&zone::in_turn(turn, &reservation.time_zone), reservation)
+}
+
+/// In the morning. The second keeps it apart from the reservation's other timers, which are at whole minutes.
+fn due_in(time_zone: &TimeZone, reservation: &Reservation) -> Timestamp {
     let day = reservation.dates().check_in().plus_days(-INVITATION_DAYS);
-    TimeOfDay::hour(9).on(day, &zone::in_turn(turn, &reservation.time_zone)).plus_secs(1)
+    TimeOfDay::hour(9).on(day, time_zone).plus_secs(1)
 }

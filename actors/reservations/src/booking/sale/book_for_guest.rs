@@ -52,6 +52,11 @@ pub(crate) fn book_for_guest(
     let picked =
         guest_id.map(|id| guests::find(turn, quote.hotel, id).ok_or(Refusal::NoSuchGuest)).transpose()?;
     details.country = details.country.take().or_else(|| picked.as_ref()?.details.country.clone());
+    if details.language.is_empty() {
+        let own = picked.as_ref().and_then(|record| record.details.language.clone());
+        details.language =
+            own.or_else(|| turn.get(&HOTELS, &quote.hotel)?.hotel.language).unwrap_or_default();
+    }
     super::company::choose(turn, &mut quote, company, &mut payment, &mut terms)?;
     let is_held = payment == DeskPayment::Card || terms.option_until.is_some();
     if is_day_use && (quote.stay.length() > 1 || !quote.current_extras().is_empty() || is_held) {

@@ -1,30 +1,100 @@
-//! Staff chooses the numbered room of a stay, for all its nights or from one of them on.
+//! Staff chooses the numbered room of a stay, for all its nights or from one of them on, or swaps the rooms of two stays.
 
 use contracts::reservations::{
-    AssignRoom, InvalidField, Nights, Refusal, Reservation, Room, Status, Stay, StayState, TimelineEvent,
+    AssignRoom, InvalidField, Nights, Refusal, Reservation, Room, Status, Stay, StayState, SwapRooms,
+    SwappedStay, TimelineEvent,
 };
 use contracts::scope;
-use domain::{Date, ReservationId};
+use domain::{Date, ReservationId, RoomId};
 use group::Turn;
 
-use crate::booking::{find_expected, find_visible, save};
+use crate::booking::{find, find_expected, find_visible, save};
 use crate::folio::Posting;
 use crate::inventory::taken;
-use crate::rooms::assignment::stays_in;
+use crate::rooms::assignment::{stays_in, store_stay};
 use crate::state::ROOMS;
 use crate::{Reservations, access, clock, rooms};
+
+/// A stay before and after a move.
+struct Move {
+    /// As it is stored.
+    reservation: Reservation,
+    old: Stay,
+    new: Stay,
+    today: Date,
+    /// The room that guests in the house leave today.
+    left: Option<RoomId>,
+}
 
 pub(crate) fn assign_room(
     turn: &mut Turn<'_, Reservations>,
     request: &AssignRoom,
 ) -> Result<Reservation, Refusal> {
+    let planned = plan(turn, request, None)?;
+    move_within(turn, &planned.reservation, &[&planned])
+}
+
+pub(crate) fn swap_rooms(
+    turn: &mut Turn<'_, Reservations>,
+    request: &SwapRooms,
+) -> Result<Reservation, Refusal> {
+    let side = |SwappedStay { reservation, expect, stay, room, from }, partner: SwappedStay| {
+        let request = AssignRoom { reservation, expect, stay, room: Some(room), from };
+        plan(turn, &request, Some((partner.reservation, partner.stay)))
+    };
+    let (one, other) = (side(request.one, request.other)?, side(request.other, request.one)?);
+    let (first, second) = (&one.reservation, &other.reservation);
+    if first.hotel != second.hotel || (first.id, one.new.number) == (second.id, other.new.number) {
+        return Err(Refusal::NoSuchStay);
+    }
+    let mut open = one.new.nights.iter().filter(|night| night.date >= one.today && night.room.is_some());
+    if let Some(shared) =
+        open.find(|own| other.new.night(own.date).is_some_and(|night| night.room == own.room))
+    {
+        return Err(Refusal::RoomTaken { night: shared.date });
+    }
+    if first.id == second.id {
+        return move_within(turn, first, &[&one, &other]);
+    }
+    // A retry, because the first reply was lost.
+    if one.old == one.new && other.old == other.new {
+        return Ok(first.clone());
+    }
+    // Blocks count the booked room types, which stay the same.
+    let of_both = |one: &Reservation, other: &Reservation| {
+        taken::sum(taken::of_reservation(one).taken, &taken::of_reservation(other).taken)
+    };
+    let after = moved(first, &[&one]);
+    let (released, wanted) = (of_both(first, second), of_both(&after, &moved(second, &[&other])));
+    taken::check(turn, &released, &wanted, one.today)?;
+    // No writes above this line, no refusals below it.
+    let now = clock::now(turn, first.hotel);
+    taken::replace(turn, first.hotel, &released, &wanted, now);
+    // Saving gives free rooms to waiting stays, and can move the other stays of both reservations. So the second stay has its new
+    // room meanwhile, and each reservation is read again.
+    store_stay(turn, second.id, &other.new);
+    let saved = save_moves(turn, after, &[&one]);
+    if let Some(after) = find(turn, second.id) {
+        store_stay(turn, second.id, &other.old);
+        save_moves(turn, after, &[&other]);
+    }
+    Ok(find(turn, first.id).unwrap_or(saved))
+}
+
+/// Checks a move, except against the inventory and the stay `partner`.
+fn plan(
+    turn: &Turn<'_, Reservations>,
+    request: &AssignRoom,
+    partner: Option<(ReservationId, u16)>,
+) -> Result<Move, Refusal> {
     access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel, scope::DESK_WRITE)?;
     let before = find_expected(turn, request.reservation, request.expect)?;
     let (id, hotel, status) = (before.id, before.hotel, before.status());
     if !matches!(status, Status::Confirmed | Status::CheckedIn) {
         return Err(Refusal::WrongStatus { status });
     }
-    let state = before.stay(request.stay).ok_or(Refusal::NoSuchStay)?.state;
+    let stay = before.stay(request.stay).ok_or(Refusal::NoSuchStay)?.clone();
+    let state = stay.state;
     if state.has_ended() || (state == StayState::InHouse && request.room.is_none()) {
         return Err(Refusal::WrongStayStatus { status: state.status() });
     }
@@ -32,34 +102,60 @@ pub(crate) fn assign_room(
     let today = Posting::at(turn, &before, now).today;
     let room =
         request.room.map(|room| turn.get(&ROOMS, &(hotel, room)).ok_or(Refusal::NoSuchRoom)).transpose()?;
-    let mut after = before.clone();
-    let stay = after.stays.iter_mut().find(|stay| stay.number == request.stay).ok_or(Refusal::NoSuchStay)?;
     let (first_open, until) = (stay.check_in().max(today), stay.check_out());
     let from = request.from.unwrap_or(first_open);
     if !(first_open..until).contains(&from) {
         return Err(Refusal::Invalid(InvalidField::FirstNight));
     }
     if let Some(room) = &room {
-        require_free(turn, room, from, until, Some((id, request.stay)))?;
+        require_free_except(turn, room, (from, until), Some((id, request.stay)), partner)?;
     }
     let left = stay
         .night(today)
         .and_then(|night| night.room)
-        .filter(|_| state == StayState::InHouse && from == today);
-    put_into(stay, room.as_ref(), from);
+        .filter(|left| state == StayState::InHouse && from == today && Some(*left) != request.room);
+    let mut new = stay.clone();
+    put_into(&mut new, room.as_ref(), from);
+    Ok(Move { reservation: before, old: stay, new, today, left })
+}
+
+fn moved(before: &Reservation, moves: &[&Move]) -> Reservation {
+    let mut after = before.clone();
+    for stay in &mut after.stays {
+        if let Some(planned) = moves.iter().find(|planned| planned.new.number == stay.number) {
+            stay.clone_from(&planned.new);
+        }
+    }
+    after
+}
+
+/// Moves stays of one reservation.
+fn move_within(
+    turn: &mut Turn<'_, Reservations>,
+    before: &Reservation,
+    moves: &[&Move],
+) -> Result<Reservation, Refusal> {
+    let after = moved(before, moves);
     // A retry, because the first reply was lost.
-    if after == before {
-        return Ok(before);
+    if after == *before {
+        return Ok(after);
     }
-    let (released, wanted) = (taken::of_reservation(&before), taken::of_reservation(&after));
-    taken::check_exchange(turn, before.block, &released, &wanted, today)?;
+    let (released, wanted) = (taken::of_reservation(before), taken::of_reservation(&after));
+    taken::check_exchange(turn, before.block, &released, &wanted, moves[0].today)?;
     // No writes above this line, no refusals below it.
-    taken::exchange(turn, &before, &released, &wanted, now);
-    if let Some(left) = left.filter(|left| Some(*left) != request.room) {
-        rooms::mark_dirty(turn, hotel, left);
+    let now = clock::now(turn, before.hotel);
+    taken::exchange(turn, before, &released, &wanted, now);
+    Ok(save_moves(turn, after, moves))
+}
+
+fn save_moves(turn: &mut Turn<'_, Reservations>, mut after: Reservation, moves: &[&Move]) -> Reservation {
+    let now = clock::now(turn, after.hotel);
+    for left in moves.iter().filter_map(|planned| planned.left) {
+        rooms::mark_dirty(turn, after.hotel, left);
     }
-    super::choice::record_each(&mut after, &[request.stay], now, TimelineEvent::RoomAssigned);
-    Ok(save(turn, after, now))
+    let stays: Vec<_> = moves.iter().map(|planned| planned.new.number).collect();
+    super::choice::record_each(&mut after, &stays, now, TimelineEvent::RoomAssigned);
+    save(turn, after, now)
 }
 
 /// Refuses a room that is out of order, or has another stay than `own`, on a night from `from` to before `until`. A closed room
@@ -71,13 +167,23 @@ pub(in crate::booking) fn require_free(
     until: Date,
     own: Option<(ReservationId, u16)>,
 ) -> Result<(), Refusal> {
+    require_free_except(turn, room, (from, until), own, None)
+}
+
+fn require_free_except(
+    turn: &Turn<'_, Reservations>,
+    room: &Room,
+    (from, until): (Date, Date),
+    own: Option<(ReservationId, u16)>,
+    partner: Option<(ReservationId, u16)>,
+) -> Result<(), Refusal> {
     let others = stays_in(turn, room, from, until)
         .into_iter()
-        .filter(|((.., id, number), _)| Some((*id, *number)) != own);
+        .filter(|((.., id, number), _)| ![own, partner].contains(&Some((*id, *number))));
     let out_of_order = (from.0..until.0).map(Date).find(|night| room.outage_on(*night).is_some());
     let mut closed = room.closed.within(Nights { from, to: until.plus_days(-1) });
     if !closed.is_empty()
-        && let Some(found) = own.and_then(|(id, _)| crate::booking::find(turn, id))
+        && let Some(found) = own.and_then(|(id, _)| find(turn, id))
     {
         closed = closed.without(&rooms::closures::of_source(turn, room, &found.source));
     }

@@ -2,12 +2,12 @@
 //! reservation is confirmed, and again when the stay ends earlier.
 
 use contracts::reservations::{Reservation, Status};
-use domain::ReservationId;
+use domain::{ReservationId, StayMail};
 use group::Turn;
 use protocol::Timestamp;
 
 use super::arrival;
-use crate::booking::{find, mail_guest};
+use crate::booking::{find, has_mail_text, mail_guest};
 use crate::clock::HotelClock;
 use crate::state::{RESERVATIONS, Timer};
 use crate::{Occasion, Reservations, zone};
@@ -32,7 +32,9 @@ pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: Reservatio
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut => true,
         Status::Held | Status::Expired | Status::Cancelled | Status::NoShow => false,
     };
-    if !has_stayed || reservation.review.is_some() || reservation.invited_to_review {
+    let has_news =
+        reservation.review.is_none() || has_mail_text(turn, &reservation, StayMail::AfterDeparture);
+    if !has_stayed || !has_news || reservation.invited_to_review {
         return;
     }
     // The stay was made longer, or moved.

@@ -1,0 +1,67 @@
+//! The entries in the history of a reservation.
+
+use contracts::reservations::{Note, Reservation, TimelineEntry};
+use poem_openapi::Object;
+
+use super::messages::ReservationMessage;
+
+/// An entry in the history of a reservation.
+#[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+pub(super) struct HistoryEntry {
+    /// When it happened.
+    pub at: edge::Instant,
+    /// The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
+    /// `restrictions_overridden`, `line_posted` and `line_moved`.
+    pub what: String,
+    /// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
+    by: Option<String>,
+    /// The text of a note, the reason for an override, or the description of a line.
+    text: Option<String>,
+    /// The room, if it happened to one of several, or if a line was posted to one.
+    stay_id: Option<String>,
+    /// The email that staff has written.
+    sent_message: Option<ReservationMessage>,
+}
+
+pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<HistoryEntry> {
+    let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by, stay }| HistoryEntry {
+        stay_id: stay.map(|stay| stay.to_string()),
+        at: at.into(),
+        what: event.as_str().to_owned(),
+        by,
+        text: None,
+        sent_message: None,
+    });
+    let notes = notes.into_iter().map(|Note { at, by, text, is_override, .. }| HistoryEntry {
+        at: at.into(),
+        what: if is_override { "restrictions_overridden" } else { "note" }.to_owned(),
+        by: Some(by),
+        text: Some(text),
+        stay_id: None,
+        sent_message: None,
+    });
+    let messages = reservation.messages.into_iter().enumerate().map(|(index, message)| HistoryEntry {
+        at: message.at.into(),
+        what: "message".to_owned(),
+        by: Some(message.by.clone()),
+        text: None,
+        stay_id: None,
+        sent_message: Some(ReservationMessage::of(index, message)),
+    });
+    // The copy of a line that has moved has the author of the first posting.
+    let lines =
+        reservation.folio.lines.into_iter().filter(|line| line.moved_from.is_none() || line.is_moved_away());
+    let lines = lines.filter(|line| line.by.is_some() && line.replaces.is_none()).map(|line| HistoryEntry {
+        at: line.posted_at.into(),
+        what: if line.is_moved_away() { "line_moved" } else { "line_posted" }.to_owned(),
+        text: Some(guest_texts::folio_text(guest_texts::Locale::DEFAULT, &line.item, line.amount)),
+        by: line.by,
+        sent_message: None,
+        stay_id: line.stay.map(|stay| stay.to_string()),
+    });
+    let mut entries: Vec<_> = events.chain(notes).chain(messages).chain(lines).collect();
+    // Stable: events of one instant keep their order.
+    entries.sort_by_key(|entry| entry.at);
+    entries
+}
