@@ -10,7 +10,7 @@ use contracts::payments::BankMode;
 use payments::KeyRejection;
 use protocol::{Principal, Timestamp};
 use token::Verifier;
-use ui::installation::{InboxMail, Passed, Reason, Rejection, Table, TableState, Values};
+use ui::installation::{InboxMail, Passed, Reason, Rejection, Table, TableState, TestMail, Values};
 
 use crate::backups::recovery_file::RecoveryFile;
 use crate::backups::target::Target;
@@ -112,15 +112,17 @@ impl Installation {
         by: &Principal,
         table: Table,
         settings: &Settings,
-        recipient: &str,
+        trial: &TestMail,
     ) -> Result<Passed, Rejection> {
         match table {
             Table::Mail if settings.mail.is_in_files() => Ok(Passed::MailInFiles),
             Table::Mail => {
-                let to = mail::address(recipient)
+                let to = mail::address(&trial.recipient)
                     .map_err(|_| rejection(Reason::Invalid, Some("recipient"), ""))?;
                 self.record_test(by).await?;
-                mail::send_test(settings, self.data(), to).await.map_err(of_mail)?;
+                mail::send_test(settings, self.data(), to, &trial.subject, &trial.text)
+                    .await
+                    .map_err(of_mail)?;
                 Ok(Passed::MailSent)
             }
             Table::Payments => {
@@ -281,9 +283,9 @@ impl ui::installation::Installation for Installation {
         by: &Principal,
         table: Table,
         values: Values,
-        recipient: &str,
+        trial: &TestMail,
     ) -> Result<Passed, Rejection> {
-        self.try_out(by, table, &self.candidate(table, values).await?.1, recipient).await
+        self.try_out(by, table, &self.candidate(table, values).await?.1, trial).await
     }
 
     async fn new_bank(&self, values: Values) -> Result<Option<BankMode>, Rejection> {
@@ -296,10 +298,10 @@ impl ui::installation::Installation for Installation {
         by: &Principal,
         table: Table,
         values: Values,
-        recipient: &str,
+        trial: &TestMail,
     ) -> Result<Passed, Rejection> {
         let (name, (mut values, settings)) = (table.as_str(), self.candidate(table, values).await?);
-        let result = self.try_out(by, table, &settings, recipient).await?;
+        let result = self.try_out(by, table, &settings, trial).await?;
         let (version, mut stored) = self.stored().await.map_err(whole)?;
         let busy = || rejection(Reason::Busy, None, "");
         if table == Table::Payments {

@@ -236,6 +236,7 @@ impl Server {
             key: data.key.clone(),
             bank: payment_settings.bank,
             bank_signals: payments::BankSignals::default(),
+            review_invitations: settings.reservations.review_invitations,
             webhook_secret: payment_settings.webhook_secret,
             publishable_key: payment_settings.publishable_key,
             bank_script_url: payment_settings.script_url,
@@ -256,14 +257,12 @@ impl Server {
         let from = mail::address(&settings.mail.from)?;
         let brand_name = settings.brand.name.clone();
         let reconcile_every = settings.payments.reconcile_every.0;
-        let review_invitations = settings.reservations.review_invitations;
         let dependencies = ServiceDependencies {
             apis,
             mailer,
             from,
             brand_name,
             reconcile_every,
-            review_invitations,
             beds24_url: settings.channels.beds24_url.clone(),
         };
         let dependencies = Arc::new(dependencies);

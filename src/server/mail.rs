@@ -77,7 +77,13 @@ pub fn dns_records(settings: &Settings) -> Vec<(String, String)> {
 ///
 /// # Errors
 /// A [`mail::TrialError`], unless the settings themselves are wrong.
-pub async fn send_test(settings: &Settings, data: &Path, to: Address) -> anyhow::Result<()> {
+pub async fn send_test(
+    settings: &Settings,
+    data: &Path,
+    to: Address,
+    subject: &str,
+    text: &str,
+) -> anyhow::Result<()> {
     let from = address(&settings.mail.from)?;
     let message = mail::Message {
         message_id: mail::message_id(&format!("test-{:x}", rand::random::<u64>()), &from),
@@ -85,8 +91,8 @@ pub async fn send_test(settings: &Settings, data: &Path, to: Address) -> anyhow:
         cc: Vec::new(),
         from,
         reply_to: None,
-        subject: format!("Test email from {}", settings.public_url()),
-        text: "Your booking site can send email.\n\nIf this one was in your spam folder, add the DNS records from the email settings.\n".to_owned(),
+        subject: subject.to_owned(),
+        text: format!("{text}\n"),
         html: String::new(),
         attachments: Vec::new(),
     };

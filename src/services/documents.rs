@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::reservations::{GetHotel, GetInvoice, GetReservation, Refusal, Reservation};
-use domain::{Hotel, InvoiceId, ReservationId};
+use domain::{Date, Hotel, InvoiceId, ReservationId, StayMail};
 use futures::future::BoxFuture;
 use group::{Call, Client, Credentials, Failure, Unavailable, Why};
 use reservations::BookingLinks;
@@ -17,6 +17,7 @@ pub struct ReservationDocuments {
     /// PDFs are rendered with a token of `reservations`, once the caller's own token has read the reservation.
     pub credentials: Arc<dyn Credentials>,
     pub booking_links: BookingLinks,
+    pub invites_to_review: bool,
 }
 
 impl ReservationDocuments {
@@ -80,6 +81,23 @@ impl ui::Documents for ReservationDocuments {
     fn invoice_files(&self) -> Arc<dyn ui::InvoiceFiles> {
         let (client, credentials) = (self.client.clone(), Arc::clone(&self.credentials));
         Arc::new(reservations_api::InvoiceWriter { client, credentials })
+    }
+
+    fn mail_preview(
+        &self,
+        hotel: &Hotel,
+        mail: StayMail,
+        language: &str,
+        check_in: Date,
+    ) -> Option<(String, String)> {
+        reservations::preview_mail(
+            &self.booking_links,
+            self.invites_to_review,
+            hotel,
+            mail,
+            language,
+            check_in,
+        )
     }
 
     fn calendar<'a>(

@@ -93,8 +93,6 @@ pub struct ServiceDependencies {
     pub brand_name: String,
     /// The pause between two pages of the bank's lists.
     pub reconcile_every: Duration,
-    /// Whether guests are invited to review their stays.
-    pub review_invitations: bool,
     /// The address of Beds24's API.
     pub beds24_url: String,
 }
@@ -118,6 +116,8 @@ pub struct ApiDependencies {
     pub card_attempts_max: u32,
     /// The same of all guests of an address.
     pub address_card_attempts_max: u32,
+    /// Whether guests are invited to review their stays.
+    pub review_invitations: bool,
     /// Whether webhook endpoints may be at private addresses.
     pub private_webhooks: bool,
     /// Staff and operators sign in as guests until they have turned on two-step verification.
@@ -175,15 +175,7 @@ pub fn register_all(
     dependencies: &ServiceDependencies,
     registry: &mut impl ServiceRegistry,
 ) -> anyhow::Result<()> {
-    let ServiceDependencies {
-        apis,
-        mailer,
-        from,
-        brand_name,
-        reconcile_every,
-        review_invitations,
-        beds24_url,
-    } = dependencies;
+    let ServiceDependencies { apis, mailer, from, brand_name, reconcile_every, beds24_url } = dependencies;
     let booking_links = apis.key.booking_link_mac(purpose::BOOKING_LINKS);
     let account_links = apis.key.fixed_mac(purpose::ACCOUNT_LINKS);
 
@@ -234,7 +226,7 @@ pub fn register_all(
     #[cfg(feature = "reservations")]
     {
         let mails = reservations::Mails::new(apis.booking_links(), from.clone(), mailer.clone())
-            .invite_to_review(*review_invitations);
+            .invite_to_review(apis.review_invitations);
         let effects = reservations::ReservationEffects::new(mails);
         let make = move || reservations::Reservations::new(booking_links.clone());
         registry.register(make, Arc::new(effects));
@@ -319,6 +311,7 @@ pub fn site(
             client: client.clone(),
             credentials: Arc::clone(credentials),
             booking_links: apis.booking_links(),
+            invites_to_review: apis.review_invitations,
         }),
         attempts: attempts(client, credentials, &apis.key),
         sign_ins: sign_ins(client, credentials, apis),
@@ -483,6 +476,7 @@ impl ApiDependencies {
     /// Placeholders that suffice to describe the APIs.
     pub fn for_documents() -> Self {
         Self {
+            review_invitations: true,
             key: ClusterKey::random(),
             bank: payments::BankSettings {
                 base_url: String::new(),

@@ -4,9 +4,10 @@ mod texts;
 
 use std::time::Duration;
 
+use contracts::privacy::AddressHash;
 use contracts::reservations::GetHotel;
-use contracts::users::{Command, MailLink};
-use domain::{HotelId, UserId};
+use contracts::users::{Command, InvitationLink, MailLink};
+use domain::{Hotel, HotelId, UserId};
 use group::{EffectContext, EffectDescription, Effects, Failure, Outcome, Unavailable, View};
 use guest_texts::{Locale, MailTemplates};
 use mail::{Address, Mailer, Message, SendError};
@@ -14,6 +15,7 @@ use protocol::Timestamp;
 use serde_json::json;
 use texts::Texts;
 use token::MacKey;
+use visitor::mail_link::sign_invitation;
 
 use crate::links::{email_change_parts, reset_parts, tag, verification_parts};
 use crate::service::{Effect, Notice, Users};
@@ -152,25 +154,34 @@ impl UserEffects {
                 self.send(&name, &email, locale, texts::new_email(locale), link).await
             }
             Effect::MailNotice { user, email, notice, language } => {
-                let locale = guest_texts::locale(&language);
-                let hotel = match notice {
-                    Notice::Invited { hotel } => name_of(context, hotel).await?,
-                    _ => None,
+                let (hotel, token) = match notice {
+                    Notice::Invited { hotel, expires_at, .. } => {
+                        let link = InvitationLink { hotel, address: AddressHash::of(&email), expires_at };
+                        (read_hotel(context, hotel).await?, Some(sign_invitation(&self.signatures, link)))
+                    }
+                    _ => (None, None),
                 };
-                let (texts, path) = texts::notice(locale, &notice, hotel.as_ref().unwrap_or(&self.brand));
+                // An invitation to somebody without a language of their own is in that of the hotel, and so is its page.
+                let of_hotel = hotel.as_ref().and_then(|hotel| hotel.language.as_deref());
+                let of_hotel = of_hotel.filter(|_| language.is_empty()).and_then(Locale::of_tag);
+                let locale = of_hotel.unwrap_or_else(|| guest_texts::locale(&language));
+                let choice = of_hotel.map(|own| format!("&lang={}", own.language.code())).unwrap_or_default();
+                let query = token.map(|token| format!("?token={token}{choice}")).unwrap_or_default();
+                let inviter = hotel.as_ref().map_or(&self.brand, |hotel| &hotel.name);
+                let (texts, path) = texts::notice(locale, &notice, inviter);
                 let user = user.map(|user| format!("{user}.")).unwrap_or_default();
                 let (name, link) =
-                    (format!("{user}{}.notice", context.id), format!("{}{path}", self.public_url));
+                    (format!("{user}{}.notice", context.id), format!("{}{path}{query}", self.public_url));
                 self.send(&name, &email, locale, texts, link).await
             }
         })
     }
 }
 
-/// The name of a hotel, if it exists.
-async fn name_of(context: &EffectContext, hotel: HotelId) -> Result<Option<String>, Unavailable> {
+/// A hotel, if it exists.
+async fn read_hotel(context: &EffectContext, hotel: HotelId) -> Result<Option<Hotel>, Unavailable> {
     match context.client.call(&context.call(Duration::from_secs(5)).await?, GetHotel { hotel }).await {
-        Ok(hotel) => Ok(Some(hotel.name)),
+        Ok(hotel) => Ok(Some(hotel)),
         Err(Failure::Unavailable(why)) => Err(why),
         Err(_) => Ok(None),
     }

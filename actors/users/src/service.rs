@@ -113,6 +113,8 @@ pub enum Notice {
     /// Somebody is invited to the staff of a hotel.
     Invited {
         hotel: domain::HotelId,
+        role: contracts::HotelRole,
+        expires_at: Timestamp,
     },
     /// A password reset has left the passkeys of an account with a role.
     PasskeysKept,
@@ -170,6 +172,7 @@ impl Service for Users {
             }
             Command::InviteStaff(request) => apply::staff::invite(turn, &request).map(Reply::from),
             Command::AcceptInvitations(request) => apply::staff::accept(turn, &request).map(Reply::from),
+            Command::JoinStaff(request) => apply::join(turn, request).map(Reply::from),
             Command::RemoveStaff(request) => apply::staff::remove(turn, &request).map(Reply::from),
             Command::SetStaffRole(request) => apply::staff::set_role(turn, &request).map(Reply::from),
             Command::WithdrawInvitations(request) => {
@@ -227,6 +230,7 @@ impl Service for Users {
             Query::GetPasskey(request) => Ok(query::passkey(view, &request).into()),
             Query::ListPasskeys(request) => Ok(query::passkeys(view, request.user).into()),
             Query::ListStaff(request) => staff::list(view, caller, &request).map(Answer::from),
+            Query::GetInvitation(request) => staff::invitation(view, request.link).map(Answer::from),
             Query::GetStaffNames(request) => staff::names(view, caller, &request).map(Answer::from),
             Query::FindDataSubject(request) => {
                 Ok(Box::new(privacy::find_subject(view, caller, &request)?).into())
@@ -244,6 +248,7 @@ impl Service for Users {
             Query::VerifyPassword(_)
             | Query::HashPassword(_)
             | Query::ListStaff(_)
+            | Query::GetInvitation(_)
             | Query::ListErasures(_)
             | Query::ListUnverified(_) => Cost::Heavy,
             Query::GetGrants(_)

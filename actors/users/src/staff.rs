@@ -1,12 +1,15 @@
 //! Queries about the staff of a hotel.
 
-use contracts::users::{GetStaffNames, ListStaff, NAMES_MAX, Refusal, Staff, StaffMember};
+use contracts::users::{
+    GetStaffNames, Invitation, InvitationLink, ListStaff, NAMES_MAX, OpenInvitation, Refusal, Staff,
+    StaffMember,
+};
 use contracts::{role_at, scope, staff_may};
 use domain::{HotelId, UserId};
 use group::View;
-use protocol::Principal;
+use protocol::{Principal, Timestamp};
 
-use crate::state::{ACCOUNTS, AccountRecord, INVITATIONS};
+use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, INVITATIONS, address_key};
 
 /// Reads all accounts: hotels look at their staff rarely, and the query runs beside others.
 pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListStaff) -> Result<Staff, Refusal> {
@@ -38,6 +41,24 @@ pub(crate) fn names(
         is_staff.then_some((*user, account.name))
     });
     Ok(found.collect())
+}
+
+pub(crate) fn invitation(view: &View<'_>, link: InvitationLink) -> Result<OpenInvitation, Refusal> {
+    let Invitation { email, role, .. } = linked(view.all(&INVITATIONS), link, view.now())?;
+    let account = view.get(&ADDRESSES, &address_key(&email)).and_then(|user| view.get(&ACCOUNTS, &user));
+    Ok(OpenInvitation { email, role, has_account: account.is_some_and(|account| account.verified) })
+}
+
+/// The valid invitation of a link. A link has only the hash of the address, so the open invitations are searched.
+pub(crate) fn linked(
+    invitations: impl IntoIterator<Item = ((String, HotelId), Invitation)>,
+    link: InvitationLink,
+    now: Timestamp,
+) -> Result<Invitation, Refusal> {
+    let found = invitations.into_iter().find(|((_, hotel), one)| {
+        *hotel == link.hotel && one.expires_at == link.expires_at && link.address.matches(&one.email)
+    });
+    found.map(|(_, one)| one).filter(|one| one.expires_at > now).ok_or(Refusal::NotInvited)
 }
 
 fn require_manager(caller: &Principal, hotel: HotelId) -> Result<(), Refusal> {

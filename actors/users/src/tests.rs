@@ -4,10 +4,11 @@ use contracts::auth::UserChanged;
 use contracts::users::{
     AcceptInvitations, AddPasskey, ChangeEmail, ChangePassword, CloseAccount, CreateAdministrator,
     DisableSecondFactor, EnableSecondFactor, GetGrants, GetOwnAccount, GetOwnRole, GetPasskey,
-    GetSecondFactor, GetStaffNames, GetUserInfo, Grants, InvalidField, InviteStaff, ListPasskeys, ListStaff,
-    MailLink, NewPasskey, Refusal, Register, RemovePasskey, RemoveStaff, RequestPasswordReset, ResetPassword,
-    ResetSecondFactor, RevokeInvitation, Roles, SecondFactorProof, SetRoles, SetStaffRole, UpdateProfile,
-    UsePasskey, UseSecondFactor, VerifyEmail, VerifyPassword,
+    GetSecondFactor, GetStaffNames, GetUserInfo, Grants, InvalidField, InvitationLink, InviteStaff,
+    JoinStaff, ListPasskeys, ListStaff, MailLink, NewColleague, NewPasskey, Refusal, Register, RemovePasskey,
+    RemoveStaff, RequestPasswordReset, ResetPassword, ResetSecondFactor, RevokeInvitation, Roles,
+    SecondFactorProof, SetRoles, SetStaffRole, UpdateProfile, UsePasskey, UseSecondFactor, VerifyEmail,
+    VerifyPassword,
 };
 use contracts::{ALL_HOTELS, HotelRole, scope};
 use domain::{HotelId, UserId};
@@ -646,7 +647,9 @@ fn staff_invites_and_removes_colleagues() {
     let id = fixture.registered();
     for email in [EMAIL, "nobody@inn.example"] {
         invite(inn, email).unwrap();
-        assert_eq!(fixture.bench.effects(), [notice(None, email, Notice::Invited { hotel: inn })]);
+        let expires_at = list().invitations.iter().find(|one| one.email == email).unwrap().expires_at;
+        let invited = Notice::Invited { hotel: inn, role: HotelRole::Manager, expires_at };
+        assert_eq!(fixture.bench.effects(), [notice(None, email, invited)]);
         assert!(matches!(invite(inn, email), Err(Refusal::TooManyMails(_))));
     }
     assert_eq!((list().members.len(), list().invitations.len()), (0, 2));
@@ -672,7 +675,15 @@ fn staff_invites_and_removes_colleagues() {
     fixture.bench.call(&clerk, revoke).unwrap();
     assert_eq!(list().invitations, []);
     invite(inn, EMAIL).unwrap();
+    let (address, expires_at) =
+        (contracts::privacy::AddressHash::of(EMAIL), list().invitations[0].expires_at);
+    let link = InvitationLink { hotel: inn, address, expires_at };
+    let join = |account| fixture.bench.call(&Principal::service("ui"), JoinStaff { link, account });
+    // Its link sets no password of a verified account.
+    let [name, password_hash, language] = ["Eve", "$argon2id$v=19$m=8$a$b", "en"].map(str::to_owned);
+    assert_eq!(join(Some(NewColleague { name, password_hash, language })), Err(Refusal::AddressTaken));
     fixture.bench.advance_secs(15 * 24 * 3600);
+    assert_eq!(join(None), Err(Refusal::NotInvited));
     assert_eq!(list().invitations, []);
     assert_eq!(fixture.bench.call(&me, AcceptInvitations { expect: None }), Err(Refusal::NotInvited));
     assert_eq!(fixture.bench.violations(), Vec::<String>::new());

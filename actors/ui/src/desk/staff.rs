@@ -1,17 +1,13 @@
 //! The staff of a hotel: members, invitations and removals.
 
-use contracts::users::{
-    AcceptInvitations, InviteStaff, ListStaff, NewInvitation, Refusal, RemoveStaff, RevokeInvitation,
-    SetStaffRole,
-};
+use contracts::users::{InviteStaff, ListStaff, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffRole};
 use contracts::{HotelRole, scope};
 use domain::UserId;
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
-use wording::Worded;
 
-use super::frame::{Desk, Section, staff};
+use super::frame::{Desk, Section};
 use super::outcome;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
@@ -55,13 +51,7 @@ struct Invited<'a> {
     until: String,
 }
 
-#[derive(Serialize)]
-struct JoinPage {
-    desk: Option<String>,
-}
-template!(JoinPage, "desk/join.html");
-
-fn label(locale: Locale, role: HotelRole) -> String {
+pub(super) fn label(locale: Locale, role: HotelRole) -> String {
     match role {
         HotelRole::Manager => text!(locale, "desk-manager"),
         HotelRole::Receptionist => text!(locale, "desk-receptionist"),
@@ -126,27 +116,4 @@ pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<R
     };
     let done = removed.map(|()| text!(context.locale, done));
     outcome::redirect(&mut context, done, &desk.href("/staff"))
-}
-
-/// The page to which the mail of an invitation leads. It accepts the invitations to the user's address. The role is in new tokens
-/// only, so the user signs in again.
-#[handler]
-pub(super) async fn join(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let call = staff(&mut context).await?;
-    let locale = context.locale;
-    if !context.is_posted() {
-        return context.show_form(&text!(locale, "desk-invitation"), &JoinPage { desk: None });
-    }
-    context.check_form(&fields)?;
-    let why = match context.attempt(&call, AcceptInvitations { expect: None }).await? {
-        Ok(()) => {
-            context.end_visit().await;
-            context.flash("", text!(locale, "desk-invitation-accepted"));
-            return Ok(context.redirect("/sign-in?next=/desk"));
-        }
-        Err(Refusal::Unverified) => text!(locale, "desk-email-unconfirmed"),
-        Err(Refusal::NotInvited) => text!(locale, "desk-no-invitation"),
-        Err(refusal) => refusal.words(locale),
-    };
-    Ok(context.redirect_with("/desk/join", "heed", why))
 }

@@ -44,7 +44,7 @@ pub(crate) fn invite(turn: &mut Turn<'_, Users>, request: &InviteStaff) -> Resul
         (now.plus_secs(lifetime_secs), turn.caller().effective_subject().to_owned());
     let invitation = Invitation { email: email.to_owned(), expires_at, role: request.role, invited_by };
     turn.put(&INVITATIONS, &(key, hotel), &invitation);
-    notify(turn, UserId(hotel.0), email, Notice::Invited { hotel });
+    notify(turn, UserId(hotel.0), email, Notice::Invited { hotel, role: request.role, expires_at });
     // The log names no account, because the address may have none. Whoever accepts gets an entry for the role.
     record_role(
         turn,

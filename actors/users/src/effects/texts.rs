@@ -92,10 +92,10 @@ pub(super) fn notice(locale: Locale, notice: &Notice, hotel: &str) -> (Texts, &'
             texts("passkeys-kept-title", "passkeys-kept-text", "sign-in", "advice-passkeys-kept"),
             "/account",
         ),
-        Notice::Invited { .. } => {
+        Notice::Invited { role, .. } => {
             let texts = Texts {
-                title: text!(locale, "invited-title"),
-                text: text!(locale, "invited-text", hotel = hotel),
+                title: text!(locale, "invited-title", hotel = hotel),
+                text: text!(locale, "invited-text", hotel = hotel, role = role.as_str()),
                 label: text!(locale, "invited-label"),
                 advice: text!(locale, "advice-invited"),
             };
