@@ -195,7 +195,31 @@ fn a_refund_receipt_that_reverses_another_says_so() {
 }
 
 #[test]
-fn long_stays_take_more_pages() {
+fn the_confirmation_of_one_room_has_one_page() {
+    for (language, nights) in [("en", 2), ("de", 1), ("de", 28), ("fr", 7), ("ja", 7), ("ar", 7)] {
+        let mut data = crate::tools::example("confirmation");
+        data["language"] = language.into();
+        data["lines"] = vec![data["lines"][0].clone(); nights].into();
+        data["periods"] =
+            json!([{"date": "2026-12-18", "last": "2027-01-14", "nights": nights, "amount": 99_900}]);
+        for (name, text) in
+            [("children", "3, 9"), ("meals", "Breakfast"), ("arrival_time", "22:30"), ("promo_code", "MAY")]
+        {
+            data["booking"][name] = text.into();
+        }
+        data["extras"] = vec![json!({"text": "Parking", "amount": 1_200}); 2].into();
+        data["payments"] = vec![json!({"label": "Deposit", "text": "€100.00"}); 2].into();
+        data["due"] = data["total"].clone();
+        data["taxes_at_hotel"] = json!([{"name": "Tourist tax", "amount": 900}]);
+        data["taxes"] = json!([data["taxes"][0], data["taxes"][1], data["taxes"][1]]);
+        let Some(text) = crate::tools::text(&built_in("confirmation", &data)) else { return };
+        assert_eq!(text.trim().split('\u{c}').count(), 1, "{text}");
+        assert!(!text.contains("https:"), "{text}");
+    }
+}
+
+#[test]
+fn long_tables_take_more_pages() {
     let mut data = crate::tools::example("confirmation");
     let lines: Vec<_> = (0..90).map(|day| json!({"date": "2026-12-18", "amount": 10_000 + day})).collect();
     data["lines"] = lines.into();

@@ -1,5 +1,6 @@
 //! Adds an uploaded photo or logo to a hotel.
 
+mod jpeg;
 mod prepare;
 
 use contracts::search::{AddPhoto, Photo, PhotoSubject, Refusal};
@@ -10,7 +11,7 @@ use tokio::time::Instant;
 
 pub use self::prepare::{FILE_BYTES_MAX, PhotoError};
 
-/// One photo is prepared at a time: it takes a processor, and up to 300 MB.
+/// One photo is prepared at a time: it takes a processor, and up to 450 MB.
 static PREPARING: Semaphore = Semaphore::const_new(1);
 
 /// A file and its description.

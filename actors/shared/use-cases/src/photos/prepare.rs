@@ -10,17 +10,14 @@ use image::imageops::{self, FilterType};
 use image::{DynamicImage, ImageDecoder as _, ImageFormat, ImageReader, Limits, RgbImage, Rgba, RgbaImage};
 use input::Code;
 use moxcms::{ColorProfile, DataColorSpace, Layout, TransformOptions};
-use zune_jpeg::zune_core::bytestream::ZCursor;
-use zune_jpeg::zune_core::colorspace::ColorSpace;
-use zune_jpeg::zune_core::options::DecoderOptions;
 
 /// The largest file, in bytes.
-pub const FILE_BYTES_MAX: usize = 10 << 20;
+pub const FILE_BYTES_MAX: usize = 25 << 20;
 /// The smallest width and height, in pixels.
 const SIDE_MIN: u32 = 480;
-/// The most pixels: those of a camera with 50 megapixels.
-const PIXELS_MAX: u64 = 50_000_000;
-/// The most memory for reading a file.
+/// The most pixels: those of a phone with "200 megapixels", which has a few more.
+const PIXELS_MAX: u64 = 210_000_000;
+/// The most memory for reading a PNG or WebP file.
 const MEMORY_BYTES_MAX: u64 = 200 << 20;
 /// Larger photos are reduced to this shorter side at once, in pixels: each later step copies them.
 const SIDE_MAX: u32 = 2000;
@@ -142,14 +139,20 @@ fn read(file: &[u8], check_size: fn(u32, u32) -> Result<(), PhotoError>) -> Resu
     let (width, height) = decoder.dimensions();
     check_pixels(width, height)?;
     check_size(width, height)?;
-    if decoder.total_bytes() > MEMORY_BYTES_MAX {
+    // Later steps need four bytes a pixel, also for a grey photo.
+    if !is_jpeg && decoder.total_bytes().max(4 * u64::from(width) * u64::from(height)) > MEMORY_BYTES_MAX {
         return Err(PhotoError::TooManyDetails);
     }
     let orientation = decoder.orientation().map_err(|_| PhotoError::Damaged)?;
     let profile = decoder.icc_profile().ok().flatten();
-    let image =
-        if is_jpeg { decode_jpeg(file, width, height) } else { DynamicImage::from_decoder(decoder).ok() };
-    let mut image = image.ok_or(PhotoError::Damaged)?;
+    let mut image: DynamicImage = if is_jpeg {
+        // It has a copy of the file.
+        drop(decoder);
+        super::jpeg::decode(file, width, height)?.into()
+    } else {
+        DynamicImage::from_decoder(decoder).map_err(|_| PhotoError::Damaged)?
+    };
+    let (width, height) = (image.width(), image.height());
     if width.min(height) > SIDE_MAX {
         let scaled = |side: u32| side * SIDE_MAX / width.min(height);
         image = image.thumbnail_exact(scaled(width), scaled(height));
@@ -162,18 +165,6 @@ fn read(file: &[u8], check_size: fn(u32, u32) -> Result<(), PhotoError>) -> Resu
     }
     let image = image.into_rgb8();
     Ok(profile.and_then(|profile| in_srgb(&image, &profile)).unwrap_or(image).into())
-}
-
-/// `None` for a damaged file. The decoder of `image` would fill the missing part with grey.
-fn decode_jpeg(file: &[u8], width: u32, height: u32) -> Option<DynamicImage> {
-    let options = DecoderOptions::default().jpeg_set_out_colorspace(ColorSpace::RGB);
-    let options = options.set_max_width(width as usize).set_max_height(height as usize);
-    // Headers are read leniently: some cameras leave stray bytes between them.
-    let mut decoder =
-        zune_jpeg::JpegDecoder::new_with_options(ZCursor::new(file), options.set_strict_mode(false));
-    decoder.decode_headers().ok()?;
-    decoder.set_options(decoder.options().set_strict_mode(true));
-    RgbImage::from_raw(width, height, decoder.decode().ok()?).map(Into::into)
 }
 
 /// The photo in the colours that browsers assume for files without a profile. Phones use Display P3 and cameras Adobe RGB, which
@@ -332,7 +323,8 @@ mod tests {
         for (file, expected) in table {
             assert_eq!(read(&file, check_size).err(), Some(expected));
         }
-        assert_eq!(check_pixels(10_000, 5_001), Err(PhotoError::TooManyPixels));
+        assert_eq!(check_pixels(16_384, 12_288), Ok(()));
+        assert_eq!(check_pixels(21_000, 10_001), Err(PhotoError::TooManyPixels));
     }
 
     #[test]
