@@ -7,9 +7,11 @@ pub(super) mod changes;
 mod collection;
 pub(super) mod company;
 pub(super) mod departure;
+pub(super) mod final_invoice;
 mod guest;
 mod history;
 pub(super) mod invoice;
+pub(super) mod mails;
 mod money;
 pub(super) mod moves;
 pub(super) mod next;
@@ -54,6 +56,7 @@ struct BookingPage<'a> {
     portal_notes: Vec<String>,
     details: Details<'a>,
     history: history::History,
+    mails: mails::Mails,
     bill: bill::BillView,
     terms: collection::TermsView,
     guest: guest::GuestView,
@@ -111,7 +114,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         requests: reservation.requests.as_deref(),
         portal_notes: portal_notes(context.locale, reservation),
         details: details(&context, &opened),
-        history: history::view(&context, &opened, &doors, &history),
+        history: history::view(&context, &opened, &doors, &history.0),
+        mails: mails::view(&context, &opened, &history),
         bill: bill?,
         terms: terms?,
         guest: guest?,

@@ -1,8 +1,8 @@
-//! The history of a booking: events, who caused them, notes, and mails sent.
+//! The history of a booking: events, who caused them, and notes.
 
 use std::collections::BTreeMap;
 
-use contracts::payments::{ListReservationPayments, Payment, RefundStatus};
+use contracts::payments::{ListReservationPayments, Payment};
 use contracts::reservations::{CancelledBy, Note, Reservation, RoomStatus, TimelineEntry, TimelineEvent};
 use contracts::users::GetStaffNames;
 use domain::UserId;
@@ -25,6 +25,7 @@ pub(super) async fn names(
 ) -> Names {
     let authors = reservation.timeline.iter().filter_map(|entry| entry.by.as_ref());
     let authors = authors.chain(reservation.folio.lines.iter().filter_map(|line| line.by.as_ref()));
+    let authors = authors.chain(reservation.messages.iter().map(|message| &message.by));
     let subjects: Vec<_> = authors.chain(notes.iter().map(|note| &note.by)).cloned().collect();
     let users: Vec<UserId> = subjects.iter().filter_map(|subject| subject.parse().ok()).collect();
     let request = GetStaffNames { hotel: desk.hotel.id, users };
@@ -50,10 +51,6 @@ pub(super) async fn names(
 pub(super) struct History {
     notes: Vec<Entry>,
     takes_notes: bool,
-    mails: Vec<Entry>,
-    has_email: bool,
-    /// The address of the PDF.
-    confirmation: Option<String>,
     timeline: Vec<Entry>,
 }
 
@@ -78,7 +75,7 @@ pub(super) fn view(
     context: &PageContext,
     Opened { reservation, .. }: &Opened,
     doors: &[RoomStatus],
-    (names, payments): &(Names, Vec<Payment>),
+    names: &Names,
 ) -> History {
     let locale = context.locale;
     let entry = |text: String, at: Timestamp, by: Option<&String>| Entry {
@@ -96,15 +93,9 @@ pub(super) fn view(
         let text = room.unwrap_or_default() + &text!(locale, message(event.event, reservation));
         entry(text, event.at, event.by.as_ref())
     };
-    let sent = mails(context, reservation, payments).into_iter();
     History {
         notes: reservation.notes.iter().rev().map(note).collect(),
         takes_notes: reservation.erased_at.is_none(),
-        mails: sent.map(|(at, text)| entry(text, at, None)).collect(),
-        has_email: !reservation.guest.email.is_empty(),
-        confirmation: reservation
-            .was_confirmed()
-            .then(|| format!("/bookings/{}/confirmation.pdf", reservation.id)),
         timeline: reservation.timeline.iter().rev().map(event).collect(),
     }
 }
@@ -152,48 +143,4 @@ fn message(event: TimelineEvent, reservation: &Reservation) -> &'static str {
         TimelineEvent::RoomCancelled => "desk-one-room-cancelled",
         TimelineEvent::FeesWaived => "desk-history-fee-waived",
     }
-}
-
-/// The emails to the guest, the newest first. Each follows from an event.
-fn mails(context: &PageContext, reservation: &Reservation, payments: &[Payment]) -> Vec<(Timestamp, String)> {
-    if reservation.guest.email.is_empty() {
-        return Vec::new();
-    }
-    let mut mails: Vec<(Timestamp, String)> = Vec::new();
-    for TimelineEntry { at: when, event, .. } in &reservation.timeline {
-        match event {
-            // The other system has confirmed it.
-            TimelineEvent::Confirmed | TimelineEvent::Cancelled
-                if reservation.source.external_id().is_some()
-                    && (*event == TimelineEvent::Confirmed
-                        || reservation.cancelled_by() == Some(CancelledBy::Partner)) => {}
-            TimelineEvent::Confirmed => mails.push((*when, text!(context.locale, "desk-confirmation"))),
-            TimelineEvent::Cancelled if reservation.was_confirmed() => {
-                mails.push((*when, text!(context.locale, "desk-cancellation")));
-            }
-            TimelineEvent::Offered => mails.push((*when, text!(context.locale, "desk-offer-mail"))),
-            TimelineEvent::PaymentRequested => {
-                mails.push((*when, text!(context.locale, "desk-payment-link")));
-            }
-            TimelineEvent::RoomCancelled => {
-                mails.push((*when, text!(context.locale, "desk-cancellation-of-room")));
-            }
-            _ => {}
-        }
-    }
-    for payment in payments {
-        if let (Some(when), Some(number)) = (payment.succeeded_at, &payment.receipt_number) {
-            mails.push((when, text!(context.locale, "desk-receipt-name", receipt = number)));
-        }
-        let refunded = payment.refunds.iter().filter(|refund| refund.status == RefundStatus::Succeeded);
-        let by_bank = refunded.filter(|refund| refund.settled_otherwise.is_none());
-        mails.extend(
-            by_bank.filter_map(|refund| Some((refund.settled_at?, text!(context.locale, "desk-refund")))),
-        );
-    }
-    mails.extend(
-        reservation.link_sent_at.map(|when| (when, text!(context.locale, "desk-confirmation-with-new-link"))),
-    );
-    mails.sort_by_key(|(when, _)| std::cmp::Reverse(*when));
-    mails
 }

@@ -11,7 +11,6 @@ use input::{Input, Int, Text};
 use language::Language;
 use poem::{Response, handler};
 use serde::Serialize;
-use serde_json::Value;
 
 use super::Opened;
 use super::bill::{self, Bill, Row, Tab, Ticked};
@@ -56,7 +55,7 @@ struct InvoiceToCancel {
 /// The section of a payer's tab.
 #[derive(Serialize)]
 pub(super) struct Invoices {
-    issued: Vec<Value>,
+    issued: Vec<invoices::InvoiceRow>,
     can_issue: bool,
     is_outdated: bool,
     /// Whether a new invoice replaces a simplified one.
@@ -132,7 +131,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     let Buyer { name, address, vat_id, reference } =
         match cancelled.and_then(|note| note.invoice.buyer().cloned()) {
             Some(buyer) => buyer,
-            None => usual_buyer(&bill).await?,
+            None => usual_buyer(&context, &opened, payer).await?,
         };
     let PostalAddress { street, postcode, city, country } = address;
     let language =
@@ -175,21 +174,21 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
 }
 
 /// The company that the booker has named, or else the payer, with the address from the guest register.
-async fn usual_buyer(bill: &Bill<'_>) -> Result<Buyer, PageError> {
-    let (reservation, payer) = (bill.reservation, bill.tab.payer);
+pub(super) async fn usual_buyer(
+    context: &PageContext,
+    Opened { desk, reservation }: &Opened,
+    payer: Payer,
+) -> Result<Buyer, PageError> {
     let is_booker = reservation.stay_of_payer(payer).is_none_or(|stay| stay.guest_name.is_none());
     let of_booker = reservation.details.country.clone().filter(|_| is_booker && payer.company().is_none());
-    let country = of_booker.unwrap_or_else(|| bill.desk.hotel.country.clone());
-    let unknown = PostalAddress { country, ..PostalAddress::default() };
-    if let (Payer::Booker, Some(company)) = (payer, reservation.details.invoice.clone()) {
-        let address =
-            PostalAddress { street: company.address.lines().collect::<Vec<_>>().join(", "), ..unknown };
-        return Ok(Buyer { name: company.name, address, vat_id: company.vat_id, reference: None });
+    let country = of_booker.unwrap_or_else(|| desk.hotel.country.clone());
+    if let (Payer::Booker, Some(company)) = (payer, &reservation.details.invoice) {
+        return Ok(company.to_buyer(&country));
     }
+    let unknown = PostalAddress { country, ..PostalAddress::default() };
     // The booker usually sleeps in the first room.
     let stay = payer.stay().unwrap_or(reservation.stays[0].number);
-    let entries =
-        bill.context.find(&bill.desk.call, GetRegistrations { reservation: reservation.id }).await?;
+    let entries = context.find(&desk.call, GetRegistrations { reservation: reservation.id }).await?;
     let home =
         entries.iter().find(|entry| entry.stay == stay).and_then(|entry| entry.registration.home_of(0));
     let name = reservation.name_of_payer(payer).to_owned();

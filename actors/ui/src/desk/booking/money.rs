@@ -22,8 +22,8 @@ use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
 
 /// How long a page waits until a payment is recorded.
 const WAIT: Duration = Duration::from_secs(5);
-/// The pause before a reservation is read again.
-const REPORT_PAUSE: Duration = Duration::from_millis(50);
+/// The first pause before a reservation is read again. Each further one is that much longer.
+const REPORT_PAUSE: Duration = Duration::from_millis(3);
 
 pub(super) type PositiveAmount = input::Money<1, 1_000_000_000_000>;
 
@@ -291,12 +291,14 @@ pub(super) async fn await_report(
     payment: PaymentId,
 ) -> Result<(), PageError> {
     let request = GetReservation { reservation: reservation.id };
-    while tokio::time::Instant::now() + REPORT_PAUSE < call.deadline {
+    let mut pause = REPORT_PAUSE;
+    while tokio::time::Instant::now() + 2 * pause < call.deadline {
         let now = context.client().call(call, request.clone()).await?;
         if now.payments.iter().any(|received| received.id == payment) {
             break;
         }
-        tokio::time::sleep(REPORT_PAUSE).await;
+        tokio::time::sleep(pause).await;
+        pause += REPORT_PAUSE;
     }
     Ok(())
 }

@@ -1,9 +1,12 @@
-//! The page that gives a stay a numbered room, or moves it to another.
+//! The page that gives a stay a numbered room, moves it to another, or swaps it with the stay that has that room.
 
-use contracts::reservations::{AssignRoom, GetTapeChart, Nights, Refusal, RoomStatus, StayState};
+use contracts::reservations::{
+    AssignRoom, Bar, GetTapeChart, Nights, Refusal, RoomStatus, Stay, StayState, StayStatus, SwapRooms,
+    SwappedStay, TapeChart,
+};
 use domain::{Date, RoomId, RoomType};
 use group::Failure;
-use input::Input;
+use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -20,6 +23,22 @@ struct Move {
     /// Leaves the choice to automatic assignment.
     #[input(default)]
     unlock: bool,
+    /// The bar was dropped on the tape chart, and nobody has seen this form. Only a [plain](is_plain) move is made at once.
+    #[input(default)]
+    dropped: bool,
+    /// The [key](Swap::key) of the swap that was shown.
+    #[input(Text<0, 200>, default)]
+    swap: String,
+}
+
+/// The way into a room that one other stay has.
+#[derive(Serialize)]
+struct Swap {
+    key: String,
+    /// The guest, the old and the new room, and the nights of each side.
+    sides: [[String; 4]; 2],
+    #[serde(skip)]
+    command: SwapRooms,
 }
 
 #[derive(Serialize)]
@@ -32,6 +51,9 @@ struct MovePage<'a> {
     /// The first night in the new room, and its bounds.
     nights: [String; 3],
     can_unlock: bool,
+    swap: Option<Swap>,
+    /// The chosen room, if it is of another type than the booked one.
+    upgrade: Option<String>,
 }
 
 template!(MovePage<'_>, "desk/booking/move.html");
@@ -52,17 +74,36 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     form.set_version(reservation.version);
     // A link of the tape chart proposes the room and the night.
     form.read(&fields);
-    if form.submitted(&context, &fields)?.is_some()
-        && let Some(done) = send(&context, &opened, &mut form, stay.number).await?
-    {
-        return Ok(context.redirect_with(&link.way_back, "", done));
-    }
+    let is_submitted = form.submitted(&context, &fields)?.is_some();
     let last = stay.last_night().date;
     let first = stay.check_in().max(desk.today).min(last);
     let from = form.value.from.map_or(first, |from| from.clamp(first, last));
+    let is_swap = is_submitted && !form.value.swap.is_empty();
+    if is_submitted && !is_swap {
+        let doors = desk.rooms(&context).await?;
+        if (!form.value.dropped || is_plain(stay, from, form.value.room, &doors))
+            && let Some(done) = send(&context, &opened, &mut form, stay.number, &doors).await?
+        {
+            return Ok(context.redirect_with(&link.way_back, "", done));
+        }
+    }
     let nights = Nights { from, to: last };
     let chart = context.client().call(&desk.call, GetTapeChart { hotel: desk.hotel.id, nights }).await?;
     let chosen = form.value.room.or(stay.room_on(from));
+    let swap = chosen.and_then(|room| find_swap(&context, &opened, &chart, stay, (room, from)));
+    match &swap {
+        Some(swap) if is_swap && swap.key == form.value.swap => {
+            if let Some(done) = send_swap(&context, &opened, &mut form, swap).await? {
+                return Ok(context.redirect_with(&link.way_back, "", done));
+            }
+        }
+        _ if is_swap => form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-swap-outdated")),
+        // The swap is offered in place of the refusal.
+        Some(_) => form.clear_errors(),
+        None => {}
+    }
+    let door = chart.rooms.iter().map(|status| &status.room).find(|room| Some(room.id) == chosen);
+    let upgrade = door.filter(|room| room.room_type != stay.last_night().room_type);
     let option = |RoomStatus { room, condition, .. }: &RoomStatus| {
         let others = chart.bars.iter().filter(|bar| {
             bar.room == Some(room.id) && (bar.reservation, bar.stay) != (reservation.id, stay.number)
@@ -89,7 +130,11 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     });
     let groups = groups.collect();
     let [arrival, departure] = [stay.check_in(), stay.check_out()].map(|date| format::day(locale, date));
-    let title = opened.title(&context, "desk-move", link.stay).await?;
+    let title = format!(
+        "{} · {}",
+        text!(locale, "desk-move"),
+        stay.guest_name.as_ref().unwrap_or(&reservation.guest.name)
+    );
     let page = MovePage {
         link,
         form: form.view(),
@@ -102,8 +147,74 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         groups,
         nights: [from, first, last].map(|night| night.to_string()),
         can_unlock: stay.is_room_locked && stay.state == StayState::Expected,
+        swap,
+        upgrade: upgrade.map(|room| room.id.to_string()),
     };
     desk.show(&mut context, Section::Other, &title, &page)
+}
+
+/// Whether a move raises no question of price, and replaces no later move.
+fn is_plain(stay: &Stay, from: Date, room: Option<RoomId>, doors: &[RoomStatus]) -> bool {
+    let room_type = doors.iter().find(|door| Some(door.room.id) == room).map(|door| door.room.room_type);
+    let mut nights = stay.nights.iter().filter(|night| night.date >= from);
+    nights.all(|night| Some(night.occupied_type()) == room_type && night.room == stay.room_on(from))
+}
+
+/// `chart` has the nights of the stay from `from` on.
+fn find_swap(
+    context: &PageContext,
+    Opened { desk, reservation }: &Opened,
+    chart: &TapeChart,
+    stay: &Stay,
+    (room, from): (RoomId, Date),
+) -> Option<Swap> {
+    let vacated = stay.room_on(from).filter(|vacated| *vacated != room)?;
+    let is_own = |bar: &Bar| (bar.reservation, bar.stay) == (reservation.id, stay.number);
+    let own = chart.bars.iter().find(|bar| is_own(bar))?;
+    let mut others = chart.bars.iter().filter(|bar| bar.room == Some(room) && !is_own(bar));
+    let other = others.next().filter(|bar| bar.status != StayStatus::Departed && others.next().is_none())?;
+    // The other guests move for all their nights, unless the room is vacated during a stay.
+    let other_from = other.nights.from.max(if own.nights.from < from { from } else { desk.today });
+    let side = |bar: &Bar, room, from| SwappedStay {
+        reservation: bar.reservation,
+        expect: Some(bar.version),
+        stay: bar.stay,
+        room,
+        from: Some(from),
+    };
+    let number = |id| chart.rooms.iter().find(|door| door.room.id == id).map(|door| door.room.number.clone());
+    let shown = |bar: &Bar, old, new, from| {
+        let since = text!(context.locale, "desk-swap-from", date = format::day(context.locale, from));
+        Some([bar.guest_name.clone(), number(old)?, number(new)?, since])
+    };
+    Some(Swap {
+        key: format!(
+            "{vacated}.{room}.{from}.{}.{}.{}.{}",
+            own.version, other.reservation, other.stay, other.version
+        ),
+        sides: [shown(own, vacated, room, from)?, shown(other, room, vacated, other_from)?],
+        command: SwapRooms { one: side(own, room, from), other: side(other, vacated, other_from) },
+    })
+}
+
+/// As [`send`].
+async fn send_swap(
+    context: &PageContext,
+    Opened { desk, .. }: &Opened,
+    form: &mut Form<Move>,
+    swap: &Swap,
+) -> Result<Option<String>, PageError> {
+    let locale = context.locale;
+    let result = context.client().call(&form.keyed(context, &desk.call), swap.command.clone()).await;
+    if let Err(Failure::Refused(Refusal::RoomTaken { night } | Refusal::SoldOut { night })) = &result {
+        let why = text!(locale, "desk-swap-does-not-fit", date = format::day(locale, *night));
+        form.fail(text!(locale, "desk-nothing-saved"), why);
+        return Ok(None);
+    }
+    let done = |[name, _, number, _]: &[String; 4]| {
+        text!(locale, "desk-room-assigned", name = name, numbers = number)
+    };
+    Ok(outcome(context, form, result)?.map(|_| swap.sides.each_ref().map(done).join(" ")))
 }
 
 /// Returns the notice of the move. `None` after a refusal, which the form then shows.
@@ -112,6 +223,7 @@ async fn send(
     Opened { desk, reservation }: &Opened,
     form: &mut Form<Move>,
     stay: u16,
+    doors: &[RoomStatus],
 ) -> Result<Option<String>, PageError> {
     let (locale, room) = (context.locale, form.value.room.filter(|_| !form.value.unlock));
     let from = room.and(form.value.from);
@@ -122,9 +234,8 @@ async fn send(
         return Ok(None);
     }
     let Some(moved) = outcome(context, form, result)? else { return Ok(None) };
-    let doors = desk.rooms(context).await?;
     let name = moved.stay(stay).and_then(|stay| stay.guest_name.as_ref()).unwrap_or(&moved.guest.name);
-    Ok(Some(match words::room_numbers(moved.stay(stay), &doors) {
+    Ok(Some(match words::room_numbers(moved.stay(stay), doors) {
         numbers if numbers.is_empty() => text!(locale, "desk-stay-awaits-room"),
         numbers => text!(locale, "desk-room-assigned", name = name, numbers = numbers),
     }))

@@ -3,8 +3,8 @@
 use contracts::reservations::{DeskAction, RoomStatus, Status, Stay, StayState, TimelineEvent};
 use serde::Serialize;
 
-use super::Opened;
 use super::bill::Tab;
+use super::{Opened, final_invoice};
 use crate::desk::{actions, words};
 use crate::kit::{PageContext, format, text};
 
@@ -58,12 +58,29 @@ impl Actions<'_> {
             reversible(&all[0]).filter(|first| all.iter().all(|stay| reversible(stay) == Some(*first)));
         let undo = common.filter(|_| done.is_none()).map(|action| self.undo(action, None));
         let next = actions::ALL.into_iter().filter_map(|action| self.of_all(action));
-        let buttons: Vec<_> = undo.into_iter().chain(next).collect();
+        let mut buttons: Vec<_> = undo.into_iter().chain(next).collect();
+        self.offer_invoice(&mut buttons);
         let warnings = match self.warning_of_tab() {
             Some(own) => vec![own],
             None => buttons.iter().flat_map(|button| button.warnings.clone()).collect(),
         };
         NextActions { done, buttons, warnings, overstays: self.overstays() }
+    }
+
+    /// If the next action is a check-out with nothing left to pay, the primary button issues the invoices too.
+    fn offer_invoice(&self, buttons: &mut Vec<Button>) {
+        let href = self.href(actions::name(DeskAction::CheckOut));
+        let Some(plain) = buttons.last_mut().filter(|last| last.href == href && last.warnings.is_empty())
+        else {
+            return;
+        };
+        let stay = plain.stay;
+        let leaving = actions::due(self.context, self.opened, DeskAction::CheckOut, stay);
+        if !final_invoice::payers(self.opened, &leaving).is_empty() {
+            plain.kind = "second";
+            let label = text!(self.context.locale, "desk-check-out-with-invoice");
+            buttons.push(Button { href, label, action: actions::WITH_INVOICE, stay, ..Button::default() });
+        }
     }
 
     /// On the tab of a guest who is due to leave, the amount that this guest has to pay.

@@ -18,6 +18,9 @@ use crate::desk::outcome::redirect;
 use crate::kit::form::{Choice, FormState};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
 
+/// The most articles and extras that have a button. The form with a quantity has all of them.
+const BUTTONS_MAX: usize = 12;
+
 #[derive(Clone, Input)]
 struct NewCharge {
     #[input(Option<StayNumber>)]
@@ -83,6 +86,8 @@ struct NewRouting {
 pub(super) struct Forms {
     charge: Option<FormView>,
     extra: Option<FormView>,
+    /// The id, the name and the price of each article or extra that one click posts.
+    articles: Vec<(String, String, String)>,
     discount: Option<FormView>,
     waiver: Option<FormView>,
     has_rooms: bool,
@@ -102,10 +107,16 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
         (Form::<NewCharge>::new(context), Form::<NewExtra>::new(context), Form::<NewDiscount>::new(context));
     offer_taxes(&mut charge, context, hotel);
     let price = |minor| format::amount(locale, minor, hotel.currency);
+    // A folio has no lines of 0, and one currency.
+    let items: Vec<_> = hotel
+        .postable_items()
+        .filter(|one| one.amount > 0 && hotel.currency == reservation.currency)
+        .collect();
     extra.offer(
         "/extra",
-        hotel.extras.iter().map(|one| Choice::new(one.id, format!("{}, {}", one.name, price(one.amount)))),
+        items.iter().map(|one| Choice::new(one.id, format!("{}, {}", one.name, price(one.amount)))),
     );
+    let buttons = items.iter().filter(|one| !one.is_compulsory).take(BUTTONS_MAX);
     for (name, form) in [("charge", &mut *charge), ("extra", &mut *extra), ("discount", &mut *discount)] {
         form.offer("/stay", rooms.clone());
         form.fill("/stay", tab.payer.stay().map(|stay| stay.to_string()).unwrap_or_default());
@@ -129,7 +140,8 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
     discount.offer("/lines", charges);
     Forms {
         charge: is_open.then(|| charge.view_for("charge")),
-        extra: (is_open && !hotel.extras.is_empty()).then(|| extra.view_for("extra")),
+        extra: (is_open && !items.is_empty()).then(|| extra.view_for("extra")),
+        articles: buttons.map(|one| (one.id.to_string(), one.name.clone(), price(one.amount))).collect(),
         discount: can_discount.then(|| discount.view_for("discount")),
         waiver: waiver(bill),
         has_rooms: reservation.stays.len() > 1,

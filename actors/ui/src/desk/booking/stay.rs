@@ -6,7 +6,7 @@ use contracts::reservations::{
     AddStays, AssignRoom, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetOffers, Offer, PreviewChange, Quote,
     ROOMS_MAX, Refusal, Status,
 };
-use domain::{Date, RatePlanId, RoomId, StayDates};
+use domain::{Date, RatePlanId, RoomId, RoomTypeId, StayDates};
 use futures::future::join_all;
 use group::Failure;
 use input::{Input, Int, Lines, Text};
@@ -51,6 +51,8 @@ struct ChangePage {
     form: FormView,
     adds: bool,
     booked: String,
+    /// The number of the room that the stay moves to.
+    door: Option<String>,
     is_one_room: bool,
     /// Different rooms change their guests one by one.
     is_combined: bool,
@@ -75,6 +77,8 @@ struct OfferRow {
     is_chosen: bool,
     #[serde(skip)]
     rate_plan: RatePlanId,
+    #[serde(skip)]
+    room_type: RoomTypeId,
 }
 
 #[handler]
@@ -143,6 +147,13 @@ async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Resul
             (!adds && offer.rate_plan == plan, offer.rate_plan == chosen);
     }
     offers.sort_by_key(|offer| !offer.is_booked_rate);
+    let doors = if form.value.room.is_some() { desk.rooms(&context).await? } else { Vec::new() };
+    let door = doors.into_iter().map(|door| door.room).find(|door| Some(door.id) == form.value.room);
+    if let Some(door) = door.as_ref().filter(|_| offers.iter().all(|offer| !offer.is_chosen))
+        && let Some(offer) = offers.iter_mut().find(|offer| offer.room_type == door.room_type)
+    {
+        offer.is_chosen = true;
+    }
     let action = if adds { "desk-add-room" } else { "desk-change-stay" };
     let title = opened.title(&context, action, own.map(|stay| stay.number)).await?;
     let rooms = own.map_or_else(|| booked.rooms_text(), |stay| stay.room_name.clone());
@@ -153,6 +164,7 @@ async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Resul
         form: form.view(),
         adds,
         booked: format!("{rooms}, {}, {guests}", text!(locale, "desk-date-range", from = from, to = to)),
+        door: door.map(|door| door.number),
         is_one_room: own.is_some(),
         is_combined: !adds && own.is_none() && !booked.combined.is_empty(),
         can_keep_price: !adds && reservation.status() != Status::Held,
@@ -259,6 +271,7 @@ async fn row(
         is_of_block: request.change_of.is_none() && quote.block.is_some(),
         is_chosen: false,
         rate_plan: quote.rate_plan,
+        room_type: changed.room_type,
     })
 }
 

@@ -1,0 +1,234 @@
+//! The emails of a booking: those that were sent, their language, and the form with which staff writes one.
+
+use contracts::payments::{Payment, RefundStatus};
+use contracts::reservations::{
+    CancelledBy, DetailsChange, GetCompany, GetGuest, GetInvoice, GuestMessage, MESSAGE_CHARS_MAX, Modify,
+    Payer, Reservation, SUBJECT_CHARS_MAX, SendMessage, TimelineEntry, TimelineEvent,
+};
+use domain::InvoiceId;
+use domain::input::Email;
+use input::{Input, Lines, Text};
+use language::Language;
+use poem::{Response, handler};
+use protocol::Timestamp;
+use serde::Serialize;
+
+use super::history::Names;
+use super::{Link, Opened};
+use crate::desk::frame::Section;
+use crate::desk::words;
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+
+/// The tab.
+#[derive(Serialize)]
+pub(super) struct Mails {
+    /// The newest first.
+    sent: Vec<Sent>,
+    can_write: bool,
+    has_email: bool,
+    /// The address of the PDF.
+    confirmation: Option<String>,
+    language: Option<FormView>,
+}
+
+#[derive(Serialize)]
+struct Sent {
+    title: String,
+    at: String,
+    /// `None` for an automatic one.
+    written: Option<Written>,
+}
+
+#[derive(Serialize)]
+struct Written {
+    by: Option<String>,
+    to: String,
+    text: String,
+    invoice: Option<String>,
+    status: &'static str,
+}
+
+pub(super) fn view(
+    context: &PageContext,
+    opened: &Opened,
+    (names, payments): &(Names, Vec<Payment>),
+) -> Mails {
+    let (reservation, locale) = (&opened.reservation, context.locale);
+    let written = reservation.messages.iter().cloned().map(|message| {
+        let GuestMessage { at, by, to, subject, text, invoice, status, .. } = message;
+        let title = Some(subject).filter(|subject| !subject.is_empty()).or_else(|| invoice.clone());
+        let written = Written { by: names.get(&by).cloned(), to, text, invoice, status: status.as_str() };
+        (at, title.unwrap_or_else(|| text!(locale, "desk-mail-text")), Some(written))
+    });
+    let others = automatic(context, reservation, payments).into_iter().map(|(at, title)| (at, title, None));
+    let mut all: Vec<_> = others.chain(written).collect();
+    all.sort_by_key(|(at, ..)| *at);
+    let sent = all.into_iter().rev().map(|(at, title, written)| Sent {
+        title,
+        at: format::deadline(locale, at, &reservation.time_zone, context.hotel_now),
+        written,
+    });
+    let language = guest_texts::locale(&reservation.details.language).language.code().to_owned();
+    let mut form = Form::showing(context, GuestLanguage { language });
+    form.offer("/language", Language::ALL.map(|one| Choice::new(one.code(), words::language(locale, one))));
+    let (can_write, was_confirmed) = (reservation.erased_at.is_none(), reservation.was_confirmed());
+    Mails {
+        sent: sent.collect(),
+        can_write,
+        has_email: !reservation.guest.email.is_empty(),
+        confirmation: was_confirmed.then(|| format!("/bookings/{}/confirmation.pdf", reservation.id)),
+        language: (can_write && (was_confirmed || opened.can_change())).then(|| form.view_for("mails")),
+    }
+}
+
+/// The automatic emails to the guest. Each follows from an event.
+fn automatic(
+    context: &PageContext,
+    reservation: &Reservation,
+    payments: &[Payment],
+) -> Vec<(Timestamp, String)> {
+    if reservation.guest.email.is_empty() {
+        return Vec::new();
+    }
+    let mut mails: Vec<(Timestamp, String)> = Vec::new();
+    for TimelineEntry { at: when, event, .. } in &reservation.timeline {
+        match event {
+            // The other system has confirmed it.
+            TimelineEvent::Confirmed | TimelineEvent::Cancelled
+                if reservation.source.external_id().is_some()
+                    && (*event == TimelineEvent::Confirmed
+                        || reservation.cancelled_by() == Some(CancelledBy::Partner)) => {}
+            TimelineEvent::Confirmed => mails.push((*when, text!(context.locale, "desk-confirmation"))),
+            TimelineEvent::Cancelled if reservation.was_confirmed() => {
+                mails.push((*when, text!(context.locale, "desk-cancellation")));
+            }
+            TimelineEvent::Offered => mails.push((*when, text!(context.locale, "desk-offer-mail"))),
+            TimelineEvent::PaymentRequested => {
+                mails.push((*when, text!(context.locale, "desk-payment-link")));
+            }
+            TimelineEvent::RoomCancelled => {
+                mails.push((*when, text!(context.locale, "desk-cancellation-of-room")));
+            }
+            _ => {}
+        }
+    }
+    for payment in payments {
+        if let (Some(when), Some(number)) = (payment.succeeded_at, &payment.receipt_number) {
+            mails.push((when, text!(context.locale, "desk-receipt-name", receipt = number)));
+        }
+        let refunded = payment.refunds.iter().filter(|refund| refund.status == RefundStatus::Succeeded);
+        let by_bank = refunded.filter(|refund| refund.settled_otherwise.is_none());
+        mails.extend(
+            by_bank.filter_map(|refund| Some((refund.settled_at?, text!(context.locale, "desk-refund")))),
+        );
+    }
+    mails.extend(
+        reservation.link_sent_at.map(|when| (when, text!(context.locale, "desk-confirmation-with-new-link"))),
+    );
+    mails
+}
+
+#[derive(Clone, Input)]
+struct GuestLanguage {
+    #[input(domain::input::Language)]
+    language: String,
+}
+
+#[handler]
+pub(in crate::desk) async fn change_language(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let GuestLanguage { language } = Form::<GuestLanguage>::of_button(&context, &fields)?;
+    let opened = Opened::of(&mut context).await?;
+    let details = DetailsChange { language: Some(language), ..DetailsChange::default() };
+    let command = Modify { details, ..Modify::new(opened.reservation.id) };
+    let changed = context.client().call(&opened.desk.call, command).await;
+    let done = text!(context.locale, "desk-mail-language-changed");
+    opened.show_result(context, changed.map(|_| done), "#mails")
+}
+
+#[derive(Clone, Input)]
+struct NewMessage {
+    #[input(Email)]
+    email: String,
+    #[input(Text<0, SUBJECT_CHARS_MAX>, default)]
+    subject: String,
+    #[input(Lines<0, MESSAGE_CHARS_MAX>, default)]
+    text: String,
+    invoice: Option<InvoiceId>,
+}
+
+#[derive(Serialize)]
+struct MessagePage {
+    link: Link,
+    form: FormView,
+    /// The number of the invoice.
+    attached: Option<String>,
+    language: &'static str,
+    reply_to: Option<String>,
+}
+
+template!(MessagePage, "desk/booking/message.html");
+
+/// With the parameter `invoice`, that document is attached.
+#[handler]
+pub(in crate::desk) async fn write_message(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let of_guest = guest_texts::locale(&reservation.details.language);
+    let invoice = fields.one::<InvoiceId, InvoiceId>("invoice");
+    let (attached, payer, subject) = match invoice {
+        Some(invoice) => {
+            let status = context.find(&desk.call, GetInvoice { invoice }).await?.status;
+            (Some(status.invoice.content.number), status.payer, String::new())
+        }
+        None => {
+            let hotel = [("hotel", desk.hotel.name.as_str().into())];
+            (None, Payer::Booker, guest_texts::message(of_guest, "found-title", &hotel))
+        }
+    };
+    let email = address_of(&context, &opened, payer).await.unwrap_or_default();
+    let mut form = Form::showing(&context, NewMessage { email, subject, text: String::new(), invoice });
+    if let Some(NewMessage { email, subject, text, invoice }) = form.submitted(&context, &fields)? {
+        let to = domain::email::readable(&email);
+        let done = text!(context.locale, "desk-mail-on-its-way", email = &to);
+        let command =
+            SendMessage { reservation: reservation.id, to: Some(to), subject, text, invoice, expect: None };
+        if form.send(&context, &desk.call, command).await?.is_some() {
+            return Ok(context.redirect_with(&format!("{}#mails", opened.href()), "", done));
+        }
+    }
+    let action = if attached.is_some() { "desk-mail-send-invoice" } else { "desk-mail-write" };
+    let title = opened.title(&context, action, None).await?;
+    let (language, reply_to) = (words::language(context.locale, of_guest.language), desk.hotel.email.clone());
+    desk.show(
+        &mut context,
+        Section::Other,
+        &title,
+        &MessagePage { link, form: form.view(), attached, language, reply_to },
+    )
+}
+
+/// The address that the form suggests.
+async fn address_of(
+    context: &PageContext,
+    Opened { desk, reservation }: &Opened,
+    payer: Payer,
+) -> Option<String> {
+    let (client, hotel) = (context.client(), reservation.hotel);
+    match payer {
+        Payer::Booker => Some(reservation.guest.email.clone()),
+        Payer::Guest(_) => {
+            let guest = reservation.stay_of_payer(payer)?.guest_id?;
+            client.call(&desk.call, GetGuest { hotel, guest }).await.ok()?.details.email
+        }
+        Payer::Company(company) => {
+            client.call(&desk.call, GetCompany { hotel, company }).await.ok()?.details.email
+        }
+    }
+}
