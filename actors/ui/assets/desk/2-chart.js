@@ -1,16 +1,22 @@
-// The tape chart: proposes moves by pointer or keyboard, and follows changes. A proposal changes nothing: it opens the page that shows
-// its price. Without this script, the page of each booking has the same links.
+// The tape chart: moves, extends, swaps and creates stays by pointer, finger or keyboard, and follows changes. Its dialog shows the
+// forms of the pages that do the same without this script.
 (() => {
   "use strict";
   const chart = document.querySelector("[data-chart]");
   if (!chart) return;
   const POLL_MILLIS = 2000;
-  const EDGE_PIXELS = 14;
+  // A finger that rests this long, within this distance, drags. Otherwise it scrolls.
+  const [HOLD_MILLIS, HOLD_PIXELS] = [300, 10];
+  const GRIP_PIXELS = { mouse: 14, finger: 28 };
+  // A drag this near to an edge scrolls the chart.
+  const SCROLL_PIXELS = 24;
+  const [dialog, result] = ["chart-dialog", "chart-result"].map((id) => document.getElementById(id));
+  const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
   const [desk, today] = [chart.dataset.chart, Number(chart.dataset.today)];
   const date = (night) => new Date(Date.parse(chart.dataset.first) + night * 86_400_000).toISOString().slice(0, 10);
   const table = () => chart.querySelector("table");
   const headings = () => [...table().tHead.rows[0].cells].slice(1);
-  const ghost = Object.assign(document.createElement("div"), { className: "ghost", hidden: true });
+  const ghost = make("div", { className: "ghost", hidden: true });
   chart.append(ghost);
 
   // The proposal: `bar` is absent for a new stay. `row`, `from` and `until` begin as `start` has them.
@@ -18,7 +24,8 @@
   const begin = (start, bar) => ({ ...start, start, bar });
   const ofBar = (bar) => begin({ row: bar.closest("tr"), from: Number(bar.dataset.from), until: Number(bar.dataset.until) }, bar);
   const isChanged = () => plan && (!plan.bar || ["row", "from", "until"].some((name) => plan[name] !== plan.start[name]));
-  const canMove = (bar) => bar && !bar.matches(".departed, .option");
+  const hasMovedOn = (bar) => Number(bar.dataset.until) <= today && partsOf(bar).some((part) => part.dataset.from === bar.dataset.until);
+  const canMove = (bar) => bar && !bar.matches(".departed, .option") && !hasMovedOn(bar);
   const shift = (nights) => {
     // Guests who have arrived keep their first night.
     if (plan.bar.classList.contains("in-house")) return;
@@ -26,9 +33,22 @@
     [plan.from, plan.until] = [from, from + plan.until - plan.from];
   };
 
+  // A stay that moves between rooms has several bars.
+  const partsOf = (bar) => [...chart.querySelectorAll(`a.stay[href="${bar.pathname}"][data-stay-number="${bar.dataset.stayNumber}"]`)];
+
+  function isTaken({ row, from, until, bar }) {
+    let end = 0;
+    return Boolean(row.dataset.room) && [...row.cells].slice(1).some((cell) => {
+      end += cell.colSpan;
+      return cell.firstElementChild && !cell.contains(bar ?? null) && end > Math.max(from, today) && end - cell.colSpan < until;
+    });
+  }
+
   function draw() {
-    ghost.hidden = !isChanged();
+    ghost.hidden = !plan || !(isChanged() || drag?.isFinger);
+    plan?.bar?.classList.toggle("lifted", !ghost.hidden);
     if (ghost.hidden) return;
+    ghost.classList.toggle("taken", isTaken(plan));
     const days = headings();
     const [first, last] = [plan.from, plan.until - 1].map((night) => days[Math.min(Math.max(night, 0), days.length - 1)].getBoundingClientRect());
     const [row, frame] = [plan.row, table()].map((element) => element.getBoundingClientRect());
@@ -36,79 +56,186 @@
   }
 
   function cancel() {
-    plan = null;
+    plan?.bar?.classList.remove("lifted");
+    clearTimeout(press?.timer);
+    plan = drag = press = null;
     draw();
   }
 
-  function propose() {
-    const { bar, row, from, until, start } = plan;
-    const query = new URLSearchParams();
-    if (row.dataset.room && (!bar || row !== start.row)) query.set("room", row.dataset.room);
-    const hasDates = !bar || from !== start.from || until !== start.until;
-    // A bar is only a part of a stay that moves between rooms.
-    const parts = bar ? [...chart.querySelectorAll("a.stay")].filter((other) => other.href === bar.href && other.dataset.stayNumber === bar.dataset.stayNumber) : [];
-    const [first, last] = [Math.min(...parts.map((part) => Number(part.dataset.from))), Math.max(...parts.map((part) => Number(part.dataset.until)))];
-    if (!bar || from !== start.from) query.set("check_in", date(bar ? first + from - start.from : from));
-    if (!bar || until !== start.until) query.set("check_out", date(bar ? last + until - start.until : until));
-    if (bar) {
-      query.set("stay", bar.dataset.stayNumber);
-      query.set("back", `${chart.dataset.first}_${headings().length}`);
-      if (!hasDates) query.set("from", date(from));
-    }
-    cancel();
-    location.assign(`${bar ? `${bar.href}/${hasDates ? "change" : "move"}` : `${desk}/new`}?${query}`);
+  const isBusy = () => chart.ariaBusy === "true";
+  const notice = (tone, textContent) => { const box = make("div", { className: `notice ${tone}` }); box.append(make("p", { textContent })); return box; };
+  async function read(address, body) {
+    const answer = await fetch(address, body && { method: "POST", body: new URLSearchParams(body) });
+    return [answer, new DOMParser().parseFromString(await answer.text(), "text/html")];
   }
 
-  let drag = null;
-  let hasDragged = false;
+  // Opens or posts a form. The answer is a form for the dialog, or a redirect after a change, for which this returns true.
+  async function ask(address, body) {
+    if (isBusy()) return false;
+    chart.ariaBusy = "true";
+    result.replaceChildren();
+    try {
+      const [answer, page] = await read(address, body);
+      const path = new URL(answer.url).pathname;
+      if (!answer.redirected) {
+        showForm(page);
+      } else if (/\/(chart|bookings\/[^/]+)$/.test(path)) {
+        dialog.close();
+        cancel();
+        if (path.endsWith("/chart")) replaceTable(page); else await reload();
+        report(page.querySelector("main .notice[role=status]"));
+        chart.querySelector(`a.stay[href="${path}"]`)?.focus({ preventScroll: true });
+        document.body.dispatchEvent(new CustomEvent("chart-changed"));
+        return true;
+      } else {
+        // The card form, or the sign-in.
+        location.assign(path.startsWith(desk) ? answer.url : location.href);
+      }
+    } catch {
+      const failure = Object.assign(notice("failed", result.dataset.failed), { role: "alert", tabIndex: -1 });
+      dialog.querySelector("[role=alert]")?.remove();
+      if (dialog.open) { dialog.lastElementChild.prepend(failure); failure.focus(); } else { cancel(); report(failure); }
+    } finally {
+      chart.ariaBusy = null;
+    }
+    return false;
+  }
+
+  function showForm(page) {
+    const form = page.querySelector("main [name=once]").form;
+    form.querySelectorAll("noscript").forEach((part) => part.remove());
+    dialog.querySelector("h2").textContent = page.querySelector("h1").textContent;
+    dialog.lastElementChild.replaceChildren(...[...page.querySelectorAll("main [role=alert]")].filter((alert) => !form.contains(alert)), form);
+    htmx.process(form);
+    if (!dialog.open) dialog.showModal();
+    (dialog.querySelector("[role=alert][tabindex]") ?? form.querySelector(".button:not(.second, .quiet)"))?.focus();
+    document.dispatchEvent(new CustomEvent("chart-form-shown"));
+  }
+  dialog.lastElementChild.addEventListener("submit", (event) => {
+    if (event.submitter?.matches("[data-leave]")) return;
+    event.preventDefault();
+    ask(event.target.action, new FormData(event.target, event.submitter));
+  });
+  dialog.addEventListener("click", (event) => {
+    const link = event.target.closest("a");
+    if (link) { event.preventDefault(); ask(link.href); }
+  });
+  dialog.addEventListener("close", () => { dialog.lastElementChild.replaceChildren(); cancel(); });
+
+  function report(box) {
+    if (!box) return;
+    box.append(make("button", { className: "button small quiet", textContent: result.dataset.close, onclick: () => { box.remove(); chart.focus({ preventScroll: true }); } }));
+    result.replaceChildren(box);
+  }
+
+  async function move({ bar, row, from, start }, link) {
+    const post = ({ dataset: { version } }, fields) => ask(`${bar.href}/move`, { ...link, csrf: chart.dataset.csrf, version, from: date(Math.max(from, today)), ...fields });
+    if (!(await post(bar, { room: row.dataset.room, dropped: 1 })) || !start.row.dataset.room) return;
+    // With its version, so that no later change is undone.
+    const moved = partsOf(bar).at(-1);
+    const undo = async () => {
+      moved.focus({ preventScroll: true });
+      if ((await post(moved, { room: start.row.dataset.room })) && bar.matches(".expected:not(.locked)")) await post(partsOf(bar)[0], { unlock: 1 });
+    };
+    result.querySelector("button")?.before(make("button", { className: "button small second", textContent: result.dataset.undo, onclick: undo }));
+  }
+
+  async function propose() {
+    const { bar, row, from, until, start } = plan;
+    const [room, overlaps] = [row.dataset.room, isTaken(plan)];
+    if (!bar) return ask(`${desk}/new?${new URLSearchParams({ room, check_in: date(from), check_out: date(until) })}`);
+    const link = { stay: bar.dataset.stayNumber, back: `${chart.dataset.first}_${headings().length}` };
+    if (from === start.from && until === start.until) return move(plan, link);
+    const [query, parts] = [new URLSearchParams(link), partsOf(bar)];
+    const [first, last] = [Math.min(...parts.map((part) => Number(part.dataset.from))), Math.max(...parts.map((part) => Number(part.dataset.until)))];
+    if (from !== start.from) query.set("check_in", date(first + from - start.from));
+    if (until !== start.until) query.set("check_out", date(last + until - start.until));
+    if (room && !overlaps && (row !== start.row || (from !== start.from && parts.length === 1))) query.set("room", room);
+    await ask(`${bar.href}/change?${query}`);
+    if (overlaps && dialog.open) dialog.lastElementChild.prepend(notice("heed", dialog.dataset.overlap));
+  }
+
+  // `press` is a finger that may still turn out to tap or to scroll.
+  let [drag, press, hasDragged] = [null, null, false];
   const nightAt = (x) => {
     const days = headings();
     const { left, width } = days[0].getBoundingClientRect();
     return Math.min(Math.max(Math.floor((x - left) / width), 0), days.length - 1);
   };
-  chart.addEventListener("pointerdown", (event) => {
-    const [cell, bar] = [event.target.closest("tr[data-room] td"), event.target.closest("a.stay")];
-    hasDragged = false;
-    // A finger scrolls the chart.
-    if (!cell || event.button !== 0 || event.pointerType === "touch") return;
-    const night = nightAt(event.clientX);
+  function pickUp({ target, clientX: x, clientY: y, pointerType }) {
+    const [cell, bar, night, isFinger] = [target.closest("td"), target.closest("a.stay"), nightAt(x), pointerType !== "mouse"];
+    cancel();
     if (canMove(bar)) {
       plan = ofBar(bar);
-      const isAtEnd = bar.getBoundingClientRect().right - event.clientX < EDGE_PIXELS && plan.until <= headings().length;
-      drag = { night, mode: isAtEnd ? "extend" : "move" };
+      const { right, width } = bar.getBoundingClientRect();
+      const isAtEnd = right - x < Math.min(GRIP_PIXELS[isFinger ? "finger" : "mouse"], width * 0.4) && plan.until <= headings().length;
+      drag = { mode: isAtEnd ? "extend" : "move" };
     } else if (!cell.firstElementChild && night >= today) {
       plan = begin({ row: cell.parentElement, from: night, until: night + 1 });
-      drag = { night, mode: "create" };
-      draw();
-    }
-  });
-  document.addEventListener("pointermove", (event) => {
-    if (!drag || !plan) return;
-    const night = nightAt(event.clientX);
+      drag = { mode: "create" };
+    } else return;
+    Object.assign(drag, { night, x, y, isFinger, origin: { x: x + chart.scrollLeft, y } });
+    draw();
+    scrollAlong(drag);
+  }
+  function track() {
+    const night = nightAt(drag.x);
     if (drag.mode === "move") {
-      const row = document.elementFromPoint(event.clientX, event.clientY)?.closest("tr[data-room]");
+      const row = document.elementFromPoint(drag.x, drag.y)?.closest("tr[data-room]");
       if (row?.dataset.room || row === plan.start.row) plan.row = row;
-      shift(night - drag.night);
+      // By distance, so that an unsteady move to another room keeps its dates.
+      shift(Math.round((drag.x + chart.scrollLeft - drag.origin.x) / headings()[0].getBoundingClientRect().width));
     } else if (drag.mode === "extend") {
       plan.until = Math.max(plan.from, night) + 1;
     } else {
-      [plan.from, plan.until] = [Math.max(today, Math.min(night, drag.night)), Math.max(night, drag.night) + 1];
+      const wanted = { ...plan, from: Math.max(today, Math.min(night, drag.night)), until: Math.max(night, drag.night) + 1 };
+      if (!isTaken(wanted)) plan = wanted;
     }
     draw();
+  }
+  function scrollAlong(own) {
+    if (drag !== own) return;
+    requestAnimationFrame(() => scrollAlong(own));
+    if (!drag.hasMoved) return;
+    const [frame, corner] = [chart, table().rows[0].cells[0]].map((element) => element.getBoundingClientRect());
+    const step = (at, low, high) => (Math.min(at - low, 0) + Math.max(at - high + SCROLL_PIXELS, 0)) / 3;
+    const [left, top] = [step(drag.x, corner.right, frame.right), drag.mode === "move" ? step(drag.y, corner.bottom, Math.min(frame.bottom, innerHeight)) : 0];
+    if (left || top) { chart.scrollBy(left, top); track(); }
+  }
+  chart.addEventListener("pointerdown", (event) => {
+    hasDragged = false;
+    if (!event.target.closest("tr[data-room] td") || event.button !== 0 || !event.isPrimary || isBusy()) return;
+    if (event.pointerType === "mouse") pickUp(event); else press = { event, timer: setTimeout(pickUp, HOLD_MILLIS, event) };
   });
-  document.addEventListener("pointerup", () => {
-    if (!drag) return;
+  document.addEventListener("pointermove", ({ clientX: x, clientY: y, isPrimary }) => {
+    if (press && Math.hypot(x - press.event.clientX, y - press.event.clientY) > HOLD_PIXELS) cancel();
+    if (!drag || !isPrimary) return;
+    // A click that slips over the border of a row moves nobody.
+    drag.hasMoved ||= Math.hypot(x + chart.scrollLeft - drag.origin.x, y - drag.origin.y) > HOLD_PIXELS;
+    Object.assign(drag, { x, y });
+    if (drag.hasMoved) track();
+  });
+  document.addEventListener("pointerup", ({ isPrimary }) => {
+    if (press) pickUp(press.event);
+    if (!drag || !isPrimary) return;
+    hasDragged = drag.hasMoved;
     drag = null;
-    hasDragged = isChanged();
-    if (hasDragged) propose(); else cancel();
+    if (isChanged()) propose(); else cancel();
   });
-  chart.addEventListener("click", (event) => { if (hasDragged && event.detail > 0) event.preventDefault(); });
+  document.addEventListener("pointercancel", () => { if (drag || press) cancel(); });
+  for (const name of ["touchmove", "contextmenu"]) chart.addEventListener(name, (event) => { if (drag?.isFinger && event.cancelable) event.preventDefault(); }, { passive: false });
+  chart.addEventListener("click", (event) => {
+    if (hasDragged && event.detail > 0) { event.preventDefault(); event.stopPropagation(); }
+    const door = event.target.closest("tr[data-room] th a");
+    if (door && !event.ctrlKey && !event.metaKey && !event.shiftKey) { event.preventDefault(); ask(`${door.href}&check_in=${date(Math.max(today, 0))}`); }
+  });
 
-  document.addEventListener("keydown", (event) => { if (event.key === "Escape") cancel(); });
-  chart.addEventListener("focusout", () => { if (!drag) cancel(); });
+  // Escape ends only the proposal, and leaves the booking's panel open.
+  document.addEventListener("keydown", (event) => { if (event.key === "Escape" && (plan || dialog.open)) { event.stopPropagation(); cancel(); } }, true);
+  chart.addEventListener("focusout", () => { if (!drag && !press && !isBusy()) cancel(); });
   chart.addEventListener("keydown", (event) => {
     const bar = event.target.closest("a.stay");
-    if (!canMove(bar) || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (!canMove(bar) || isBusy() || event.altKey || event.ctrlKey || event.metaKey) return;
     if (event.key === "Enter" && isChanged()) {
       event.preventDefault();
       return propose();
@@ -126,16 +253,23 @@
     document.getElementById("chart-status").textContent = `${plan.row.closest("table").rows[0].cells[0].textContent} ${plan.row.cells[0].textContent}, ${date(plan.from)} – ${date(plan.until)}`;
   });
 
-  async function follow() {
-    if (document.hidden || plan) return;
-    const answer = await fetch(`${desk}/chart/revision`, { redirect: "manual" });
-    if (!answer.ok || (await answer.text()) === table().dataset.revision) return;
-    const page = await (await fetch(`${desk}/chart?from=${chart.dataset.first}&days=${headings().length}`)).text();
-    const fresh = new DOMParser().parseFromString(page, "text/html").querySelector("[data-chart] table");
-    if (!fresh || plan) return;
-    const focused = chart.contains(document.activeElement) && document.activeElement.getAttribute("href");
+  function replaceTable(page) {
+    const fresh = page.querySelector("[data-chart] table");
+    if (!fresh || plan || press || Number(fresh.dataset.revision) < Number(table().dataset.revision)) return;
+    const focused = table().contains(document.activeElement) && document.activeElement;
     table().replaceWith(fresh);
-    if (focused) [...fresh.querySelectorAll("a")].find((link) => link.getAttribute("href") === focused)?.focus({ preventScroll: true });
+    const isSame = (link) => link.href === focused.href && link.dataset.stayNumber === focused.dataset.stayNumber;
+    if (focused) [...fresh.querySelectorAll("a")].find(isSame)?.focus({ preventScroll: true });
+  }
+  const reload = async () => replaceTable((await read(`${desk}/chart?from=${chart.dataset.first}&days=${headings().length}`))[1]);
+  document.body.addEventListener("booking-changed", () => reload().catch(() => {}));
+
+  async function follow() {
+    // A page that is loaded during a change could take its notice.
+    const isIdle = () => !(document.hidden || plan || dialog.open || isBusy());
+    if (!isIdle()) return;
+    const answer = await fetch(`${desk}/chart/revision`, { redirect: "manual" });
+    if (answer.ok && (await answer.text()) !== table().dataset.revision && isIdle()) await reload();
   }
   // After a failure, the next round tries again.
   const next = () => setTimeout(() => follow().catch(() => {}).then(next), POLL_MILLIS);

@@ -87,6 +87,7 @@ struct Cell<'a> {
     /// Empty unless it is a stay.
     reservation: String,
     stay: u16,
+    version: u32,
     /// The first night and the day after the last, counted from the chart's first night.
     nights: (i32, i32),
 }
@@ -249,6 +250,7 @@ fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {
         about: format!("{}, {status}{notes}", words::nights(context, stay)),
         reservation: bar.reservation.to_string(),
         stay: bar.stay,
+        version: bar.version,
         ..Cell::default()
     }
 }

@@ -3,6 +3,7 @@
 //! It books the values in its fields, and only at the price that it has shown. For that, an offer is sealed with the request that it
 //! answers.
 
+mod price;
 pub(super) mod returning;
 mod stay;
 
@@ -24,13 +25,13 @@ use poem::{Response, handler};
 use serde::Serialize;
 use visitor::attempts::AttemptRefused;
 
+use self::price::{Agreed, Per, Total, price};
 use super::frame::{Desk, Section};
 use super::words;
 use crate::kit::form::{Choice, FormState};
 use crate::kit::format::{self, amount};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 use crate::parts::extras;
-use crate::parts::party::taxes_at_hotel;
 
 /// How often, and after what pause, a booking is read until it has the payment that staff has taken.
 const PAYMENT_READS: (u32, Duration) = (80, Duration::from_millis(50));
@@ -55,6 +56,7 @@ struct Booking {
     requests: Option<String>,
     #[input(Option<Amount>)]
     agreed_price: Option<i64>,
+    agreed_per: Option<Per>,
     #[input(default)]
     day_use: bool,
     room: Option<RoomId>,
@@ -65,6 +67,12 @@ struct Booking {
     payment_terms: Option<String>,
     deposit_due_on: Option<domain::Date>,
     option_until: Option<domain::Date>,
+}
+
+impl Booking {
+    fn agreed(&self) -> Option<Agreed> {
+        Some(Agreed { amount: self.agreed_price?, per: self.agreed_per.unwrap_or(Per::Night) })
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Input)]
@@ -103,7 +111,7 @@ struct ExtraField<'a> {
     id: String,
     name: &'a str,
     price: String,
-    quantity: &'a str,
+    quantity: u32,
 }
 
 #[derive(Serialize)]
@@ -123,17 +131,6 @@ struct OfferRow<'a> {
     per_night: Option<String>,
 }
 
-/// The total of the chosen offer.
-#[derive(Serialize)]
-struct Total {
-    amount: String,
-    room: String,
-    from: String,
-    to: String,
-    nights: u32,
-    taxes_at_hotel: Vec<String>,
-}
-
 #[handler]
 pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
@@ -141,20 +138,27 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
     let mut form = Form::<Booking>::new(&context);
     form.offer("/language", Language::ALL.map(|one| Choice::new(one.code(), words::language(locale, one))));
     offer_terms(&mut form, &context, &desk.hotel);
+    let linked = fields.one::<RoomId, _>("linked_room").or(fields.one::<RoomId, _>("room"));
+    let rooms = if linked.is_some() { desk.rooms(&context).await? } else { Vec::new() };
+    let room = rooms.iter().map(|status| &status.room).find(|room| Some(room.id) == linked);
     if !context.is_posted() {
-        stay::add_defaults(&mut fields, desk.today);
-        form.fill("/language", locale.language.code());
-        form.fill("/room", fields.get("room"));
+        let of_room = |one: &&domain::RoomType| room.is_some_and(|room| room.room_type == one.id);
+        let is_single = desk.hotel.room_types.iter().find(of_room).is_some_and(|one| one.sleeps == 1);
+        stay::add_defaults(&mut fields, desk.today, if is_single { 1 } else { 2 });
+        let of_hotel = desk.hotel.language.as_deref().and_then(Language::of_tag);
+        form.fill("/language", of_hotel.unwrap_or(locale.language).code());
+        form.fill("/room", fields.one::<RoomId, _>("room").map(|id| id.to_string()).unwrap_or_default());
     }
     let is_submitted = form.submitted(&context, &fields)?.is_some();
     let returning = returning::read(&context, &desk, &mut form, &fields).await?;
     // The total follows it while other fields are still invalid.
-    let agreed = Form::showing_only(&context, form.value.clone(), &["agreed_price"]).read(&fields);
-    let agreed = agreed.and_then(|booking| booking.agreed_price);
+    let agreed =
+        Form::showing_only(&context, form.value.clone(), &["agreed_price", "agreed_per"]).read(&fields);
+    let agreed = agreed.and_then(|booking| booking.agreed());
     let companies = super::companies::choices(&context, &desk, None).await?;
     let (mut stay, request) = stay::read(&context, &desk, &fields, companies);
     let seal = &context.site.dependencies.offers;
-    let shown = seal.open::<(Quote, GetOffers)>(fields.get("offer"), context.now).ok();
+    let shown = seal.open::<(Quote, GetOffers)>(fields.sealed("offer"), context.now).ok();
     let offers = offers(&context, &desk, &mut stay, request.clone()).await?;
     let quotes = || offers.iter().map(|offer| &offer.quote);
     let current =
@@ -182,9 +186,6 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         }
     }
 
-    let linked = fields.one::<RoomId, _>("linked_room").or(fields.one::<RoomId, _>("room"));
-    let rooms = if linked.is_some() { desk.rooms(&context).await? } else { Vec::new() };
-    let room = rooms.iter().map(|status| &status.room).find(|room| Some(room.id) == linked);
     let in_room = quotes().find(|quote| room.is_some_and(|room| room.room_type == quote.room_type));
     let chosen = current.or(in_room).or(quotes().next());
     let currency = desk.hotel.currency;
@@ -192,7 +193,7 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         id: extra.id.to_string(),
         name: &extra.name,
         price: extras::price(locale, extra, currency),
-        quantity: stay::quantity(&fields, extra),
+        quantity: stay::quantity(&fields, extra).unwrap_or(0),
     });
     let rows = request.iter().flat_map(|request| offers.iter().map(move |offer| (request, offer)));
     let page = NewBookingPage {
@@ -203,18 +204,11 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         extras: extras.collect(),
         room: room.map(|room| (room.id.to_string(), &*room.number)),
         offers: rows.map(|(request, offer)| row(&context, request, offer, chosen)).collect(),
-        last_offer: fields.get("offer"),
+        last_offer: fields.sealed("offer"),
         has_bank: context.site.dependencies.bank.mode != BankMode::None,
         has_iban: desk.hotel.invoicing.iban.is_some(),
         is_replaced: was_chosen && current.is_none() && chosen.is_some(),
-        total: chosen.map(|quote| Total {
-            amount: amount(locale, price(quote, agreed), currency),
-            room: quote.rooms_text(),
-            from: format::day(locale, quote.stay.check_in()),
-            to: format::day(locale, quote.stay.check_out()),
-            nights: quote.stay.length(),
-            taxes_at_hotel: taxes_at_hotel(locale, &quote.taxes_at_hotel, currency),
-        }),
+        total: chosen.map(|quote| Total::new(locale, quote, agreed)),
     };
     desk.show(&mut context, Section::New, &text!(locale, "desk-new-booking"), &page)
 }
@@ -251,10 +245,6 @@ async fn offers(
 /// Identifies an offer among those for a stay.
 fn plans(quote: &Quote) -> String {
     quote.parts().iter().map(|part| part.rate_plan.to_string()).collect::<Vec<_>>().join("-")
-}
-
-fn price(quote: &Quote, agreed: Option<i64>) -> i64 {
-    agreed.map_or(quote.total, |agreed| agreed + quote.extras_total())
 }
 
 fn row<'a>(
@@ -304,6 +294,7 @@ async fn book(
     };
     let email = booking.email.as_deref().map(domain::email::readable).unwrap_or_default();
     let name = |line: &str| Some(line.trim().to_owned()).filter(|name| !name.is_empty());
+    let agreed_price = booking.agreed().map(|agreed| agreed.of_rooms(&quote));
     let command = BookForGuest {
         quote,
         guest: Guest { name: booking.name, email, phone: booking.phone },
@@ -320,7 +311,7 @@ async fn book(
         },
         details: GuestDetails { language: booking.language, ..GuestDetails::default() },
         guest_names: booking.guest_names.lines().map(name).collect(),
-        agreed_price: booking.agreed_price,
+        agreed_price,
         override_reason,
         is_day_use: booking.day_use,
         room: booking.room,
@@ -330,6 +321,7 @@ async fn book(
         let why = words::refusal(context, refusal);
         match refusal {
             Refusal::RoomTaken { .. } => form.reject("/room", why),
+            Refusal::Invalid(InvalidField::Total) => form.reject("/agreed_price", why),
             Refusal::Invalid(InvalidField::NoEmail) => {
                 form.reject("/email", text!(locale, "desk-payment-link-needs-email"));
             }

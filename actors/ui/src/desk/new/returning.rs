@@ -44,7 +44,8 @@ pub(super) async fn read(
     form: &mut FormState,
     fields: &Fields,
 ) -> Result<Returning, PageError> {
-    let pressed = fields.get(if context.is_posted() { "refresh" } else { "guest_id" });
+    let name = if context.is_posted() { "refresh" } else { "guest_id" };
+    let pressed = fields.one::<input::Text<1, 64>, _>(name).unwrap_or_default();
     let new = pressed.parse::<GuestId>().ok();
     let record = match new.or(form.typed("/guest_id").parse().ok()).filter(|_| pressed != DROP) {
         Some(guest) => context.attempt(&desk.call, GetGuest { hotel: desk.hotel.id, guest }).await?.ok(),

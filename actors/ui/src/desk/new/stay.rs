@@ -48,10 +48,10 @@ struct Line {
 }
 
 /// Completes the address of a link, which can have `nights` in place of `check_out`. Without dates it is for tonight.
-pub(super) fn add_defaults(fields: &mut Fields, today: Date) {
+pub(super) fn add_defaults(fields: &mut Fields, today: Date, guests: u32) {
     let check_in = fields.one::<Date, Date>("check_in").unwrap_or(today);
     let nights = fields.one::<Int<1, 1_000>, i32>("nights").unwrap_or(1).min(StayDates::NIGHTS_MAX);
-    let guests = fields.one::<Rooms, u32>("rooms").unwrap_or(1).max(2);
+    let guests = fields.one::<Rooms, u32>("rooms").unwrap_or(1).max(guests);
     let defaults =
         [check_in.to_string(), check_in.plus_days(nights).to_string(), guests.to_string(), "1".to_owned()];
     fields.0.extend(["check_in", "check_out", "guests", "rooms"].map(String::from).into_iter().zip(defaults));
@@ -89,9 +89,9 @@ fn rates(hotel: &Hotel) -> impl Iterator<Item = (&RoomType, &RatePlan)> {
     rooms.flat_map(|room| room.rate_plans.iter().filter(|plan| plan.active).map(move |plan| (room, plan)))
 }
 
-/// The text in the field of an extra, which is named by its id.
-pub(super) fn quantity<'a>(fields: &'a Fields, extra: &Extra) -> &'a str {
-    Some(fields.get(&extra.id.to_string())).filter(|typed| !typed.is_empty()).unwrap_or("0")
+/// The number in the field of an extra, which is named by its id. `None` if it is no number.
+pub(super) fn quantity(fields: &Fields, extra: &Extra) -> Option<u32> {
+    fields.one::<Option<Int<0, 9_999>>, Option<u32>>(&extra.id.to_string()).map(Option::unwrap_or_default)
 }
 
 impl Stay {
@@ -112,8 +112,8 @@ impl Stay {
         let chosen_rooms: Vec<_> = lines.map(choice).collect::<Result<_, String>>()?;
         let guests =
             chosen_rooms.iter().map(|line| line.guests).reduce(u32::saturating_add).unwrap_or(self.guests);
-        let extra = |extra: &Extra| match (quantity(fields, extra).parse(), extra.most_for(guests)) {
-            (Ok(quantity), max) if quantity <= max => {
+        let extra = |extra: &Extra| match (quantity(fields, extra), extra.most_for(guests)) {
+            (Some(quantity), max) if quantity <= max => {
                 Ok(ExtraChoice { extra: extra.id, quantity: Some(quantity) })
             }
             (_, max) => Err(text!(locale, "desk-extra-quantity", extra = &extra.name, max = max)),
