@@ -9,7 +9,7 @@ use domain::Money;
 use input::{Input, Text};
 use poem::{Response, handler};
 
-use super::booking::{MinorUnits, Opened, StayNumber, departure};
+use super::booking::{MinorUnits, Opened, StayNumber, departure, final_invoice};
 use super::words;
 use crate::kit::{Fields, Form, PageContext, PageError, format, text};
 
@@ -18,6 +18,9 @@ pub(super) const ANYWAY: &str = "anyway";
 
 /// The same for a check-out that charges nothing for the nights after the booked departure.
 pub(super) const KEEP_PRICE: &str = "keep-price";
+
+/// The value for a check-out that also issues the invoices.
+pub(super) const WITH_INVOICE: &str = "with-invoice";
 
 /// In the order of their buttons, with the primary one last.
 pub(super) const ALL: [DeskAction; 3] = [DeskAction::NoShow, DeskAction::CheckOut, DeskAction::CheckIn];
@@ -29,7 +32,7 @@ struct Pressed {
     /// `booking`, `block`, or empty for Today.
     #[input(Text<0, 20>, default)]
     back: String,
-    /// [`ANYWAY`], [`KEEP_PRICE`], or the [`name`] of the action to undo.
+    /// [`ANYWAY`], [`KEEP_PRICE`], [`WITH_INVOICE`], or the [`name`] of the action to undo.
     #[input(Text<0, 20>, default)]
     action: String,
     /// The fee of an early departure, as its page has shown it.
@@ -103,8 +106,14 @@ async fn act(
     let block = found.block.filter(|_| back == "block").map(|block| super::blocks::href(desk, block));
     let back =
         if back == "booking" || is_overstayed { booking } else { block.unwrap_or_else(|| desk.href("")) };
-    let Err(refusal) = result else {
-        return Ok(context.redirect(format!("{back}?done={reservation}&{own}").trim_end_matches('&')));
+    let done = format!("{back}?done={reservation}&{own}");
+    let done = done.trim_end_matches('&');
+    let refusal = match result {
+        Ok(reservation) if action == WITH_INVOICE => {
+            return final_invoice::issue(&mut context, &Opened { reservation, ..opened }, done).await;
+        }
+        Ok(_) => return Ok(context.redirect(done)),
+        Err(refusal) => refusal,
     };
     let why = words::refusal(&context, &refusal);
     Ok(context.redirect_with(&back, "failed", why))

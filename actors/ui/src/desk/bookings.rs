@@ -43,8 +43,14 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let mut found = ReservationPage { items: Vec::new(), scanned_to: None };
     if let Some(filter) = filter {
         if fields.has("csv") {
-            let (name, text) =
-                spreadsheets::bookings::csv(context.client(), &desk.call, hotel, &filter).await?;
+            let (name, text) = spreadsheets::bookings::csv(
+                context.client(),
+                &desk.call,
+                hotel,
+                &filter,
+                Some(context.locale),
+            )
+            .await?;
             return Ok(context.with_session(Csv { name, bytes: text.into() }.into_response()));
         }
         let request =

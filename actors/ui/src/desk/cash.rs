@@ -121,7 +121,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         }
     };
     let page = view(&context, &desk, &day, form.view(), &name);
-    desk.show(&mut context, Section::Today, &text!(locale, "desk-cash-book"), &page)
+    desk.show(&mut context, Section::Cash, &text!(locale, "desk-cash-book"), &page)
 }
 
 #[handler]

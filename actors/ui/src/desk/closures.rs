@@ -89,5 +89,5 @@ pub(super) async fn dismiss(mut context: PageContext, fields: Fields) -> Result<
     let request = DismissFeedTasks { hotel: desk.hotel.id, feed: context.param("feed")? };
     let result =
         context.client().call(&desk.call, request).await.map(|()| text!(context.locale, "desk-saved"));
-    outcome::redirect(&mut context, result, &desk.href("/audit"))
+    outcome::redirect(&mut context, result, &desk.href(""))
 }

@@ -1,4 +1,4 @@
-//! The lists of Today and of the night audit: a row for each room, below one for its booking if that has several in the list.
+//! The lists of Today: a row for each room, below one for its booking if that has several in the list.
 
 use contracts::reservations::{
     AuditTask, Day, DeskAction, ListedStay, RoomStatus, RoomWarning, StayStatus, TASKS_LISTED_MAX,
@@ -45,6 +45,15 @@ pub(super) struct StayRow {
     word: String,
     pill: &'static str,
     buttons: Vec<RowButton>,
+    link: Option<RowLink>,
+}
+
+/// An action that needs a form, in place of buttons.
+#[derive(Serialize)]
+struct RowLink {
+    href: String,
+    label: String,
+    opens_panel: bool,
 }
 
 /// The argument of the macro `act`.
@@ -61,8 +70,7 @@ struct RowButton {
 pub(super) struct Lists<'a> {
     pub context: &'a PageContext,
     pub desk: &'a Desk,
-    /// The rooms of the hotel, for a page with buttons.
-    pub doors: Option<&'a [RoomStatus]>,
+    pub doors: &'a [RoomStatus],
 }
 
 impl Lists<'_> {
@@ -114,7 +122,7 @@ impl Lists<'_> {
             let member = |stay: &&ListedStay| StayRow {
                 is_member: true,
                 due: self.money(stay, stay.due),
-                ..self.room(stay)
+                ..self.with_action(self.room(stay), stay, task)
             };
             rows.extend(own.iter().filter(|_| lists_rooms).map(member));
         }
@@ -122,19 +130,9 @@ impl Lists<'_> {
     }
 
     /// A list of overdue deposits has the deposit and its date in place of `due` and the stay's end, and one of disputes their state.
-    fn with_booking(
-        &self,
-        mut row: StayRow,
-        stay: &ListedStay,
-        due: i64,
-        task: Option<AuditTask>,
-    ) -> StayRow {
+    fn with_booking(&self, row: StayRow, stay: &ListedStay, due: i64, task: Option<AuditTask>) -> StayRow {
         let (locale, booking) = (self.context.locale, &stay.booking);
-        if task == Some(AuditTask::OutdatedInvoice) {
-            let (href, label) = (format!("{}/correction", row.href), text!(locale, "desk-correct-invoice"));
-            row.buttons =
-                vec![RowButton { href, label, kind: "", action: "", stay: None, who: row.name.clone() }];
-        }
+        let row = self.with_action(row, stay, task);
         let (due, until) = match booking.deposit.filter(|_| task == Some(AuditTask::OverdueDeposit)) {
             Some((sum, date)) => {
                 (sum, text!(locale, "desk-deposit-due-by", date = format::day(locale, date)))
@@ -154,6 +152,41 @@ impl Lists<'_> {
             owed: self.money(stay, booking.owed),
             ..row
         }
+    }
+
+    /// Replaces the buttons of a row by the action of its task, or by the payment that comes before a check-out.
+    fn with_action(&self, row: StayRow, stay: &ListedStay, task: Option<AuditTask>) -> StayRow {
+        let (locale, booking) = (self.context.locale, &stay.booking);
+        let in_panel = |anchor: &str, key: &str| RowLink {
+            href: format!("{}{anchor}", row.href),
+            label: text!(locale, key),
+            opens_panel: true,
+        };
+        let link = match task {
+            None if booking.stays == 1 && booking.due > 0 && self.next(stay) == [DeskAction::CheckOut] => {
+                in_panel("#bill", "desk-task-pay-and-check-out")
+            }
+            None | Some(AuditTask::OverdueArrival | AuditTask::OverdueDeparture) => return row,
+            Some(AuditTask::OutdatedInvoice) => {
+                let (href, label) =
+                    (format!("{}/correction", row.href), text!(locale, "desk-correct-invoice"));
+                let button =
+                    RowButton { href, label, kind: "", action: "", stay: None, who: row.name.clone() };
+                return StayRow { buttons: vec![button], word: String::new(), ..row };
+            }
+            Some(AuditTask::NoRoom) => RowLink {
+                href: self.desk.href("/chart"),
+                label: text!(locale, "desk-task-assign-room"),
+                opens_panel: false,
+            },
+            Some(AuditTask::PaymentRequested | AuditTask::OpenBalance) => {
+                in_panel("#bill", "desk-task-collect")
+            }
+            Some(AuditTask::OverdueDeposit) => in_panel("#terms", "desk-task-collect"),
+            Some(AuditTask::OwedToGuest) => in_panel("#bill", "desk-task-refund"),
+            Some(AuditTask::Dispute | AuditTask::CancelledAtPortal) => in_panel("", "desk-task-review"),
+        };
+        StayRow { link: Some(link), buttons: Vec::new(), word: String::new(), ..row }
     }
 
     fn money(&self, stay: &ListedStay, sum: i64) -> Option<String> {
@@ -210,7 +243,7 @@ impl Lists<'_> {
             stay: number,
             who,
         }));
-        let doors = self.doors.filter(|_| next.contains(&DeskAction::CheckIn));
+        let doors = next.contains(&DeskAction::CheckIn).then_some(self.doors);
         let warning = doors.and_then(|doors| RoomWarning::of(stay.room_type, stay.room, doors));
         let overstay = (occupant.status == StayStatus::InHouse && stay.last_day < today).then(|| {
             let nights = text!(locale, "nights", nights = today.0.abs_diff(stay.last_day.0));
@@ -237,7 +270,6 @@ impl Lists<'_> {
         use DeskAction::{CheckIn, CheckOut, NoShow};
         let today = self.desk.today;
         match stay.occupant.status {
-            _ if self.doors.is_none() => &[],
             StayStatus::Expected if today > stay.last_day => &[NoShow, CheckOut],
             StayStatus::Expected if today > stay.check_in => &[NoShow, CheckIn],
             StayStatus::Expected if today == stay.check_in => &[CheckIn],
@@ -255,7 +287,7 @@ impl Lists<'_> {
             StayStatus::Expected | StayStatus::Cancelled => return None,
         };
         let date = business_date(&self.desk.hotel, stay.recorded_at?);
-        (self.doors.is_some() && date == self.desk.today).then_some(action)
+        (date == self.desk.today).then_some(action)
     }
 
     fn button(&self, href: &str, action: DeskAction, stay: Option<u16>, who: &str) -> RowButton {

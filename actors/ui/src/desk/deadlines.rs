@@ -82,5 +82,6 @@ async fn show(mut context: PageContext, fields: &Fields, deadline: Deadline) -> 
         next: found.scanned_to.map(|last| format!("{}.{}", last.rank, last.reservation)),
     };
     let title = text!(locale, if lists_options { "desk-open-options" } else { "desk-unpaid-deposits" });
-    desk.show(&mut context, Section::Today, &title, &page)
+    let section = if lists_options { Section::Options } else { Section::Deposits };
+    desk.show(&mut context, section, &title, &page)
 }

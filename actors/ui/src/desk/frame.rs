@@ -1,23 +1,17 @@
 //! The context of all front desk pages: the hotel, the signed-in user's call, and the navigation.
 
-use std::cmp::Ordering;
-
-use contracts::reservations::{GetManagedHotel, ListManagedHotels, ListRooms, ManagedHotel, RoomStatus};
+use contracts::reservations::{GetManagedHotel, ListRooms, ManagedHotel, RoomStatus};
 use contracts::users::GetOwnRole;
 use contracts::{HotelRole, scope};
 use domain::{Date, Hotel, HotelId, RoomTypeId};
 use group::Call;
 use poem::Response;
 use serde::Serialize;
-use serde_json::Value;
 
 use crate::kit::format::business_date;
 use crate::kit::text::DESK_LANGUAGES;
-use crate::kit::{PageContext, PageError, View, or_refusal, text};
+use crate::kit::{PageContext, PageError, View, or_refusal};
 use crate::parts::hotel_time;
-
-/// The most other hotels in the menu. The page `/desk` has all of them.
-const MENU_MAX: u32 = 12;
 
 /// A hotel that the signed-in user manages.
 pub(super) struct Desk {
@@ -30,8 +24,8 @@ pub(super) struct Desk {
     pub today: Date,
     /// The user's role at the hotel.
     pub role: HotelRole,
-    /// Some of the user's other hotels.
-    others: Vec<(HotelId, String)>,
+    /// Whether the user may open other hotels.
+    has_others: bool,
 }
 
 /// The pages in the navigation.
@@ -48,6 +42,10 @@ pub(super) enum Section {
     Companies,
     Register,
     Housekeeping,
+    Breakfast,
+    Cash,
+    Options,
+    Deposits,
     Reports,
     Books,
     Rates,
@@ -85,10 +83,9 @@ impl Desk {
         let id: HotelId = id.parse().map_err(|_| PageError::NotFound)?;
         let call = staff(context).await?;
         let client = context.client().clone();
-        let (hotel, role, others) = futures::join!(
+        let (hotel, role) = futures::join!(
             client.call(&call, GetManagedHotel { hotel: id }),
             client.call(&call, GetOwnRole { hotel: id }),
-            client.call_available_shards(&call, ListManagedHotels { after: None, limit: MENU_MAX }),
         );
         let ManagedHotel { hotel, version, .. } = or_refusal(hotel)?.map_err(|_| PageError::NotFound)?;
         // The services check the role in any case. Without an answer, the page is shown as for managers.
@@ -105,13 +102,12 @@ impl Desk {
         }
         hotel_time::set_time(context, id).await;
         context.currency = hotel.currency;
-        let mut others: Vec<_> =
-            others.into_iter().flat_map(|others| others.replies).flatten().map(name).collect();
-        others.retain(|(other, _)| *other != id);
-        others.sort_by(by_name);
-        others.truncate(MENU_MAX as usize);
+        let has_others = principal(&call).is_some_and(|user| {
+            contracts::may_at_all_hotels(&user, scope::HOTEL_READ)
+                || contracts::hotels_of(&user, scope::HOTEL_READ).len() > 1
+        });
         let today = business_date(&hotel, context.hotel_now);
-        Ok(Self { call, hotel, version, today, role, others })
+        Ok(Self { call, hotel, version, today, role, has_others })
     }
 
     /// The path of a page of this hotel: `path` begins with a slash or is empty.
@@ -129,19 +125,6 @@ impl Desk {
         self.hotel.room_types.iter().find(|one| one.id == id).map_or("", |one| &one.name)
     }
 
-    /// A page of this hotel. `title` is the key of a message.
-    pub fn page(
-        &self,
-        context: &mut PageContext,
-        template: &str,
-        section: Section,
-        title: &'static str,
-        view: Value,
-    ) -> Result<Response, PageError> {
-        let title = text!(context.locale, title);
-        self.titled_page(context, template, section, &title, view)
-    }
-
     /// A page of this hotel.
     pub fn show<V: View>(
         &self,
@@ -149,18 +132,6 @@ impl Desk {
         section: Section,
         title: &str,
         view: &V,
-    ) -> Result<Response, PageError> {
-        self.titled_page(context, V::TEMPLATE, section, title, view)
-    }
-
-    /// A page of this hotel that has no typed view yet, with any text as its title.
-    pub fn titled_page(
-        &self,
-        context: &mut PageContext,
-        template: &str,
-        section: Section,
-        title: &str,
-        view: impl Serialize,
     ) -> Result<Response, PageError> {
         let may = |scope| self.role.may(scope);
         let path = context.path().to_owned();
@@ -170,7 +141,7 @@ impl Desk {
             name: &self.hotel.name,
             href: self.href(""),
             section,
-            others: self.others.iter().map(|(id, name)| (id.to_string(), name.as_str())).collect(),
+            has_others: self.has_others,
             active: self.hotel.active,
             cash: self.hotel.takes_cash(),
             bookings: may(scope::DESK_WRITE),
@@ -180,7 +151,7 @@ impl Desk {
             books: may(scope::BOOKS_READ),
             manager: may(scope::HOTEL_WRITE),
         };
-        context.form_page(template, title, Framed { desk, view })
+        context.show_form(title, &Framed { desk, view })
     }
 }
 
@@ -188,7 +159,11 @@ impl Desk {
 struct Framed<'a, V> {
     desk: DeskFrame<'a>,
     #[serde(flatten)]
-    view: V,
+    view: &'a V,
+}
+
+impl<V: View> View for Framed<'_, V> {
+    const TEMPLATE: &'static str = V::TEMPLATE;
 }
 
 /// The variable `desk` of the templates: the hotel, and the tasks that the user's role includes.
@@ -199,8 +174,7 @@ struct DeskFrame<'a> {
     section: Section,
     /// The entry in the menu of the settings.
     here: &'a str,
-    /// The id and the name of each.
-    others: Vec<(String, &'a str)>,
+    has_others: bool,
     active: bool,
     /// Whether the hotel takes cash.
     cash: bool,
@@ -212,11 +186,7 @@ struct DeskFrame<'a> {
     manager: bool,
 }
 
-/// The id and the name of a hotel.
-pub(super) fn name(managed: ManagedHotel) -> (HotelId, String) {
-    (managed.hotel.id, managed.hotel.name)
-}
-
-pub(super) fn by_name(one: &(HotelId, String), other: &(HotelId, String)) -> Ordering {
-    (one.1.to_lowercase(), one.0).cmp(&(other.1.to_lowercase(), other.0))
+/// The user of a call, to choose what a page shows. `auth` has issued the token to this process, and the services verify it.
+pub(super) fn principal(call: &Call) -> Option<protocol::Principal> {
+    token::unverified_principal(call.token.as_deref()?)
 }

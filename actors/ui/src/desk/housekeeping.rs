@@ -1,6 +1,8 @@
-//! Today's cleaning list. It shows no data about guests.
+//! Today's cleaning list. It shows how many guests a room has, and not who they are.
 
-use contracts::reservations::{Condition, RoomStatus, SetCondition};
+use std::collections::BTreeMap;
+
+use contracts::reservations::{Condition, HeadCount, ListHeadCounts, RoomStatus, SetCondition};
 use contracts::scope;
 use domain::RoomId;
 use input::Input;
@@ -28,6 +30,10 @@ struct RoomToClean<'a> {
     task: &'static str,
     is_awaited: bool,
     since: Option<String>,
+    /// Tonight's guests.
+    adults: u32,
+    children: u32,
+    cots: u32,
 }
 
 #[derive(Clone, Input)]
@@ -39,16 +45,25 @@ struct NewCondition {
 #[handler]
 pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::ROOMS_WRITE).await?;
-    let mut rooms = desk.rooms(&context).await?;
+    let request = ListHeadCounts { hotel: desk.hotel.id, night: desk.today };
+    let (rooms, counts) = futures::join!(desk.rooms(&context), context.client().call(&desk.call, request));
+    let mut rooms = rooms?;
+    let counts: BTreeMap<_, _> = counts?.into_iter().filter_map(|count| Some((count.room?, count))).collect();
     // Rooms that guests wait for come first, and then those that are empty.
     rooms.sort_by_key(|status| (status.is_out_of_order, !status.has_arrival, status.is_occupied));
-    let rooms = rooms.iter().map(|status| row(&context, &desk, status)).collect();
+    let rooms =
+        rooms.iter().map(|status| row(&context, &desk, status, counts.get(&status.room.id))).collect();
     let page = HousekeepingPage { date: format::day(context.locale, desk.today), rooms };
     let title = text!(context.locale, "desk-housekeeping");
     desk.show(&mut context, Section::Housekeeping, &title, &page)
 }
 
-fn row<'a>(context: &PageContext, desk: &'a Desk, status: &'a RoomStatus) -> RoomToClean<'a> {
+fn row<'a>(
+    context: &PageContext,
+    desk: &'a Desk,
+    status: &'a RoomStatus,
+    tonight: Option<&HeadCount>,
+) -> RoomToClean<'a> {
     let RoomStatus { room, has_arrival, is_occupied, .. } = status;
     let set = &room.condition_set;
     let is_of_today = set.date == desk.today && status.condition == room.condition;
@@ -66,6 +81,9 @@ fn row<'a>(context: &PageContext, desk: &'a Desk, status: &'a RoomStatus) -> Roo
             (false, false) => "desk-vacant",
         },
         is_awaited: *has_arrival && (!is_occupied || status.has_departure),
+        adults: tonight.map_or(0, |count| count.adults),
+        children: tonight.map_or(0, |count| count.children),
+        cots: tonight.map_or(0, |count| count.cots),
         since: is_of_today
             .then(|| format::deadline(context.locale, set.at, &desk.hotel.time_zone, context.hotel_now)),
     }

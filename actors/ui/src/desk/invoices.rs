@@ -2,40 +2,77 @@
 
 use contracts::reservations::{InvoiceForm, InvoiceStatus, InvoiceSubject, ListInvoices};
 use contracts::scope;
+use input::{Input, Int};
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use super::companies;
 use super::frame::{Desk, Section};
 use crate::kit::format::{self, amount};
-use crate::kit::{Fields, PageContext, PageError, text};
+use crate::kit::{Fields, PageContext, PageError, template, text};
 
 /// The documents of a page.
 const PAGE: usize = 50;
 
+#[derive(Clone, Input)]
+struct InvoiceFilter {
+    #[input(default)]
+    open: bool,
+    #[input(Option<Int<1, 4_000_000_000>>)]
+    before: Option<u32>,
+}
+
+#[derive(Serialize)]
+struct InvoicesPage {
+    invoices: Vec<InvoiceRow>,
+    only_open: bool,
+    is_disabled: bool,
+    /// The `before` of the next page.
+    older: Option<u64>,
+}
+template!(InvoicesPage, "desk/invoices.html");
+
+/// An invoice or a credit note in a list.
+#[derive(Serialize)]
+pub(super) struct InvoiceRow {
+    id: String,
+    number: String,
+    date: String,
+    buyer: Option<String>,
+    /// The status, and its colour.
+    word: String,
+    pill: &'static str,
+    total: String,
+    file: String,
+    /// The page of its booking or company.
+    source: String,
+    can_cancel: bool,
+}
+
 #[handler]
 pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::INVOICES_READ).await?;
-    let only_open = !fields.get("open").is_empty();
+    let (InvoiceFilter { open: only_open, before }, _) = fields.read();
     let request = ListInvoices {
         hotel: desk.hotel.id,
-        before: fields.get("before").parse().ok(),
+        before: before.map(u64::from),
         only_open,
         limit: PAGE as u32 + 1,
         filter: Default::default(),
         before_updated_at: None,
     };
     let found = context.client().call(&desk.call, request).await?;
-    let view = json!({
-        "invoices": found.iter().take(PAGE).map(|status| row(&context, &desk, status)).collect::<Vec<_>>(), "only_open": only_open,
-        "is_disabled": desk.hotel.invoicing.disabled,
-        "older": (found.len() > PAGE).then(|| found[PAGE - 1].invoice.content.sequence),
-    });
-    desk.page(&mut context, "desk/invoices.html", Section::Invoices, "desk-invoices", view)
+    let page = InvoicesPage {
+        invoices: found.iter().take(PAGE).map(|status| row(&context, &desk, status)).collect(),
+        only_open,
+        is_disabled: desk.hotel.invoicing.disabled,
+        older: (found.len() > PAGE).then(|| found[PAGE - 1].invoice.content.sequence),
+    };
+    let title = text!(context.locale, "desk-invoices");
+    desk.show(&mut context, Section::Invoices, &title, &page)
 }
 
-/// An invoice or a credit note in a list.
-pub(super) fn row(context: &PageContext, desk: &Desk, status: &InvoiceStatus) -> Value {
+pub(super) fn row(context: &PageContext, desk: &Desk, status: &InvoiceStatus) -> InvoiceRow {
     let content = &status.invoice.content;
     let price = |minor| amount(context.locale, minor, content.currency);
     let (word, pill) = match (&content.cancels, &status.credit_note) {
@@ -70,11 +107,16 @@ pub(super) fn row(context: &PageContext, desk: &Desk, status: &InvoiceStatus) ->
             (desk.href(&format!("/invoices/{}.pdf", content.id)), companies::href(desk, id))
         }
     };
-    json!({
-        "id": content.id.to_string(), "number": content.number, "date": format::day(context.locale, content.issued_on),
-        "buyer": buyer, "word": word, "pill": pill,
-        "total": price(if content.cancels.is_some() { -content.total } else { content.total }),
-        "file": file, "source": source,
-        "can_cancel": content.cancels.is_none() && status.credit_note.is_none() && buyer.is_some(),
-    })
+    InvoiceRow {
+        id: content.id.to_string(),
+        number: content.number.clone(),
+        date: format::day(context.locale, content.issued_on),
+        can_cancel: content.cancels.is_none() && status.credit_note.is_none() && buyer.is_some(),
+        buyer,
+        word,
+        pill,
+        total: price(if content.cancels.is_some() { -content.total } else { content.total }),
+        file,
+        source,
+    }
 }

@@ -4,11 +4,11 @@
 //! Deliberately absent: business rules. The services decide, and [`words`] explains their refusals.
 
 mod actions;
-mod audit;
 mod blocks;
 mod booking;
 mod bookings;
 mod books;
+mod breakfast;
 mod cash;
 mod channels;
 mod chart;
@@ -19,13 +19,16 @@ mod day_rows;
 mod deadlines;
 mod disputes;
 mod find;
+mod findings;
 mod frame;
 mod guests;
 mod housekeeping;
 mod import;
 mod invoices;
+mod join;
 mod new;
 mod outcome;
+mod overview;
 mod photos;
 mod privacy;
 mod rates;
@@ -37,6 +40,7 @@ mod settings;
 mod staff;
 mod start;
 mod stripe;
+mod tasks;
 mod today;
 mod words;
 
@@ -48,7 +52,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
     channels::add_to(routes)
         .at("/desk", get(start::start))
         .at("/desk/create", get(create::create).post(create::create))
-        .at("/desk/join", get(staff::join).post(staff::join))
+        .at("/desk/join", get(join::page).post(join::page))
         .at("/desk/reviews", get(reviews::pending).post(reviews::pending))
         .at("/desk/:hotel", get(today::show))
         .at("/desk/:hotel/find", get(find::find))
@@ -94,7 +98,9 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/register", get(register::show))
         .at("/desk/:hotel/cash", get(cash::show).post(cash::show))
         .at("/desk/:hotel/cash/reverse", post(cash::reverse))
-        .at("/desk/:hotel/audit", get(audit::show))
+        .at("/desk/:hotel/breakfast", get(breakfast::show))
+        .at("/desk/:hotel/findings/resolve", post(findings::resolve))
+        .at("/desk/:hotel/findings/refund", post(findings::refund))
         .at("/desk/:hotel/options", get(deadlines::options))
         .at("/desk/:hotel/deposits", get(deadlines::deposits))
         .at("/desk/:hotel/blocks", get(blocks::list))
@@ -149,6 +155,11 @@ pub(crate) fn add_to(routes: Route) -> Route {
             "/desk/:hotel/bookings/:reservation/guest",
             get(booking::changes::change_guest).post(booking::changes::change_guest),
         )
+        .at(
+            "/desk/:hotel/bookings/:reservation/message",
+            get(booking::mails::write_message).post(booking::mails::write_message),
+        )
+        .at("/desk/:hotel/bookings/:reservation/language", post(booking::mails::change_language))
         .at("/desk/:hotel/bookings/:reservation/notes", post(booking::changes::add_note))
         .at("/desk/:hotel/bookings/:reservation/mail", post(booking::changes::send_mail))
         .at(

@@ -67,7 +67,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         let arrivals = Nights { from, to };
         query = format!("?from={from}&to={to}");
         if csv {
-            let file = spreadsheets::register::csv(context.client(), &desk.call, hotel, arrivals).await;
+            let file =
+                spreadsheets::register::csv(context.client(), &desk.call, hotel, arrivals, Some(locale))
+                    .await;
             if let Some((name, text)) = form.outcome(file)? {
                 return Ok(context.with_session(Csv { name, bytes: text.into() }.into_response()));
             }

@@ -92,7 +92,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     }
     let request = ListReviews { hotel: desk.hotel.id, after: context.unseal(&fields, "cursor"), limit: PAGE };
     let page = context.client().call(&desk.call, request).await?;
-    let list = list(&context, &page, fields.get("cursor"), |review| {
+    let list = list(&context, &page, fields.sealed("cursor"), |review| {
         let text = review.answer.as_ref().map(|answer| answer.text.clone());
         let stored = Form::showing(&context, Answer { review: review.id, text });
         if form.value.review == review.id { &form } else { &stored }.view_for(review.id)
@@ -116,7 +116,7 @@ pub(super) async fn pending(mut context: PageContext, fields: Fields) -> Result<
     }
     let request = ListPendingReviews { after: context.unseal(&fields, "cursor"), limit: PAGE };
     let page = context.find(&call, request).await?;
-    let list = list(&context, &page, fields.get("cursor"), |review| {
+    let list = list(&context, &page, fields.sealed("cursor"), |review| {
         if form.value.review == review.id { &form } else { &empty }.view_for(review.id)
     });
     context

@@ -1,6 +1,7 @@
 //! The hotel's settings: a side menu, and one subject on a page.
 
 mod accounting;
+mod mails;
 
 use contracts::reservations::ManagedHotel;
 use contracts::scope;
@@ -74,6 +75,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let room_type = hotel.room_types.iter().find(|one| Some(one.id.to_string()) == entry);
     let outcome = match (subject.as_deref().unwrap_or("profile"), entry.as_deref(), room_type) {
         ("accounting", None, _) => return accounting::edit(settings).await,
+        ("mails", None, _) => return mails::edit(settings).await,
         ("website", None, _) => return website(settings).await,
         ("translations", None, _) => return translations(settings).await,
         ("rate-plans", None, _) => {

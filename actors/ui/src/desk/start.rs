@@ -1,13 +1,14 @@
-//! The front desk's start page: the hotel of the signed-in user, or a choice between several.
+//! The front desk's start page: the hotel of the signed-in user, or an overview of several.
 
 use contracts::reservations::{ListManagedHotels, ManagedHotel};
-use domain::HotelId;
+use domain::Hotel;
 use group::{Call, Failure};
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::create;
-use super::frame::{by_name, name, staff};
+use super::frame::staff;
+use super::overview::{self, HotelOverview};
 use super::reviews;
 use crate::kit::{Fields, PageContext, PageError, template, text};
 
@@ -18,8 +19,7 @@ const REPLY_MAX: u32 = 101;
 
 #[derive(Serialize)]
 struct StartPage {
-    /// The id and the name of each.
-    hotels: Vec<(String, String)>,
+    hotels: Vec<HotelOverview>,
     more: bool,
     incomplete: bool,
     q: String,
@@ -44,16 +44,16 @@ pub(super) async fn start(mut context: PageContext, fields: Fields) -> Result<Re
     };
     let incomplete = !missing.groups().is_empty();
     let creates = create::may_create(&context, &call).await;
-    if let [(only, _)] = hotels.as_slice()
+    if let [only] = hotels.as_slice()
         && wanted.is_empty()
         && !creates
         && !incomplete
     {
-        return Ok(context.redirect(&format!("/desk/{only}")));
+        return Ok(context.redirect(&format!("/desk/{}", only.id)));
     }
-    let more = hotels.len() > SHOWN_MAX;
-    let hotels = hotels.into_iter().take(SHOWN_MAX).map(|(id, name)| (id.to_string(), name)).collect();
     let reviews = reviews::waiting(&context, &call).await;
+    let more = hotels.len() > SHOWN_MAX;
+    let hotels = overview::of_hotels(&context, &call, &hotels[..hotels.len().min(SHOWN_MAX)]).await;
     let page = StartPage { hotels, more, incomplete, q: wanted, creates, reviews, desk: None };
     context.show_form(&text!(context.locale, "desk-front-desk"), &page)
 }
@@ -64,7 +64,7 @@ async fn hotels(
     call: &Call,
     wanted: &str,
     missing: &group::Missing,
-) -> Result<Vec<(HotelId, String)>, Failure<contracts::reservations::Refusal>> {
+) -> Result<Vec<Hotel>, Failure<contracts::reservations::Refusal>> {
     let wanted = language::folded(wanted);
     let is_wanted = |managed: &ManagedHotel| {
         let hotel = &managed.hotel;
@@ -80,12 +80,12 @@ async fn hotels(
         let known = full.filter_map(|reply| reply.last()).map(|last| last.hotel.id).min();
         let page =
             replies.into_iter().flatten().filter(|one| known.is_none_or(|known| one.hotel.id <= known));
-        found.extend(page.filter(is_wanted).map(name));
+        found.extend(page.filter(is_wanted).map(|managed| managed.hotel));
         after = known;
         if after.is_none() {
             break;
         }
     }
-    found.sort_by(by_name);
+    found.sort_by_cached_key(|hotel: &Hotel| (hotel.name.to_lowercase(), hotel.id));
     Ok(found)
 }

@@ -1,4 +1,4 @@
-//! The day at the hotel: arrivals, departures, in-house guests and available rooms. Its figures count rooms, not bookings.
+//! The work of a shift: arrivals, departures, tasks, in-house guests and available rooms. Its figures count rooms, not bookings.
 
 use contracts::reservations::{
     AuditTask, CalendarNight, Day, DayList, GetCalendar, GetDay, GetReservation, ListedStay, Nights,
@@ -14,43 +14,49 @@ use super::booking::Opened;
 use super::booking::next::{Actions, Done};
 use super::day_rows::{Lists, StayList};
 use super::frame::{Desk, Section};
+use super::tasks::{self, OtherTasks, Tasks};
 use crate::kit::{Fields, PageContext, PageError, format, template, text};
 use crate::parts::rooms::StayNumber;
 
 /// The nights for which free rooms are shown.
 const NIGHTS: i32 = 7;
 
-/// The tasks of the night audit that today's page lists too.
-const TASKS: [AuditTask; 7] = [
-    AuditTask::Dispute,
-    AuditTask::OverdueDeposit,
-    AuditTask::PaymentRequested,
-    AuditTask::OverdueArrival,
-    AuditTask::OverdueDeparture,
-    AuditTask::OwedToGuest,
-    AuditTask::OutdatedInvoice,
-];
-
 #[derive(Serialize)]
 struct TodayPage {
-    date: ShownDate,
-    is_today: bool,
-    before: ShownDate,
-    after: ShownDate,
+    day: DayChoice,
     done: Option<Done>,
-    /// The number of entries of the night audit.
-    decisions: usize,
-    waiting_messages: u32,
-    has_feed_task: bool,
-    has_failing_stripe: bool,
-    /// The first such night.
-    overbooked: Option<String>,
+    /// `None` on other dates than today.
+    tasks: Option<Tasks>,
+    day_end: String,
     sums: [Sum; 3],
     lists: Vec<StayList>,
     free: FreeRooms,
 }
 
 template!(TodayPage, "desk/today.html");
+
+/// The variable `day` of `desk/day-choice.html`.
+#[derive(Serialize)]
+pub(super) struct DayChoice {
+    date: ShownDate,
+    is_today: bool,
+    before: ShownDate,
+    after: ShownDate,
+    path: String,
+}
+
+impl DayChoice {
+    pub fn new(context: &PageContext, desk: &Desk, date: Date) -> Self {
+        let shown = |date: Date| ShownDate { text: format::day(context.locale, date), iso: date.to_string() };
+        Self {
+            date: shown(date),
+            is_today: date == desk.today,
+            before: shown(date.plus_days(-1)),
+            after: shown(date.plus_days(1)),
+            path: context.path().to_owned(),
+        }
+    }
+}
 
 #[derive(Serialize)]
 struct ShownDate {
@@ -100,10 +106,10 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         (vec![DayList::Arrivals, DayList::Departures, DayList::Overnight], Vec::new());
     if is_today {
         lists.push(DayList::NoShows);
-        tasks.extend(TASKS);
+        tasks.extend(tasks::KINDS.map(|(kind, ..)| kind));
     }
-    let (bank, doors, day, free, acted) = futures::join!(
-        use_cases::stripe_account::of_page(context.client(), &desk.call, desk.hotel.id),
+    let (others, doors, day, free, acted) = futures::join!(
+        OtherTasks::read(context.client(), &desk.call, desk.hotel.id, desk.role),
         desk.rooms(&context),
         context.client().call(&desk.call, GetDay { hotel: desk.hotel.id, date, lists, tasks }),
         free_rooms(&context, &desk, date),
@@ -115,27 +121,11 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         done = Actions { context: &context, opened: &opened, doors: &doors }.done(stay);
         desk = opened.desk;
     }
-    let (sums, lists) = sections(&Lists { context: &context, desk: &desk, doors: Some(&doors) }, &day, date);
-    let shown = |date: Date| ShownDate { text: format::day(locale, date), iso: date.to_string() };
-    let audit = &day.audit;
-    let page = TodayPage {
-        date: shown(date),
-        is_today,
-        before: shown(date.plus_days(-1)),
-        after: shown(date.plus_days(1)),
-        done,
-        waiting_messages: audit.waiting_messages,
-        decisions: audit.waiting_messages as usize
-            + audit.tasks.len()
-            + audit.overbookings.len()
-            + audit.feed_tasks.len(),
-        has_feed_task: !audit.feed_tasks.is_empty(),
-        has_failing_stripe: bank.is_failing,
-        overbooked: audit.overbookings.first().map(|first| format::day(locale, first.night)),
-        sums,
-        lists,
-        free,
-    };
+    let rows = Lists { context: &context, desk: &desk, doors: &doors };
+    let tasks = if is_today { Some(tasks::view(&rows, &day, &others).await?) } else { None };
+    let ((sums, lists), day_end) = (sections(&rows, &day, date), desk.hotel.times.day_end.to_string());
+    let page =
+        TodayPage { day: DayChoice::new(&context, &desk, date), done, tasks, day_end, sums, lists, free };
     let title = if is_today { text!(locale, "desk-today") } else { format::day(locale, date) };
     desk.show(&mut context, Section::Today, &title, &page)
 }
@@ -154,16 +144,8 @@ fn sections(lists: &Lists<'_>, day: &Day, date: Date) -> ([Sum; 3], Vec<StayList
     let departures: Vec<_> = stays(DayList::Departures).filter(|stay| !is_awaited(stay)).collect();
     let staying: Vec<_> =
         stays(DayList::Overnight).filter(|stay| stay.check_in != date && !is_awaited(stay)).collect();
-    let tasks = |id: &'static str, kind: AuditTask, title: &str, hint: &str| {
-        lists.of_tasks(id, day, kind, title, hint)
-    };
-    let overstayed = tasks(
-        "overstayed",
-        AuditTask::OverdueDeparture,
-        "desk-overdue-departures",
-        "desk-overdue-departures-hint",
-    );
-    let late = if is_today { overstayed.count } else { 0 };
+    let late =
+        day.audit.tasks.iter().filter(|task| is_today && task.0 == AuditTask::OverdueDeparture).count();
     let sums = [
         Sum {
             label: text!(locale, "desk-still-to-arrive"),
@@ -187,26 +169,9 @@ fn sections(lists: &Lists<'_>, day: &Day, date: Date) -> ([Sum; 3], Vec<StayList
     ];
     let or_else = |list: StayList, empty: &str| StayList { empty: Some(text!(locale, empty)), ..list };
     let mut all = vec![
-        tasks("disputes", AuditTask::Dispute, "desk-disputes", "desk-disputes-hint"),
-        tasks(
-            "payment-requested",
-            AuditTask::PaymentRequested,
-            "desk-waiting-for-payment",
-            "desk-payment-requests-hint",
-        ),
-        tasks("deposits", AuditTask::OverdueDeposit, "desk-overdue-deposits", "desk-overdue-deposits-hint"),
-        tasks("overdue", AuditTask::OverdueArrival, "desk-overdue-arrivals", "desk-overdue-arrivals-hint"),
         or_else(lists.of_stays("arrivals", "desk-arrivals", arrivals), "desk-no-arrivals-on-day"),
-        overstayed,
         or_else(lists.of_stays("departures", "desk-departures", departures), "desk-no-departures-on-day"),
         or_else(lists.of_stays("in-house", "desk-staying-on", staying), "desk-no-stayovers"),
-        tasks("owed", AuditTask::OwedToGuest, "desk-owed-to-guests", "desk-owed-to-guests-hint"),
-        tasks(
-            "outdated",
-            AuditTask::OutdatedInvoice,
-            "desk-outdated-invoices",
-            "desk-outdated-invoices-hint",
-        ),
         lists.of_stays("no-shows", "desk-no-shows-recorded-today", stays(DayList::NoShows).collect()),
     ];
     all.retain(|list| !list.rows.is_empty() || list.empty.is_some());

@@ -121,7 +121,10 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             .map(|message| with_problems(&context, &desk, message, &mut form))
             .collect(),
         messages: all.items.iter().map(|message| summary(locale, &desk, message)).collect(),
-        waiting_after: fields.get("waiting_after").to_owned(),
+        waiting_after: fields
+            .one::<ChannelMessageId, _>("waiting_after")
+            .map(|id| id.to_string())
+            .unwrap_or_default(),
         next_waiting: waiting.next.map(|id| id.to_string()),
         next: all.next.map(|id| id.to_string()),
     };

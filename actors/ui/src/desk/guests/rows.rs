@@ -85,8 +85,8 @@ fn source(locale: Locale, source: &Source) -> String {
 
 /// Where a list of bookings goes on: the parameter `after` of the page's address.
 pub(in crate::desk) fn start(context: &PageContext) -> Option<Position> {
-    let query = context.query();
-    let (rank, id) = query.get("after").split_once('-')?;
+    let after = context.query().one::<input::Text<1, 64>, _>("after")?;
+    let (rank, id) = after.split_once('-')?;
     Some(Position { rank: rank.parse().ok()?, reservation: id.parse().ok()? })
 }
 

@@ -96,7 +96,7 @@ pub(super) fn read(
     let plans = || room.rate_plans.iter().filter(|plan| plan.active);
     // A link has only some of the fields. Of two with the same name, the first counts.
     fields.0.push(("first".into(), from.to_string()));
-    fields.0.push(("last".into(), fields.get("first").to_owned()));
+    fields.0.push(("last".into(), fields.one::<Date, _>("first").unwrap_or(from).to_string()));
     fields
         .0
         .extend(plans().enumerate().map(|(row, plan)| (format!("prices.{row}.plan"), plan.id.to_string())));

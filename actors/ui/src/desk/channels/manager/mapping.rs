@@ -66,7 +66,8 @@ pub(in crate::desk::channels) async fn show(
     else {
         return Ok(context.redirect(&start));
     };
-    let named = stored.properties.iter().find(|property| property.id == fields.get("property"));
+    let named = fields.one::<Text<1, 200>, _>("property");
+    let named = named.and_then(|id| stored.properties.iter().find(|property| property.id == id));
     let property = named.or_else(|| Some(connection::mapped(&stored)?.0));
     let Some(property) = property.or_else(|| suggestions::property(hotel, &stored.properties)) else {
         return Ok(context.redirect(&start));

@@ -1,0 +1,102 @@
+//! The figures of each hotel on the start page, as far as the user's role there includes them.
+
+use contracts::reservations::{DayList, GetDay, GetReport, Nights, Performance, StayStatus};
+use contracts::{HotelRole, scope};
+use domain::{Date, Hotel, Money};
+use futures::future::join_all;
+use group::Call;
+use serde::Serialize;
+
+use super::frame::principal;
+use super::tasks::OtherTasks;
+use crate::kit::{PageContext, format};
+use crate::parts::hotel_time;
+
+/// The most hotels that are read at the same time, so that the page does not fill a shard's queue.
+const READS_MAX: usize = 6;
+
+#[derive(Serialize)]
+pub(super) struct HotelOverview {
+    id: String,
+    name: String,
+    city: String,
+    work: Option<HotelWork>,
+    month: Option<HotelMonth>,
+    /// Whether a figure is missing because a service is unavailable.
+    is_incomplete: bool,
+}
+
+#[derive(Serialize)]
+struct HotelWork {
+    awaited: usize,
+    arrivals: usize,
+    tasks: usize,
+}
+
+#[derive(Serialize)]
+struct HotelMonth {
+    /// Hotels in different time zones can be in different months.
+    name: String,
+    from: String,
+    to: String,
+    tonight: String,
+    occupancy: String,
+    revenue: String,
+}
+
+pub(super) async fn of_hotels(context: &PageContext, call: &Call, hotels: &[Hotel]) -> Vec<HotelOverview> {
+    let (user, mut rows) = (principal(call), Vec::new());
+    for some in hotels.chunks(READS_MAX) {
+        let mut reads = Vec::new();
+        for hotel in some {
+            let role = user.as_ref().and_then(|user| contracts::role_at(user, hotel.id));
+            reads.push(of_hotel(context, call, hotel, role.unwrap_or(HotelRole::Housekeeper)));
+        }
+        rows.extend(join_all(reads).await);
+    }
+    rows
+}
+
+async fn of_hotel(context: &PageContext, call: &Call, hotel: &Hotel, role: HotelRole) -> HotelOverview {
+    let today = format::business_date(hotel, hotel_time::at(context, hotel.id).await);
+    let (mut work, mut month, mut is_incomplete) = (None, None, false);
+    if role.may(scope::DESK_WRITE) {
+        let request =
+            GetDay { hotel: hotel.id, date: today, lists: vec![DayList::Arrivals], tasks: Vec::new() };
+        let client = context.client();
+        let (day, others) =
+            futures::join!(client.call(call, request), OtherTasks::read(client, call, hotel.id, role));
+        work = day.ok().map(|day| {
+            let arrivals = || day.lists.iter().flat_map(|(_, stays)| stays);
+            HotelWork {
+                awaited: arrivals().filter(|stay| stay.occupant.status == StayStatus::Expected).count(),
+                arrivals: arrivals().count(),
+                tasks: others.count_with(&day.audit),
+            }
+        });
+        is_incomplete = work.is_none() || others.is_incomplete;
+    }
+    if role.may(scope::REPORTS_READ) {
+        month = month_of(context, call, hotel, today).await;
+        is_incomplete |= month.is_none();
+    }
+    let (name, city) = (hotel.name.clone(), hotel.city.clone());
+    HotelOverview { id: hotel.id.to_string(), name, city, work, month, is_incomplete }
+}
+
+async fn month_of(context: &PageContext, call: &Call, hotel: &Hotel, today: Date) -> Option<HotelMonth> {
+    let (locale, civil) = (context.locale, today.civil());
+    let nights = Nights { from: civil.first_of_month().into(), to: civil.last_of_month().into() };
+    let days = context.client().call(call, GetReport { hotel: hotel.id, nights }).await.ok()?.period.days;
+    let percent =
+        |of: Performance| format!("{}\u{a0}%", language::number(locale, of.occupancy_permille(), 1));
+    let sums = Performance::sum(&days);
+    Some(HotelMonth {
+        name: format::month(locale, today),
+        from: nights.from.to_string(),
+        to: nights.to.to_string(),
+        tonight: percent(days.iter().find(|(date, _)| *date == today)?.1),
+        occupancy: percent(sums),
+        revenue: format::money(locale, Money::new(sums.total_revenue(), hotel.currency)),
+    })
+}

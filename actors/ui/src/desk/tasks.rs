@@ -1,0 +1,140 @@
+//! The tasks on Today: those of the night audit, the bank and the portals, each with its action.
+
+use std::time::Duration;
+
+use contracts::channels::{ConnectionState, GetConnection};
+use contracts::payments::{FindingDetails, GetHotelBank, ListHotelFindings};
+use contracts::reservations::{AuditTask, Day, NightAudit, Nights, Overbooking};
+use contracts::{HotelRole, scope};
+use domain::HotelId;
+use group::{Call, Client, Failure};
+use serde::Serialize;
+use tokio::time::Instant;
+
+use super::closures::{self, FeedTasks};
+use super::day_rows::{Lists, StayList};
+use super::findings::{self, ShownFinding};
+use super::words;
+use crate::kit::PageError;
+
+/// The longest wait for `payments` and `channels`. Guests can be checked in without them.
+const WAIT_MAX: Duration = Duration::from_secs(1);
+
+/// The tasks about bookings, the most urgent first, each with the id, the title and the hint of its list.
+pub(super) const KINDS: [(AuditTask, &str, &str, &str); 10] = [
+    (AuditTask::OverdueArrival, "overdue", "desk-overdue-arrivals", "desk-overdue-arrivals-hint"),
+    (AuditTask::OverdueDeparture, "overstayed", "desk-overdue-departures", "desk-overdue-departures-hint"),
+    (AuditTask::NoRoom, "no-room", "desk-without-room", "desk-without-room-hint"),
+    (AuditTask::CancelledAtPortal, "at-portal", "desk-cancelled-at-portal", "desk-cancelled-at-portal-hint"),
+    (AuditTask::Dispute, "disputes", "desk-disputes", "desk-disputes-hint"),
+    (AuditTask::PaymentRequested, "requested", "desk-waiting-for-payment", "desk-payment-requests-hint"),
+    (AuditTask::OverdueDeposit, "deposits", "desk-overdue-deposits", "desk-overdue-deposits-hint"),
+    (AuditTask::OpenBalance, "balances", "desk-open-balances", "desk-open-balances-hint"),
+    (AuditTask::OwedToGuest, "owed", "desk-owed-to-guests", "desk-owed-to-guests-hint"),
+    (AuditTask::OutdatedInvoice, "outdated", "desk-outdated-invoices", "desk-outdated-invoices-hint"),
+];
+
+/// The tasks that are not in the night audit, because other services have them.
+pub(super) struct OtherTasks {
+    findings: Vec<FindingDetails>,
+    has_failing_stripe: bool,
+    has_failing_connection: bool,
+    pub is_incomplete: bool,
+}
+
+impl OtherTasks {
+    pub async fn read(client: &Client, call: &Call, hotel: HotelId, role: HotelRole) -> Self {
+        let call = &Call { deadline: call.deadline.min(Instant::now() + WAIT_MAX), ..call.clone() };
+        let connection = async {
+            if role.may(scope::CONNECTIONS_WRITE) {
+                Some(client.call(call, GetConnection { hotel, waits: false }).await)
+            } else {
+                None
+            }
+        };
+        let (bank, findings, connection) = futures::join!(
+            client.call(call, GetHotelBank { hotel }),
+            client.call(call, ListHotelFindings { hotel }),
+            connection,
+        );
+        Self {
+            is_incomplete: bank.is_err()
+                || findings.is_err()
+                || matches!(connection, Some(Err(Failure::Unavailable(_)))),
+            findings: findings.unwrap_or_default(),
+            has_failing_stripe: bank.is_ok_and(|bank| bank.is_failing),
+            has_failing_connection: connection.and_then(Result::ok).is_some_and(|found| {
+                found.failure.is_some() && found.mapping.is_some() && found.state != ConnectionState::Off
+            }),
+        }
+    }
+
+    /// The number of all tasks of the hotel.
+    pub fn count_with(&self, audit: &NightAudit) -> usize {
+        audit.tasks.len()
+            + audit.waiting_messages as usize
+            + overbooked_periods(audit).len()
+            + audit.feed_tasks.chunk_by(|one, next| one.feed == next.feed).count()
+            + self.findings.len()
+            + usize::from(self.has_failing_stripe)
+            + usize::from(self.has_failing_connection)
+    }
+}
+
+/// The variable `tasks` of `desk/tasks.html`.
+#[derive(Serialize)]
+pub(super) struct Tasks {
+    count: usize,
+    is_incomplete: bool,
+    has_failing_stripe: bool,
+    has_failing_connection: bool,
+    waiting_messages: u32,
+    overbookings: Vec<OverbookedPeriod>,
+    feeds: Vec<FeedTasks>,
+    findings: Vec<ShownFinding>,
+    lists: Vec<StayList>,
+}
+
+#[derive(Serialize)]
+struct OverbookedPeriod {
+    nights: String,
+    room_type: String,
+    rooms: u32,
+    /// The first night of the tape chart that shows it.
+    from: String,
+}
+
+pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: &OtherTasks) -> Result<Tasks, PageError> {
+    let (context, desk, audit) = (lists.context, lists.desk, &day.audit);
+    let feeds = closures::tasks(context, desk, &audit.feed_tasks).await?;
+    let of_kinds =
+        KINDS.into_iter().map(|(kind, id, title, hint)| lists.of_tasks(id, day, kind, title, hint));
+    let period = |(first, nights): (Overbooking, Nights)| OverbookedPeriod {
+        nights: words::nights(context, nights),
+        room_type: desk.room_type_name(first.room_type).to_owned(),
+        rooms: first.rooms,
+        from: nights.from.plus_days(-3).to_string(),
+    };
+    Ok(Tasks {
+        count: others.count_with(audit),
+        is_incomplete: others.is_incomplete,
+        has_failing_stripe: others.has_failing_stripe,
+        has_failing_connection: others.has_failing_connection,
+        waiting_messages: audit.waiting_messages,
+        overbookings: overbooked_periods(audit).into_iter().map(period).collect(),
+        feeds,
+        findings: others.findings.iter().map(|found| findings::view(context, desk, found)).collect(),
+        lists: of_kinds.filter(|list| list.count > 0).collect(),
+    })
+}
+
+/// Consecutive nights that lack the same rooms are one task.
+fn overbooked_periods(audit: &NightAudit) -> Vec<(Overbooking, Nights)> {
+    let mut nights = audit.overbookings.clone();
+    nights.sort_by_key(|one| (one.room_type, one.night));
+    let periods = nights.chunk_by(|one, next| *next == Overbooking { night: one.night.plus_days(1), ..*one });
+    let mut periods: Vec<_> =
+        periods.map(|own| (own[0], Nights { from: own[0].night, to: own[own.len() - 1].night })).collect();
+    periods.sort_by_key(|(first, _)| first.night);
+    periods
+}
