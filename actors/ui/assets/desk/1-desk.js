@@ -16,40 +16,15 @@
     if (event.key === "?") { const help = document.getElementById("shortcuts"); help.open = true; help.firstElementChild.focus(); }
     previous = event.key.toLowerCase();
   });
-  document.getElementById("payment-invoice")?.addEventListener("change", ({ target }) => { target.form.elements.amount.value = target.selectedOptions[0].dataset.amount; });
   // The arrow keys go from entry to entry of a list.
-  for (const list of document.querySelectorAll(".guests")) {
-    list.addEventListener("keydown", (event) => {
-      const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-      const entry = event.target.closest("li");
-      if (!step || !entry) return;
-      const rows = [...document.querySelectorAll(".guests > li")];
-      const next = rows[rows.indexOf(entry) + step]?.querySelector("a, button");
-      if (next) { event.preventDefault(); next.focus(); }
-    });
-  }
-  // A new booking begins with the dates. Enter goes on from the stay to the name, and from there on it books.
-  const booking = document.getElementById("new-booking");
-  if (booking) {
-    const [priced, arrival, name, book] = ["priced", "f-check_in", "f-name", "book"].map((id) => document.getElementById(id));
-    (booking.querySelector("[aria-invalid]") ?? document.querySelector("[role=alert][tabindex]") ?? (location.search ? name : arrival)).focus();
-    booking.addEventListener("keydown", (event) => {
-      if (event.key !== "Enter" || event.isComposing || !event.target.matches("input, select")) return;
-      event.preventDefault();
-      if (priced.contains(event.target)) name.focus(); else if (!event.repeat) book.click();
-    });
-    // An answer to earlier values would undo what was chosen since. Another one follows.
-    let isStale = false;
-    priced.addEventListener("input", ({ target }) => { isStale ||= target.id !== "f-promo_code"; target.removeAttribute("aria-invalid"); });
-    // An answer replaces the list of errors, and not the fields that they are about.
-    priced.addEventListener("htmx:afterRequest", () => {
-      for (const field of priced.querySelectorAll(".stay-form input")) {
-        if (document.getElementById(`${field.id}-note`)) field.setAttribute("aria-invalid", "true"); else field.removeAttribute("aria-invalid");
-      }
-    });
-    priced.addEventListener("htmx:beforeRequest", () => { isStale = false; });
-    priced.addEventListener("htmx:beforeSwap", ({ detail }) => { if (isStale) detail.shouldSwap = false; });
-  }
+  document.addEventListener("keydown", (event) => {
+    const [step, entries] = [{ ArrowDown: 1, ArrowUp: -1 }[event.key], ":is(.guests, .day-rows) > li"];
+    const entry = event.target.closest(entries);
+    if (!step || !entry) return;
+    const rows = [...document.querySelectorAll(entries)].filter((row) => !row.closest("details:not([open])"));
+    const next = rows[rows.indexOf(entry) + step]?.querySelector("a, button");
+    if (next) { event.preventDefault(); next.focus(); }
+  });
   // Nights of the calendar are chosen with the pointer: the first one, then the last one.
   const rates = document.querySelector("[data-rates]");
   if (rates) {
@@ -78,7 +53,14 @@
     });
   }
   // A menu closes when something else is clicked or focused, and with Escape.
-  const menu = document.querySelector("details.switch");
-  for (const name of ["click", "focusin"]) document.addEventListener(name, (event) => { if (menu && !menu.contains(event.target)) menu.open = false; });
-  menu?.addEventListener("keydown", (event) => { if (event.key === "Escape") { menu.open = false; menu.querySelector("summary").focus(); } });
+  for (const menu of document.querySelectorAll(".bar details")) {
+    // On a phone, closing moves the entries below, and so must wait until the click has ended.
+    for (const name of ["click", "keyup"]) document.addEventListener(name, (event) => { if (!menu.contains(event.target)) menu.open = false; });
+    menu.addEventListener("keydown", (event) => {
+      if (event.key !== "Escape" || !menu.open) return;
+      event.stopPropagation();
+      menu.open = false;
+      menu.firstElementChild.focus();
+    });
+  }
 })();

@@ -12,7 +12,6 @@ desk-closure-hint = Der Kalender eines Portals enthält nur Daten und fasst Buch
 desk-closure-adults = Erwachsene
 desk-closure-book = Aufenthalt anlegen
 desk-closure-booked = Der Aufenthalt wurde angelegt. Tragen Sie die Gastdaten aus dem Portal ein.
-desk-feed-tasks-warning = Der Kalender eines Portals muss geprüft werden.
 desk-feed-dismiss = Als geprüft markieren
 desk-feed-stale = Der Kalender ist nicht lesbar. Sehen Sie im Portal nach neuen Buchungen. Die Hotelleitung findet den Grund unter Kanäle.
 desk-feed-unreadable = Einige Einträge des Kalenders sind nicht lesbar, ihre Nächte werden also vielleicht verkauft. Vergleichen Sie das Portal mit dem Zimmerplan.

@@ -27,4 +27,4 @@ desk-import-decimal-mark = Zahlenformat
 desk-import-new = { $new } importieren
 desk-import-unchanged = Bereits vorhanden und unverändert: { $unchanged }
 desk-import-done = { $reservations } importiert.{ $warning }
-desk-import-overbooked = Einige Nächte sind überbucht: Sehen Sie im Tagesabschluss nach.
+desk-import-overbooked = Einige Nächte sind überbucht: Sehen Sie in den Aufgaben unter „Heute“ nach.

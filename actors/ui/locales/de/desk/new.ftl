@@ -2,7 +2,12 @@
 
 desk-ages-of-children = Alter der Kinder
 desk-ages-wrong = Geben Sie für jedes Kind ein Alter von 0 bis { $max } an, durch Kommas getrennt.
-desk-agreed-price-of-rooms = Vereinbarter Zimmerpreis, mit Steuern
+desk-agreed-price = Vereinbarter Preis, mit Steuern
+desk-agreed-per = Gilt
+desk-agreed-per-night = pro Zimmer und Nacht
+desk-agreed-per-stay = für den ganzen Aufenthalt
+desk-agreed-sum = { $sum } statt { $usual }
+desk-new-all-fields = Zahlung und weitere Angaben
 desk-arrival-in-past = Die Anreise liegt in der Vergangenheit.
 desk-book = Buchen
 desk-pay-by-link-hint = Die Buchung wird sofort bestätigt, und der Gast erhält einen Link für die Anzahlung oder, ohne eine solche, für den Aufenthalt.

@@ -2,8 +2,6 @@
 
 desk-open-balances-hint = Diese Buchungen sind beendet. Erfassen Sie die Zahlung, senden Sie einen Link oder erlassen Sie den Betrag.
 desk-business-day-ended = Der Geschäftstag { $closed } wurde um { $day_end } automatisch abgeschlossen.
-desk-audit-arrivals-hint = Checken Sie diese Gäste ein oder erfassen Sie einen No-Show.
-desk-audit-departures-hint = Checken Sie diese Gäste aus oder verlängern Sie ihren Aufenthalt.
 desk-csv = CSV
 desk-report-books = Buchhaltung
 desk-report-cash = Kassenbuch

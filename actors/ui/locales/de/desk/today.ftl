@@ -8,11 +8,7 @@ desk-check-in = Einchecken
 desk-find-booking = Gast oder Buchung suchen
 desk-free-rooms-by-night = Freie Zimmer nach Nächten
 desk-free-rooms-today = Freie Zimmer
-desk-overdue-departures-hint = Diese Gäste wurden nicht ausgecheckt.
 desk-guests-tonight = Gäste heute Nacht
-desk-hotel-switcher = Hotel:
-desk-overbooked-warning = Das Hotel ist überbucht, erstmals am { $overbooked }.
-desk-in-night-audit = Im Tagesabschluss
 desk-keyboard-shortcuts = Tastenkürzel
 desk-check-in-done = { $name } ist eingecheckt.
 desk-check-out-done = { $name } ist ausgecheckt.
@@ -36,7 +32,6 @@ desk-shortcuts-search = Mit / suchen Sie eine Buchung, mit den Pfeiltasten beweg
 desk-previous-day = Vortag: { $text }
 desk-privacy = Datenschutz
 desk-see-nights = Zu den Nächten
-desk-see-rooms = Zu den Zimmern
 desk-sign-out = Abmelden
 desk-skip-to-main-content = Zum Inhalt springen
 desk-staying-on = Bleiber
@@ -46,3 +41,54 @@ desk-test = TEST
 desk-due-amount-inline = offen: { $due }
 desk-today = Heute
 desk-status-restored = Zurückgenommen. { $name } hat wieder den Status „{ $status }“.
+
+desk-menu = Menü
+desk-menu-lists = Listen
+desk-menu-finance = Finanzen
+desk-menu-manage = Verwaltung
+desk-work-offline = Der Server hat nicht geantwortet. Laden Sie die Seite neu, um den aktuellen Stand zu sehen.
+desk-overdue-departures-hint = Checken Sie diese Gäste aus oder verlängern Sie ihren Aufenthalt.
+desk-tasks = Aufgaben
+desk-tasks-bank = Bank
+desk-tasks-portals = Portale
+desk-tasks-incomplete = Die Aufgaben von der Bank oder den Portalen lassen sich gerade nicht abrufen.
+desk-task-assign-room = Zimmer zuweisen
+desk-task-collect = Zahlung erfassen
+desk-task-connection = Die Verbindung zum Channel-Manager ist gestört. Die Portale können belegte Zimmer verkaufen.
+desk-task-pay-and-check-out = Kassieren und auschecken
+desk-task-refund = Erstatten
+desk-task-review = Prüfen
+desk-task-unfold = Liste anzeigen
+desk-finding-booking-lost = Die Bank hat eine Zahlung oder Karte, deren Buchung oder Änderung hier fehlt. Fragen Sie den Gast, und buchen Sie neu oder erstatten Sie.
+desk-finding-cancellation-lost = Eine Stornierung ging verloren. Prüfen Sie die Gebühr: Sie wird nicht automatisch eingezogen.
+desk-finding-change-lost = Eine Änderung dieser Buchung ging verloren. Die Karte wird erst belastet, wenn Sie die Änderung erneut erfassen.
+desk-finding-charged-twice = Die Karte wurde doppelt belastet. Erstatten Sie die zweite Belastung im Stripe-Dashboard.
+desk-finding-payment-missing = Die Buchung gilt als bezahlt, aber die Bank hat keine solche Zahlung. Fragen Sie den Gast.
+desk-finding-settle = Klären
+desk-finding-note = Was wurde getan?
+desk-finding-resolve = Als erledigt markieren
+desk-finding-refund = Ganze Zahlung erstatten
+desk-finding-refund-reason = Die Buchung konnte nicht abgeschlossen werden.
+desk-finding-refunded = Die Zahlung wird erstattet.
+desk-breakfast-list = Frühstücksliste
+desk-breakfast-not-in-rate = Keine Verpflegung im Preis
+desk-breakfast-empty = In der Nacht vor diesem Morgen sind keine Gäste im Haus.
+desk-breakfast-extra = Extra: { $name }
+desk-breakfast-in-rate = Frühstück im Preis
+desk-breakfast-not-arrived = Nicht eingecheckt
+desk-heads-adults = Erwachsene
+desk-heads-children = Kinder
+desk-heads-cots = Babybetten
+desk-overview-incomplete = Einige Zahlen lassen sich gerade nicht abrufen.
+desk-overview-tonight = Auslastung heute
+desk-overview-occupancy = Auslastung { $month }
+desk-overview-revenue = Nettoumsatz { $month }
+desk-heads-tonight = Heute Nacht:
+desk-count-children = { $children ->
+    [one] { $children } Kind
+   *[other] { $children } Kinder
+}
+desk-count-cots = { $cots ->
+    [one] { $cots } Babybett
+   *[other] { $cots } Babybetten
+}

@@ -12,7 +12,6 @@ desk-closure-hint = A portal’s calendar has only dates, and may join several b
 desk-closure-adults = Adults
 desk-closure-book = Make a stay
 desk-closure-booked = The stay was created. Enter the guest’s details from the portal.
-desk-feed-tasks-warning = A portal’s calendar needs checking.
 desk-feed-dismiss = Mark as checked
 desk-feed-stale = The calendar cannot be read. Check the portal for new bookings. A manager can see the reason under Channels.
 desk-feed-unreadable = Some entries of the calendar cannot be read, so their nights may be on sale. Compare the portal with the tape chart.

@@ -27,4 +27,4 @@ desk-import-decimal-mark = Number format
 desk-import-new = Import { $new }
 desk-import-unchanged = Here already, and left as they are: { $unchanged }
 desk-import-done = { $reservations } imported.{ $warning }
-desk-import-overbooked = Some nights are overbooked: see the night audit.
+desk-import-overbooked = Some nights are overbooked: see the tasks on Today.

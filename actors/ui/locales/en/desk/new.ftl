@@ -2,7 +2,12 @@
 
 desk-ages-of-children = Ages of children
 desk-ages-wrong = Enter ages from 0 to { $max }, separated by commas.
-desk-agreed-price-of-rooms = Agreed price of the rooms, with taxes
+desk-agreed-price = Agreed price, with taxes
+desk-agreed-per = Applies to
+desk-agreed-per-night = each room and night
+desk-agreed-per-stay = the whole stay
+desk-agreed-sum = { $sum } instead of { $usual }
+desk-new-all-fields = Payment and more details
 desk-arrival-in-past = The arrival is in the past.
 desk-book = Book
 desk-pay-by-link-hint = The booking is confirmed now, and the guest gets a link for the deposit, or for the stay if there is none.

@@ -2,8 +2,6 @@
 
 desk-open-balances-hint = These bookings have ended. Record their payment, send a link, or waive the amount.
 desk-business-day-ended = The business day of { $closed } ended by itself at { $day_end }.
-desk-audit-arrivals-hint = Check these guests in, or record a no-show.
-desk-audit-departures-hint = Check these guests out, or extend their stays.
 desk-csv = CSV
 desk-report-books = Books
 desk-report-cash = Cash book

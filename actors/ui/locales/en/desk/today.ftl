@@ -8,11 +8,7 @@ desk-check-in = Check in
 desk-find-booking = Find a guest or a booking
 desk-free-rooms-by-night = Free rooms by night
 desk-free-rooms-today = Free rooms
-desk-overdue-departures-hint = These guests have not been checked out.
 desk-guests-tonight = Guests tonight
-desk-hotel-switcher = Hotel:
-desk-overbooked-warning = The hotel is overbooked, first on { $overbooked }.
-desk-in-night-audit = In the night audit
 desk-keyboard-shortcuts = Keyboard shortcuts
 desk-check-in-done = { $name } is checked in.
 desk-check-out-done = { $name } is checked out.
@@ -36,7 +32,6 @@ desk-shortcuts-search = Press / to find a booking, and the arrow keys to move th
 desk-previous-day = Previous day: { $text }
 desk-privacy = Privacy
 desk-see-nights = See the nights
-desk-see-rooms = See the rooms
 desk-sign-out = Sign out
 desk-skip-to-main-content = Skip to main content
 desk-staying-on = Staying on
@@ -46,3 +41,54 @@ desk-test = TEST
 desk-due-amount-inline = to pay: { $due }
 desk-today = Today
 desk-status-restored = Undone. { $name } has the status “{ $status }” again.
+
+desk-menu = Menu
+desk-menu-lists = Lists
+desk-menu-finance = Finance
+desk-menu-manage = Manage
+desk-work-offline = The server did not answer. Reload the page to see the current state.
+desk-overdue-departures-hint = Check these guests out, or extend their stays.
+desk-tasks = Tasks
+desk-tasks-bank = Bank
+desk-tasks-portals = Portals
+desk-tasks-incomplete = The tasks from the bank or the portals cannot be read just now.
+desk-task-assign-room = Assign a room
+desk-task-collect = Record payment
+desk-task-connection = The connection to the channel manager is failing. The portals may sell rooms that are taken.
+desk-task-pay-and-check-out = Pay and check out
+desk-task-refund = Refund
+desk-task-review = Review
+desk-task-unfold = Show the list
+desk-finding-booking-lost = The bank has a payment or a card, but its booking or change is missing here. Ask the guest, and book again or refund.
+desk-finding-cancellation-lost = A cancellation was lost. Check its fee: it is not collected automatically.
+desk-finding-change-lost = A change of this booking was lost. The card is not charged until you enter it again.
+desk-finding-charged-twice = The card was charged twice. Refund the second charge in the Stripe Dashboard.
+desk-finding-payment-missing = The booking counts as paid, but the bank has no such payment. Ask the guest.
+desk-finding-settle = Resolve
+desk-finding-note = What was done
+desk-finding-resolve = Mark as resolved
+desk-finding-refund = Refund the whole payment
+desk-finding-refund-reason = The booking could not be completed.
+desk-finding-refunded = The payment is being refunded.
+desk-breakfast-list = Breakfast list
+desk-breakfast-not-in-rate = No meals in the rate
+desk-breakfast-empty = No guests stay in the night before this morning.
+desk-breakfast-extra = Extra: { $name }
+desk-breakfast-in-rate = Breakfast in the rate
+desk-breakfast-not-arrived = Not checked in
+desk-heads-adults = Adults
+desk-heads-children = Children
+desk-heads-cots = Cots
+desk-overview-incomplete = Some figures cannot be read just now.
+desk-overview-tonight = Occupancy tonight
+desk-overview-occupancy = Occupancy, { $month }
+desk-overview-revenue = Net revenue, { $month }
+desk-heads-tonight = Tonight:
+desk-count-children = { $children ->
+    [one] { $children } child
+   *[other] { $children } children
+}
+desk-count-cots = { $cots ->
+    [one] { $cots } cot
+   *[other] { $cots } cots
+}
