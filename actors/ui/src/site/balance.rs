@@ -18,14 +18,17 @@ use crate::parts::view::{PriceLine, StaySummary};
 
 #[derive(Serialize)]
 pub(super) struct Balance {
+    /// From the arrival on: the sum of the booker's bill.
+    billed: Option<String>,
     paid: String,
+    has_paid: bool,
     card: Option<String>,
     lines: Vec<PriceLine>,
     /// The account and the reference, while the guest is asked to pay.
     transfer: Vec<(String, String)>,
-    reason: Option<String>,
+    pub reason: Option<String>,
     /// The amount that this visitor can pay.
-    pay: Option<String>,
+    pub pay: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -75,14 +78,18 @@ fn reason(locale: Locale, booking: &Reservation) -> Option<String> {
     })
 }
 
-/// The payment state on the booking's page. `None` unless something is due, a card is saved, or a company pays.
+/// The sum of the booker's bill, which replaces the booked total from the arrival on.
+pub(super) fn billed(booking: &Reservation) -> Option<Money> {
+    matches!(booking.status(), Status::CheckedIn | Status::CheckedOut)
+        .then(|| Money::new(booking.booker_totals().charges, booking.currency))
+}
+
+/// The payment state on the booking's page. `None` for a hold that has ended.
 pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visitor) -> Option<Balance> {
     let (locale, totals) = (context.locale, booking.booker_totals());
     let is_due = totals.due_for_stay > 0 || booking.payment_request().is_some();
-    let is_option = booking.open_option().is_some();
-    if !(booking.was_confirmed() || is_option)
-        || !(is_due || booking.card.is_some() || booking.company_total() > 0)
-    {
+    let is_held = booking.status() == Status::Held;
+    if !booking.was_confirmed() && !is_held {
         return None;
     }
     let can_pay = visitor != Visitor::Staff && context.site.dependencies.bank.mode != BankMode::None;
@@ -95,17 +102,27 @@ pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visito
         }
         _ => text!(locale, "balance-card", card = card),
     });
-    let schedule = if is_option {
-        Schedule::of_hold(booking, booking.due_in_advance())
-    } else {
-        Schedule::of_booking(booking, context.hotel_now)
+    let (now, price) = (context.hotel_now, |sum| amount(locale, sum, booking.currency));
+    let lines = match booking.status() {
+        Status::Held => Schedule::of_hold(booking, booking.due_in_advance()).statement(locale, now),
+        Status::CheckedOut if totals.due > 0 => {
+            vec![PriceLine { text: text!(locale, "folio-due"), amount: price(totals.due), included: false }]
+        }
+        _ => Schedule::of_booking(booking, now).statement(locale, now),
     };
-    let lines = schedule.lines(locale, context.hotel_now);
     let is_asked = booking.deposit_due() > 0 || is_asked_for(booking);
     let transfer = if is_asked { guest_texts::transfer_rows(locale, booking) } else { Vec::new() };
     let reason = reason(locale, booking).filter(|_| to_pay.is_some());
-    let paid = totals.paid;
-    Some(Balance { paid: amount(locale, paid, booking.currency), card, lines, transfer, reason, pay: to_pay })
+    Some(Balance {
+        billed: billed(booking).map(|sum| money(locale, sum)),
+        paid: price(totals.paid),
+        has_paid: totals.paid != 0,
+        card,
+        lines,
+        transfer,
+        reason,
+        pay: to_pay,
+    })
 }
 
 #[handler]

@@ -1,17 +1,15 @@
 //! A booking: its number, price and terms, next steps, and the cancellation deadline.
 
 use contracts::payments::{ListReservationPayments, Payment};
-use contracts::reservations::{
-    Awaited, BookingNumber, CancelledBy, Guest, Payer, RefundStatus, Reservation, Status, StayChange,
-};
+use contracts::reservations::{BookingNumber, Guest, Payer, RefundStatus, Reservation, Status};
 use poem::{Response, handler};
 use serde::Serialize;
 
+use super::booking_state::{State, is_over};
 use super::lookup::{self, OpenedBooking, Visitor};
-use super::{balance, booked_rooms, change, check_in, confirm, review, timeline};
+use super::{balance, booked_rooms, change, check_in, review, timeline};
 use crate::kit::{Fields, Locale, PageContext, PageError, format, template, text};
 use crate::parts::countdown::{self, Countdown};
-use crate::parts::schedule::Schedule;
 use crate::parts::view::{HotelView, StaySummary};
 use crate::parts::{folio, prose, terms};
 
@@ -20,6 +18,7 @@ struct BookingPage<'a> {
     href: String,
     /// `?key=…` if the page was opened with the secret link, for links that work without cookies.
     query: String,
+    hotel_id: String,
     state: State,
     status: StatusLabel,
     stay: StaySummary,
@@ -52,22 +51,6 @@ struct BookingPage<'a> {
     is_option: bool,
 }
 template!(BookingPage<'_>, "site/booking.html");
-
-/// The first thing that the visitor sees: the booking's status in words, and the next step.
-#[derive(Serialize)]
-struct State {
-    tone: &'static str,
-    icon: &'static str,
-    title: String,
-    text: String,
-    primary: Option<NextStep>,
-}
-
-#[derive(Serialize)]
-struct NextStep {
-    href: String,
-    label: String,
-}
 
 /// The key of the message for a booking's status, and the CSS class of its pill.
 #[derive(Serialize)]
@@ -103,13 +86,12 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let (change, guest) = (booking.pending_change(), &booking.guest);
     let (is_staff, is_held) = (visitor == Visitor::Staff, booking.status() == Status::Held);
     let link = opened.link().filter(|_| booking.status().takes_rooms() && !is_held);
+    let balance = balance::card(&context, booking, visitor);
+    let review = review::card(&context, &opened, &hotel).await;
     let view = BookingPage {
         href: opened.href(),
-        state: match change {
-            _ if is_staff => staff_state(locale, booking),
-            Some(change) => change_state(locale, booking, change),
-            None => state(&context, booking, &hotel),
-        },
+        hotel_id: booking.hotel.to_string(),
+        state: State::of(&context, &opened, &hotel, balance.as_ref(), review.as_ref()),
         status: status_label(booking),
         stay: StaySummary::booked(booking, &hotel, locale, now).without_paid_taxes(booking),
         number: BookingNumber::from(booking.id).to_string(),
@@ -123,9 +105,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         refund: refund(locale, booking),
         next: if is_staff { Vec::new() } else { next(&context, booking, &hotel) },
         timeline: timeline::view(locale, booking),
-        balance: balance::card(&context, booking, visitor),
+        balance,
         rooms: booked_rooms::view(&context, booking, &hotel, visitor),
-        review: review::card(&context, &opened, &hotel).await,
+        review,
         folio: folio::view(locale, booking, &hotel.profile.translations),
         files: files(locale, booking, &payments(&context, &opened).await, &query),
         query,
@@ -158,163 +140,6 @@ pub(super) fn status_label(reservation: &Reservation) -> StatusLabel {
         Status::NoShow => ("booking-no-show", "bad"),
     };
     StatusLabel { key, pill }
-}
-
-/// The state while a change waits for its payment.
-fn change_state(locale: Locale, reservation: &Reservation, change: &StayChange) -> State {
-    let (stay, day) = (change.quote.stay, |date| format::day(locale, date));
-    let text = text!(locale, "change-unpaid-text", from = day(stay.check_in()), to = day(stay.check_out()));
-    let amount = format::amount(locale, change.payable, change.quote.currency);
-    let pay = NextStep {
-        href: format!("/bookings/{}/pay", reservation.id),
-        label: text!(locale, "pay-amount", amount = amount),
-    };
-    State { tone: "heed", icon: "clock", title: text!(locale, "change-unpaid"), text, primary: Some(pay) }
-}
-
-fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> State {
-    let locale = context.locale;
-    let booking = format!("/bookings/{}", reservation.id);
-    let (city, email) = (&hotel.city, &reservation.guest.email);
-    let search = || {
-        let label = text!(locale, "booking-find-room");
-        Some(NextStep { href: format!("/hotels/{}", reservation.hotel), label })
-    };
-    let due = reservation.totals().due_for_stay;
-    let booked = || text!(locale, "booking-booked", city = city);
-    let is_all_at_hotel = || Schedule::of_booking(reservation, context.hotel_now).is_all_at_hotel();
-    let come_again = || text!(locale, "booking-come-again", city = city);
-    let (tone, icon, title, text, primary) = match (reservation.status(), reservation.open_payment) {
-        (Status::Held, Some(_)) => {
-            let label = text!(locale, "booking-paying-check");
-            let check = NextStep { href: format!("{booking}/paying?back=1"), label };
-            let text = text!(locale, "booking-paying-text");
-            ("heed", "clock", text!(locale, "booking-paying"), text, Some(check))
-        }
-        (Status::Held, _) => {
-            let (text, label) = held_texts(locale, reservation);
-            let title = if reservation.option_until.is_some() { "offer-title" } else { "booking-unpaid" };
-            let next = NextStep { href: confirm::next_step(reservation), label };
-            ("heed", "clock", text!(locale, title), text, Some(next))
-        }
-        (Status::Confirmed, _) if is_over(context, reservation, hotel) => {
-            ("", "check", text!(locale, "booking-over"), come_again(), search())
-        }
-        (Status::Confirmed, _) if !is_all_at_hotel() || reservation.company_total() > 0 => {
-            ("", "check", booked(), text!(locale, "booking-booked-later", email = email), None)
-        }
-        (Status::Confirmed, _) if due > 0 => {
-            let amount = format::amount(locale, due, reservation.currency);
-            ("", "check", booked(), text!(locale, "booking-booked-due", amount = amount), None)
-        }
-        (Status::Confirmed, _) => {
-            let is_free = reservation.booked_total() == 0;
-            let key = if is_free { "booking-booked-free" } else { "booking-booked-paid" };
-            ("", "check", booked(), text!(locale, key, email = email), None)
-        }
-        (Status::CheckedIn, _) => {
-            let title = text!(locale, "booking-welcome", hotel = &hotel.profile.name);
-            ("", "key", title, text!(locale, "booking-welcome-text"), None)
-        }
-        (Status::CheckedOut, _)
-            if reservation.departure() < reservation.standing_quote().stay.check_out() =>
-        {
-            let date = format::day(locale, reservation.departure());
-            let text = text!(locale, "booking-left-early", date = date, city = city);
-            ("", "check", text!(locale, "booking-thanks"), text, search())
-        }
-        (Status::CheckedOut, _) => ("", "check", text!(locale, "booking-thanks"), come_again(), search()),
-        (Status::Expired, _) => {
-            let key = if reservation.first_payment().is_some() {
-                "booking-paid-late"
-            } else if reservation.due_now() == 0 || reservation.option_until.is_some() {
-                "booking-hold-unconfirmed-text"
-            } else {
-                "booking-hold-expired-text"
-            };
-            ("heed", "clock", text!(locale, "booking-hold-expired"), text!(locale, key), search())
-        }
-        (Status::Cancelled, _) => {
-            let text = cancelled_text(locale, reservation);
-            ("bad", "cross", text!(locale, "booking-is-cancelled"), text, search())
-        }
-        (Status::NoShow, _) => {
-            ("bad", "cross", text!(locale, "booking-missed"), text!(locale, "booking-missed-text"), None)
-        }
-    };
-    State { tone, icon, title, text, primary }
-}
-
-/// The step that confirms a hold, and the label of its button.
-fn held_texts(locale: Locale, hold: &Reservation) -> (String, String) {
-    if let Some(until) = hold.option_until {
-        return (
-            text!(locale, "offer-text", date = format::day(locale, until)),
-            text!(locale, "offer-accept"),
-        );
-    }
-    match hold.awaited() {
-        Some(Awaited::Card) => (text!(locale, "booking-needs-card"), text!(locale, "pay-card-title")),
-        Some(Awaited::EmailCode | Awaited::Confirmation) => {
-            (text!(locale, "booking-needs-confirmation"), text!(locale, "confirm-title"))
-        }
-        Some(Awaited::Payment) | None => {
-            let amount = format::amount(locale, hold.due_now(), hold.currency);
-            (text!(locale, "booking-unpaid-text"), text!(locale, "pay-amount", amount = amount))
-        }
-    }
-}
-
-/// Whether the check-out day has begun at the hotel.
-fn is_over(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> bool {
-    format::today_in(context.hotel_now, &hotel.profile.time_zone) >= reservation.departure()
-}
-
-/// The text that staff see in place of the guest's.
-fn staff_state(locale: Locale, reservation: &Reservation) -> State {
-    let (tone, icon, key) = match reservation.status() {
-        Status::Held => ("heed", "clock", "staff-held"),
-        Status::Confirmed if reservation.totals().due_for_stay > 0 => (
-            "",
-            "check",
-            if reservation.is_on_credit() { "staff-confirmed-later" } else { "staff-confirmed-due" },
-        ),
-        Status::Confirmed => ("", "check", "staff-confirmed"),
-        Status::CheckedIn => ("", "key", "staff-checked-in"),
-        Status::CheckedOut => ("", "check", "staff-checked-out"),
-        Status::Expired => ("heed", "clock", "staff-expired"),
-        Status::Cancelled => ("bad", "cross", "staff-cancelled"),
-        Status::NoShow => ("bad", "cross", "staff-no-show"),
-    };
-    let title = text!(locale, "staff-title", guest = &reservation.guest.name);
-    let href = format!("/desk/{}/bookings/{}", reservation.hotel, reservation.id);
-    let primary = Some(NextStep { href, label: text!(locale, "staff-desk") });
-    State { tone, icon, title, text: text!(locale, key), primary }
-}
-
-/// Who cancelled, and the fee that the hotel keeps.
-fn cancelled_text(locale: Locale, reservation: &Reservation) -> String {
-    let by_hotel = reservation.cancelled_by() == Some(CancelledBy::Hotel);
-    let who = match reservation.cancelled_by() {
-        Some(CancelledBy::Hotel) => Some(text!(locale, "cancelled-by-hotel")),
-        Some(CancelledBy::Partner) => Some(text!(locale, "cancelled-by-partner")),
-        Some(CancelledBy::Guest) | None => None,
-    };
-    let kept = || format::amount(locale, reservation.paid(), reservation.currency);
-    let fee = reservation.booker_totals().charges;
-    let what = if reservation.is_on_credit() && fee > 0 {
-        let fee = format::amount(locale, fee, reservation.currency);
-        text!(locale, "cancelled-fee", fee = fee)
-    } else if reservation.first_payment().is_none() {
-        text!(locale, "cancelled-not-charged")
-    } else if reservation.paid() == 0 {
-        text!(locale, "cancelled-refunded")
-    } else if by_hotel {
-        text!(locale, "cancelled-kept-by-hotel", kept = kept())
-    } else {
-        text!(locale, "cancelled-kept", kept = kept())
-    };
-    who.into_iter().chain([what]).collect::<Vec<_>>().join(" ")
 }
 
 fn refund(locale: Locale, reservation: &Reservation) -> String {

@@ -10,7 +10,7 @@ use group::{Call, Failure};
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::{booking, lookup, review};
+use super::{balance, booking, lookup, review};
 use crate::kit::format::{self, money, today_in};
 use crate::kit::{Fields, PageContext, PageError, template, text};
 use crate::parts::picture::{self, Picture};
@@ -147,7 +147,7 @@ async fn row(context: &PageContext, one: &Reservation, hotel: &HotelView) -> Boo
         picture: hotel.picture(now, false),
         dates,
         status: booking::status_label(one),
-        total: money(locale, one.total()),
+        total: money(locale, balance::billed(one).unwrap_or_else(|| one.total())),
         lacks_review: review::is_missing(context, one, hotel).await,
     }
 }

@@ -146,7 +146,8 @@ pub(super) fn runners_up(
     let is_other = |found: &&Destination| match (found, chosen) {
         (_, None) => true,
         (Destination::Place(found), Some(chosen)) => {
-            found.city.id != chosen.id && matches!(found.kind, CityMatchKind::Name | CityMatchKind::Code)
+            is_alternative(&found.city, chosen)
+                && matches!(found.kind, CityMatchKind::Name | CityMatchKind::Code)
         }
         (Destination::Hotel(hotel), Some(_)) => hotel.is_exact,
     };
@@ -159,6 +160,13 @@ pub(super) fn runners_up(
     };
     let most = if chosen.is_some() { RUNNERS_UP } else { SUGGESTIONS.into() };
     listed.iter().filter(is_other).take(most).map(link).collect()
+}
+
+/// Whether a place with the name of the chosen one is worth a link: not the region around it, nor a place with nothing to book.
+fn is_alternative(other: &City, chosen: &City) -> bool {
+    let is_around =
+        other.kind == PlaceKind::Region && other.country == chosen.country && other.name == chosen.region;
+    other.id != chosen.id && !is_around && (other.hotels > 0 || chosen.hotels == 0)
 }
 
 /// The heading of a list of hotels.

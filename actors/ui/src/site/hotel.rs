@@ -1,16 +1,17 @@
-//! One hotel: picture, facts, policies, and a table of its rooms with total prices.
+//! One hotel: its photos, its rooms with total prices, its facts and policies.
 //!
 //! The search, the calendar and the rooms are one form, so that every button acts on the values that are shown. See [`Pressed`].
 
 use contracts::reservations::{GetOffers, Offer, Quote, Refusal};
 use contracts::search::ListPhotos;
-use domain::{Date, Hotel, HotelId, PaymentDue, PricePart, StayDates, TaxDue, TaxRule};
+use domain::{Hotel, HotelId, StayDates};
 use group::Failure;
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::facts::{Fact, Rating, amenity, by_popularity, distance, per_night, rating};
+use super::hotel_policies::{Policy, policies};
 use super::hotel_reviews::{self, Reviews};
 use super::invitation::{self, Invitation};
 use super::price_calendar::{self, PriceCalendar};
@@ -19,16 +20,13 @@ use super::search::{ROOMS_MAX, SearchForm};
 use super::{checkout, choose_rooms, hotel_map, lookup, sealed_offer, structured_data};
 use crate::kit::{Fields, Form, Locale, PageContext, PageError, escape, format, or_refusal, template, text};
 use crate::map::Drawing;
-use crate::parts::party::{self, taxes_at_hotel};
+use crate::parts::party::taxes_at_hotel;
 use crate::parts::picture::{self, Photo, Picture, is_shown};
 use crate::parts::prose::paragraphs;
 use crate::parts::rooms::RoomLine;
 use crate::parts::schedule::{PaymentSummary, Schedule};
+use crate::parts::terms;
 use crate::parts::view::{HotelView, savings};
-use crate::parts::{extras, terms};
-
-/// Photos in addition to the first.
-const PHOTOS: usize = 11;
 
 /// The button that was pressed.
 #[derive(Clone, Input)]
@@ -47,7 +45,7 @@ struct Pressed {
 struct HotelPage<'a> {
     meta_description: String,
     /// JSON-LD, which the template does not look into.
-    structured_data: serde_json::Value,
+    structured_data: structured_data::StructuredHotel,
     search: &'a SearchForm,
     back_href: Option<String>,
     hotel: Profile<'a>,
@@ -64,7 +62,6 @@ struct HotelPage<'a> {
     notice: Option<String>,
     /// A rate was pressed whose price was for another search.
     is_outdated: bool,
-    lowest: Option<String>,
     has_taxes_at_hotel: bool,
     too_small: Option<TooSmall>,
 }
@@ -83,19 +80,12 @@ struct Profile<'a> {
     lang: &'a str,
     location: String,
     map_href: String,
+    /// For a hotel without photos.
     picture: Picture,
-    photos: &'a [Photo],
+    photos: Vec<Photo>,
     paragraphs: Vec<&'a str>,
     amenities: Vec<Fact>,
     policies: Vec<Policy>,
-}
-
-#[derive(Serialize)]
-struct Policy {
-    /// The key of a message.
-    name: &'static str,
-    text: String,
-    dial: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -116,6 +106,8 @@ pub(super) struct Rate<'a> {
     name: &'a str,
     lang: &'a str,
     meals: Option<String>,
+    /// The cancellation terms in one line, and in full.
+    cancellation: String,
     terms: String,
     free: bool,
     payment: Option<PaymentSummary>,
@@ -183,7 +175,6 @@ pub(super) async fn page(
     );
     let uploads =
         context.client().call(&context.anonymous(), ListPhotos { hotel: id }).await.unwrap_or_default();
-    let photos = photos(profile, &uploads);
     let time = format::time(locale, profile.times.check_in);
     let city = locale.language.join([hotel.city.as_str(), hotel.country.as_str()]);
     let too_many = search.is_valid() && search.rooms > 1 && !is_combined && profile.room_types.len() > 1;
@@ -212,8 +203,8 @@ pub(super) async fn page(
             lang: hotel.language_of(&profile.description),
             location: location(locale, &hotel),
             map_href: map_href(profile),
-            picture: Picture { photo: photos.first().cloned(), ..hotel.picture(context.now, true) },
-            photos: photos.get(1..).unwrap_or_default(),
+            picture: hotel.picture(context.now, true),
+            photos: photos(profile, &uploads),
             paragraphs: paragraphs(hotel.text(&profile.description)),
             amenities: by_popularity(&profile.amenities)
                 .into_iter()
@@ -235,10 +226,6 @@ pub(super) async fn page(
         nights: search.stay.map_or(1, |stay| stay.length()),
         notice: notice.or(limits),
         is_outdated: pressed.offer.is_some(),
-        lowest: quotes()
-            .map(|quote| quote.total)
-            .min()
-            .map(|total| format::amount(locale, total, profile.currency)),
         has_taxes_at_hotel: quotes().any(|quote| !quote.taxes_at_hotel.is_empty()),
         too_small: too_small(profile, &search),
     };
@@ -272,7 +259,7 @@ fn photos(profile: &Hotel, uploads: &[contracts::search::Photo]) -> Vec<Photo> {
         Photo::described(address, sizes, uploads, &profile.name)
     };
     let shown = profile.photos.iter().filter(|photo| is_shown(photo));
-    shown.take(1 + PHOTOS).enumerate().map(photo).collect()
+    shown.enumerate().map(photo).collect()
 }
 
 /// The offers for a search, and the reason if there are none or its code is left out.
@@ -327,6 +314,7 @@ impl<'a> Rate<'a> {
             name: hotel.text(&quote.plan_name),
             lang: hotel.language_of(&quote.plan_name),
             meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
+            cancellation: terms::in_brief(quote, locale, now),
             terms: terms::of_offer(quote, locale, now),
             free: quote.penalty_at(now) == 0,
             payment: Schedule::of_offer(quote).summary(locale, now),
@@ -338,7 +326,7 @@ impl<'a> Rate<'a> {
     }
 }
 
-/// One row for each room type, in the hotel's order, with its rates.
+/// One card for each room type, in the hotel's order, with its rates.
 fn rooms<'a>(
     context: &PageContext,
     hotel: &'a HotelView,
@@ -364,69 +352,6 @@ fn rooms<'a>(
         rooms[index].rates.push(Rate::of(context, hotel, quote, sealed_offer::seal(context, quote)));
     }
     rooms
-}
-
-/// A percentage tax in words: `VAT 19 %, included in all prices, on meals only`.
-fn tax_policy(locale: Locale, tax: &TaxRule, today: Date) -> String {
-    let key = if tax.included { "policy-tax-in-prices" } else { "policy-tax-in-totals" };
-    let parts = [
-        Some(text!(locale, key, tax = &tax.name, percent = language::percentage(locale, tax.rate.to_f64()))),
-        match tax.applies_to {
-            PricePart::All | PricePart::Other => None,
-            PricePart::Room => Some(text!(locale, "policy-tax-room")),
-            PricePart::Meals => Some(text!(locale, "policy-tax-meals")),
-        },
-        tax.valid_from
-            .filter(|first| *first > today)
-            .map(|first| text!(locale, "policy-tax-from", date = format::day(locale, first))),
-        tax.valid_until.map(|last| text!(locale, "policy-tax-until", date = format::day(locale, last))),
-    ];
-    locale.language.join(parts.iter().flatten().map(String::as_str))
-}
-
-fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<Policy> {
-    let profile = &hotel.profile;
-    let today = format::today_in(now, &profile.time_zone);
-    let current = profile.night_taxes().filter(|tax| tax.valid_until.is_none_or(|last| last >= today));
-    let taxes = current.map(|tax| tax_policy(locale, tax, today));
-    let per_person = profile.tourist_taxes.iter().map(|tax| party::policy(locale, tax, profile.currency));
-    let taxes: Vec<_> = taxes.chain(per_person).collect();
-    let [from, until] =
-        [profile.times.check_in, profile.times.check_out].map(|time| format::time(locale, time));
-    let policy = |name, text| Policy { name, text, dial: None };
-    let at_hotel = hotel.profile.tourist_taxes.iter().any(|tax| tax.due == TaxDue::AtHotel);
-    let mut plans = profile.room_types.iter().filter(|room| room.active).flat_map(|room| &room.rate_plans);
-    let payment = match plans.any(|plan| plan.active && plan.payment.due != PaymentDue::Now) {
-        true => "policy-payment-by-rate",
-        false if at_hotel => "policy-payment-taxes",
-        false => "policy-payment-text",
-    };
-    let mut policies = vec![
-        policy("check-in", text!(locale, "policy-check-in", time = from)),
-        policy("check-out", text!(locale, "policy-check-out", time = until)),
-        policy("policy-cancellation", text!(locale, "policy-cancellation-text")),
-        policy("policy-payment", text!(locale, payment, currency = profile.currency.to_string())),
-    ];
-    if !taxes.is_empty() {
-        policies.push(policy("policy-taxes", taxes.join(" · ")));
-    }
-    let extra = |extra: &domain::Extra| {
-        let (name, price) = (hotel.text(&extra.name), extras::price(locale, extra, profile.currency));
-        let rooms = locale.language.join(extra.room_type_names.iter().map(|room| hotel.text(room)));
-        if rooms.is_empty() { format!("{name}: {price}") } else { format!("{name} ({rooms}): {price}") }
-    };
-    for (title, is_compulsory) in [("extras-compulsory", true), ("extras-title", false)] {
-        let own = profile.extras.iter().filter(|extra| extra.is_compulsory == is_compulsory);
-        let texts: Vec<_> = own.map(extra).collect();
-        policies.extend((!texts.is_empty()).then(|| policy(title, texts.join(" · "))));
-    }
-    if let Some(phone) = &hotel.profile.phone {
-        policies.push(Policy { dial: Some(format::dialled(phone)), ..policy("policy-phone", phone.clone()) });
-    }
-    if let Some(vat_id) = &hotel.profile.vat_id {
-        policies.push(policy("policy-vat-id", vat_id.clone()));
-    }
-    policies
 }
 
 fn too_small(hotel: &Hotel, search: &SearchForm) -> Option<TooSmall> {

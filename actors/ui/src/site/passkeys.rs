@@ -12,9 +12,10 @@ use visitor::sign_in::SignInError;
 use wording::Worded;
 
 use super::account::{accounts, back, me};
-use super::sign_in::{Sealed, after_new_factor, explain, finish, next, restart};
+use super::sign_in::{Sealed, after_new_factor, explain, next, restart};
 use crate::kit::format::{day, today_in};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, text, user_agent};
+use crate::parts::sign_in::finish;
 
 /// Bytes that the script has filled in. See [`bytes`].
 type Base64 = Text<0, 16_000>;

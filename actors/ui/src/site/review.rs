@@ -36,7 +36,7 @@ template!(ReviewPage, "site/review.html");
 /// The section on the booking's page: an invitation to write a review, or its status.
 #[derive(Serialize)]
 pub(super) struct ReviewCard {
-    status: Option<String>,
+    pub status: Option<String>,
 }
 
 #[handler]

@@ -1,4 +1,4 @@
-//! The photos and facts of a room type in the table of rooms.
+//! The photos and facts of a room type on its card.
 
 use domain::{Bed, RoomType};
 use serde::Serialize;

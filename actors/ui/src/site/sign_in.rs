@@ -1,6 +1,5 @@
 //! Signing in and out.
 
-use contracts::ALL_HOTELS;
 use contracts::auth::{EndSession, refresh_hash};
 use contracts::users::{CurrentPassword, GetGrants};
 use domain::UserId;
@@ -8,11 +7,11 @@ use domain::input::Email;
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
-use visitor::sign_in::{PasswordStep, SignInError, SignedIn};
+use visitor::sign_in::{PasswordStep, SignInError};
 
 use super::passkeys::{self, Challenge};
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, local_path, template, text};
-use crate::parts::sign_in::start;
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, template, text};
+use crate::parts::sign_in::{finish, start};
 
 /// A code of an authenticator app, or a recovery code.
 pub(super) type Code = Text<1, 30>;
@@ -52,7 +51,7 @@ template!(CodePage<'_>, "site/sign-in-code.html");
 
 /// The page to continue at. Empty if there is none.
 pub(super) fn next(fields: &Fields) -> &str {
-    local_path(fields.get("next")).unwrap_or_default()
+    fields.path("next").unwrap_or_default()
 }
 
 #[handler]
@@ -112,22 +111,6 @@ pub(super) fn explain(locale: Locale, error: SignInError) -> Result<String, Page
         SignInError::TooEarly(secs) => Err(PageError::TooManyRequests(secs)),
         SignInError::Unavailable(unavailable) => Err(unavailable.into()),
     }
-}
-
-pub(super) async fn finish(
-    context: &mut PageContext,
-    signed_in: SignedIn,
-    next: &str,
-) -> Result<Response, PageError> {
-    // Staff of single hotels begin the day at the front desk; administrators have other work too.
-    let works_at_hotel = signed_in.grants.hotels.iter().any(|hotel| hotel != ALL_HOTELS);
-    let home = if works_at_hotel { "/desk" } else { "/bookings" };
-    start(context, signed_in.grants, signed_in.with_factor).await?;
-    if signed_in.limited {
-        context.flash("heed", text!(context.locale, "sign-in-second-step-needed"));
-        return Ok(context.redirect("/account/two-step"));
-    }
-    Ok(context.redirect(local_path(next).unwrap_or(home)))
 }
 
 /// Starts a session in this browser after a new factor has ended all others. Staff who had to add one first can do everything from

@@ -58,7 +58,10 @@ pub(super) fn card(context: &PageContext, search: &SearchForm, city: &City, hote
             offer.meal_plan.map(|meals| Fact { icon: "breakfast", label: guest_texts::meals(locale, meals) }),
         );
     }
-    facts.extend(by_popularity(&hotel.amenities).into_iter().take(4).map(|key| amenity(locale, key)));
+    // Beside the meals of the rate, the hotel's breakfast would read as a part of the price.
+    let has_meal_plan = hotel.offer.as_ref().is_some_and(|offer| offer.meal_plan.is_some());
+    let amenities = by_popularity(&hotel.amenities).into_iter().map(|key| amenity(locale, key));
+    facts.extend(amenities.filter(|fact| !has_meal_plan || fact.icon != "breakfast").take(4));
     let free_until = hotel.offer.as_ref().and_then(|offer| offer.free_cancellation_until);
     Card {
         key: hotel.id.to_string(),

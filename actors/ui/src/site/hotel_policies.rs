@@ -1,0 +1,79 @@
+//! A hotel's times, payment, taxes and extras in words.
+
+use domain::{Date, PaymentDue, PricePart, TaxDue, TaxRule};
+use serde::Serialize;
+
+use crate::kit::{Locale, format, text};
+use crate::parts::view::HotelView;
+use crate::parts::{extras, party};
+
+#[derive(Serialize)]
+pub(super) struct Policy {
+    /// The key of a message.
+    name: &'static str,
+    text: String,
+    dial: Option<String>,
+}
+
+/// A percentage tax in words: `VAT 19 %, included in all prices, on meals only`.
+fn tax_policy(locale: Locale, tax: &TaxRule, today: Date) -> String {
+    let key = if tax.included { "policy-tax-in-prices" } else { "policy-tax-in-totals" };
+    let parts = [
+        Some(text!(locale, key, tax = &tax.name, percent = language::percentage(locale, tax.rate.to_f64()))),
+        match tax.applies_to {
+            PricePart::All | PricePart::Other => None,
+            PricePart::Room => Some(text!(locale, "policy-tax-room")),
+            PricePart::Meals => Some(text!(locale, "policy-tax-meals")),
+        },
+        tax.valid_from
+            .filter(|first| *first > today)
+            .map(|first| text!(locale, "policy-tax-from", date = format::day(locale, first))),
+        tax.valid_until.map(|last| text!(locale, "policy-tax-until", date = format::day(locale, last))),
+    ];
+    locale.language.join(parts.iter().flatten().map(String::as_str))
+}
+
+pub(super) fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<Policy> {
+    let profile = &hotel.profile;
+    let today = format::today_in(now, &profile.time_zone);
+    let current = profile.night_taxes().filter(|tax| tax.valid_until.is_none_or(|last| last >= today));
+    let taxes = current.map(|tax| tax_policy(locale, tax, today));
+    let per_person = profile.tourist_taxes.iter().map(|tax| party::policy(locale, tax, profile.currency));
+    let taxes: Vec<_> = taxes.chain(per_person).collect();
+    let [from, until] =
+        [profile.times.check_in, profile.times.check_out].map(|time| format::time(locale, time));
+    let policy = |name, text| Policy { name, text, dial: None };
+    let at_hotel = hotel.profile.tourist_taxes.iter().any(|tax| tax.due == TaxDue::AtHotel);
+    let mut plans = profile.room_types.iter().filter(|room| room.active).flat_map(|room| &room.rate_plans);
+    let payment = match plans.any(|plan| plan.active && plan.payment.due != PaymentDue::Now) {
+        true => "policy-payment-by-rate",
+        false if at_hotel => "policy-payment-taxes",
+        false => "policy-payment-text",
+    };
+    let mut policies = vec![
+        policy("check-in", text!(locale, "policy-check-in", time = from)),
+        policy("check-out", text!(locale, "policy-check-out", time = until)),
+        policy("policy-cancellation", text!(locale, "policy-cancellation-text")),
+        policy("policy-payment", text!(locale, payment, currency = profile.currency.to_string())),
+    ];
+    if !taxes.is_empty() {
+        policies.push(policy("policy-taxes", taxes.join(" · ")));
+    }
+    let extra = |extra: &domain::Extra| {
+        let (name, price) = (hotel.text(&extra.name), extras::price(locale, extra, profile.currency));
+        let rooms = locale.language.join(extra.room_type_names.iter().map(|room| hotel.text(room)));
+        if rooms.is_empty() { format!("{name}: {price}") } else { format!("{name} ({rooms}): {price}") }
+    };
+    for (title, is_compulsory) in [("extras-compulsory", true), ("extras-title", false)] {
+        let own = profile.extras.iter().filter(|extra| extra.is_compulsory == is_compulsory);
+        let texts: Vec<_> = own.map(extra).collect();
+        policies.extend((!texts.is_empty()).then(|| policy(title, texts.join(" · "))));
+    }
+    if let Some(phone) = &hotel.profile.phone {
+        policies.push(Policy { dial: Some(format::dialled(phone)), ..policy("policy-phone", phone.clone()) });
+    }
+    if let Some(vat_id) = &hotel.profile.vat_id {
+        policies.push(policy("policy-vat-id", vat_id.clone()));
+    }
+    policies
+}
