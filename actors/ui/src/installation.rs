@@ -105,6 +105,14 @@ pub enum Reason {
     Failed,
 }
 
+/// The mail that tests the settings of a mail server, in the operator's language.
+#[derive(Debug, Clone)]
+pub struct TestMail {
+    pub recipient: String,
+    pub subject: String,
+    pub text: String,
+}
+
 /// A mail that was written to a file.
 #[derive(Debug, Clone)]
 pub struct InboxMail {
@@ -117,7 +125,7 @@ pub struct InboxMail {
     pub attachments: Vec<File>,
 }
 
-/// The pages have authorised the caller of each method. In `values`, a secret that is empty stays as it is. `recipient` gets the test mail.
+/// The pages have authorised the caller of each method. In `values`, a secret that is empty stays as it is.
 #[async_trait]
 pub trait Installation: Send + Sync {
     /// The caller of a valid access token.
@@ -134,7 +142,7 @@ pub trait Installation: Send + Sync {
         by: &Principal,
         table: Table,
         values: Values,
-        recipient: &str,
+        mail: &TestMail,
     ) -> Result<Passed, Rejection>;
     /// The bank of these settings, if it would replace another one.
     async fn new_bank(&self, values: Values) -> Result<Option<BankMode>, Rejection>;
@@ -144,7 +152,7 @@ pub trait Installation: Send + Sync {
         by: &Principal,
         table: Table,
         values: Values,
-        recipient: &str,
+        mail: &TestMail,
     ) -> Result<Passed, Rejection>;
     /// The recovery file, as JSON. Fails unless the security log has recorded it.
     async fn recovery_file(&self, by: &Principal) -> Result<Vec<u8>, String>;

@@ -101,3 +101,18 @@ fn pages_do_not_call_rest_in_the_process() {
     let names: Vec<_> = callers.into_iter().map(|(file, _)| file).collect();
     assert!(names.is_empty(), "{names:?} name `InProcess`");
 }
+
+/// The check of the templates cannot look into JSON. The compiler does the rest: a page needs a `View`, and only the kit can read a
+/// field without its type.
+#[test]
+fn views_are_not_made_of_json() {
+    let mut untyped = files("src", "rs");
+    untyped.retain(|(file, source)| {
+        let has_value = ["serde_json::Value", "serde_json::{", "serde_json::to_value"]
+            .iter()
+            .any(|path| source.contains(path));
+        source.contains("json!") || (has_value && !file.starts_with("kit/"))
+    });
+    let names: Vec<_> = untyped.into_iter().map(|(file, _)| file).collect();
+    assert!(names.is_empty(), "{names:?} need a struct in place of JSON");
+}

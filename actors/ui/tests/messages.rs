@@ -23,8 +23,8 @@ const FAMILIES: [&str; 10] = [
 /// Names that are the same in all languages.
 const NAMES: [&str; 3] = ["Auberge", "GeoNames", ", CC BY 4.0"];
 
-/// The page for operators, which is in English.
-const ENGLISH: &str = "operate";
+/// The console for operators, which is in English.
+const ENGLISH: &str = "operate/console";
 
 fn catalogue() -> Catalogue {
     let read = |(path, source): (String, String)| {

@@ -159,12 +159,16 @@
     });
   }
 
-  // The bar that leads to the rooms would cover them.
-  const bar = document.querySelector(".book-bar");
-  if (bar) {
-    const observer = new IntersectionObserver((entries) => bar.classList.toggle("is-away", entries.at(-1).isIntersecting), { rootMargin: "0px 0px -35%" });
-    observer.observe(document.querySelector(bar.querySelector("a").hash));
-  }
+  // A gallery opens at the photo that was pressed, also in browsers that do not know `commandfor`.
+  document.addEventListener("click", (event) => {
+    const button = event.target.closest(":is(.gallery, .viewer) [commandfor]");
+    if (!button) return;
+    event.preventDefault();
+    const viewer = document.getElementById(button.getAttribute("commandfor"));
+    if (viewer.open) return viewer.close();
+    viewer.showModal();
+    all("figure", viewer)[button.value].scrollIntoView();
+  });
 
   // Filters are applied on change.
   for (const form of all("form[data-auto]")) {

@@ -18,6 +18,7 @@ let session = JSON.parse(sessionStorage.getItem(KEPT) ?? "null");
 let credentials = null;
 /** Ends the stream of changes, which then begins again. */
 let stream = null;
+const RENEWED = new Error("The token was renewed.");
 
 const pause = (time) => new Promise((resolve) => setTimeout(resolve, time));
 
@@ -63,7 +64,7 @@ async function signInAsClient(id, secret) {
   // Without cookies, a browser does not ask for a password by itself when the secret is wrong.
   const whole = ask("/oauth/token", { ...form(fields), credentials: "omit" }).then((issued) => {
     keep(issued);
-    if (late) stream?.abort();
+    if (late) stream?.abort(RENEWED);
     return true;
   });
   const soon = await Promise.race([whole, pause(2000)]).catch(() => false);

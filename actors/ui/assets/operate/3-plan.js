@@ -76,7 +76,7 @@ function planKill(node) {
 async function planRebalance() {
   const { plan } = await call("POST", "cluster/rebalance?dry_run=true", {});
   if (!plan.length) return notify("Groups and leaders are balanced: there is nothing to move.");
-  propose("Rebalance", { text: "Groups and leaders are spread evenly over the nodes.", steps: plan, verb: "Start" },
+  propose("Rebalance", { text: `The load is uneven. ${count(plan.length, "move")} will balance groups and leaders, and all groups stay available.`, steps: plan, verb: "Start" },
     () => call("POST", "cluster/rebalance", {}));
 }
 

@@ -8,8 +8,8 @@ function drawLastBackup() {
   const { backup } = cluster;
   const age = backup?.age_seconds;
   const ago = age < 120 ? `${age} s` : age < 7200 ? `${Math.round(age / 60)} min` : `${Math.round(age / 3600)} h`;
-  const tone = age === undefined || age > BACKUP_AGE_MAX ? "failed" : backup.off_site ? "" : "heed";
-  fill(lastBackup, JSON.stringify(backup ?? null), () => [
+  const tone = age === undefined || age > BACKUP_AGE_MAX ? "failed" : backup.off_site && !isInTrouble() ? "" : "heed";
+  fill(lastBackup, JSON.stringify([backup, tone]), () => [
     h("div", { className: `notice ${tone}` },
       h("p", {}, h("strong", {}, age === undefined ? "No good backup is known." : `Last good backup: ${ago} ago.`), " ",
         !backup ? "Backups are turned off, or no node has reported one." : backup.off_site ? `It is in ${backup.target}.` : `It is on ${backup.node} only, and would be lost with that machine.`,

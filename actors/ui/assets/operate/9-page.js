@@ -4,23 +4,35 @@ const live = h("span", { role: "status" });
 const overview = h("div", { className: "overview" });
 const attention = h("div", { className: "attention" });
 
+/** The node of this page does not answer, so the state of the cluster is unknown. */
+let isCutOff = false;
+const isInTrouble = () => isCutOff || cluster.state === "unavailable" || Boolean(cluster.outage);
+let lastState;
+
 let isDrawn;
 const firstDrawn = new Promise((resolve) => { isDrawn = resolve; });
 
 function draw() {
   // A browser ends a drag when its element is replaced.
   if (!cluster || dragged) return;
-  const { name, state, epoch, version, answered_by: here } = cluster;
+  const { name, epoch, version, answered_by: here } = cluster;
+  const state = isCutOff ? "unknown" : cluster.state;
+  // A report of success is about the state in which it was made.
+  if (state !== lastState) notices.querySelector(".notice:not(.failed, .heed)")?.remove();
+  lastState = state;
+  map.classList.toggle("outdated", isCutOff);
   const down = cluster.nodes.filter((node) => node.state === "down").map((node) => node.name);
   fill(overview, JSON.stringify([name, state, epoch, version, here, mayManage(), down, !cluster.outage]), () => [
-    h("span", { className: "row" }, pill(state, tones[state]), h("span", { className: "soft small" }, `${name} · version ${version} · answered by ${here}`)),
+    h("span", { className: "row" }, pill(state, tones[state] ?? "bad"), h("span", { className: "soft small" }, `${name} · version ${version} · answered by ${here}`)),
     down.length && !cluster.outage ? bringBack(down) : "",
-    cluster.nodes.length > 1 && !down.length && mayManage() ? button("Rebalance", doing(planRebalance), "second") : "",
+    cluster.nodes.length > 1 && !down.length && !isInTrouble() && mayManage() ? button("Rebalance", doing(planRebalance), "second") : "",
   ]);
-  fill(attention, JSON.stringify([cluster.attention, cluster.outage, session?.scopes]), () => [
+  fill(attention, JSON.stringify([cluster.attention, cluster.outage, session?.scopes, isCutOff]), () => [
+    isCutOff ? h("div", { className: "notice failed", role: "alert" }, h("p", {}, h("strong", {}, `${here} does not answer.`),
+      ` The figures below are the last known ones. Check your connection${cluster.nodes.length > 1 ? ", or open this page on another node" : " and the server"}.`)) : "",
+    cluster.outage ? outage(cluster.outage) : "",
     !mayManage() ? h("div", { className: "notice heed" }, h("p", {}, may("cluster:recover") ? "A node signed you in by itself: you can read and recover groups until the others answer again." : "You can read, but your role does not permit changes."),
       button("Sign in again", () => { stream?.abort(); askToSignIn(); }, "second")) : "",
-    cluster.outage ? outage(cluster.outage) : "",
     cluster.attention.length ? h("ul", { className: "notice heed" }, cluster.attention.map((text) => h("li", {}, sentence(text)))) : "",
   ]);
   drawLastBackup();
@@ -69,6 +81,7 @@ function changed(event, data) {
       ?? (cluster.nodes.some((node) => node.state === "down") ? "degraded" : "healthy");
   }
   live.textContent = "live";
+  isCutOff = false;
   draw();
   const wait = Math.max(500, refreshed + 5_000 - Date.now());
   if (event !== "snapshot") refreshing ??= setTimeout(() => { refreshing = null; refresh().catch(() => {}); }, wait);
@@ -84,6 +97,9 @@ async function watch() {
       // Without `auth`, accounts cannot be checked, but each node accepts the clients that it knows.
       if (error.status === 401 || error.status === 403 || (!session && !cluster)) return askToSignIn(error);
       live.textContent = "no connection: trying again";
+      // The page ends a stream itself to use a better token.
+      isCutOff ||= error !== RENEWED;
+      draw();
     }
     await pause(1000);
   }
@@ -117,9 +133,9 @@ function start() {
   if (name) document.title = `${name} · ${document.title}`;
   const parts = h("div", { className: "wrap page loading" },
     h("div", { className: "row between" }, h("h1", {}, name ? `${subject.node ? "Node" : "Group"} ${name}` : "Operate"), h("span", { className: "soft small" }, live)),
-    notices, lastBackup, overview,
-    name ? [attention, subjectFacts, map, moves, parked, subject.node && hours()]
-      : [attention, reviewsToCheck(), map, moves, parked, hours(), backupList(), settings(), mails(), bankCalls(), refunds(), findings(), affectedGuests(), audit(), securityLog(), clients(), accounts()]);
+    overview, attention, notices, lastBackup,
+    name ? [subjectFacts, map, moves, parked, subject.node && hours()]
+      : [reviewsToCheck(), map, moves, parked, hours(), backupList(), settings(), mails(), bankCalls(), refunds(), findings(), affectedGuests(), audit(), securityLog(), clients(), accounts()]);
   page.replaceChildren(parts, panel);
   watch();
   // The age of the backup is in no event.

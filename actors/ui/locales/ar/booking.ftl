@@ -53,6 +53,8 @@ booking-next-hotel = وصل حجزك إلى { $hotel }.
 booking-next-hotel-requests = وصل حجزك وطلباتك الخاصة إلى { $hotel }.
 booking-next-arrival = تسجيل الوصول من الساعة { $time } في { $place }. اذكر اسمك أو أظهر الرمز الموجود في هذه الصفحة.
 booking-next-phone = هل ستصل متأخرًا أو لديك سؤال؟ اتصل بالفندق: { $phone }
+booking-price = تفاصيل السعر
+booking-manage = إدارة الحجز
 booking-history = سجل الحجز
 folio-title = كشف حسابك
 folio-date = التاريخ
@@ -73,7 +75,6 @@ booking-calendar-file = ملف التقويم
 booking-receipt-file = الإيصال (PDF)
 booking-refund-receipt-file = إيصال استرداد { $number } (PDF)
 booking-credit-note-file = إشعار دائن { $number } (PDF)
-booking-cancellation = الإلغاء
 booking-cancel = إلغاء الحجز
 booking-release-free = يمكنك التخلي عن الغرفة مجانًا في أي وقت قبل الدفع.
 

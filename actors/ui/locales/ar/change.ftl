@@ -1,5 +1,4 @@
 change-title = تغيير حجزك
-change-card = التغيير
 change-booking = تغيير الحجز
 change-withdraw = إبقاء الحجز كما هو
 change-back = العودة إلى حجزك

@@ -8,13 +8,11 @@ hotel-rooms = الغرف والأسعار
 hotel-change-dates = تغيير التواريخ
 hotel-prices-updated = هذه أسعار التواريخ والضيوف والرمز أعلاه. يُرجى اختيار الغرفة مرة أخرى.
 hotel-change = تغيير
-hotel-room-list = غرف { $hotel }، { $summary }
-hotel-room = الغرفة
-hotel-sleeps = السعة
-hotel-conditions = الشروط
+hotel-all-photos = كل الصور ({ $count })
+hotel-about = عن الفندق
+hotel-room-details = تفاصيل الغرفة
+hotel-sleeps = الحد الأقصى: { guests }
 hotel-book = احجز
-hotel-from = ابتداءً من { $price }
-hotel-choose-room = احجز غرفة
 hotel-book-rate = احجز { $room }، { $rate }
 hotel-left = { $rooms ->
     [one] بقيت غرفة واحدة

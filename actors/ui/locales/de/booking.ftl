@@ -53,6 +53,8 @@ booking-next-hotel = { $hotel } hat Ihre Buchung erhalten.
 booking-next-hotel-requests = { $hotel } hat Ihre Buchung und Ihre besonderen Wünsche erhalten.
 booking-next-arrival = Einchecken können Sie ab { $time } Uhr: { $place }. Nennen Sie Ihren Namen oder zeigen Sie den Code auf dieser Seite.
 booking-next-phone = Sie kommen später oder haben eine Frage? Rufen Sie das Hotel an: { $phone }
+booking-price = Preis im Detail
+booking-manage = Buchung verwalten
 booking-history = Verlauf der Buchung
 folio-title = Ihre Abrechnung
 folio-date = Datum
@@ -73,7 +75,6 @@ booking-calendar-file = Kalenderdatei
 booking-receipt-file = Zahlungsbeleg (PDF)
 booking-refund-receipt-file = Erstattungsbeleg { $number } (PDF)
 booking-credit-note-file = Stornorechnung { $number } (PDF)
-booking-cancellation = Stornierung
 booking-cancel = Buchung stornieren
 booking-release-free = Vor der Zahlung können Sie das Zimmer jederzeit kostenlos freigeben.
 

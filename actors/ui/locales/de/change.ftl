@@ -1,5 +1,4 @@
 change-title = Buchung ändern
-change-card = Änderung
 change-booking = Buchung ändern
 change-withdraw = Buchung lassen, wie sie ist
 change-back = Zurück zu Ihrer Buchung

@@ -8,13 +8,11 @@ hotel-rooms = Zimmer und Preise
 hotel-change-dates = Reisedaten ändern
 hotel-prices-updated = Dies sind die Preise für die Daten, die Gäste und den Code oben. Bitte wählen Sie Ihr Zimmer erneut.
 hotel-change = Ändern
-hotel-room-list = { $hotel }: Zimmer, { $summary }
-hotel-room = Zimmer
-hotel-sleeps = Personen
-hotel-conditions = Bedingungen
+hotel-all-photos = Alle Fotos ({ $count })
+hotel-about = Über das Hotel
+hotel-room-details = Mehr zum Zimmer
+hotel-sleeps = Max. { guests }
 hotel-book = Buchen
-hotel-from = Ab { $price }
-hotel-choose-room = Zimmer buchen
 hotel-book-rate = { $room }, { $rate } buchen
 hotel-left = { $rooms ->
     [one] Noch { $rooms } Zimmer frei

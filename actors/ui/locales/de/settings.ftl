@@ -94,7 +94,7 @@ settings-room-type-intro = Anhand dieser Angaben wählen Gäste ihr Zimmer.
 settings-field-size-m2 = Größe in m²
 settings-field-cots = Babybetten für Kinder unter 2
 settings-field-max-overbooking = Erlaubte Überbuchung, in Zimmern
-settings-field-max-overbooking-hint = Gäste und Rezeption können pro Nacht so viele Zimmer mehr buchen, als es gibt. Der Tagesabschluss zeigt diese Nächte. Eine kleinere Zahl storniert keine Buchung.
+settings-field-max-overbooking-hint = Gäste und Rezeption können pro Nacht so viele Zimmer mehr buchen, als es gibt. Diese Nächte stehen als Aufgaben unter „Heute“. Eine kleinere Zahl storniert keine Buchung.
 settings-field-bed-counts = Betten
 settings-too-many-beds = Ein Zimmer hat höchstens { $max } Betten.
 settings-field-photos = Fotos auf anderen Servern
@@ -190,6 +190,9 @@ settings-field-excludes-promotions = Aktionscodes gelten nicht
 
 ## Extras and codes
 
+settings-articles = Artikel
+settings-articles-intro = Getränke aus der Minibar, Wäsche und andere Artikel, die das Team aufbucht. Die ersten zwölf haben in jeder Buchung eine Schaltfläche. Gäste können sie nicht buchen.
+settings-field-articles = Preisliste
 settings-extras = Zusatzleistungen
 settings-extras-intro = Gäste wählen sie bei der Buchung oder später. Sie zählen nicht zu Stornogebühren. Buchungen behalten ihre Leistungen und Preise.
 settings-field-extras = Preisliste
@@ -240,7 +243,7 @@ settings-choice-taxes-kind-service-charge = Servicegebühr
 settings-choice-taxes-kind-tourist = Kurtaxe oder Bettensteuer
 settings-field-taxes-hint = Zusatzleistungen und gebuchte Posten wählen eine davon. Eine Zusatzleistung folgt dem Satz ihrer Steuer, unabhängig von deren Daten.
 settings-taxes-suggested = Diese Steuern sind Vorschläge für Ihr Land und noch nicht gespeichert. Prüfen Sie sie, ergänzen Sie örtliche Abgaben, und speichern Sie.
-settings-tax-in-use = „{ $extra }“ hat eine Steuer, die Sie entfernt oder zur Kurtaxe gemacht haben. Wählen Sie dafür zuerst unter „Zusatzleistungen“ eine andere.
+settings-tax-in-use = „{ $extra }“ hat eine Steuer, die Sie entfernt oder zur Kurtaxe gemacht haben. Wählen Sie dafür zuerst unter „Zusatzleistungen“ oder „Artikel“ eine andere.
 settings-field-vat-on-fees = Storno- und No-Show-Gebühren enthalten Umsatzsteuer
 settings-field-vat-on-fees-hint = Auch Gebühren für Änderungen und vorzeitige Abreisen. Der Betrag bleibt gleich, und schon gebuchte Gebühren ändern sich nicht.
 settings-field-tourist-taxes = Kurtaxen pro Person und Nacht
@@ -331,3 +334,14 @@ cell-bed-counts-3 = Doppelbett
 cell-bed-counts-4 = Einzelbett
 cell-bed-counts-5 = Etagenbett
 cell-bed-counts-6 = Schlafsofa
+
+settings-field-language = Sprache
+settings-field-language-hint = Für Ihre Texte, für E-Mails an Sie und als Vorgabe für Buchungen an der Rezeption.
+settings-mails = E-Mails an Gäste
+settings-mails-intro = Ergänzen Sie eigene Worte. Fehlt ein Text in der Sprache des Gastes, erhält er den englischen, sonst den in Ihrer Sprache. Gäste von Portalen erhalten diese E-Mails nicht.
+settings-field-on-confirmation = Bestätigung
+settings-field-on-confirmation-hint = Etwa ein Willkommensgruß, Anfahrt und Parken.
+settings-field-before-arrival = Vor der Anreise
+settings-field-before-arrival-hint = Zwei Tage vorher, bei kurzfristigen Buchungen mit der Bestätigung. Etwa, wo der Schlüssel liegt.
+settings-field-after-departure = Nach der Abreise
+settings-field-after-departure-hint = Wird am Tag danach gesendet.

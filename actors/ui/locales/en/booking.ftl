@@ -54,6 +54,8 @@ booking-next-hotel = { $hotel } has received your booking.
 booking-next-hotel-requests = { $hotel } has received your booking and your special requests.
 booking-next-arrival = Check in from { $time } at { $place }. Give your name or show the code on this page.
 booking-next-phone = Arriving late, or have a question? Call the hotel: { $phone }
+booking-price = Price details
+booking-manage = Manage the booking
 booking-history = Booking history
 folio-title = Your bill
 folio-date = Date
@@ -74,7 +76,6 @@ booking-calendar-file = Calendar file
 booking-receipt-file = Receipt (PDF)
 booking-refund-receipt-file = Refund receipt { $number } (PDF)
 booking-credit-note-file = Credit note { $number } (PDF)
-booking-cancellation = Cancellation
 booking-cancel = Cancel the booking
 booking-release-free = You can release the room free of charge at any time before you pay.
 

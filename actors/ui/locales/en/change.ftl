@@ -1,5 +1,4 @@
 change-title = Change your booking
-change-card = Change
 change-booking = Change the booking
 change-withdraw = Keep the booking as it is
 change-back = Back to your booking

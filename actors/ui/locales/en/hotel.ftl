@@ -8,13 +8,11 @@ hotel-rooms = Rooms and prices
 hotel-change-dates = Change dates
 hotel-prices-updated = These are the prices for the dates, guests and code above. Please choose your room again.
 hotel-change = Change
-hotel-room-list = Rooms at { $hotel }, { $summary }
-hotel-room = Room
-hotel-sleeps = Sleeps
-hotel-conditions = Conditions
+hotel-all-photos = All photos ({ $count })
+hotel-about = About the hotel
+hotel-room-details = Room details
+hotel-sleeps = Up to { guests }
 hotel-book = Book
-hotel-from = From { $price }
-hotel-choose-room = Book a room
 hotel-book-rate = Book { $room }, { $rate }
 hotel-left = { $rooms ->
     [one] { $rooms } room left

@@ -94,7 +94,7 @@ settings-room-type-intro = Guests choose their room by these details.
 settings-field-size-m2 = Size in m²
 settings-field-cots = Cots for children under 2
 settings-field-max-overbooking = Allowed overbooking, in rooms
-settings-field-max-overbooking-hint = Guests and staff can book so many rooms more than a night has. The night audit lists these nights. Lowering the number cancels no booking.
+settings-field-max-overbooking-hint = Guests and staff can book so many rooms more than a night has. These nights are tasks on Today. Lowering the number cancels no booking.
 settings-field-bed-counts = Beds
 settings-too-many-beds = A room has at most { $max } beds.
 settings-field-photos = Photos on other servers
@@ -190,6 +190,9 @@ settings-field-excludes-promotions = Promotion codes do not apply
 
 ## Extras and codes
 
+settings-articles = Articles
+settings-articles-intro = Drinks from the minibar, laundry and other items that staff posts to a bill. The first twelve have a button on each booking. Guests cannot book them.
+settings-field-articles = Price list
 settings-extras = Extras
 settings-extras-intro = Guests choose them when they book, or later. They are not part of cancellation fees. Bookings keep their extras and prices.
 settings-field-extras = Price list
@@ -240,7 +243,7 @@ settings-choice-taxes-kind-service-charge = Service charge
 settings-choice-taxes-kind-tourist = Tourist tax
 settings-field-taxes-hint = Extras and posted charges choose one of these. An extra follows the rate of its tax, whatever its dates are.
 settings-taxes-suggested = These taxes are suggestions for your country, and are not saved yet. Check them, add any local taxes, and save them.
-settings-tax-in-use = “{ $extra }” has a tax that you have removed or made a tourist tax. Choose another one for it under Extras first.
+settings-tax-in-use = “{ $extra }” has a tax that you have removed or made a tourist tax. Choose another one for it under Extras or Articles first.
 settings-field-vat-on-fees = Cancellation and no-show fees contain VAT
 settings-field-vat-on-fees-hint = Also fees for changes and early departures. The amount is the same either way, and fees that are posted already do not change.
 settings-field-tourist-taxes = Tourist taxes per person and night
@@ -331,3 +334,14 @@ cell-bed-counts-3 = Double
 cell-bed-counts-4 = Single
 cell-bed-counts-5 = Bunk
 cell-bed-counts-6 = Sofa bed
+
+settings-field-language = Language
+settings-field-language-hint = Of your texts, of emails to you, and by default of bookings at the desk.
+settings-mails = Emails to guests
+settings-mails-intro = Add your own words. Without a text in their language, guests get the English one, or else the one in your language. Guests of portals do not get these emails.
+settings-field-on-confirmation = Confirmation
+settings-field-on-confirmation-hint = Such as a welcome, directions and parking.
+settings-field-before-arrival = Before arrival
+settings-field-before-arrival-hint = Sent two days before, or with the confirmation of a later booking. Such as where to find the key.
+settings-field-after-departure = After departure
+settings-field-after-departure-hint = Sent on the next day.

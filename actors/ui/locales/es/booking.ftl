@@ -53,6 +53,8 @@ booking-next-hotel = { $hotel } ha recibido su reserva.
 booking-next-hotel-requests = { $hotel } ha recibido su reserva y sus peticiones especiales.
 booking-next-arrival = Puede registrarse desde las { $time } en { $place }. Diga su nombre o muestre el código de esta página.
 booking-next-phone = ¿Llega tarde o tiene alguna pregunta? Llame al hotel: { $phone }
+booking-price = Desglose del precio
+booking-manage = Gestionar la reserva
 booking-history = Historial de la reserva
 folio-title = Su cuenta
 folio-date = Fecha
@@ -73,7 +75,6 @@ booking-calendar-file = Archivo de calendario
 booking-receipt-file = Recibo (PDF)
 booking-refund-receipt-file = Recibo de devolución { $number } (PDF)
 booking-credit-note-file = Factura rectificativa { $number } (PDF)
-booking-cancellation = Cancelación
 booking-cancel = Cancelar la reserva
 booking-release-free = Puede liberar la habitación gratis en cualquier momento antes de pagar.
 

@@ -1,5 +1,4 @@
 change-title = Modificar su reserva
-change-card = Cambios
 change-booking = Modificar la reserva
 change-withdraw = Dejar la reserva como está
 change-back = Volver a su reserva

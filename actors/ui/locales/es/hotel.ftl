@@ -8,13 +8,11 @@ hotel-rooms = Habitaciones y precios
 hotel-change-dates = Cambiar las fechas
 hotel-prices-updated = Estos son los precios para las fechas, los huéspedes y el código indicados. Vuelva a elegir la habitación.
 hotel-change = Cambiar
-hotel-room-list = Habitaciones de { $hotel }, { $summary }
-hotel-room = Habitación
-hotel-sleeps = Personas
-hotel-conditions = Condiciones
+hotel-all-photos = Todas las fotos ({ $count })
+hotel-about = Sobre el hotel
+hotel-room-details = Detalles de la habitación
+hotel-sleeps = Hasta { guests }
 hotel-book = Reservar
-hotel-from = Desde { $price }
-hotel-choose-room = Reservar
 hotel-book-rate = Reservar { $room }, { $rate }
 hotel-left = { $rooms ->
     [one] Queda { $rooms } habitación

@@ -53,6 +53,8 @@ booking-next-hotel = { $hotel } a reçu votre réservation.
 booking-next-hotel-requests = { $hotel } a reçu votre réservation et vos demandes particulières.
 booking-next-arrival = Présentez-vous à partir de { $time } : { $place }. Donnez votre nom ou montrez le code de cette page.
 booking-next-phone = Une arrivée tardive, une question ? Appelez l’hôtel : { $phone }
+booking-price = Détail du prix
+booking-manage = Gérer la réservation
 booking-history = Historique de la réservation
 folio-title = Votre note
 folio-date = Date
@@ -73,7 +75,6 @@ booking-calendar-file = Fichier de calendrier
 booking-receipt-file = Reçu (PDF)
 booking-refund-receipt-file = Reçu de remboursement { $number } (PDF)
 booking-credit-note-file = Avoir { $number } (PDF)
-booking-cancellation = Annulation
 booking-cancel = Annuler la réservation
 booking-release-free = Vous pouvez libérer la chambre sans frais à tout moment avant de payer.
 

@@ -1,5 +1,4 @@
 change-title = Modifier votre réservation
-change-card = Modification
 change-booking = Modifier la réservation
 change-withdraw = Garder la réservation telle quelle
 change-back = Retour à votre réservation

@@ -8,13 +8,11 @@ hotel-rooms = Chambres et tarifs
 hotel-change-dates = Modifier les dates
 hotel-prices-updated = Voici les prix pour les dates, les voyageurs et le code ci-dessus. Veuillez choisir à nouveau votre chambre.
 hotel-change = Modifier
-hotel-room-list = { $hotel } : chambres, { $summary }
-hotel-room = Chambre
-hotel-sleeps = Personnes
-hotel-conditions = Conditions
+hotel-all-photos = Toutes les photos ({ $count })
+hotel-about = À propos de l’hôtel
+hotel-room-details = Détails de la chambre
+hotel-sleeps = Jusqu’à { guests }
 hotel-book = Réserver
-hotel-from = À partir de { $price }
-hotel-choose-room = Réserver
 hotel-book-rate = Réserver { $room }, { $rate }
 hotel-left = { $rooms ->
     [one] Plus que { $rooms } chambre

@@ -53,6 +53,8 @@ booking-next-hotel = { $hotel }にご予約をお伝えしました。
 booking-next-hotel-requests = { $hotel }にご予約とご要望をお伝えしました。
 booking-next-arrival = チェックインは{ $time }から、{ $place }で承ります。お名前をお伝えいただくか、このページのコードをご提示ください。
 booking-next-phone = 到着が遅くなる場合やご質問は、ホテルまでお電話ください：{ $phone }
+booking-price = 料金の内訳
+booking-manage = 予約の管理
 booking-history = 予約の履歴
 folio-title = ご利用明細
 folio-date = 日付
@@ -73,7 +75,6 @@ booking-calendar-file = カレンダーファイル
 booking-receipt-file = 領収書（PDF）
 booking-refund-receipt-file = 返金明細書 { $number }（PDF）
 booking-credit-note-file = 取消請求書 { $number }（PDF）
-booking-cancellation = キャンセル
 booking-cancel = 予約をキャンセルする
 booking-release-free = お支払い前であれば、いつでも無料で取り消せます。
 

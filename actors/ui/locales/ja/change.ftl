@@ -1,5 +1,4 @@
 change-title = 予約を変更する
-change-card = 変更
 change-booking = 予約を変更する
 change-withdraw = 予約を今のままにする
 change-back = 予約に戻る

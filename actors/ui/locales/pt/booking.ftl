@@ -53,6 +53,8 @@ booking-next-hotel = { $hotel } recebeu sua reserva.
 booking-next-hotel-requests = { $hotel } recebeu sua reserva e seus pedidos especiais.
 booking-next-arrival = O check-in começa às { $time }: { $place }. Diga seu nome ou mostre o código desta página.
 booking-next-phone = Vai chegar tarde ou tem alguma dúvida? Ligue para o hotel: { $phone }
+booking-price = Detalhes do preço
+booking-manage = Gerenciar a reserva
 booking-history = Histórico da reserva
 folio-title = Sua conta
 folio-date = Data
@@ -73,7 +75,6 @@ booking-calendar-file = Arquivo de calendário
 booking-receipt-file = Recibo (PDF)
 booking-refund-receipt-file = Recibo de reembolso { $number } (PDF)
 booking-credit-note-file = Nota de crédito { $number } (PDF)
-booking-cancellation = Cancelamento
 booking-cancel = Cancelar a reserva
 booking-release-free = Você pode liberar o quarto grátis a qualquer momento antes de pagar.
 

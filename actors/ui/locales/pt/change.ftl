@@ -1,5 +1,4 @@
 change-title = Alterar sua reserva
-change-card = Alteração
 change-booking = Alterar a reserva
 change-withdraw = Manter a reserva como está
 change-back = Voltar à sua reserva

@@ -8,13 +8,11 @@ hotel-rooms = Quartos e preços
 hotel-change-dates = Alterar as datas
 hotel-prices-updated = Estes são os preços para as datas, os hóspedes e o código acima. Escolha o quarto novamente.
 hotel-change = Alterar
-hotel-room-list = { $hotel }: quartos, { $summary }
-hotel-room = Quarto
-hotel-sleeps = Pessoas
-hotel-conditions = Condições
+hotel-all-photos = Todas as fotos ({ $count })
+hotel-about = Sobre o hotel
+hotel-room-details = Detalhes do quarto
+hotel-sleeps = Até { guests }
 hotel-book = Reservar
-hotel-from = A partir de { $price }
-hotel-choose-room = Reservar
 hotel-book-rate = Reservar { $room }, { $rate }
 hotel-left = { $rooms ->
     [one] Resta { $rooms } quarto

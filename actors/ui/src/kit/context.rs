@@ -16,7 +16,6 @@ use protocol::Timestamp;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::kit::View;
 use crate::kit::brand::Brand;
 use crate::kit::choice::{self, Choice};
 use crate::kit::dependencies::Site;
@@ -24,6 +23,7 @@ use crate::kit::error::PageError;
 use crate::kit::format::Locale;
 use crate::kit::frame::{LanguageLink, PageFrame};
 use crate::kit::session::{Flash, Session};
+use crate::kit::{Fields, View};
 
 /// How long a page waits for a service.
 const CALL_TIMEOUT: Duration = Duration::from_secs(8);
@@ -66,31 +66,6 @@ pub(crate) struct PageContext {
     cross_site: bool,
     /// The response sets the session cookie.
     set_cookie: bool,
-}
-
-/// Fields of a form or URL parameters. Fields can be repeated.
-#[derive(Debug, Clone, Default)]
-pub(crate) struct Fields(pub Vec<(String, String)>);
-
-impl Fields {
-    /// The first field with this name, trimmed. Empty when there is none.
-    pub fn get(&self, name: &str) -> &str {
-        self.0.iter().find(|(key, _)| key == name).map_or("", |(_, value)| value.trim())
-    }
-
-    /// All fields with this name, trimmed.
-    pub fn each<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
-        self.0.iter().filter(move |(key, _)| key == name).map(|(_, value)| value.trim())
-    }
-
-    pub fn has(&self, name: &str) -> bool {
-        self.each(name).next().is_some()
-    }
-
-    /// The first field with this name, not trimmed: for passwords.
-    pub fn raw(&self, name: &str) -> &str {
-        self.0.iter().find(|(key, _)| key == name).map_or("", |(_, value)| value)
-    }
 }
 
 impl PageContext {
@@ -248,18 +223,8 @@ impl PageContext {
 
     /// A page with forms that change state.
     pub fn show_form<V: View>(&mut self, title: &str, view: &V) -> Result<Response, PageError> {
-        self.form_page(V::TEMPLATE, title, view)
-    }
-
-    /// As [`Self::show_form`], for a view within a frame, and for the pages that have no typed view yet.
-    pub fn form_page(
-        &mut self,
-        template: &str,
-        title: &str,
-        view: impl Serialize,
-    ) -> Result<Response, PageError> {
         let token = self.form_token();
-        self.render(template, title, &token, view)
+        self.render(V::TEMPLATE, title, &token, view)
     }
 
     fn render(
@@ -374,8 +339,8 @@ impl PageContext {
 /// The languages that a page is available in.
 fn languages_of(template: &str) -> &'static [Language] {
     match template {
-        _ if template.starts_with("operate") => &[],
-        _ if template.starts_with("desk/") || template.starts_with("setup/") => {
+        _ if template.starts_with("operate/console") => &[],
+        _ if ["desk/", "operate/", "setup/"].iter().any(|folder| template.starts_with(folder)) => {
             &crate::kit::text::DESK_LANGUAGES
         }
         _ => &Language::ALL,
@@ -404,21 +369,6 @@ impl<'a> FromRequest<'a> for PageContext {
     }
 }
 
-impl<'a> FromRequest<'a> for Fields {
-    async fn from_request(request: &'a Request, body: &mut RequestBody) -> poem::Result<Self> {
-        let form = if request.method() == poem::http::Method::POST {
-            poem::web::Form::<Vec<(String, String)>>::from_request(request, body)
-                .await
-                .map(|form| form.0)
-                .map_err(|_| PageError::BadRequest)
-        } else {
-            request.params::<Vec<(String, String)>>().map_err(|_| PageError::BadRequest)
-        };
-        // Browsers send line breaks as CR LF.
-        Ok(Self(form?.into_iter().map(|(name, value)| (name, value.replace("\r\n", "\n"))).collect()))
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -433,13 +383,5 @@ mod tests {
         {
             assert_eq!(local_path(bad), None, "{bad}");
         }
-    }
-
-    #[test]
-    fn fields_are_trimmed_except_raw_ones() {
-        let fields =
-            Fields(vec![("a".into(), " x ".into()), ("a".into(), String::new()), ("a".into(), "y".into())]);
-        assert_eq!((fields.get("a"), fields.raw("a"), fields.get("b")), ("x", " x ", ""));
-        assert_eq!(fields.each("a").collect::<Vec<_>>(), ["x", "", "y"]);
     }
 }

@@ -118,6 +118,14 @@ pub trait Documents: Send + Sync + 'static {
     ) -> BoxFuture<'a, Result<Option<File>, group::Unavailable>>;
     /// The writer of the invoices in the [archive](use_cases::books::archive) for the accountant.
     fn invoice_files(&self) -> Arc<dyn use_cases::books::InvoiceFiles>;
+    /// The subject and the text of a mail about an invented booking, or `None` if such a mail is not sent.
+    fn mail_preview(
+        &self,
+        hotel: &domain::Hotel,
+        mail: domain::StayMail,
+        language: &str,
+        check_in: domain::Date,
+    ) -> Option<(String, String)>;
     /// The stay as a calendar file, or `None` if the caller has no such reservation.
     fn calendar<'a>(
         &'a self,

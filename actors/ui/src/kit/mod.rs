@@ -12,6 +12,7 @@ pub(crate) mod credentials;
 pub(crate) mod dependencies;
 pub(crate) mod download;
 mod error;
+mod fields;
 pub(crate) mod form;
 pub(crate) mod format;
 pub(crate) mod frame;
@@ -23,8 +24,9 @@ pub(crate) mod user_agent;
 
 pub(crate) use address::{escape, parameter};
 pub(crate) use calls::or_refusal;
-pub(crate) use context::{Fields, PageContext, local_path};
+pub(crate) use context::{PageContext, local_path};
 pub(crate) use error::PageError;
+pub(crate) use fields::Fields;
 pub(crate) use form::{Form, FormView};
 pub(crate) use format::Locale;
 pub(crate) use text::text;

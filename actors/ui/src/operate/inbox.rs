@@ -7,7 +7,7 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use crate::installation::InboxMail;
-use crate::kit::{Fields, PageContext, PageError, escape, format, template};
+use crate::kit::{Fields, PageContext, PageError, escape, format, template, text};
 use crate::parts::operator::unavailable;
 
 /// A mail has inline styles, and runs in no origin. Its links open in tabs of their own.
@@ -61,7 +61,7 @@ fn view<'a>(context: &PageContext, mail: &'a InboxMail) -> Mail<'a> {
 pub(super) async fn list(mut context: PageContext) -> Result<Response, PageError> {
     let mails = read(&mut context, None).await?;
     let mails = mails.as_ref().map(|mails| mails.iter().map(|mail| view(&context, mail)).collect());
-    context.show("Inbox", &InboxPage { here: "inbox", mails })
+    context.show(&text!(context.locale, "setup-inbox-title"), &InboxPage { here: "inbox", mails })
 }
 
 /// The page of a mail; with `part`, its `body` or the attachment with that number.

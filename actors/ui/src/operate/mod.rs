@@ -1,5 +1,5 @@
-//! The pages for operators, in English: the console at `/operate`, the settings and the inbox. The member `here` of each view is the
-//! page's entry in the navigation.
+//! The pages for operators: the console at `/operate` in English, and the settings and the inbox in the languages of the desk. The
+//! member `here` of each view is the page's entry in the navigation.
 
 mod console;
 mod inbox;
@@ -7,9 +7,9 @@ mod recovery;
 mod settings;
 
 use edge::{get, post};
-use language::Language;
 use poem::Route;
 
+use crate::kit::text::DESK_LANGUAGES;
 use crate::kit::{PageContext, PageError};
 use crate::parts::operator::Operator;
 
@@ -26,8 +26,8 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/operate/inbox/:mail", get(inbox::show))
 }
 
-/// Also switches the page to English.
+/// Also limits the page to the languages of the desk.
 async fn operator(context: &mut PageContext) -> Result<Operator, PageError> {
-    context.locale = context.locale.among(&[Language::English]);
+    context.locale = context.locale.among(&DESK_LANGUAGES);
     Operator::of(context).await
 }

@@ -4,7 +4,7 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use crate::installation::Table;
-use crate::kit::{Fields, PageContext, PageError, template};
+use crate::kit::{Fields, PageContext, PageError, template, text};
 use crate::parts::settings::{Outcome, Settings, SettingsRequest};
 
 #[derive(Serialize)]
@@ -26,7 +26,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         }
         Outcome::Saved(mut message) => {
             if table == Table::Backups {
-                message.push_str(" Download the recovery file again: it names the target.");
+                message = text!(context.locale, "setup-saved-target", saved = message);
             }
             Ok(context.redirect_with(&format!("/operate/settings/{name}"), "", message))
         }

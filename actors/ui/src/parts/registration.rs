@@ -37,10 +37,9 @@ pub(crate) struct RoomForm<'a> {
 
 /// The codes and names of all countries, by name.
 pub(crate) fn countries(locale: Locale) -> Vec<(&'static str, &'static str)> {
-    let named = |country: &gazetteer::Country| {
-        (country.code, language::country(locale, country.code).unwrap_or(country.name))
-    };
-    let mut countries: Vec<_> = gazetteer::countries().iter().map(named).collect();
+    // Countries that no longer exist have no translated name.
+    let named = |country: &gazetteer::Country| Some((country.code, language::country(locale, country.code)?));
+    let mut countries: Vec<_> = gazetteer::countries().iter().filter_map(named).collect();
     countries.sort_by_cached_key(|(_, name)| language::folded(name));
     countries
 }

@@ -3,7 +3,7 @@
 use contracts::reservations::{
     Deposit, FolioItem, Quote, Reservation, ScheduledCharge, Status, StayChange, TransferTerms,
 };
-use domain::{Currency, Date};
+use domain::{Currency, Date, TaxAmount};
 use protocol::Timestamp;
 use serde::Serialize;
 
@@ -11,12 +11,15 @@ use crate::kit::format::{self, amount};
 use crate::kit::{Locale, text};
 use crate::parts::view::PriceLine;
 
-/// The parts of an unpaid amount, in minor units. Taxes that are paid at the hotel are not among them.
+/// The parts of an unpaid amount, in minor units.
 #[derive(Debug, Clone)]
 pub(crate) struct Schedule {
     pub now: i64,
     charges: Vec<ScheduledCharge>,
     at_hotel: i64,
+    /// The amount outside the total that is paid at the hotel, and the taxes in it. Only [`Self::statement`] has it.
+    local: i64,
+    local_taxes: Vec<TaxAmount>,
     /// The amount that a company pays, with its fees and discounts. It is in none of the other parts.
     company: i64,
     /// Whether a card is saved, or is going to be.
@@ -52,8 +55,12 @@ pub(crate) struct PaymentTerms {
 impl Schedule {
     pub fn of_offer(quote: &Quote) -> Self {
         let (now, charges) = (quote.due_now(), quote.scheduled_charges());
+        let local_taxes =
+            if quote.routing.others.company().is_some() { Vec::new() } else { quote.taxes_at_hotel.clone() };
         Self {
             now,
+            local: local_taxes.iter().map(|tax| tax.amount).sum(),
+            local_taxes,
             at_hotel: (quote.total - quote.company_total() - now - sum(&charges)).max(0),
             company: quote.company_total(),
             charges,
@@ -87,8 +94,13 @@ impl Schedule {
         let requested = booking.payment_request().map_or(0, |request| request.amount.min(due));
         let charges = booking.scheduled_charges(now);
         let adjusts = |item: &FolioItem| matches!(item, FolioItem::Fee(_) | FolioItem::Discount);
+        let (local, taxes) = (booking.booker_totals().due - due, booking.price().taxes_at_hotel);
+        // Otherwise a part is paid, or is for other charges, and only the bill explains the amount.
+        let is_all_taxes = taxes.iter().map(|tax| tax.amount).sum::<i64>() == local;
         let terms = Self {
             now: 0,
+            local,
+            local_taxes: if is_all_taxes { taxes } else { Vec::new() },
             at_hotel: due - overdue - sum(&charges),
             company: booking.company_total() + booking.folio.sum(adjusts)
                 - booking.folio.sum_of_guests(adjusts),
@@ -109,6 +121,8 @@ impl Schedule {
         let (has_card, due_on) = (booking.card.is_some(), booking.deposit_due_on());
         let mut terms = Self { has_card, due_on, transfer: None, ..Self::of_offer(&change.quote) };
         terms.charges.retain(|charge| charge.at > now);
+        // They may be paid already.
+        (terms.local, terms.local_taxes) = (0, Vec::new());
         if !booking.is_on_credit() && !change.quote.saves_card() {
             terms.at_hotel = change.due_at_hotel;
         }
@@ -176,6 +190,22 @@ impl Schedule {
         parts.filter(|(_, part)| *part > 0).map(line).collect()
     }
 
+    /// [`Self::lines`] with the whole amount that the hotel will ask for, and the taxes in it.
+    pub fn statement(&self, locale: Locale, now: Timestamp) -> Vec<PriceLine> {
+        let is_only_taxes = self.at_hotel == 0 && !self.local_taxes.is_empty();
+        let at_hotel = if is_only_taxes { 0 } else { self.at_hotel + self.local };
+        let mut lines = Self { at_hotel, ..self.clone() }.lines(locale, now);
+        let key = if is_only_taxes { "price-at-hotel" } else { "price-of-which" };
+        let taxes = self.local_taxes.iter().filter(|tax| tax.amount > 0).map(|tax| PriceLine {
+            text: text!(locale, key, tax = &tax.name),
+            amount: amount(locale, tax.amount, self.currency),
+            included: !is_only_taxes,
+        });
+        let before_company = lines.len() - usize::from(self.company > 0);
+        lines.splice(before_company..before_company, taxes);
+        lines
+    }
+
     /// [`Self::lines`] as texts: `To pay now: €90.00`.
     pub fn texts(&self, locale: Locale, now: Timestamp) -> Vec<String> {
         let text = |line: PriceLine| text!(locale, "schedule-line", label = line.text, amount = line.amount);
@@ -200,7 +230,7 @@ impl Schedule {
     pub fn form(&self, hotel: &str, locale: Locale, now: Timestamp) -> PaymentTerms {
         let price = |part| amount(locale, part, self.currency);
         let is_all_now = self.is_all_now() && !self.is_deferred() && self.company == 0;
-        let mut lines = if is_all_now { Vec::new() } else { self.lines(locale, now) };
+        let mut lines = if is_all_now { Vec::new() } else { self.statement(locale, now) };
         if self.now == 0 && !lines.is_empty() {
             lines.insert(
                 0,
@@ -245,6 +275,8 @@ mod tests {
             now: 90,
             charges: vec![charge(1, 100), charge(2, 60)],
             at_hotel: 50,
+            local: 0,
+            local_taxes: Vec::new(),
             company: 0,
             has_card: true,
             due_on: None,

@@ -1,10 +1,12 @@
-//! The steps that signing in and the set-up's first account share.
+//! The steps that signing in, invitations and the set-up's first account share.
 
+use contracts::ALL_HOTELS;
 use contracts::auth::{EndSession, StartBrowserSession, StartSession, refresh_hash};
 use contracts::users::Grants;
+use poem::Response;
 
 use crate::kit::session::SignedIn;
-use crate::kit::{PageContext, PageError};
+use crate::kit::{PageContext, PageError, local_path, text};
 
 /// Starts a session with these grants in this browser. One that it has ends.
 pub(crate) async fn start(
@@ -26,4 +28,21 @@ pub(crate) async fn start(
     context.session.user = Some(SignedIn { user, session, refresh, made, operates, factor_at });
     context.save_session();
     Ok(())
+}
+
+/// Starts the session of a completed sign-in, and leads to `next` or to the user's first page.
+pub(crate) async fn finish(
+    context: &mut PageContext,
+    signed_in: visitor::sign_in::SignedIn,
+    next: &str,
+) -> Result<Response, PageError> {
+    // Staff of single hotels begin the day at the front desk; administrators have other work too.
+    let works_at_hotel = signed_in.grants.hotels.iter().any(|hotel| hotel != ALL_HOTELS);
+    let home = if works_at_hotel { "/desk" } else { "/bookings" };
+    start(context, signed_in.grants, signed_in.with_factor).await?;
+    if signed_in.limited {
+        context.flash("heed", text!(context.locale, "sign-in-second-step-needed"));
+        return Ok(context.redirect("/account/two-step"));
+    }
+    Ok(context.redirect(local_path(next).unwrap_or(home)))
 }

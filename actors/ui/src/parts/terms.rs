@@ -18,12 +18,33 @@ pub(crate) fn of_booking(reservation: &Reservation, locale: Locale, now: Timesta
     sentences(&reservation.standing_quote(), reservation.is_on_credit(), locale, now)
 }
 
+/// Only the terms at this time: `Free cancellation until Wed 25 Nov, 15:00`.
+pub(crate) fn in_brief(quote: &Quote, locale: Locale, now: Timestamp) -> String {
+    match quote.penalty_at(now) {
+        0 => {
+            let until = later_fees(quote, now).next().map_or(quote.policy.guest_until, |(at, _)| at);
+            text!(
+                locale,
+                "results-free-until",
+                until = format::deadline(locale, until, &quote.time_zone, now)
+            )
+        }
+        fee if fee >= quote.total => text!(locale, "terms-non-refundable"),
+        _ => text!(locale, "terms-not-free"),
+    }
+}
+
+/// The deadlines that have not passed, each with the fee after it.
+fn later_fees(quote: &Quote, now: Timestamp) -> impl Iterator<Item = (Timestamp, i64)> {
+    let steps = quote.fee_steps().into_iter();
+    steps.filter_map(move |step| Some((step.after.filter(|after| *after >= now)?, step.amount)))
+}
+
 /// `is_owed`: a fee is charged even if nothing was paid from which the hotel could keep it.
 fn sentences(quote: &Quote, is_owed: bool, locale: Locale, now: Timestamp) -> String {
     let deadline = |at| format::deadline(locale, at, &quote.time_zone, now);
     let price = |fee| amount(locale, fee, quote.currency);
-    let steps = quote.fee_steps().into_iter();
-    let mut later = steps.filter_map(|step| Some((step.after.filter(|after| *after >= now)?, step.amount)));
+    let mut later = later_fees(quote, now);
     let first = match quote.penalty_at(now) {
         0 => match later.next() {
             None => text!(locale, "terms-free", until = deadline(quote.policy.guest_until)),

@@ -46,6 +46,10 @@ struct Framed<'a, V> {
     view: &'a V,
 }
 
+impl<V: View> View for Framed<'_, V> {
+    const TEMPLATE: &'static str = V::TEMPLATE;
+}
+
 fn show<V: View>(
     context: &mut PageContext,
     step: &str,
@@ -54,7 +58,7 @@ fn show<V: View>(
 ) -> Result<Response, PageError> {
     let number = STEPS.iter().take_while(|other| **other != step).count() + 1;
     let setup = Frame { steps: &STEPS, number, next: step_after(step) };
-    context.form_page(V::TEMPLATE, title, Framed { setup, view })
+    context.show_form(title, &Framed { setup, view })
 }
 
 /// The path of the next step.

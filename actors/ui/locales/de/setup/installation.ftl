@@ -204,3 +204,29 @@ setup-next-two-step = Schalten Sie die Anmeldung in zwei Schritten ein
 setup-next-desk = Fügen Sie an der Rezeption Fotos hinzu, und laden Sie Ihre Mitarbeiter ein
 setup-recovery-stored = Ich habe die Wiederherstellungsdatei sicher abgelegt
 setup-open-desk = Rezeption öffnen
+
+# The settings after the set-up, and the inbox.
+
+setup-nav = Betrieb
+setup-nav-status = Status
+setup-nav-other = Weitere Seiten
+setup-nav-settings = Bank, Mailserver, Sicherung
+setup-nav-site = Website für Gäste
+setup-bank-pending = Die neuen Einstellungen gelten in wenigen Sekunden.
+setup-bank-state = { $mode ->
+    [none] Gäste zahlen im Hotel.
+    [live] Diese Website nimmt echte Zahlungen über Stripe an.
+    [sandbox] Diese Website läuft im Probebetrieb mit der Testbank. Es fließt kein Geld.
+   *[test] Diese Website läuft im Probebetrieb mit den Testschlüsseln von Stripe. Es fließt kein Geld.
+}
+setup-saved-target = { $saved } Laden Sie die Wiederherstellungsdatei neu herunter: Sie enthält das Ziel.
+setup-inbox-title = Postfach
+setup-inbox-unused = E-Mails gehen an einen Mailserver, daher gibt es hier keine.
+setup-inbox-lead = Noch verlässt keine E-Mail diesen Server. Dies sind die neuesten.
+setup-inbox-set-server = Mailserver einrichten
+setup-inbox-to = An { $to }
+setup-inbox-empty = Es gibt noch keine.
+setup-inbox-book = Buchen Sie ein Zimmer, um eine zu erhalten.
+setup-inbox-mail = Die E-Mail
+setup-trial-subject = Test-E-Mail von { $url }
+setup-trial-text = Ihre Buchungsseite kann E-Mails senden. Lag diese im Spam-Ordner, tragen Sie die DNS-Einträge aus den E-Mail-Einstellungen ein.

@@ -214,3 +214,29 @@ setup-next-two-step = Turn on two-step verification
 setup-next-desk = Add photos and invite your staff at the front desk
 setup-recovery-stored = I have stored the recovery file in a safe place
 setup-open-desk = Open the front desk
+
+# The settings after the set-up, and the inbox.
+
+setup-nav = Operate
+setup-nav-status = Status
+setup-nav-other = Other pages
+setup-nav-settings = Bank, mail server, backups
+setup-nav-site = Guests’ site
+setup-bank-pending = The new settings apply in a few seconds.
+setup-bank-state = { $mode ->
+    [none] Guests pay at the hotel.
+    [live] This site takes real payments through Stripe.
+    [sandbox] This site rehearses with the sandbox. No money moves.
+   *[test] This site rehearses with Stripe’s test keys. No money moves.
+}
+setup-saved-target = { $saved } Download the recovery file again: it names the target.
+setup-inbox-title = Inbox
+setup-inbox-unused = Emails go to a mail server, so there are none here.
+setup-inbox-lead = No email leaves this server yet. These are the newest.
+setup-inbox-set-server = Set a mail server
+setup-inbox-to = To { $to }
+setup-inbox-empty = There are none yet.
+setup-inbox-book = Book a room to get one.
+setup-inbox-mail = The email
+setup-trial-subject = Test email from { $url }
+setup-trial-text = Your booking site can send email. If this one was in your spam folder, add the DNS records from the email settings.

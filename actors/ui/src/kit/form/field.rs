@@ -243,12 +243,22 @@ impl Builder<'_> {
         if let Some((code, why)) =
             self.errors.keys().find(is_own).cloned().and_then(|own| self.errors.remove(&own))
         {
-            (field.code, field.error) = (code, Some(why));
+            (field.code, field.error) =
+                (code, Some(self.stored_choices(path, &field.choices).unwrap_or(why)));
         }
         field.name = path[1..].replace('/', ".");
         field.id = format!("f{}", path.replace('/', "-"));
         field.is_growing = self.form.refresh == field.id;
         Field { label: self.message("field", path, ""), hint: self.message("field", path, "-hint"), ..field }
+    }
+
+    /// The error of a conflict, with the labels of the stored choices instead of their keywords or ids.
+    fn stored_choices(&self, path: &str, choices: &[Choice]) -> Option<String> {
+        let stored = self.form.shown.stored.get(path).filter(|_| !choices.is_empty())?;
+        let labels = stored.split(", ").map(|value| {
+            choices.iter().find(|choice| choice.value == value).map_or(value, |choice| choice.label.as_str())
+        });
+        Some(text!(self.form.units.locale, "form-stored-value", value = Vec::from_iter(labels).join(", ")))
     }
 
     /// A value that is not among them is added, so that saving the form does not lose it.

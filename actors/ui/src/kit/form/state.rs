@@ -45,6 +45,9 @@ pub(super) struct Shown {
     /// The code and the text of each error.
     pub errors: BTreeMap<String, (String, String)>,
     pub failure: Option<FormFailure>,
+    /// After a conflict, the values that somebody else has saved.
+    #[serde(skip)]
+    pub stored: BTreeMap<String, String>,
 }
 
 impl FormState {
@@ -183,7 +186,8 @@ impl FormState {
         self.conflict();
         differences.retain(|(path, _)| snapshot.pointer(path).is_some());
         for (path, value) in differences {
-            self.reject(&path, text!(self.units.locale, "form-stored-value", value = value));
+            self.reject(&path, text!(self.units.locale, "form-stored-value", value = &value));
+            self.shown.stored.insert(path, value);
         }
         false
     }

@@ -67,6 +67,9 @@ async fn submit(editor: Editor<'_>, subject: &'static str, members: &[&str]) -> 
     countries.sort_by_cached_key(|country| language::folded(&country.label));
     form.offer("/in_country", countries);
     let saved = editor.submit(subject, form, |place, form, edit| match place.locate(is_new) {
+        Ok(hotel) if is_new => {
+            edit.input.hotel = Hotel { language: Some(locale.language.code().to_owned()), ..hotel };
+        }
         Ok(hotel) => edit.input.hotel = hotel,
         Err(mut errors) => {
             // Without a city, its own error is the cause of these.

@@ -12,7 +12,7 @@ use crate::parts::amenities;
 
 /// Each subject with its members. A member's label is the message `settings-field-NAME`, and its hint the same with `-hint`.
 const SUBJECTS: [(&str, &[&str]); 7] = [
-    ("profile", &["name", "stars", "email", "phone", "description", "amenities", "active"]),
+    ("profile", &["name", "stars", "email", "phone", "language", "description", "amenities", "active"]),
     (
         "front-desk",
         &["check_in_time", "check_out_time", "day_end_time", "card_incidentals_max", "cash_payments"],
@@ -30,7 +30,8 @@ pub(crate) async fn edit(mut editor: Editor<'_>, subject: &str) -> Result<Outcom
     let (subject, members) = match subject {
         "location" => return location::edit(editor).await,
         "taxes" => return taxes::edit(editor).await,
-        "extras" => return taxes::edit_extras(editor).await,
+        "extras" => return taxes::edit_items(editor, "extras").await,
+        "articles" => return taxes::edit_items(editor, "articles").await,
         "room-types" => return rooms::edit_all(editor).await,
         _ => SUBJECTS.into_iter().find(|(known, _)| *known == subject).ok_or(PageError::NotFound)?,
     };
@@ -39,6 +40,10 @@ pub(crate) async fn edit(mut editor: Editor<'_>, subject: &str) -> Result<Outcom
     }
     let mut form = Form::showing_only(editor.context, editor.input.hotel.clone(), members);
     form.offer("/amenities", amenities::choices(locale, amenities::OF_HOTELS));
+    let known = language::Language::ALL.map(|one| Choice::new(one.code(), one.name()));
+    // REST can set any language, which saving the form must keep.
+    let other = editor.input.hotel.language.iter().filter(|code| language::Language::of_tag(code).is_none());
+    form.offer("/language", known.into_iter().chain(other.map(|code| Choice::new(code, code))));
     let stars = (1..=5).map(|stars| Choice::new(stars, text!(locale, "stars", stars = stars)));
     form.offer("/stars", [Choice::new(0, text!(locale, "settings-no-stars"))].into_iter().chain(stars));
     let saved = editor.submit(subject, form, |hotel, form, edit| {

@@ -42,30 +42,40 @@ pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
     Ok(outcome)
 }
 
-pub(super) async fn edit_extras(editor: Editor<'_>) -> Result<Outcome, PageError> {
+/// `list` is `extras` or `articles`.
+pub(super) async fn edit_items(editor: Editor<'_>, list: &'static str) -> Result<Outcome, PageError> {
     let (locale, mut hotel) = (editor.context.locale, editor.input.hotel.clone());
     // The form has only the id of each tax.
-    for tax in hotel.extras.iter_mut().filter_map(|extra| extra.tax.as_mut()) {
+    for tax in hotel.item_taxes_mut().flatten() {
         *tax = ExtraTax { id: tax.id.clone(), ..ExtraTax::default() };
     }
-    let mut form = Form::showing_only(editor.context, hotel, &["extras"]);
-    form.hide(&["/extras/tax/name", "/extras/tax/kind", "/extras/tax/percent", "/extras/tax/included"]);
+    let mut form = Form::showing_only(editor.context, hotel, &[list]);
+    form.hide(&[
+        "/extras/tax/name",
+        "/extras/tax/kind",
+        "/extras/tax/percent",
+        "/extras/tax/included",
+        "/articles/tax/name",
+        "/articles/tax/kind",
+        "/articles/tax/percent",
+        "/articles/tax/included",
+    ]);
     let choice = |tax: &TaxRule| {
         let key = if tax.included { "settings-tax-included" } else { "settings-tax-added" };
         Choice::new(&tax.id, text!(locale, key, tax = label(locale, tax)))
     };
     let taxes = editor.input.hotel.taxes.iter().filter(|tax| tax.kind != TaxKind::Tourist).map(choice);
     let none = Choice::new("", text!(locale, "settings-no-tax"));
-    form.offer("/extras/tax/id", std::iter::once(none).chain(taxes));
+    form.offer(&format!("/{list}/tax/id"), std::iter::once(none).chain(taxes));
     let on_sale = editor.input.room_types.iter().map(|input| &input.room_type).filter(|one| one.active);
     form.offer("/extras/room_type_names", on_sale.map(|one| Choice::new(&one.name, &one.name)));
-    editor.submit("extras", form, |hotel, _, edit| edit.input.hotel = hotel).await
+    editor.submit(list, form, |hotel, _, edit| edit.input.hotel = hotel).await
 }
 
-/// The name of an extra whose tax has left the list, or has become a tourist tax.
+/// The name of an extra or an article whose tax has left the list, or has become a tourist tax.
 fn extra_without_its_tax(hotel: &Hotel) -> Option<String> {
     let is_listed =
         |own: &ExtraTax| hotel.taxes.iter().any(|tax| tax.id == own.id && tax.kind != TaxKind::Tourist);
-    let found = hotel.extras.iter().find(|extra| !extra.tax.as_ref().is_none_or(is_listed));
-    found.map(|extra| extra.name.clone())
+    let found = hotel.postable_items().find(|extra| !extra.tax.as_ref().is_none_or(is_listed));
+    found.map(|extra| extra.name)
 }

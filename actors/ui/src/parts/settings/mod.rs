@@ -10,7 +10,7 @@ use serde::Serialize;
 use self::bank_change::BankChange;
 use self::tables::TableForm;
 use super::operator::{Operator, unavailable};
-use crate::installation::{Passed, Reason, Rejection, Table, TableState, Values};
+use crate::installation::{Passed, Reason, Rejection, Table, TableState, TestMail, Values};
 use crate::kit::form::FormState;
 use crate::kit::operator_texts::Article;
 use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, text};
@@ -96,6 +96,11 @@ impl SettingsRequest<'_> {
             return Ok(self.shown(&form, state, None, None));
         };
         let (recipient, action) = (form.typed("/recipient").to_owned(), fields.one::<Action, _>("action"));
+        let mail = TestMail {
+            recipient,
+            subject: text!(locale, "setup-trial-subject", url = &context.site.dependencies.public_url),
+            text: text!(locale, "setup-trial-text"),
+        };
         let is_test = state.is_fixed || action == Some(Action::Test);
         if table == Table::Payments
             && !is_test
@@ -106,18 +111,18 @@ impl SettingsRequest<'_> {
                 form.reject("/webhook_secret", text!(locale, "setup-webhook-of-mode"));
                 return Ok(self.shown(&form, state, None, None));
             }
-            if installation.test(&operator.principal, table, values.clone(), "").await.is_ok()
+            if installation.test(&operator.principal, table, values.clone(), &mail).await.is_ok()
                 && let Some(change) = BankChange::to(mode, context, &operator.call).await?
             {
                 return Ok(self.shown(&form, state, None, Some(change)));
             }
         }
         let result = if is_test {
-            installation.test(&operator.principal, table, values, &recipient).await
+            installation.test(&operator.principal, table, values, &mail).await
         } else {
-            installation.save(&operator.principal, table, values, &recipient).await
+            installation.save(&operator.principal, table, values, &mail).await
         };
-        match result.map(|passed| passed_text(locale, &passed, &recipient)) {
+        match result.map(|passed| passed_text(locale, &passed, &mail.recipient)) {
             Ok(result) if is_test => Ok(self.shown(&form, state, Some(result), None)),
             Ok(result) => Ok(Outcome::Saved(text!(locale, "setup-saved", result = result))),
             Err(rejection) => {

@@ -1,0 +1,70 @@
+//! The fields of a request. Only the kit reads them as plain text: pages read them by their types.
+
+use poem::{FromRequest, Request, RequestBody};
+
+use super::{PageError, local_path};
+
+/// Fields of a form or URL parameters. Fields can be repeated.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Fields(pub Vec<(String, String)>);
+
+impl Fields {
+    /// The first field with this name, trimmed. Empty when there is none.
+    pub(super) fn get(&self, name: &str) -> &str {
+        self.0.iter().find(|(key, _)| key == name).map_or("", |(_, value)| value.trim())
+    }
+
+    /// All fields with this name, trimmed.
+    pub(super) fn each<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
+        self.0.iter().filter(move |(key, _)| key == name).map(|(_, value)| value.trim())
+    }
+
+    /// A sealed value, such as a cursor, to open or to pass on. Empty if the field cannot be one.
+    pub fn sealed(&self, name: &str) -> &str {
+        Some(self.get(name))
+            .filter(|text| text.bytes().all(|byte| byte.is_ascii_graphic()))
+            .unwrap_or_default()
+    }
+
+    /// A path on this server.
+    pub fn path(&self, name: &str) -> Option<&str> {
+        local_path(self.get(name))
+    }
+
+    pub fn has(&self, name: &str) -> bool {
+        self.each(name).next().is_some()
+    }
+
+    /// The first field with this name, not trimmed: for passwords.
+    pub(super) fn raw(&self, name: &str) -> &str {
+        self.0.iter().find(|(key, _)| key == name).map_or("", |(_, value)| value)
+    }
+}
+
+impl<'a> FromRequest<'a> for Fields {
+    async fn from_request(request: &'a Request, body: &mut RequestBody) -> poem::Result<Self> {
+        let form = if request.method() == poem::http::Method::POST {
+            poem::web::Form::<Vec<(String, String)>>::from_request(request, body)
+                .await
+                .map(|form| form.0)
+                .map_err(|_| PageError::BadRequest)
+        } else {
+            request.params::<Vec<(String, String)>>().map_err(|_| PageError::BadRequest)
+        };
+        // Browsers send line breaks as CR LF.
+        Ok(Self(form?.into_iter().map(|(name, value)| (name, value.replace("\r\n", "\n"))).collect()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn fields_are_trimmed_except_raw_ones() {
+        let fields =
+            Fields(vec![("a".into(), " x ".into()), ("a".into(), String::new()), ("a".into(), "y".into())]);
+        assert_eq!((fields.get("a"), fields.raw("a"), fields.get("b")), ("x", " x ", ""));
+        assert_eq!(fields.each("a").collect::<Vec<_>>(), ["x", "", "y"]);
+    }
+}
