@@ -102,6 +102,13 @@ impl Gallery {
         self.apis.booking_links().key.tag(&link.parts().each_ref().map(String::as_str))
     }
 
+    /// The address of the hosted payment page of a booking.
+    pub fn payment_page(&self, reservation: &Reservation) -> String {
+        let link = reservation.link();
+        let tag = self.apis.booking_links().key.tag(&link.payment_parts().each_ref().map(String::as_str));
+        format!("/pay/{}?key={}.{tag}", link.reservation, link.number)
+    }
+
     /// Advances the test clock of a hotel, and creates it if there is none.
     pub async fn advance_hotel_clock(&self, hotel: HotelId, to: Timestamp) {
         let clocks = self.as_administrator(ListTestClocks { after: None, limit: 100 }).await;
@@ -132,7 +139,7 @@ impl Gallery {
             requests: Some("A quiet room, please. We arrive late.".into()),
             reference: None,
             admission: Some(admission),
-            details: guest_details(),
+            details: guest_details(self.guest_language),
             guest_names: Vec::new(),
             has_verified_account: false,
             return_url: None,
@@ -152,9 +159,9 @@ impl Gallery {
     }
 }
 
-fn guest_details() -> GuestDetails {
+fn guest_details(language: &str) -> GuestDetails {
     GuestDetails {
-        language: "en".to_owned(),
+        language: language.to_owned(),
         arrival: Some(TimeOfDay::hour(22)),
         invoice: Some(InvoiceAddress {
             name: "Analytical Engines Ltd".to_owned(),

@@ -138,6 +138,7 @@ fn profile(index: usize) -> Hotel {
         colour: None,
         invoicing: domain::Invoicing::default(),
         card_incidentals_max: None,
+        articles: Vec::new(),
         ..Default::default()
     }
 }

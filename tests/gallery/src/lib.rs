@@ -48,6 +48,8 @@ const TIMEOUT: Duration = Duration::from_secs(600);
 ///
 /// Its methods panic when a service refuses a request: the sample data is then wrong.
 pub struct Gallery {
+    /// The language of the guests of the sample bookings.
+    pub guest_language: &'static str,
     placement: InMemory,
     client: Client,
     credentials: Arc<dyn Credentials>,
@@ -59,16 +61,30 @@ pub struct Gallery {
 impl Gallery {
     /// Starts the services at the current time of the process. Links begin with `public_url`.
     pub async fn start(public_url: &str) -> Self {
+        Self::with_channel_manager(public_url, String::new()).await
+    }
+
+    /// The same, with the address of a stand-in for Beds24.
+    pub async fn with_channel_manager(public_url: &str, beds24_url: String) -> Self {
         let mails = tempfile::tempdir().expect("a temporary directory");
         let bank = Sandbox::start_on(Arc::new(store::Memory::new()), sandbox_bank::Options::new("")).await;
         let bank = bank.expect("a free port on loopback");
-        let dependencies = dependencies(public_url, &bank, mails.path());
+        let dependencies =
+            ServiceDependencies { beds24_url, ..dependencies(public_url, &bank, mails.path()) };
         let key = &dependencies.apis.key;
         let mut placement = InMemory::new(Verifier::new(public_url, key));
         services::register_all(&dependencies, &mut placement).expect("the services start");
         let client = Client::new(Arc::new(placement.clone()));
         let credentials = Arc::new(auth::ServiceTokens::new(client.clone(), key.clone(), NODE));
-        let gallery = Self { placement, client, credentials, apis: dependencies.apis, mails, _bank: bank };
+        let gallery = Self {
+            guest_language: "en",
+            placement,
+            client,
+            credentials,
+            apis: dependencies.apis,
+            mails,
+            _bank: bank,
+        };
 
         // `auth::bootstrap` would also generate an RSA key, which is slow and which no page needs.
         gallery.call(&Principal::service("node"), InstallKey(auth::new_sealed_key(&gallery.apis.key))).await;
@@ -81,6 +97,12 @@ impl Gallery {
     /// A new site on these services.
     pub fn site(&self) -> ui::Site {
         services::site(&self.client, &self.credentials, &self.apis).expect("the templates compile")
+    }
+
+    /// A function that returns the caller of a valid access token.
+    pub fn token_reader(&self) -> impl Fn(&str) -> Option<Arc<Principal>> + Send + Sync + use<> {
+        let placement = self.placement.clone();
+        move |token| placement.verifier().verify(token, Timestamp::wall_clock()).ok()
     }
 
     /// The directory that mails are written to.
@@ -102,6 +124,11 @@ impl Gallery {
     /// Sends a request as the service `payments`, such as a report of the bank.
     pub async fn as_payments<M: Variant>(&self, request: M) -> M::Reply {
         self.call(&Principal::service("payments"), request).await
+    }
+
+    /// Sends a request as the service `reservations`.
+    pub async fn as_reservations<M: Variant>(&self, request: M) -> M::Reply {
+        self.call(&Principal::service("reservations"), request).await
     }
 
     /// Sends a request as the service `channels`, such as the result of a fetch.
@@ -167,7 +194,6 @@ fn dependencies(public_url: &str, bank: &sandbox_bank::Running, mails: &Path) ->
         from: Address::new("Auberge", "bookings@inn.example").expect("a valid address"),
         brand_name: "Auberge".to_owned(),
         reconcile_every: Duration::from_secs(60),
-        review_invitations: true,
         beds24_url: String::new(),
     }
 }

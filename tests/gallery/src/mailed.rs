@@ -71,8 +71,8 @@ impl Gallery {
 }
 
 impl MailingHotel<'_> {
-    /// A family books a double and a twin with breakfast and a code, pays the deposit, and cancels the twin.
-    pub async fn family(&self, language: &str) -> Reservation {
+    /// A family books a double and a twin with breakfast and a code, and pays the deposit.
+    pub async fn two_rooms(&self, language: &str) -> Reservation {
         let stay = self.stay(30).await;
         let room = |name, guests, age| RoomChoice {
             children: vec![age],
@@ -90,6 +90,12 @@ impl MailingHotel<'_> {
         let names = vec![None, Some("Byron Lovelace".to_owned())];
         let reservation = self.hold(self.quote(request).await, language, names).await.id;
         self.give_card(reservation, "pm_card_visa").await;
+        self.gallery.reservation(reservation).await
+    }
+
+    /// [Such a family](Self::two_rooms) cancels the twin.
+    pub async fn family(&self, language: &str) -> Reservation {
+        let reservation = self.two_rooms(language).await.id;
         self.gallery.call(&visitor(), CancelRoom { reservation, expect: None, stay: 2, penalty: None }).await;
         self.gallery.reservation(reservation).await
     }
@@ -105,7 +111,17 @@ impl MailingHotel<'_> {
 
     /// A guest confirms a room with the mailed code, and pays nothing.
     pub async fn unpaid(&self, language: &str) -> Reservation {
-        let reservation = self.hold_double("Pay at the hotel", 40, language).await.id;
+        self.unpaid_in(40, language).await
+    }
+
+    /// [`Self::unpaid`], so many days ahead.
+    pub async fn unpaid_in(&self, days: i32, language: &str) -> Reservation {
+        self.enter_code(self.unconfirmed(days, language).await.id).await
+    }
+
+    /// A guest has yet to enter the mailed code.
+    pub async fn unconfirmed(&self, days: i32, language: &str) -> Reservation {
+        let reservation = self.hold_double("Pay at the hotel", days, language).await.id;
         self.gallery
             .call(
                 &visitor(),
@@ -117,8 +133,7 @@ impl MailingHotel<'_> {
                     expect: None,
                 },
             )
-            .await;
-        self.enter_code(reservation).await
+            .await
     }
 
     async fn stay(&self, days_ahead: i32) -> StayDates {

@@ -41,11 +41,12 @@ impl Gallery {
             ("name of a room's guest", "/rooms/name?stay=1"),
             ("another room", "/rooms/add"),
             ("guest's details", "/guest"),
+            ("email to the guest", "/message"),
         ] {
             let path = format!("/desk/{}/bookings/{}{page}", party.hotel, party.id);
             list.push((format!("Desk, booking: {name} (sign in as staff first)"), path));
         }
-        for page in ["options", "deposits", "cash"] {
+        for page in ["options", "deposits", "cash", "housekeeping", "breakfast"] {
             list.push((
                 format!("Desk, {page} (sign in as staff first)"),
                 format!("/desk/{}/{page}", party.hotel),
@@ -84,6 +85,7 @@ impl Gallery {
             ("files for the accountant", "books/accountant"),
             ("import", "import"),
             ("inbox", "channels"),
+            ("emails to guests", "hotel/mails"),
             ("new guest", "guests/new"),
             ("Stripe account", "stripe"),
             ("channel manager", "channels/manager/code"),

@@ -28,6 +28,10 @@ async fn other_places_are_proposed_and_a_misspelled_one_is_not_guessed() {
     let page = browser.get("/search?city=Paris").await;
     assert!(page.body.contains("Hotels in Paris") && page.body.contains("Did you mean"), "{}", page.body);
     assert!(page.body.contains("Paris, United States"), "{}", page.body);
+    // Neither the region of the same name, nor the amenity that repeats the meals of the rate.
+    let page = browser.get("/search?city=Lisbon").await;
+    assert!(page.has("Casa da Graça") && !page.has("Did you mean"), "{}", page.body);
+    assert!(page.has("<bdi>Breakfast included</bdi>") && !page.has("<bdi>Breakfast</bdi>"), "{}", page.body);
     let page = browser.get("/search?city=Amstredam").await;
     assert_well_formed(&page, "/search");
     assert!(!page.body.contains("Hotels in Amsterdam"), "{}", page.body);

@@ -1,11 +1,12 @@
 //! The bill at the desk has a tab for each payer.
 
-use contracts::reservations::{InvoiceForm, NewLine, Payer, PostLine};
+use contracts::reservations::{CheckIn, GetManagedHotel, InvoiceForm, NewLine, Payer, PostLine, Status};
 use gallery::STAFF_EMAIL;
 
 use crate::desk_booking::{open, submit};
 use crate::site::Site;
 use crate::steps::sign_in;
+use crate::taxes::save;
 
 #[tokio::test]
 async fn the_booker_pays_the_rooms_and_a_guest_the_minibar() {
@@ -101,8 +102,57 @@ async fn a_simplified_invoice_gets_an_address_and_is_corrected() {
 
     site.as_administrator(PostLine::new(stay.id, NewLine::Discount { amount: 1_000, lines: Vec::new() }))
         .await;
-    let page = open(&mut desk, &format!("/desk/{}/audit", stay.hotel)).await;
+    let page = open(&mut desk, &format!("/desk/{}", stay.hotel)).await;
     let page = submit(&mut desk, &page.body, "/correction", &[]).await;
     assert!(page.has("value=\"Nordwind AG\""), "{}", page.body);
     assert!(!site.reservation(stay.id).await.has_outdated_invoice());
+}
+
+#[tokio::test]
+async fn an_article_is_posted_and_the_check_out_invoices_each_payer() {
+    let site = Site::start().await;
+    let (party, mut browser) = (site.book_party().await, site.browser());
+    let booking = format!("/desk/{}/bookings/{}", party.hotel, party.id);
+    let hotel = async || site.as_administrator(GetManagedHotel { hotel: party.hotel }).await.hotel;
+    sign_in(&mut browser, STAFF_EMAIL, &booking).await;
+    let tax = hotel().await.with_listed_taxes().taxes.remove(0);
+    let settings = format!("/desk/{}/hotel/articles", party.hotel);
+    save(&mut browser, &settings, "articles.0.name=Lemonade&articles.0.amount=3.50&articles.0.tax.id=vat")
+        .await;
+    let article = hotel().await.articles[0].id.to_string();
+    assert!(!open(&mut site.browser(), &format!("/hotels/{}", party.hotel)).await.has("Lemonade"));
+
+    // A form that is sent twice posts once.
+    site.as_administrator(CheckIn::all(party.id)).await;
+    let page = open(&mut browser, &format!("{booking}?payer=guest-2")).await;
+    assert!(page.has(&format!("<button name=\"extra\" value=\"{article}\">")), "{}", page.body);
+    for _ in 0..2 {
+        submit(&mut browser, &page.body, "/post/extra?payer=guest-2", &[("extra", &article), ("stay", "2")])
+            .await;
+    }
+    let folio = site.reservation(party.id).await.folio;
+    let posted = folio.lines.iter().filter(|line| line.item.is_incidental());
+    assert_eq!(posted.map(|line| line.taxes[0].rate).collect::<Vec<_>>(), [Some(tax.rate)]);
+
+    let laundry = NewLine::Charge { description: "Laundry".into(), amount: 900, tax: tax.rate };
+    site.as_administrator(PostLine::new(party.id, laundry)).await;
+    let morning = i64::from(party.dates().check_out().0) * 86_400 + 9 * 3_600;
+    site.advance_hotel_clock(party.hotel, protocol::Timestamp(morning * 1_000)).await;
+    for query in ["?payer=guest-2", ""] {
+        let page = open(&mut browser, &format!("{booking}{query}")).await;
+        assert!(!page.has("Invoice and check out"), "something is still to pay");
+        submit(&mut browser, &page.body, &format!("/payments{query}"), &[("method", "cash")]).await;
+    }
+    let page = open(&mut browser, &booking).await;
+    assert!(page.has("Invoice and check out"), "{}", page.body);
+    let page = submit(&mut browser, &page.body, "/check-out", &[("action", "with-invoice")]).await;
+    assert_eq!(page.body.matches("has been issued").count(), 2, "{}", page.body);
+    let found = site.reservation(party.id).await;
+    let forms: Vec<_> = found.valid_invoices().map(|one| (one.form, one.due)).collect();
+    assert_eq!(
+        forms,
+        [(InvoiceForm::Written, 0), (InvoiceForm::Simplified, 0)],
+        "only the booker has an address"
+    );
+    assert_eq!((found.status(), found.lines_to_invoice().len()), (Status::CheckedOut, 0));
 }

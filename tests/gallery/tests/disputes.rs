@@ -29,7 +29,7 @@ async fn a_dispute_is_a_task_with_its_deadline_until_it_is_lost() {
     sign_in(&mut browser, STAFF_EMAIL, &desk).await;
 
     report(DisputeStatus::NeedsResponse).await;
-    for path in [desk.clone(), format!("{desk}/audit"), booking.clone()] {
+    for path in [desk.clone(), booking.clone()] {
         let page = open(&mut browser, &path).await;
         assert!(page.has("Chargeback: respond by") && !page.has("Refund to"), "{path}: {}", page.body);
     }

@@ -37,7 +37,7 @@ async fn a_feed_is_added_and_its_closure_becomes_a_stay() {
         Ok(FeedReading { closed: (2..5).map(|days| today.plus_days(days)).collect(), unreadable: 1 });
     site.as_channels(FeedFetched { hotel, feed: feed.id, result }).await;
 
-    let audit = open(&mut browser, &format!("{desk}/audit")).await;
+    let audit = open(&mut browser, &desk).await;
     assert!(
         audit.has("Some entries")
             && !submit(&mut browser, &audit.body, "/dismiss", &[]).await.has("Some entries")

@@ -1,7 +1,12 @@
-//! The mails and documents about different rooms and about money that is paid later.
+//! The mails and documents about different rooms and money that is paid later, and the hotel's own words to its guests.
 
-use gallery::Gallery;
+use contracts::reservations::{GetManagedHotel, Precondition, PutHotel};
+use gallery::{Gallery, STAFF_EMAIL};
 use test_support::Mail;
+
+use crate::desk_booking::{open, submit};
+use crate::site::Site;
+use crate::steps::sign_in;
 
 const GUEST: &str = "ada@en.example";
 const HOTEL: &str = "desk@nordkette.example";
@@ -59,7 +64,7 @@ async fn a_family_reads_each_room_the_deposit_and_the_cancelled_room() {
     let changed = mail(&gallery, GUEST, "One room of your booking");
     let present = ["Room 2: Twin", "There is no cancellation fee.", "Total: €428.58", "Card charge: €215.36"];
     check(&changed.text, &present, &["refund", "Please pay"]);
-    check(&mail(&gallery, HOTEL, "One room cancelled").text, &["Room 2:", "Fee:        €0.00"], &["Refund"]);
+    check(&mail(&gallery, HOTEL, "One room cancelled").text, &["Room 2:", "Fee: €0.00"], &["Refund"]);
 }
 
 #[tokio::test]
@@ -102,4 +107,71 @@ async fn the_mail_with_the_code_has_no_link_and_no_text_of_the_visitor() {
         &["To pay: €376.20, at the hotel"],
         &["Paid", "Guarantee"],
     );
+}
+
+#[tokio::test]
+async fn staff_writes_to_a_guest_in_their_language_and_mails_an_invoice_to_another_address() {
+    let site = Site::start().await;
+    let (stay, mut desk) = (site.invoiced_stay().await, site.browser());
+    let booking = format!("/desk/{}/bookings/{}", stay.hotel, stay.id);
+    sign_in(&mut desk, STAFF_EMAIL, &booking).await;
+    let page = open(&mut desk, &booking).await;
+    submit(&mut desk, &page.body, "/language", &[("language", "de")]).await;
+
+    let page = open(&mut desk, &format!("{booking}/message")).await;
+    let form = submit(&mut desk, &page.body, "/message", &[]).await;
+    check(&form.body, &["Please write a message."], &[]);
+    for _ in 0..2 {
+        submit(&mut desk, &form.body, "/message", &[("text", "Ihr <Schirm>\nist hier.")]).await;
+    }
+    assert_eq!(site.reservation(stay.id).await.messages.len(), 1);
+    let letter = mail(&site, &stay.guest.email, "Ihre Buchung");
+    check(&letter.text, &["Ihr <Schirm>"], &["key="]);
+    check(&letter.html, &["Ihr &lt;Schirm&gt;<br>ist hier."], &["key="]);
+
+    let invoice = site.reservation(stay.id).await.invoices.remove(0).invoice;
+    let path = format!("/message?invoice={}", invoice.id);
+    let page = open(&mut desk, &format!("{booking}{path}")).await;
+    submit(&mut desk, &page.body, "/message", &[("email", "office@firm.example"), ("text", "As agreed.")])
+        .await;
+    site.tick().await;
+    let sent = mail(&site, "office@firm.example", &invoice.number);
+    assert!(sent.pdf().is_some());
+    check(&sent.text, &["As agreed."], &["key="]);
+    let present = ["ist hier.", "office@firm.example", ">Sent<", &path];
+    check(&open(&mut desk, &booking).await.body, &present, &["Being sent"]);
+}
+
+#[tokio::test]
+async fn the_texts_of_a_hotel_are_previewed_and_sent_and_its_own_mails_are_in_its_language() {
+    let site = Site::start().await;
+    let (hotel, mut desk) = (site.mailing_hotel().await, site.browser());
+    let settings = format!("/desk/{}/hotel", hotel.id);
+    sign_in(&mut desk, STAFF_EMAIL, &settings).await;
+    let mut stored = site.as_administrator(GetManagedHotel { hotel: hotel.id }).await;
+    stored.hotel.language = Some("de".into());
+    let expect = Precondition::Version(stored.version);
+    site.as_administrator(PutHotel { hotel: stored.hotel, expect, rooms: Vec::new() }).await;
+    let page = open(&mut desk, &format!("{settings}/mails?to=en")).await;
+    let typed = [
+        ("on_confirmation", "Park in the yard."),
+        ("before_arrival", "The key is in the box."),
+        ("after_departure", "Come again."),
+        ("refresh", "1"),
+    ];
+    let preview = submit(&mut desk, &page.body, "/mails", &typed).await;
+    check(&preview.body, &["is confirmed\n\nPark in the yard.", "Before you arrive"], &["3/3"]);
+    check(&submit(&mut desk, &page.body, "/mails", &typed[..3]).await.body, &["3/3"], &[]);
+
+    let booked = hotel.unpaid("en").await;
+    check(&mail(&site, GUEST, "is confirmed").html, &["Park in the yard."], &["The key"]);
+    check(&mail(&site, HOTEL, "Neue Buchung").text, &["Der Gast zahlt", "Anreise: "], &["Park", "Check-in"]);
+    for (days, subject, text) in [(39, "Before you arrive", "The key"), (46, "How was", "Come again.")] {
+        site.advance_hotel_clock(hotel.id, booked.created_at.plus_secs(days * 86_400)).await;
+        let sent = mail(&site, GUEST, subject);
+        [sent.text, sent.html].iter().for_each(|body| check(body, &[text, "key="], &["Park"]));
+    }
+    // It is too late for the mail before arrival.
+    hotel.unpaid_in(1, "fr").await;
+    check(&mail(&site, "ada@fr.example", "confirmé").text, &["Park in the yard.", "The key"], &[]);
 }

@@ -68,7 +68,11 @@ async fn a_guest_and_the_desk_register_the_rooms_of_a_party() {
     let day = party.dates().check_in();
     let period = format!("{desk}/register?from={day}&to={day}");
     assert_eq!(open(&mut clerk, &period).await.body.matches("Aoife Kelly").count(), 2);
-    assert!(clerk.get(&format!("{period}&csv=1")).await.has(",passport,'=PB1111111,"));
+    assert!(clerk.get(&format!("{period}&csv=1")).await.has(",Passport,'=PB1111111,"));
+    clerk.language = "de";
+    let file = clerk.get(&format!("{period}&csv=1")).await;
+    assert!(file.body.starts_with("\u{feff}Anreise;Abreise;") && file.has(";Reisepass;"), "{}", file.body);
+    clerk.language = "en";
     let before = format!("{desk}/register?from=2020-01-01&to=2020-01-31");
     assert!(open(&mut clerk, &before).await.has("Nobody is registered"));
     assert!(open(&mut clerk, &format!("{desk}/hotel/register")).await.has("Months to keep entries"));

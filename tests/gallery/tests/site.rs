@@ -22,10 +22,24 @@ pub struct Site {
 
 impl Site {
     pub async fn start() -> Self {
+        Self::with_channel_manager(String::new()).await
+    }
+
+    pub async fn with_channel_manager(beds24_url: String) -> Self {
         static CLOCK: Once = Once::new();
         CLOCK.call_once(set_process_clock);
-        let gallery = Gallery::start(URL).await;
+        let gallery = Gallery::with_channel_manager(URL, beds24_url).await;
         Self { pages: Arc::new(gallery.site()), gallery }
+    }
+
+    /// With the pages for operators, and sample guests who read this language.
+    pub fn with(
+        mut self,
+        installation: Arc<dyn ui::installation::Installation>,
+        language: &'static str,
+    ) -> Self {
+        self.gallery.guest_language = language;
+        Self { pages: Arc::new(self.gallery.site().with_installation(installation)), ..self }
     }
 
     /// A browser without a cookie.

@@ -11,7 +11,7 @@ use crate::site::Site;
 use crate::steps::sign_in;
 
 /// Posts a form of the settings with only these fields, given as `name=value&…`.
-async fn save(browser: &mut Browser, path: &str, typed: &str) -> Seen {
+pub async fn save(browser: &mut Browser, path: &str, typed: &str) -> Seen {
     let csrf = open(browser, path).await.hidden("csrf");
     let mut fields: Vec<_> = typed.split('&').filter_map(|field| field.split_once('=')).collect();
     fields.push(("csrf", csrf.as_str()));
@@ -40,10 +40,16 @@ async fn a_manager_lists_the_taxes_and_staff_chooses_them() {
     assert_eq!(save(&mut browser, &extras, dog).await.status, StatusCode::SEE_OTHER);
     assert!(open(&mut browser, &extras).await.has("<option value=\"standard\" selected>"));
     assert!(save(&mut browser, &taxes, rooms).await.has("Choose another one for it under Extras"));
+    let (articles, beer) =
+        (extras.replace("extras", "articles"), "articles.0.amount=4&articles.0.tax.id=standard");
+    let namesake = save(&mut browser, &articles, &format!("{beer}&articles.0.name=Dog")).await;
+    assert!(namesake.has("aria-invalid"), "{}", namesake.body);
+    save(&mut browser, &articles, &format!("{beer}&articles.0.name=Beer")).await;
     let raised = format!("{}&taxes.1.id=standard", other.replace("=20", "=21"));
     assert_eq!(save(&mut browser, &taxes, &raised).await.status, StatusCode::SEE_OTHER);
     let rate = Percent::from_basis_points(2_100);
     assert_eq!(stored().await.extras[0].tax.as_ref().map(|tax| tax.rate), Some(rate));
+    assert_eq!(stored().await.articles[0].tax.as_ref().map(|tax| tax.rate), Some(rate));
 
     let page = open(&mut browser, &format!("/desk/{}/bookings/{}", party.hotel, party.id)).await;
     assert!(page.has("<option value=\"21\" selected>"), "{}", page.body);

@@ -1,9 +1,11 @@
-//! The desk's page of the day.
+//! The desk's pages of the day.
 
+use contracts::payments::PaymentUnmatched;
 use contracts::reservations::{AddStays, GetOffers, Status};
 use gallery::STAFF_EMAIL;
 
 use crate::browser::assert_well_formed;
+use crate::desk_booking::{open, submit};
 use crate::site::Site;
 use crate::steps::sign_in;
 
@@ -31,6 +33,55 @@ async fn each_room_of_a_booking_has_its_own_button_and_one_is_for_all() {
     assert!(today.has("is checked in.") && !today.has("Check in · 2 rooms"), "{}", today.body);
 
     site.advance_hotel_clock(booked.hotel, booked.policy().guest_until.plus_secs(12 * 3_600)).await;
-    let audit = browser.get(&format!("{desk}/audit")).await;
-    assert!(audit.has("Overdue arrivals") && !audit.has("Byron Lovelace"), "{}", audit.body);
+    let today = open(&mut browser, &desk).await;
+    let overdue = between(&today.body, r#"id="overdue""#, "</section>");
+    assert!(overdue.contains("No-show") && !overdue.contains("Byron Lovelace"), "{overdue}");
+}
+
+fn between<'a>(html: &'a str, start: &str, end: &str) -> &'a str {
+    html.split_once(start).unwrap_or_else(|| panic!("no {start} in {html}")).1.split(end).next().unwrap()
+}
+
+#[tokio::test]
+async fn a_payment_without_a_booking_is_a_task_until_it_is_refunded_or_resolved() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    sign_in(&mut browser, STAFF_EMAIL, "/desk").await;
+    for (action, done) in [("/findings/resolve", "Saved."), ("/findings/refund", "being refunded")] {
+        let booked = site.reservation(site.book(Status::Confirmed).await).await;
+        let (desk, payment) = (format!("/desk/{}", booked.hotel), booked.payments[0].id);
+        site.as_reservations(PaymentUnmatched { payment }).await;
+        assert!(!open(&mut browser, &format!("/desk/{}", gallery::hotel(0))).await.has(action));
+        let all = open(&mut browser, "/desk").await;
+        assert!(between(&all.body, &format!("{desk}#tasks"), "</a>").contains(">1</b>"), "{}", all.body);
+
+        let today = open(&mut browser, &desk).await;
+        assert!(today.has(&booked.guest.name), "{}", today.body);
+        let today = submit(&mut browser, &today.body, action, &[("note", "Booked again")]).await;
+        assert!(today.has(done) && !today.has("/findings/"), "{}", today.body);
+    }
+}
+
+#[tokio::test]
+async fn the_lists_and_the_overview_count_the_guests_and_the_revenue_of_a_party() {
+    let site = Site::start().await;
+    let party = site.book_party().await;
+    let (mut browser, desk) = (site.browser(), format!("/desk/{}", party.hotel));
+    sign_in(&mut browser, STAFF_EMAIL, &desk).await;
+
+    let rooms = open(&mut browser, &format!("{desk}/housekeeping")).await;
+    assert_eq!(rooms.body.matches(&format!("Tonight: {} adult", party.stays[0].adults)).count(), 3);
+    assert!(!rooms.has(&party.guest.name));
+    assert!(open(&mut browser, &format!("{desk}/breakfast")).await.has("No guests stay"));
+    let last = open(&mut browser, &format!("{desk}/breakfast?date={}", party.stays[0].check_out())).await;
+    assert_eq!(last.body.matches(">Departure<").count(), 3, "{}", last.body);
+
+    let all = open(&mut browser, "/desk").await;
+    let row = between(&all.body, &format!("{desk}#arrivals"), "</li>");
+    assert!(row.contains("3 of 3"), "{row}");
+    let link = row.rsplit("<a").next().unwrap();
+    let report = open(&mut browser, &between(link, "href=\"", "\"").replace("&amp;", "&")).await;
+    let revenue = between(link, "\"num\">", "<");
+    assert!(revenue.contains(|digit| ('1'..='9').contains(&digit)), "{revenue}");
+    assert!(report.has(revenue), "{revenue}: {}", report.body);
 }

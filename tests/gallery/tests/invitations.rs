@@ -1,0 +1,91 @@
+//! An invited colleague is at work after one link and one password.
+
+use contracts::HotelRole;
+use contracts::reservations::{GetManagedHotel, Precondition, PutHotel};
+use contracts::users::{InviteStaff, RevokeInvitation, VerifyPassword};
+use domain::HotelId;
+use gallery::{EMAIL, PASSWORD, STAFF_EMAIL};
+use poem::http::StatusCode;
+use test_support::Mail;
+
+use crate::browser::{Browser, Seen, assert_well_formed};
+use crate::site::{Site, URL};
+
+const NEW: &str = "rico@inn.example";
+const CHOSEN: &str = "fresh towels at nine";
+
+pub async fn work_in_german(site: &Site, hotel: HotelId) {
+    let mut hotel = site.as_administrator(GetManagedHotel { hotel }).await.hotel;
+    (hotel.language, hotel.email) = (Some("de".into()), Some("desk@inn.example".into()));
+    site.as_administrator(PutHotel { hotel, expect: Precondition::None, rooms: Vec::new() }).await;
+}
+
+/// Invites a housekeeper to the first hotel. Returns the mail, and its link without the language.
+pub async fn invite(site: &Site, email: &str) -> (Mail, String) {
+    let (hotel, role) = (gallery::hotel(0), HotelRole::Housekeeper);
+    site.as_administrator(InviteStaff { hotel, email: email.into(), role }).await;
+    let mut mails = test_support::read_mails(site.mails()).into_iter();
+    let mail = mails.find(|mail| mail.to.contains(email) && mail.text.contains("/desk/join")).unwrap();
+    let link =
+        mail.text.lines().find_map(|line| line.strip_prefix(URL)?.split('&').next()).unwrap().to_owned();
+    (mail, link)
+}
+
+pub async fn accept(browser: &mut Browser, page: &Seen, password: &str) -> Seen {
+    let (csrf, token) = (page.hidden("csrf"), page.hidden("token"));
+    let fields = [("csrf", &*csrf), ("token", &token), ("name", "Rico"), ("password", password)];
+    browser.post("/desk/join", &fields).await
+}
+
+async fn is_password(site: &Site, email: &str, password: &str) -> bool {
+    site.as_ui(VerifyPassword { email: email.into(), password: password.into() }).await.is_some()
+}
+
+#[tokio::test]
+async fn a_new_colleague_chooses_a_password_and_is_at_work() {
+    let site = Site::start().await;
+    work_in_german(&site, gallery::hotel(0)).await;
+    let (mail, link) = invite(&site, NEW).await;
+    assert!(mail.subject.starts_with("Einladung ins Team: Hôtel du Passage"), "{}", mail.subject);
+    assert!(mail.text.contains("für das Housekeeping.") && mail.text.contains("&lang=de"), "{}", mail.text);
+
+    let mut browser = site.browser();
+    let page = browser.get(&link).await;
+    assert_well_formed(&page, &link);
+    assert!(page.has("Hôtel du Passage") && page.has("Your role: Housekeeper"), "{}", page.body);
+    assert!(accept(&mut browser, &page, NEW).await.has("aria-invalid"));
+    let joined = accept(&mut browser, &page, CHOSEN).await;
+    let start = browser.follow(&joined).await;
+    assert!(start.location.ends_with("/housekeeping"), "{}", start.body);
+    assert_eq!(browser.follow(&start).await.status, StatusCode::OK);
+    assert_eq!(site.browser().get(&link).await.status, StatusCode::GONE);
+}
+
+#[tokio::test]
+async fn an_invitation_opens_no_verified_account_and_takes_an_unverified_one_from_its_creator() {
+    let site = Site::start().await;
+    for (email, is_verified) in [(STAFF_EMAIL, true), (EMAIL, false)] {
+        let mut browser = site.browser();
+        let page = browser.get(&invite(&site, email).await.1).await;
+        assert_eq!(page.has("already has an account"), is_verified);
+        assert_eq!(accept(&mut browser, &page, CHOSEN).await.status, StatusCode::SEE_OTHER);
+        assert_eq!(browser.get("/account").await.location.starts_with("/sign-in"), is_verified);
+        assert_eq!(is_password(&site, email, PASSWORD).await, is_verified);
+    }
+}
+
+#[tokio::test]
+async fn a_forged_revoked_or_replaced_invitation_is_refused() {
+    let site = Site::start().await;
+    let (mut browser, (_, link)) = (site.browser(), invite(&site, NEW).await);
+    let (_, other) = invite(&site, EMAIL).await;
+    let forged = format!("{}.{}", link.rsplit_once('.').unwrap().0, other.rsplit_once('.').unwrap().1);
+    assert_eq!(browser.get(&forged).await.status, StatusCode::GONE);
+
+    let page = browser.get(&link).await;
+    site.as_administrator(RevokeInvitation { hotel: gallery::hotel(0), email: NEW.into() }).await;
+    assert_eq!(accept(&mut browser, &page, CHOSEN).await.status, StatusCode::GONE);
+    site.tick().await;
+    invite(&site, NEW).await;
+    assert_eq!(accept(&mut browser, &page, CHOSEN).await.status, StatusCode::GONE);
+}
