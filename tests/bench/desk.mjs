@@ -124,6 +124,7 @@ await untilDelivered();
 await signIn();
 if (wants("guests")) await searches();
 if (wants("today")) await todayPage();
+if (wants("actions")) await actions();
 if (wants("reports")) await reports();
 if (wants("chart")) await tapeChart();
 // Last, because it advances the hotel's clock.
@@ -179,6 +180,33 @@ async function searches() {
 async function todayPage() {
   const stays = bookings.filter((one) => one.status !== "cancelled" && one.first <= today && today <= one.first + one.nights);
   figure(`Today with ${stays.length} stays, until its first byte`, await pageMs(desk, stays.at(-1).name), "ms", 50);
+}
+
+// From the press of a button until the first byte of the page with its result.
+async function actions() {
+  const list = await (await request(`${desk}/housekeeping`)).text();
+  const [csrf, room] = ["csrf", "room"].map((name) => list.match(`name="${name}" value="([^"]*)"`)[1]);
+  const press = async (path, fields) => {
+    const answer = await request(path, { method: "POST", body: new URLSearchParams({ csrf, once: crypto.randomUUID(), ...fields }) });
+    assert.equal(answer.status, 303, `${path}: ${await answer.text()}`);
+    return request(answer.headers.get("location"));
+  };
+  const first = async (name) => `${desk}/bookings/${(await api("GET", `${property}/${name}?date=${date(today)}`)).items[0].reservation_id}`;
+  const [arriving, leaving] = [await first("arrivals"), await first("departures")];
+  for (const [name, path, fields, expected, undone] of [
+    ["a check-in on Today", `${arriving}/check-in`, { action: "anyway" }, "is checked in.", "check-in"],
+    ["a charge", `${leaving}/folio/post/charge`, { description: "Lemonade", amount: "4.50" }, "Lemonade"],
+    ["a payment in cash", `${leaving}/payments`, { method: "cash", amount: "1" }, "recorded as paid"],
+    ["a cleaned room", `${desk}/housekeeping`, { room, condition: "clean" }, 'role="status"'],
+  ]) {
+    const ms = await medianMs(11, () => press(path, fields), async (answer) => {
+      const text = await answer.text();
+      assert(text.includes(expected) && !text.includes("notice failed"), `${path}: ${text.match(/class="notice.*/)}`);
+      if (undone) await (await press(`${arriving}/undo`, { action: undone })).text();
+    });
+    figure(`${name}, until the first byte of its result`, ms, "ms", 100);
+  }
+  figure("the breakfast list, until its first byte", await pageMs(`${desk}/breakfast`, "door-number"), "ms", 100);
 }
 
 async function reports() {

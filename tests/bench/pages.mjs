@@ -157,7 +157,7 @@ if (!only.length || only.some((name) => ["pay", "booking", "changes"].includes(n
   await measure("pay", { state: await state(), open: at(way.url()), use: type("#card-number", "4242") });
   await card(way, "4242 4242 4242 4242");
   await way.waitForURL(/\/bookings\/rsv_[^/]*$/);
-  await measure("booking", { state: await state(), open: at(way.url()), use: tap("main summary, main h1") });
+  await measure("booking", { state: await state(), open: at(way.url()), use: tap(".folds summary") });
   await measure("changes", { state: await state(), open: at(`${way.url()}/change`), use: tap("#check_out, #guests") });
 }
 

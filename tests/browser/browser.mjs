@@ -2,9 +2,11 @@
 import { createRequire } from "node:module";
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import assert from "node:assert/strict";
+import { layoutFaults } from "./layout.mjs";
 
-const { ALL_VIEWS, CHROMIUM, LATENCY_MS, PROFILE, SCREENSHOTS, SERVER_URL, TOOLS } = process.env;
+const { ALL_VIEWS, CHROMIUM, LATENCY_MS, PROFILE, REWRITE_PICTURES, SCREENSHOTS, SERVER_URL, TOOLS } = process.env;
 const { chromium } = createRequire(join(TOOLS, "package.json"))("playwright-core");
 mkdirSync(SCREENSHOTS, { recursive: true });
 
@@ -49,6 +51,12 @@ export async function arrive(page, path) {
   await page.waitForURL((url) => path.test(url.pathname));
 }
 
+// Clicks, and waits for the result: another page, or a change in place.
+export async function act(page, control) {
+  await control.click();
+  await page.waitForFunction(() => document.readyState === "complete" && !document.querySelector("[aria-busy=true]"));
+}
+
 // Waits for a notice with this text, and for the rest of its page.
 export async function notice(page, text) {
   await page.locator(".notice", { hasText: text }).first().waitFor();
@@ -87,6 +95,12 @@ export function cutOptions(which) {
 // Every page is opened at both widths and in both colour schemes; `ALL_VIEWS=1` opens all four combinations.
 const VIEWS = ALL_VIEWS ? [[390, "light"], [390, "dark"], [1440, "light"], [1440, "dark"]] : [[390, "light"], [1440, "dark"]];
 
+// The pages that `REWRITE_PICTURES=1` saves for the README and the guides, with their names in docs/images.
+const PICTURES = {
+  home: "home", change: "change", "day-changed": "booking-japanese", "operate-killed": "operate",
+  "wedding-today": "desk-today", "wedding-bill": "desk-booking", "day-rates": "desk-rates", "desk-chart": "desk-chart",
+};
+
 // Checks that the page is not wider than the window, and that it is accessible in one of the views, because axe is slow. With
 // `ALL_VIEWS=1`, it checks every view and takes screenshots.
 export async function shoot(page, name) {
@@ -100,8 +114,13 @@ export async function shoot(page, name) {
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     assert(wide <= 0, `${name} is ${wide} pixels wider than ${width}`);
     for (const text of await page.evaluate(cutOptions, "selectedOptions")) complaints.push(`${view}: “${text}” is cut off`);
+    if (await page.locator("html:lang(de)").count()) for (const fault of await page.evaluate(layoutFaults)) complaints.push(`${view}: ${fault}`);
   }
   await colours(page, "light");
+  if (REWRITE_PICTURES && PICTURES[name]) {
+    const path = fileURLToPath(new URL(`../../docs/images/${PICTURES[name]}.png`, import.meta.url));
+    await page.screenshot({ path, fullPage: true, clip: { x: 0, y: 0, width: 1440, height: 900 } });
+  }
   const heading = await page.locator("h1").count();
   assert.equal(heading, 1, `${name} has ${heading} first headings`);
   console.log(`  seen: ${name}`);

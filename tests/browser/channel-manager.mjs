@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
 import { administrator, manager } from "./selling.mjs";
-import { inDays } from "./steps.mjs";
+import { inDays, navigate } from "./steps.mjs";
 
 const { BEDS24_URL } = process.env;
 
@@ -53,7 +53,7 @@ export async function channelManager() {
   const roomId = property.roomTypes[0].id, day = inDays(5);
   const night = async () => (await beds24("calendar", { roomId, from: day, to: day }))[0];
 
-  await press(page, "link", "Channels");
+  await navigate(page, "Channels");
   await press(page, "link", "Channel manager");
   await notice(page, "has not been tried against the live service");
   await page.getByLabel("Invite code").fill("mistyped");
@@ -93,7 +93,7 @@ export async function channelManager() {
   assert.deepEqual(answers.map((answer) => answer.status), [204, 404]);
   await beds24("webhook", { propertyId: property.id, url });
   await beds24("book", { channel: "booking", reference: "4711", rooms: [{ roomId, arrival: day, departure: inDays(7), firstName: "Paula", lastName: "Portal" }] });
-  await press(page, "link", "Bookings");
+  await navigate(page, "Bookings");
   await reloadUntil(page, "Paula Portal");
 
   await beds24("edit", { roomId, calendar: [{ from: day, to: day, price2: 12 }] });

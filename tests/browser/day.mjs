@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
 import { save } from "./forms.mjs";
-import { card, mailed, operate } from "./steps.mjs";
+import { card, mailed, navigate, operate } from "./steps.mjs";
 
 const { PROFILE, SERVER_URL } = process.env;
 
@@ -79,22 +79,22 @@ export async function day() {
   assert.equal(await hanna.page.getByText("is off sale").count(), 0);
 
   step("she invites Rico, who accepts the invitation and works as a receptionist");
-  await hanna.page.getByRole("link", { name: "Staff" }).click();
+  await navigate(hanna.page, "Staff");
   await hanna.page.getByLabel("Email").fill("rico@inn.example");
   await hanna.page.getByLabel("Receptionist").check();
   await hanna.page.getByRole("button", { name: "Send the invitation" }).click();
   await hanna.notice("We have sent an invitation to rico@inn.example.");
   const rico = await person("rico");
-  await signUp(rico.page, "Rico Receptionist", "rico@inn.example");
-  const invitation = new URL(await mailed("rico@inn.example", "/desk/join"));
-  await signIn(rico.page, "rico@inn.example", invitation.pathname);
+  await rico.page.goto(await mailed("rico@inn.example", "/desk/join"));
+  await rico.page.getByText("Your role: Receptionist").waitFor();
   await check(rico.page, "join");
+  await rico.page.getByLabel("Name").fill("Rico Receptionist");
+  await rico.page.getByLabel("Choose a password").fill(password);
   await rico.page.getByRole("button", { name: "Accept the invitation" }).click();
-  await arrive(rico.page, /\/sign-in/);
-  await signIn(rico.page, "rico@inn.example", "/desk");
   await rico.page.waitForURL(desk);
   assert.deepEqual(await rico.page.locator("nav[aria-label='Front desk'] a").allTextContents(),
-    ["Today", "Tape chart", "New booking", "Bookings", "Guests", "Blocks", "Invoices", "Guest register", "Companies", "Housekeeping", "Channels"]);
+    ["Today", "Tape chart", "New booking", "Bookings", "Housekeeping", "Breakfast list", "Guests", "Blocks", "Open options", "Guest register",
+      "Channels", "Cash book", "Invoices", "Companies", "Unpaid deposits"]);
   await rico.page.goto(`${desk}/rates`);
   await rico.notice("Your role does not include this.");
   await hanna.page.reload();
@@ -168,7 +168,7 @@ export async function day() {
   const names = await Promise.all(receipts.map(async (href) => (await rico.page.request.get(href)).headers()["content-disposition"]));
   assert.notEqual(names[0], names[1], "each payment has a receipt of its own");
   await check(rico.page, "booking");
-  await rico.page.getByRole("link", { name: "Today", exact: true }).click();
+  await navigate(rico.page, "Today");
   await check(rico.page, "today");
   await rico.page.goto(walkIn);
   await rico.page.getByRole("link", { name: "Early departure" }).click();
@@ -191,7 +191,7 @@ export async function day() {
   let friday = plusDays(today, 7);
   while (new Date(friday).getUTCDay() !== 5) friday = plusDays(friday, 1);
   const sunday = plusDays(friday, 2);
-  await hanna.page.getByRole("link", { name: "Rates" }).click();
+  await navigate(hanna.page, "Rates");
   await hanna.page.locator("#f-first").fill(friday);
   await hanna.page.locator("#f-last").fill(plusDays(friday, 1));
   await hanna.page.getByLabel("Price, Flexible").first().fill("199");

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
 import { save } from "./forms.mjs";
 import { newBooking } from "./new-booking.mjs";
-import { inDays, mailed } from "./steps.mjs";
+import { inDays, mailed, navigate } from "./steps.mjs";
 
 const { ADMIN, SERVER_URL } = process.env;
 
@@ -56,10 +56,12 @@ export async function desk() {
   await page.locator("#notes", { hasText: "Asked for a kettle" }).waitFor();
   await check("booking");
 
-  await page.getByRole("link", { name: "Today", exact: true }).click();
+  await navigate(page, "Today");
   const arrival = page.locator("#arrivals li", { hasText: "Wanda Walk-in" });
   await arrival.getByRole("button", { name: /^Check in/ }).click();
   await notice(page, "Wanda Walk-in is checked in.");
+  assert.equal(new URL(page.url()).search, "", "the list is updated in place");
+  assert.equal(await arrival.locator(":focus").count(), 1, "the focus stays in the row");
   await check("today");
   await page.locator(".notice").getByRole("button", { name: "Undo" }).click();
   await notice(page, "Undone.");
@@ -78,7 +80,7 @@ export async function desk() {
   await page.getByRole("button", { name: "Paid out" }).click();
   await notice(page, "The refund is recorded as paid out.");
 
-  await page.getByRole("link", { name: "Rates" }).click();
+  await navigate(page, "Rates");
   await page.getByLabel("Sale").selectOption("closed");
   await page.getByRole("button", { name: "Preview" }).click();
   await notice(page, "1 night would change. Nothing is saved yet.");
@@ -104,7 +106,7 @@ export async function desk() {
   await page.getByRole("button", { name: /^Undo/ }).first().click();
   await notice(page, "Undone.");
 
-  await page.getByRole("link", { name: "Hotel", exact: true }).click();
+  await navigate(page, "Hotel");
   await arrive(page, /\/hotel$/);
   await save(page, { email: "desk@inn.example" });
   await notice(page, "Saved.");
@@ -119,7 +121,7 @@ export async function desk() {
   assert.deepEqual([vat.percent, vat.base, vat.valid_until], [9.975, "compound", lastNight]);
   await check("hotel");
 
-  await page.getByRole("link", { name: "Staff" }).click();
+  await navigate(page, "Staff");
   await page.getByLabel("Email").fill("colleague@desk.example");
   await page.getByRole("button", { name: "Send the invitation" }).click();
   await notice(page, "We have sent an invitation to colleague@desk.example.");
@@ -129,7 +131,7 @@ export async function desk() {
   const { items: [offer] } = await api("GET", `/v1/hotels/${hotel.id}/offers?check_in=${inDays(40)}&check_out=${inDays(41)}`);
   const held = await api("POST", "/v1/reservations", { offer: offer.offer, guest: { name: "Erin Erased", email: "erin@guest.example" } });
   await api("POST", `/v1/reservations/${held.id}/cancel`, {});
-  await page.getByRole("link", { name: "Privacy" }).click();
+  await navigate(page, "Privacy");
   await page.getByLabel("Guest’s email").fill("erin@guest.example");
   await page.getByRole("button", { name: "Find the data" }).click();
   await page.getByRole("button", { name: "Erase the data" }).click();

@@ -1,7 +1,7 @@
 // On a phone, a family books a double and a twin with a deposit, cancels one room, and is charged the rest. Another guest books
 // without a card, and pays a link from the desk.
 import assert from "node:assert/strict";
-import { arrive, browser, notice, shoot } from "./browser.mjs";
+import { act, arrive, browser, notice, shoot } from "./browser.mjs";
 import { save } from "./forms.mjs";
 import { administrator, manager } from "./selling.mjs";
 import { card, confirmed, download, inDays, mailed, mailedCode, who } from "./steps.mjs";
@@ -18,7 +18,7 @@ const HOTEL = {
   promotions: [{ code: "LAKE", percent: 10 }],
 };
 
-const press = (page, name, within = page) => Promise.all([page.waitForEvent("load"), within.getByRole("button", { name }).click()]);
+const press = (page, name, within = page) => act(page, within.getByRole("button", { name }));
 const follow = (page, name) => Promise.all([page.waitForEvent("load"), page.getByRole("link", { name }).first().click()]);
 const amounts = (page, selector) => page.locator(`${selector} dd`).allInnerTexts();
 

@@ -64,6 +64,11 @@ export async function guests(page, { desk, day, press, advance }) {
   await shoot(page, "desk-profile");
   await page.goto(family);
   await press(page, /^Check in/);
+  // A move is made beside the booking, which then shows it.
+  await page.locator("#stay-1").getByRole("link", { name: /^Move/ }).click();
+  await page.locator("#f-room").selectOption(await page.locator("#f-room option", { hasText: /\b13\b/ }).getAttribute("value"));
+  await press(page, /^Move$/);
+  assert.equal(await page.locator(":focus").textContent(), "Move · Room 13");
   await page.getByText("Post a charge").click();
   await fill(page, { Description: "Minibar", "Price with tax": "12" });
   await press(page, "Post the charge");
@@ -103,7 +108,7 @@ export async function guests(page, { desk, day, press, advance }) {
 
   await page.getByRole("link", { name: "Deutsch" }).click();
   await page.getByRole("link", { name: "Zimmerplan" }).first().waitFor();
-  for (const path of ["", "/chart", "/new", "/invoices", "/housekeeping", "/reports", "/rates", "/hotel", "/audit", "/import", "/staff", family.slice(desk.length)]) {
+  for (const path of ["", "/chart", "/new", "/invoices", "/housekeeping", "/reports", "/rates", "/hotel", "/breakfast", "/import", "/staff", family.slice(desk.length)]) {
     await page.goto(desk + path);
     assert.equal(await page.locator("html").getAttribute("lang"), "de");
     assert.doesNotMatch(await page.locator("body").textContent(), /\bdesk-[a-z]/, `a message of ${path} is missing`);

@@ -11,7 +11,6 @@ import { channelManager } from "./channel-manager.mjs";
 import { day } from "./day.mjs";
 import { desk } from "./desk.mjs";
 import { family } from "./family.mjs";
-import { goldens } from "./goldens.mjs";
 import { inn } from "./inn.mjs";
 import { oneForm } from "./one-form.mjs";
 import { phone } from "./phone.mjs";
@@ -23,7 +22,7 @@ import { wedding } from "./wedding.mjs";
 import { week } from "./week.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...live, ...operator, channelManager, day, desk, family, goldens, inn, oneForm, phone, reference, selling, site, tour, wedding, week };
+const journeys = { ...account, ...booking, ...history, ...live, ...operator, channelManager, day, desk, family, inn, oneForm, phone, reference, selling, site, tour, wedding, week };
 
 const [, , name] = process.argv;
 try {

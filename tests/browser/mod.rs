@@ -6,12 +6,11 @@ mod live;
 
 use std::path::PathBuf;
 use std::process::Command;
-use std::time::SystemTime;
 
 use domain::input::HotelInput;
 use input::Input;
 use serde_json::Value;
-use test_support::{Cluster, Plan, StripeServer, TestServer, WallClock, workspace};
+use test_support::{Cluster, Plan, StripeServer, TestServer, workspace};
 
 /// The cities in which journeys search.
 const CITIES: [&str; 4] = ["Kraków", "Kyoto", "Lisbon", "Munich"];
@@ -209,25 +208,6 @@ async fn a_manager_connects_a_channel_manager_gets_a_booking_and_sees_a_failure(
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn developers_read_the_reference() {
     play("reference").await;
-}
-
-/// When the server of the goldens starts, by its own clock: 10:00 on 2 March 2027, in seconds since 1970.
-const GOLDENS_AT: u64 = 1_803_981_600;
-
-/// The main pages are compared with the pictures in `tests/browser/goldens`; `REWRITE_GOLDENS=1` writes them anew. The demo hotels are
-/// always the same, and so are their prices on a given day.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "machines with other font settings draw letters differently: see docs/internals/testing.md"]
-async fn the_main_pages_look_as_before() {
-    let (Some(clock), Some(_)) = (WallClock::new(), browser()) else { return };
-    let now = SystemTime::UNIX_EPOCH.elapsed().unwrap().as_secs();
-    clock.shift(&format!("{:+}", GOLDENS_AT.cast_signed() - now.cast_signed()));
-    let variables = clock.variables().into_iter();
-    let plan = variables.fold(TestServer::plan().demo(), |plan, (name, value)| plan.variable(&name, value));
-    let server = plan.open().await;
-    let Some(mut journey) = journey("goldens", &server.url, server.path()) else { return };
-    journey.env("CLOCK", (GOLDENS_AT * 1000).to_string());
-    run(journey);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

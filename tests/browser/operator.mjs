@@ -20,6 +20,20 @@ export async function leader() {
   await page.locator(".panel h2", { hasText: "Drain n2" }).waitFor();
   await page.locator(".panel", { hasText: "Safe to stop, quorum 2/3" }).waitFor();
   await shoot(page, "operate-plan");
+  // The node sends the state once more, and then no longer answers.
+  const state = await page.evaluate(async () => {
+    const headers = { authorization: `Bearer ${JSON.parse(sessionStorage.getItem("operate-token")).token}` };
+    return (await fetch("/v1/cluster", { headers })).text();
+  });
+  await page.route("**/v1/cluster/events", (route) => route.abort());
+  await page.route("**/v1/cluster/events", (route) => route.fulfill({ body: `event: snapshot\ndata: ${state}\n\n` }), { times: 1 });
+  await page.reload();
+  await page.getByRole("alert").getByText("n1 does not answer.").waitFor();
+  assert.equal(await page.locator(".overview .pill").textContent(), "unknown");
+  await shoot(page, "operate-cut-off");
+  await page.unrouteAll();
+  await page.locator(".overview .pill", { hasText: "healthy" }).waitFor();
+  expectComplaints(/ERR_FAILED/);
   await context.close();
 }
 
@@ -121,6 +135,8 @@ export async function outage() {
   await page.locator(".outage", { hasText: "nothing is lost" }).waitFor();
   assert.match((await page.locator(".outage button:visible").allTextContents()).join("|"), /^How to bring [^|]* back$/, "the step that loses data is folded away");
   assert.doesNotMatch(await page.locator('th[data-node="n2"]').textContent(), /do not stop/);
+  assert.equal(await page.locator(".notice:not(.failed, .heed):visible").count(), 0, "nothing is green");
+  assert.match(await page.locator("main button:visible").first().innerText(), /^How to bring/, "the safest step comes first");
   await shoot(page, "operate-outage");
   await context.close();
   // Groups that do not answer are errors of the cluster, not of the page.

@@ -1,6 +1,7 @@
-// Choosing dates, a hotel and a room with a finger.
+// Choosing dates, a hotel and a room with a finger. Each next step is on the first screen.
 import assert from "node:assert/strict";
 import { accessible, arrive, browser } from "./browser.mjs";
+import { card, confirmed, who } from "./steps.mjs";
 
 const { SERVER_URL } = process.env;
 // The part of a phone's screen that its browser leaves to the page.
@@ -30,11 +31,16 @@ export async function phone() {
   await page.locator(".hotel-map").waitFor();
   await page.locator(".hotel-card h2 a").first().tap();
   await arrive(page, /\/hotels\//);
-  await inView(".book-bar .button");
-  await page.locator(".book-bar .button").tap();
-  await page.locator(".book-bar").waitFor({ state: "hidden" });
+  for (const selector of ["h1", "#check_in", "#adults", "button[name=refresh]"]) await inView(selector);
+  await page.locator("button[name=refresh]").tap();
+  await page.waitForURL(/#rooms/);
   await inView("button[name=offer]");
   await page.locator("#check_in").tap();
   await page.getByRole("button", { name: /^Check in on .*, from €/ }).last().waitFor();
+  await page.locator("button[name=offer]").first().tap();
+  await who(page, "phone@guest.example");
+  await card(page, "4242 4242 4242 4242");
+  await confirmed(page);
+  for (const selector of [".when", ".dues", ".next-step .button"]) await inView(selector);
   await context.close();
 }

@@ -120,6 +120,7 @@ export async function selling() {
   await arrive(page, /\/pay$/);
   await card(page, "4242 4242 4242 4242");
   await confirmed(page);
+  await page.getByText("Price details").click();
   assert.equal(await page.locator(".sum dd.total").innerText(), "€292.20");
   await shoot(page, "selling-booking");
   await download(page, "Confirmation");

@@ -1,7 +1,7 @@
 // A manager describes a room, translates it and gives the site a logo and a colour. A guest books from the widget on another site.
 import { createServer } from "node:http";
 import assert from "node:assert/strict";
-import { arrive, browser, notice, shoot } from "./browser.mjs";
+import { accessible, arrive, browser, notice, shoot } from "./browser.mjs";
 import { manager } from "./selling.mjs";
 import { card, download, inDays, mailed } from "./steps.mjs";
 
@@ -40,9 +40,13 @@ async function setUp(page, hotel) {
 
   await page.goto(`${desk}/photos`);
   await page.getByLabel("Shows").selectOption({ label: "Triple" });
-  await page.getByLabel("Files").setInputFiles([await picture(page, "Bed", 900, 600, "#d9c7a8"), await picture(page, "Bath", 900, 600, "#a8c7d9")]);
+  // Phones append a video. The browser sends the photo without it.
+  const bed = await picture(page, "Bed", 900, 600, "#d9c7a8"), upload = page.waitForRequest((request) => request.method() === "POST");
+  bed.buffer = Buffer.concat([bed.buffer, Buffer.alloc(1 << 20)]);
+  await page.getByLabel("Files").setInputFiles([bed, await picture(page, "Bath", 900, 600, "#a8c7d9")]);
   await press("Add");
   await notice(page, "The photos were added.");
+  assert(parseInt(await (await upload).headerValue("content-length")) < 1 << 20);
   await shoot(page, "site-desk-photos");
 
   await page.goto(`${desk}/hotel/translations?to=de`);
@@ -53,6 +57,13 @@ async function setUp(page, hotel) {
   await press("Save");
   await notice(page, "Saved.");
   await shoot(page, "site-desk-translations");
+
+  await page.goto(`${desk}/hotel/mails`);
+  await page.getByLabel("Before arrival").fill("The key is in the box by the door.");
+  await page.locator(".letter", { hasText: "The key is in the box" }).waitFor();
+  await press("Save");
+  await notice(page, "Saved.");
+  await shoot(page, "site-desk-mails");
 
   await page.goto(`${desk}/hotel/website`);
   await page.getByLabel("Logo file").setInputFiles(await picture(page, "Lac", 300, 120, "transparent"));
@@ -81,9 +92,13 @@ export async function site() {
     await page.waitForTimeout(100);
   }
   assert.equal(await page.title(), "Inn by the Lake");
-  const room = await page.locator(".rooms tbody th").innerText();
+  await page.getByText("Mehr zum Zimmer").click();
+  const room = await page.locator(".room-facts").innerText();
   for (const text of ["Dreibettzimmer", "24\u00a0m² · 1 Kingsize-Bett · 2 Einzelbetten", "mit Blick auf den See", "Balkon · TV"]) assert(room.includes(text), room);
-  assert.equal(await page.locator(".room-photos img").count(), 2);
+  await page.getByRole("button", { name: "Alle Fotos (2)" }).click();
+  assert.equal(await page.getByRole("dialog").getByRole("img").count(), 2);
+  await accessible(page, "site-photos");
+  await page.getByRole("button", { name: "Schließen" }).click();
   await shoot(page, "site-home");
 
   const other = createServer((_, response) => {

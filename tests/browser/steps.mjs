@@ -17,6 +17,15 @@ export async function operate(page) {
   await page.locator(".map .replica").first().waitFor();
 }
 
+// Follows a link of the desk's navigation, after opening the menus that it is in.
+export async function navigate(page, name) {
+  await page.waitForLoadState();
+  const link = page.locator("#pages").getByRole("link", { name, exact: true, includeHidden: true });
+  if (!(await page.locator("#pages").isVisible())) await page.locator("[popovertarget=pages]").click();
+  if (!(await link.isVisible())) await link.locator("xpath=ancestor::details/summary").click();
+  await Promise.all([page.waitForEvent("load"), link.click()]);
+}
+
 export async function search(page, city, days) {
   await page.goto(`${SERVER_URL}/`);
   const form = page.locator("form:has(#where)");
@@ -82,6 +91,7 @@ export async function change(page, days) {
   await shoot(page, "change-pay");
   await card(page, "4242 4242 4242 4242");
   await confirmed(page);
+  await page.getByText("Booking history").click();
   await page.locator(".timeline li", { hasText: "Booking changed" }).waitFor();
 }
 

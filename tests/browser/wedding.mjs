@@ -1,14 +1,15 @@
 // A wedding blocks 12 rooms. Eight are taken by link and rooming list, and the rest is released. One room arrives late, one leaves
 // early, and one does not come. The couple pays the rooms, and each guest their own minibar.
 import assert from "node:assert/strict";
-import { arrive, browser, notice, shoot } from "./browser.mjs";
+import { act, arrive, browser, notice, shoot } from "./browser.mjs";
 import { administrator, manager } from "./selling.mjs";
-import { confirmed, download, inDays, mailedCode } from "./steps.mjs";
+import { confirmed, download, inDays, mailedCode, navigate } from "./steps.mjs";
 
 const { PROFILE, SERVER_URL } = process.env;
 
 const HOTEL = {
   address: "1 Rue du Lac", postcode: "74000", vat_id: "FR12345678901",
+  articles: [["Mineral water", 350], ["Beer", 450], ["Wine", 800], ["Peanuts", 300], ["Laundry", 1200]].map(([name, amount]) => ({ name, amount })),
   room_types: [{ name: "Double", sleeps: 2, rooms: 14, rate_plans: [{ name: "Flexible", amount: 12000, cancellation: { free_until_hours: 24, penalty_percent: 50 } }] }],
 };
 const [BLOCK, COUPLE] = ["Meyer wedding", "Anna and Tom Meyer"];
@@ -18,10 +19,8 @@ const LISTED = ["Eve Early", "Nils Never", "Lena Müller", "Omar Haddad", "Rosa 
 const start = Date.parse(inDays(20));
 const day = (days) => new Date(start + days * 86_400_000).toISOString().slice(0, 10);
 
-const loads = (page, control) => Promise.all([page.waitForEvent("load"), control.click()]);
-const press = (page, name, within = page) => loads(page, within.getByRole("button", { name, exact: true }));
-const follow = (page, name, within = page.getByRole("main")) => loads(page, within.getByRole("link", { name, exact: true }).first());
-const menu = (page, name) => follow(page, name, page.getByRole("navigation", { name: "Front desk" }));
+const press = (page, name, within = page) => act(page, within.getByRole("button", { name, exact: true }));
+const follow = (page, name, within = page.getByRole("main")) => act(page, within.getByRole("link", { name, exact: true }).first());
 const region = (page, name) => page.getByRole("region", { name, exact: true });
 const fill = async (within, values) => {
   for (const [label, value] of Object.entries(values)) await within.getByLabel(new RegExp(`^${label}`)).fill(value);
@@ -39,7 +38,7 @@ const figure = async (page, label, expected) => assert.equal(await page.getByRol
 const row = (page, list, guest) => region(page, list).getByRole("listitem").filter({ has: page.getByRole("link", { name: guest }) }).last();
 
 async function freeRooms(page, expected) {
-  await menu(page, "Today");
+  await navigate(page, "Today");
   await page.getByLabel("Date", { exact: true }).fill(day(0));
   await press(page, "Show");
   const nights = await region(page, "Free rooms by night").getByRole("cell").allInnerTexts();
@@ -47,18 +46,19 @@ async function freeRooms(page, expected) {
 }
 
 async function openBlock(page) {
-  await menu(page, "Blocks");
+  await navigate(page, "Blocks");
   await follow(page, BLOCK);
 }
 
 async function openBooking(page, guest) {
-  await menu(page, "Today");
+  await navigate(page, "Today");
   await follow(page, guest);
+  await follow(page, "Open as a page", page);
 }
 
 // Returns the link for guests.
 async function blockRooms(page) {
-  await menu(page, "Blocks");
+  await navigate(page, "Blocks");
   await follow(page, "New block");
   await fill(page, {
     Name: BLOCK, "Cut-off": day(-10), Arrival: day(0), Departure: day(3), "How many": "12", "Agreed price a night": "100", "Or a new organiser": COUPLE,
@@ -119,7 +119,7 @@ async function bookByList(page) {
 }
 
 async function firstEvening(page) {
-  await menu(page, "Today");
+  await navigate(page, "Today");
   await figure(page, "Still to arrive", "8 of 8");
   await shoot(page, "wedding-today");
   for (const guest of ["Ada Archer", "Ben Baker", ...LISTED.filter((name) => name !== "Nils Never")]) {
@@ -130,7 +130,7 @@ async function firstEvening(page) {
 }
 
 async function nextMorning(page) {
-  await menu(page, "Today");
+  await navigate(page, "Today");
   await reads(page.getByRole("heading", { name: "Overdue arrivals" }).locator(".count"), "2");
   await press(page, /^Check in/, row(page, /^Overdue arrivals/, "Lara Late"));
   await notice(page, "is checked in.");
@@ -149,8 +149,9 @@ async function couplePays(page, amount) {
 }
 
 async function leaveEarly(page) {
-  await openBooking(page, "Eve Early");
-  await follow(page, "Early departure");
+  await navigate(page, "Today");
+  await follow(page, "Eve Early");
+  await follow(page, "Early departure", page.locator("#panel"));
   await page.getByLabel("No fee: €0.00 billed to the company").check();
   await press(page, "Check out early");
   await notice(page, "Eve Early is checked out early.");
@@ -181,9 +182,9 @@ async function payCash(page, price) {
 async function lastMorning(page) {
   await openBooking(page, "Ada Archer");
   await postMinibar(page, "12.00");
-  await menu(page, "Today");
+  await navigate(page, "Today");
   await figure(page, "Still to depart", "6 of 6");
-  await press(page, /^Check out/, row(page, /^Departures/, "Ada Archer"));
+  await follow(page, /^Pay and check out/, row(page, /^Departures/, "Ada Archer"));
   await notice(page, "€12.00 is still to pay.");
   await payCash(page, "12.00");
 
@@ -196,6 +197,7 @@ async function lastMorning(page) {
     await openBooking(page, guest);
     const room = await region(page, "Rooms").getByRole("row", { name: guest }).locator("th b").innerText();
     await postMinibar(page, price, room);
+    assert.equal(await page.getByLabel("Post to").count(), 0, "a guest's tab posts articles to no other room");
     minibars.push([room, price]);
   }
   await reads(page.locator(".booking-top .balance b"), "€23.50");
@@ -208,7 +210,7 @@ async function lastMorning(page) {
   // The night that Lara has missed is charged too.
   await couplePays(page, "€600.00");
 
-  await menu(page, "Today");
+  await navigate(page, "Today");
   await press(page, /^Check out · 2 rooms/);
   for (const guest of ["Ada Archer", ...LISTED.slice(2)]) await press(page, /^Check out/, row(page, /^Departures/, guest));
   await figure(page, "Still to depart", "0 of 6");
@@ -217,7 +219,7 @@ async function lastMorning(page) {
 // Six whole stays of 300, two nights of the early departure, and half the price of the no-show. No minibar.
 async function settleAccount(page) {
   const balance = page.locator(".figures p", { hasText: "Balance" }).locator("b");
-  await menu(page, "Companies");
+  await navigate(page, "Companies");
   await follow(page, COUPLE);
   await notice(page, "€2,150.00");
   await follow(page, "Details and terms");
@@ -241,7 +243,7 @@ async function settleAccount(page) {
 }
 
 async function findGuest(page) {
-  await menu(page, "Guests");
+  await navigate(page, "Guests");
   assert.equal(await region(page, "By name").getByRole("listitem").count(), 8);
   await shoot(page, "wedding-guests");
   await page.getByLabel("Find a guest or a booking").fill("mueller");

@@ -1,20 +1,44 @@
 // A week of an inn with 14 rooms. It numbers them, imports its bookings, and works with the tape chart, the bill, housekeeping and reports.
 import assert from "node:assert/strict";
-import { arrive, browser, notice, shoot } from "./browser.mjs";
+import { act, browser, notice, shoot } from "./browser.mjs";
+import { bar, chart } from "./chart.mjs";
 import { guests } from "./guests.mjs";
 import { administrator, manager } from "./selling.mjs";
-import { download, inDays } from "./steps.mjs";
+import { download, inDays, navigate } from "./steps.mjs";
 
 const { SERVER_URL } = process.env;
 
 const type = (name, rooms, amount) => ({ name, sleeps: 2, rooms, rate_plans: [{ name: "Flexible", amount, cancellation: { free_until_hours: 24, penalty_percent: 100 } }] });
-const press = (page, name) => Promise.all([page.waitForEvent("load"), page.getByRole("button", { name }).first().click()]);
-const bar = (page, name) => page.locator("a.stay", { hasText: name });
-const roomOf = (page, name) => bar(page, name).locator("xpath=ancestor::tr/th/a").innerText();
+const press = (page, name) => act(page, page.getByRole("button", { name }).first());
+
+// Without leaving Today: a minibar item in two clicks, and payment, invoice and check-out in three.
+async function depart(page) {
+  const [today, panel, guest] = [page.url(), page.locator("#panel"), page.getByRole("link", { name: "Lena Leaving", exact: true })];
+  const lemonade = panel.getByRole("button", { name: /^Lemonade/ });
+  await act(page, guest);
+  await panel.getByLabel("New note").fill("Not saved yet");
+  await lemonade.hover();
+  const place = await lemonade.boundingBox();
+  await act(page, lemonade);
+  await panel.getByText("To pay: €224.50").waitFor();
+  assert.deepEqual(await panel.locator(":focus").boundingBox(), place, "the button keeps its place and the focus");
+  assert.equal(await panel.getByLabel("New note").inputValue(), "Not saved yet");
+  await shoot(page, "desk-bill");
+  await page.keyboard.press("Escape");
+  assert(await guest.evaluate((link) => link === document.activeElement));
+
+  await act(page, page.getByRole("link", { name: /^Pay and check out/ }));
+  await press(page, "Paid by bank transfer");
+  await press(page, "Invoice and check out");
+  await notice(page, "Lena Leaving is checked out.");
+  await download(page, /^TEST-INV-/, "#invoices");
+  assert.equal(page.url(), today);
+  await press(page, /^Close$/);
+}
 
 export async function week() {
   const { page } = await browser();
-  const hotel = await manager(page, { room_types: [type("Double", 13, 10000), type("Suite", 1, 18000)] });
+  const hotel = await manager(page, { articles: [{ name: "Lemonade", amount: 450 }], room_types: [type("Double", 13, 10000), type("Suite", 1, 18000)] });
   const [api, desk] = [await administrator(page), `${SERVER_URL}/desk/${hotel}`];
   // The days of this journey count from the test clock's noon, whenever it runs.
   const start = Date.parse(inDays(2));
@@ -41,23 +65,7 @@ export async function week() {
   await press(page, "Import 4 reservations");
   await notice(page, "4 reservations imported.");
 
-  const from = await bar(page, "Mona").boundingBox();
-  const to = await page.locator("tr[data-room]").nth(2).boundingBox();
-  await page.mouse.move(from.x + 20, from.y + 10);
-  await page.mouse.down();
-  await page.mouse.move(from.x + 20, to.y + 12, { steps: 4 });
-  await page.mouse.up();
-  await arrive(page, /\/move/);
-  await shoot(page, "desk-move");
-  await press(page, "Move");
-  assert.equal(await roomOf(page, "Mona"), "3");
-  await bar(page, "Mona").focus();
-  await page.keyboard.press("Shift+ArrowRight");
-  await page.keyboard.press("Enter");
-  await page.getByText("+ €100.00").waitFor();
-  await shoot(page, "desk-change");
-  await press(page, "Change the stay");
-  await notice(page, "The stay has been changed.");
+  await chart(page);
 
   // The open chart shows a portal's bookings, of which the second finds no room.
   const suite = (await api("GET", `/v1/properties/${hotel}`)).room_types[1].id;
@@ -67,25 +75,15 @@ export async function week() {
   }
   await bar(page, "Otto Over").waitFor();
   await shoot(page, "desk-chart");
-  await page.goto(`${desk}/audit`);
+  await page.goto(desk);
   await page.getByText("Suite: 1 room too few").first().waitFor();
-  await shoot(page, "desk-audit");
+  await shoot(page, "desk-tasks");
 
   await page.goto(desk);
-  await press(page, /^Check out/);
-  await notice(page, "€220.00 is still to pay.");
-  await page.getByText("Post a charge").click();
-  await page.getByLabel("Description").fill("Minibar");
-  await page.getByLabel("Price with tax").fill("4.50");
-  await press(page, "Post the charge");
-  await page.getByText("To pay: €224.50").waitFor();
-  await shoot(page, "desk-bill");
-  await press(page, "Paid by bank transfer");
-  await press(page, "Check out");
-  await page.goto(desk);
+  await depart(page);
   await press(page, /^Check in/);
   await notice(page, "Room 1 is dirty.");
-  await page.getByRole("link", { name: "Housekeeping" }).click();
+  await navigate(page, "Housekeeping");
   await page.getByText("Arrival today").waitFor();
   await shoot(page, "desk-housekeeping");
   await press(page, /Mark room 1 as clean/i);

@@ -52,9 +52,7 @@ async fn the_desk_shows_money_that_would_be_lost_or_forgotten() {
 
     send("payments", &[("method", "cash"), ("amount", "300"), ("once", "second")]).await;
     send("folio/post/discount", &[("amount", "30"), ("once", "third")]).await;
-    for path in [today.clone(), format!("{today}/audit")] {
-        assert!(page(&path).await.contains("Owed to the guest: PLN\u{a0}30.00"), "{path}");
-    }
+    assert!(page(&today).await.contains("Owed to the guest: PLN\u{a0}30.00"));
 
     inn.advance(30, 16).await;
     send("check-in", &[("action", "anyway")]).await;

@@ -48,7 +48,7 @@ async fn a_japanese_guest_books_pays_changes_dates_and_cancels() {
     assert_document(&receipt, &["領収書", "山田商事株式会社", "T1234567890123"]);
     // The hotel's mail is in English, and says what to expect.
     let desk = server.mail("desk@hotel.example", "New booking").await;
-    assert!(desk.text.contains("Language:   Japanese") && desk.text.contains("22:30"), "{}", desk.text);
+    assert!(desk.text.contains("Language: Japanese") && desk.text.contains("22:30"), "{}", desk.text);
 
     // The receipt is issued, so that its address cannot change any more. Other details can.
     let refused = json!({"invoice_address": null});

@@ -78,7 +78,9 @@ def _finds_mistake(comparison: Comparison, ledger: Ledger, observed: Facts) -> b
     played = [reference for reference in sorted(ledger.changed) if ledger.accounts[reference].revision > 1]
     # Each try reads all accounts.
     tries = max(TRIED_ACCOUNTS_MAX // max(len(ledger.accounts), 1), 5)
-    for reference in played[:: max(len(played) // tries, 1)]:
+    # Members of groups are too few for a sample of all bookings to meet one.
+    members = [reference for reference in sorted(ledger.changed) if ledger.accounts[reference].booking.group]
+    for reference in (one for some in (played, members) for one in some[:: max(len(some) // tries, 1)]):
         wrong = replace(ledger, accounts=ledger.accounts | {reference: comparison.mistake(ledger.accounts[reference])})
         if set(_differing(comparison.expected(wrong), observed)) - known:
             return True

@@ -11,7 +11,7 @@ from rows import DAY
 # The ids of the page's sections, and the ledger's lists.
 SECTIONS = {
     "disputes": "dispute",
-    "payment-requested": "payment requested",
+    "requested": "payment requested",
     "deposits": "overdue deposit",
     "overdue": "overdue arrival",
     "arrivals": "arrival",
@@ -56,11 +56,12 @@ class TodayPage(Comparison):
         page = site.manager.open(f"/desk/{site.id}").root
         facts: Facts = {}
         for link in page.having("ul", "class", "sums")[0].find("a"):
-            if link.attributes["href"].startswith("#"):
+            if link.attributes["href"] != "#tasks":
                 facts["the hotel", link.attributes["href"]] = int(link.text.split()[0])
         for section in page.find("section"):
-            # The ledger does not know the lines of an invoice.
-            if section.attributes.get("id") == "outdated":
+            # "tasks" contains other sections. The ledger knows neither numbered rooms nor the lines of an invoice.
+            # Open balances are compared with the night audit, which has all of them.
+            if section.attributes.get("id") in ("tasks", "outdated", "no-room", "balances"):
                 continue
             # This list shows only its first rows. The night audit has all.
             if section.attributes.get("id") == "owed":
