@@ -5876,6 +5876,21 @@ func (group *ReservationsAPI) CreateInvoice(ctx context.Context, reservationID s
 	}, options)
 }
 
+// CreateMessage: Write to a guest.
+//
+// Sends an email with a text, an invoice or both. Replies go to the property's address. The history of the
+// reservation lists it with its status. A reservation has at most 40 messages.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) CreateMessage(ctx context.Context, reservationID string, body *ReservationMessageCreate, options ...Option) (*ReservationMessage, error) {
+	return send[ReservationMessage](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/messages", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // CreateNote: Add a note to a reservation.
 //
 // For colleagues: guests do not see it. A reservation has at most 100 notes.
@@ -6090,7 +6105,7 @@ func (params *ListReservationHistoryParams) query() url.Values {
 
 // ListHistory: Get the history of a reservation.
 //
-// For staff: events, who caused them, and colleagues' notes, in chronological order.
+// For staff: events, who caused them, and colleagues' notes and emails, in chronological order.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.

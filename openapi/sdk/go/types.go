@@ -69,6 +69,28 @@ type AriNight struct {
 	RoomTypeID string `json:"room_type_id"`
 }
 
+// An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
+type Article struct {
+	// The price of one, in minor units.
+	Amount int64 `json:"amount"`
+	// Its id, by which it is posted to a folio like an extra. It changes with the name.
+	ID string `json:"id"`
+	// The name on bills; unique among the property's articles and extras.
+	Name string `json:"name"`
+	// Its only tax: one of the property's `taxes`, whose changes it follows.
+	Tax *ExtraTax `json:"tax,omitempty"`
+}
+
+// An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
+type ArticleCreate struct {
+	// The price of one, in minor units.
+	Amount int64 `json:"amount"`
+	// The name on bills; unique among the property's articles and extras.
+	Name string `json:"name"`
+	// Its only tax: one of the property's `taxes`, whose changes it follows.
+	Tax *ExtraTax `json:"tax,omitempty"`
+}
+
 // An entry of the audit log.
 type AuditRecord struct {
 	// Time
@@ -2913,7 +2935,7 @@ type FolioLineCreate struct {
 	// stay has now: post it again after an extension. Each payer of the taxes gets a `discount` line, and the
 	// response is the first.
 	ExemptPersons *int32 `json:"exempt_persons,omitempty"`
-	// One of the property's extras, at its present price and with its tax.
+	// One of the property's extras or articles, at its present price and with its tax.
 	ExtraID string `json:"extra_id,omitempty"`
 	// With `discount`: the numbers of standing charges of one payer. It is then at most their rest, lowers only
 	// these lines, goes to their payer, and lapses only with them.
@@ -3219,12 +3241,14 @@ type HistoryEntry struct {
 	// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a
 	// timer did it.
 	By string `json:"by,omitempty"`
+	// The email that staff has written.
+	SentMessage *ReservationMessage `json:"sent_message,omitempty"`
 	// The room, if it happened to one of several, or if a line was posted to one.
 	StayID string `json:"stay_id,omitempty"`
 	// The text of a note, the reason for an override, or the description of a line.
 	Text string `json:"text,omitempty"`
-	// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden`, `line_posted`
-	// and `line_moved`.
+	// The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
+	// `restrictions_overridden`, `line_posted` and `line_moved`.
 	What string `json:"what"`
 }
 
@@ -3884,6 +3908,20 @@ type LostGroup struct {
 	Voters int32 `json:"voters"`
 	// Number of voters that can be reached
 	VotersUp int32 `json:"voters_up"`
+}
+
+// The property's own texts for emails to guests, in one language. Without a text in their language, guests get
+// the English one, else the one in the property's language.
+type MailTexts struct {
+	// Plain text for the email on the day after departure.
+	AfterDeparture string `json:"after_departure,omitempty"`
+	// Plain text for the email before arrival. Guests who book too late for that email get it with their
+	// confirmation.
+	BeforeArrival string `json:"before_arrival,omitempty"`
+	// The language of the texts (ISO 639-1).
+	Language string `json:"language"`
+	// Plain text for the confirmation.
+	OnConfirmation string `json:"on_confirmation,omitempty"`
 }
 
 // The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and
@@ -5029,6 +5067,8 @@ type Property struct {
 	Address string `json:"address"`
 	// Identifiers such as `wifi` and `pool`, sorted.
 	Amenities []string `json:"amenities"`
+	// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+	Articles []Article `json:"articles,omitempty"`
 	// The cancellation policies that rate plans can choose by name.
 	CancellationPolicies []NamedCancellationRule `json:"cancellation_policies"`
 	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
@@ -5064,12 +5104,14 @@ type Property struct {
 	ID string `json:"id"`
 	// The settings for invoices. Issued invoices do not change with them.
 	Invoicing Invoicing `json:"invoicing"`
-	// The language of its own texts (ISO 639-1), if it is known.
+	// The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default.
 	Language string `json:"language,omitempty"`
 	// Degrees north.
 	Latitude float64 `json:"latitude"`
 	// Degrees east.
 	Longitude float64 `json:"longitude"`
+	// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+	MailTexts []MailTexts `json:"mail_texts,omitempty"`
 	// The name that guests see.
 	Name string `json:"name"`
 	// The payment terms that rate plans can choose by name.
@@ -5134,6 +5176,9 @@ type PropertyCreate struct {
 	Address string `json:"address,omitempty"`
 	// Identifiers such as `wifi` and `pool`, sorted.
 	Amenities []string `json:"amenities,omitempty"`
+	// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none. An
+	// import that lacks it keeps the stored value.
+	Articles []ArticleCreate `json:"articles,omitempty"`
 	// The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
 	CancellationPolicies []NamedCancellationRule `json:"cancellation_policies,omitempty"`
 	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
@@ -5170,12 +5215,16 @@ type PropertyCreate struct {
 	// The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored
 	// value.
 	Invoicing *Invoicing `json:"invoicing,omitempty"`
-	// The language of its own texts (ISO 639-1), if it is known. An import that lacks it keeps the stored value.
+	// The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default. An import
+	// that lacks it keeps the stored value.
 	Language string `json:"language,omitempty"`
 	// Degrees north.
 	Latitude float64 `json:"latitude"`
 	// Degrees east.
 	Longitude float64 `json:"longitude"`
+	// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+	// An import that lacks it keeps the stored value.
+	MailTexts []MailTexts `json:"mail_texts,omitempty"`
 	// The name that guests see.
 	Name string `json:"name"`
 	// The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
@@ -5259,8 +5308,8 @@ type PropertyPhoto struct {
 type PropertyPhotoCreate struct {
 	// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
 	AltText string `json:"alt_text,omitempty"`
-	// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 10 MB and 50 megapixels, and at least 480 pixels wide
-	// and high.
+	// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A
+	// baseline JPEG can have 210 megapixels, and other files 50.
 	Image string `json:"image"`
 	// Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32
 	// pixels.
@@ -5587,6 +5636,8 @@ type PropertyUpdate struct {
 	Address *string `json:"address,omitempty"`
 	// Identifiers such as `wifi` and `pool`, sorted.
 	Amenities *[]string `json:"amenities,omitempty"`
+	// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+	Articles *[]ArticleCreate `json:"articles,omitempty"`
 	// The cancellation policies that rate plans can choose by name.
 	CancellationPolicies *[]NamedCancellationRule `json:"cancellation_policies,omitempty"`
 	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
@@ -5618,12 +5669,14 @@ type PropertyUpdate struct {
 	GuestRegister *Nullable[RegisterSettings] `json:"guest_register,omitempty"`
 	// The settings for invoices. Issued invoices do not change with them.
 	Invoicing *Nullable[Invoicing] `json:"invoicing,omitempty"`
-	// The language of its own texts (ISO 639-1), if it is known.
+	// The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default.
 	Language *Nullable[string] `json:"language,omitempty"`
 	// Degrees north.
 	Latitude *float64 `json:"latitude,omitempty"`
 	// Degrees east.
 	Longitude *float64 `json:"longitude,omitempty"`
+	// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+	MailTexts *[]MailTexts `json:"mail_texts,omitempty"`
 	// The name that guests see.
 	Name *string `json:"name,omitempty"`
 	// The payment terms that rate plans can choose by name.
@@ -6570,6 +6623,43 @@ type ReservationImportResult struct {
 	// The number of reservations that the property has already.
 	Unchanged int32 `json:"unchanged"`
 }
+
+// An email that staff has written.
+type ReservationMessage struct {
+	// The recipient, unless their data was erased.
+	Email string `json:"email,omitempty"`
+	// Identifies it within the reservation.
+	ID string `json:"id"`
+	// The number of the attached invoice or credit note.
+	InvoiceNumber string `json:"invoice_number,omitempty"`
+	// Whether it has been sent.
+	Status ReservationMessageStatus `json:"status"`
+	// The subject, if staff has written one.
+	Subject string `json:"subject,omitempty"`
+	// Plain text.
+	Text string `json:"text"`
+}
+
+// An email with a text, an invoice or both.
+type ReservationMessageCreate struct {
+	// The recipient. By default the payer of the invoice, or without an invoice the guest.
+	Email string `json:"email,omitempty"`
+	// An invoice or a credit note of the reservation, which is attached as PDF.
+	InvoiceID string `json:"invoice_id,omitempty"`
+	// By default it names the booking or the invoice.
+	Subject string `json:"subject,omitempty"`
+	// Plain text, with its own greeting. It can be empty if an invoice is attached.
+	Text string `json:"text"`
+}
+
+// Whether the mail server has accepted an email. One that has `failed` is not tried again.
+type ReservationMessageStatus string
+
+const (
+	ReservationMessageStatusQueued ReservationMessageStatus = "queued"
+	ReservationMessageStatusSent   ReservationMessageStatus = "sent"
+	ReservationMessageStatusFailed ReservationMessageStatus = "failed"
+)
 
 // A note for colleagues.
 type ReservationNote struct {

@@ -96,6 +96,37 @@ pub struct AriNight {
     pub room_type_id: String,
 }
 
+/// An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Article {
+    /// The price of one, in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// Its id, by which it is posted to a folio like an extra. It changes with the name.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The name on bills; unique among the property's articles and extras.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// Its only tax: one of the property's `taxes`, whose changes it follows.
+    #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
+    pub tax: Option<models::ExtraTax>,
+}
+
+/// An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ArticleCreate {
+    /// The price of one, in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The name on bills; unique among the property's articles and extras.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// Its only tax: one of the property's `taxes`, whose changes it follows.
+    #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
+    pub tax: Option<models::ExtraTax>,
+}
+
 /// An entry of the audit log.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct AuditRecord {
@@ -4119,7 +4150,7 @@ pub struct FolioLineCreate {
     /// response is the first.
     #[serde(rename = "exempt_persons", skip_serializing_if = "Option::is_none")]
     pub exempt_persons: Option<i32>,
-    /// One of the property's extras, at its present price and with its tax.
+    /// One of the property's extras or articles, at its present price and with its tax.
     #[serde(rename = "extra_id", skip_serializing_if = "Option::is_none")]
     pub extra_id: Option<String>,
     /// With `discount`: the numbers of standing charges of one payer. It is then at most their rest, lowers only
@@ -4705,14 +4736,17 @@ pub struct HistoryEntry {
     /// timer did it.
     #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
+    /// The email that staff has written.
+    #[serde(rename = "sent_message", skip_serializing_if = "Option::is_none")]
+    pub sent_message: Option<models::ReservationMessage>,
     /// The room, if it happened to one of several, or if a line was posted to one.
     #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
     pub stay_id: Option<String>,
     /// The text of a note, the reason for an override, or the description of a line.
     #[serde(rename = "text", skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden`, `line_posted`
-    /// and `line_moved`.
+    /// The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
+    /// `restrictions_overridden`, `line_posted` and `line_moved`.
     #[serde(rename = "what")]
     pub what: String,
 }
@@ -6647,6 +6681,25 @@ pub struct LostGroup {
     pub voters_up: i32,
 }
 
+/// The property's own texts for emails to guests, in one language. Without a text in their language, guests get
+/// the English one, else the one in the property's language.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct MailTexts {
+    /// Plain text for the email on the day after departure.
+    #[serde(rename = "after_departure", skip_serializing_if = "Option::is_none")]
+    pub after_departure: Option<String>,
+    /// Plain text for the email before arrival. Guests who book too late for that email get it with their
+    /// confirmation.
+    #[serde(rename = "before_arrival", skip_serializing_if = "Option::is_none")]
+    pub before_arrival: Option<String>,
+    /// The language of the texts (ISO 639-1).
+    #[serde(rename = "language")]
+    pub language: String,
+    /// Plain text for the confirmation.
+    #[serde(rename = "on_confirmation", skip_serializing_if = "Option::is_none")]
+    pub on_confirmation: Option<String>,
+}
+
 crate::values::open_enum! {
     /// The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and
     /// drinks.
@@ -8142,6 +8195,9 @@ pub struct Property {
     /// Identifiers such as `wifi` and `pool`, sorted.
     #[serde(rename = "amenities")]
     pub amenities: Vec<String>,
+    /// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+    #[serde(rename = "articles", skip_serializing_if = "Option::is_none")]
+    pub articles: Option<Vec<models::Article>>,
     /// The cancellation policies that rate plans can choose by name.
     #[serde(rename = "cancellation_policies")]
     pub cancellation_policies: Vec<models::NamedCancellationRule>,
@@ -8193,7 +8249,7 @@ pub struct Property {
     /// The settings for invoices. Issued invoices do not change with them.
     #[serde(rename = "invoicing")]
     pub invoicing: models::Invoicing,
-    /// The language of its own texts (ISO 639-1), if it is known.
+    /// The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
     /// Degrees north.
@@ -8202,6 +8258,9 @@ pub struct Property {
     /// Degrees east.
     #[serde(rename = "longitude")]
     pub longitude: f64,
+    /// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+    #[serde(rename = "mail_texts", skip_serializing_if = "Option::is_none")]
+    pub mail_texts: Option<Vec<models::MailTexts>>,
     /// The name that guests see.
     #[serde(rename = "name")]
     pub name: String,
@@ -8294,6 +8353,10 @@ pub struct PropertyCreate {
     /// Identifiers such as `wifi` and `pool`, sorted.
     #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
     pub amenities: Option<Vec<String>>,
+    /// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none. An
+    /// import that lacks it keeps the stored value.
+    #[serde(rename = "articles", skip_serializing_if = "Option::is_none")]
+    pub articles: Option<Vec<models::ArticleCreate>>,
     /// The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
     #[serde(rename = "cancellation_policies", skip_serializing_if = "Option::is_none")]
     pub cancellation_policies: Option<Vec<models::NamedCancellationRule>>,
@@ -8345,7 +8408,8 @@ pub struct PropertyCreate {
     /// value.
     #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
     pub invoicing: Option<models::Invoicing>,
-    /// The language of its own texts (ISO 639-1), if it is known. An import that lacks it keeps the stored value.
+    /// The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default. An import
+    /// that lacks it keeps the stored value.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
     /// Degrees north.
@@ -8354,6 +8418,10 @@ pub struct PropertyCreate {
     /// Degrees east.
     #[serde(rename = "longitude")]
     pub longitude: f64,
+    /// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+    /// An import that lacks it keeps the stored value.
+    #[serde(rename = "mail_texts", skip_serializing_if = "Option::is_none")]
+    pub mail_texts: Option<Vec<models::MailTexts>>,
     /// The name that guests see.
     #[serde(rename = "name")]
     pub name: String,
@@ -8470,8 +8538,8 @@ pub struct PropertyPhotoCreate {
     /// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
     #[serde(rename = "alt_text", skip_serializing_if = "Option::is_none")]
     pub alt_text: Option<String>,
-    /// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 10 MB and 50 megapixels, and at least 480 pixels wide
-    /// and high.
+    /// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A
+    /// baseline JPEG can have 210 megapixels, and other files 50.
     #[serde(rename = "image")]
     pub image: String,
     /// Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32
@@ -8932,6 +9000,9 @@ pub struct PropertyUpdate {
     /// Identifiers such as `wifi` and `pool`, sorted.
     #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
     pub amenities: Option<Vec<String>>,
+    /// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+    #[serde(rename = "articles", skip_serializing_if = "Option::is_none")]
+    pub articles: Option<Vec<models::ArticleCreate>>,
     /// The cancellation policies that rate plans can choose by name.
     #[serde(rename = "cancellation_policies", skip_serializing_if = "Option::is_none")]
     pub cancellation_policies: Option<Vec<models::NamedCancellationRule>>,
@@ -8977,7 +9048,7 @@ pub struct PropertyUpdate {
     /// The settings for invoices. Issued invoices do not change with them.
     #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
     pub invoicing: Option<Option<models::Invoicing>>,
-    /// The language of its own texts (ISO 639-1), if it is known.
+    /// The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<Option<String>>,
     /// Degrees north.
@@ -8986,6 +9057,9 @@ pub struct PropertyUpdate {
     /// Degrees east.
     #[serde(rename = "longitude", skip_serializing_if = "Option::is_none")]
     pub longitude: Option<f64>,
+    /// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+    #[serde(rename = "mail_texts", skip_serializing_if = "Option::is_none")]
+    pub mail_texts: Option<Vec<models::MailTexts>>,
     /// The name that guests see.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
@@ -10319,6 +10393,55 @@ pub struct ReservationImportResult {
     /// The number of reservations that the property has already.
     #[serde(rename = "unchanged")]
     pub unchanged: i32,
+}
+
+/// An email that staff has written.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationMessage {
+    /// The recipient, unless their data was erased.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// Identifies it within the reservation.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The number of the attached invoice or credit note.
+    #[serde(rename = "invoice_number", skip_serializing_if = "Option::is_none")]
+    pub invoice_number: Option<String>,
+    /// Whether it has been sent.
+    #[serde(rename = "status")]
+    pub status: models::ReservationMessageStatus,
+    /// The subject, if staff has written one.
+    #[serde(rename = "subject", skip_serializing_if = "Option::is_none")]
+    pub subject: Option<String>,
+    /// Plain text.
+    #[serde(rename = "text")]
+    pub text: String,
+}
+
+/// An email with a text, an invoice or both.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationMessageCreate {
+    /// The recipient. By default the payer of the invoice, or without an invoice the guest.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// An invoice or a credit note of the reservation, which is attached as PDF.
+    #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
+    pub invoice_id: Option<String>,
+    /// By default it names the booking or the invoice.
+    #[serde(rename = "subject", skip_serializing_if = "Option::is_none")]
+    pub subject: Option<String>,
+    /// Plain text, with its own greeting. It can be empty if an invoice is attached.
+    #[serde(rename = "text")]
+    pub text: String,
+}
+
+crate::values::open_enum! {
+    /// Whether the mail server has accepted an email. One that has `failed` is not tried again.
+    ReservationMessageStatus {
+        Queued = "queued",
+        Sent = "sent",
+        Failed = "failed",
+    }
 }
 
 /// A note for colleagues.

@@ -4229,6 +4229,28 @@ impl Reservations<'_> {
         .body(body)
     }
 
+    /// Write to a guest.
+    ///
+    /// Sends an email with a text, an invoice or both. Replies go to the property's address. The history of the
+    /// reservation lists it with its status. A reservation has at most 40 messages.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn create_message(
+        &self,
+        reservation_id: &str,
+        body: &ReservationMessageCreate,
+    ) -> Request<models::ReservationMessage> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/messages",
+            &[&reservation_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
     /// Add a note to a reservation.
     ///
     /// For colleagues: guests do not see it. A reservation has at most 100 notes.
@@ -4385,7 +4407,7 @@ impl Reservations<'_> {
 
     /// Get the history of a reservation.
     ///
-    /// For staff: events, who caused them, and colleagues' notes, in chronological order.
+    /// For staff: events, who caused them, and colleagues' notes and emails, in chronological order.
     ///
     /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
     /// `hotel:manage`.

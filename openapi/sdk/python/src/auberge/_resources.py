@@ -4078,7 +4078,7 @@ class Reservations(_Resource):
     ) -> Pages[models.HistoryEntryPage, models.HistoryEntry]:
         """Get the history of a reservation.
 
-        For staff: events, who caused them, and colleagues' notes, in chronological order.
+        For staff: events, who caused them, and colleagues' notes and emails, in chronological order.
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
@@ -4157,6 +4157,32 @@ class Reservations(_Resource):
             )
         )
         return response.model(models.Reservation)
+
+    def create_message(
+        self,
+        reservation_id: str,
+        body: models.ReservationMessageCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.ReservationMessage:
+        """Write to a guest.
+
+        Sends an email with a text, an invoice or both. Replies go to the property's address. The history of the reservation lists it
+        with its status. A reservation has at most 40 messages.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/messages", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ReservationMessage)
 
     def undo_no_show(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
         """Undo a no-show.

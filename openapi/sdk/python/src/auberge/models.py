@@ -1890,52 +1890,6 @@ class GuestUpdate(Model):
     """
 
 
-class HistoryEntry(Model):
-    """
-    An entry in the history of a reservation.
-    """
-
-    at: datetime
-    """
-    When it happened.
-    """
-    by: str | None = None
-    """
-    Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
-    """
-    stay_id: str | None = None
-    """
-    The room, if it happened to one of several, or if a line was posted to one.
-    """
-    text: str | None = None
-    """
-    The text of a note, the reason for an override, or the description of a line.
-    """
-    what: str
-    """
-    The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden`, `line_posted` and `line_moved`.
-    """
-
-
-class HistoryEntryPage(Model):
-    """
-    One page of a list.
-    """
-
-    items: list[HistoryEntry]
-    """
-    The items of this page.
-    """
-    next_cursor: str | None = Field(...)
-    """
-    The cursor of the next page; null after the last page.
-    """
-    unreachable: list[str] | None = None
-    """
-    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-    """
-
-
 class ImportFault(Model):
     """
     An invalid field.
@@ -2340,6 +2294,30 @@ class LostGroup(Model):
     voters_up: int
     """
     Number of voters that can be reached
+    """
+
+
+class MailTexts(Model):
+    """
+    The property's own texts for emails to guests, in one language. Without a text in their language, guests get the English one, else
+    the one in the property's language.
+    """
+
+    after_departure: str = ""
+    """
+    Plain text for the email on the day after departure.
+    """
+    before_arrival: str = ""
+    """
+    Plain text for the email before arrival. Guests who book too late for that email get it with their confirmation.
+    """
+    language: str
+    """
+    The language of the texts (ISO 639-1).
+    """
+    on_confirmation: str = ""
+    """
+    Plain text for the confirmation.
     """
 
 
@@ -3039,7 +3017,8 @@ class PropertyPhotoCreate(Model):
     """
     image: str
     """
-    A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 10 MB and 50 megapixels, and at least 480 pixels wide and high.
+    A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A baseline JPEG can have 210
+    megapixels, and other files 50.
     """
     logo: bool = False
     """
@@ -4074,6 +4053,32 @@ class ReservationImportResult(Model):
     unchanged: int
     """
     The number of reservations that the property has already.
+    """
+
+
+class ReservationMessageCreate(Model):
+    """
+    An email with a text, an invoice or both.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    email: str | None = None
+    """
+    The recipient. By default the payer of the invoice, or without an invoice the guest.
+    """
+    invoice_id: str | None = None
+    """
+    An invoice or a credit note of the reservation, which is attached as PDF.
+    """
+    subject: str | None = None
+    """
+    By default it names the booking or the invoice.
+    """
+    text: str
+    """
+    Plain text, with its own greeting. It can be empty if an invoice is attached.
     """
 
 
@@ -8973,6 +8978,39 @@ class ReservationCreate(Model):
     """
 
 
+class ReservationMessage(Model):
+    """
+    An email that staff has written.
+
+    - `status`: Whether it has been sent.
+    """
+
+    email: str | None = None
+    """
+    The recipient, unless their data was erased.
+    """
+    id: str
+    """
+    Identifies it within the reservation.
+    """
+    invoice_number: str | None = None
+    """
+    The number of the attached invoice or credit note.
+    """
+    status: Literal["queued", "sent", "failed"] | str
+    """
+    Whether the mail server has accepted an email. One that has `failed` is not tried again.
+    """
+    subject: str | None = None
+    """
+    The subject, if staff has written one.
+    """
+    text: str
+    """
+    Plain text.
+    """
+
+
 class ReservationPayment(Model):
     """
     When a reservation is paid. Whatever is charged neither now nor later is paid at the hotel.
@@ -9822,6 +9860,46 @@ class Ari(Model):
     """
     By room type, then by rate plan, then by date.
     """
+
+
+class Article(Model):
+    """
+    An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
+
+    - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+    """
+
+    amount: int
+    """
+    The price of one, in minor units.
+    """
+    id: str
+    """
+    Its id, by which it is posted to a folio like an extra. It changes with the name.
+    """
+    name: str
+    """
+    The name on bills; unique among the property's articles and extras.
+    """
+    tax: ExtraTax | None = None
+
+
+class ArticleCreate(Model):
+    """
+    An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
+
+    - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+    """
+
+    amount: int
+    """
+    The price of one, in minor units.
+    """
+    name: str
+    """
+    The name on bills; unique among the property's articles and extras.
+    """
+    tax: ExtraTax | None = None
 
 
 class ChannelConnection(Model):
@@ -10760,7 +10838,7 @@ class FolioLineCreate(Model):
     """
     extra_id: str | None = None
     """
-    One of the property's extras, at its present price and with its tax.
+    One of the property's extras or articles, at its present price and with its tax.
     """
     lines: list[int] | None = None
     """
@@ -10868,6 +10946,56 @@ class FolioRoutingCreate(Model):
     """
     other_charges: Payer
     room_charges: Payer
+
+
+class HistoryEntry(Model):
+    """
+    An entry in the history of a reservation.
+
+    - `sent_message`: The email that staff has written.
+    """
+
+    at: datetime
+    """
+    When it happened.
+    """
+    by: str | None = None
+    """
+    Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
+    """
+    sent_message: ReservationMessage | None = None
+    stay_id: str | None = None
+    """
+    The room, if it happened to one of several, or if a line was posted to one.
+    """
+    text: str | None = None
+    """
+    The text of a note, the reason for an override, or the description of a line.
+    """
+    what: str
+    """
+    The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
+    `restrictions_overridden`, `line_posted` and `line_moved`.
+    """
+
+
+class HistoryEntryPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[HistoryEntry]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class Hotel(Model):
@@ -11980,6 +12108,10 @@ class PropertyUpdate(Model):
     """
     Identifiers such as `wifi` and `pool`, sorted.
     """
+    articles: list[ArticleCreate] | None = None
+    """
+    The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+    """
     cancellation_policies: list[NamedCancellationRule] | None = None
     """
     The cancellation policies that rate plans can choose by name.
@@ -12032,7 +12164,7 @@ class PropertyUpdate(Model):
     invoicing: InvoicingOrNull | None = None
     language: str | None = None
     """
-    The language of its own texts (ISO 639-1), if it is known.
+    The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default.
     """
     latitude: float | None = None
     """
@@ -12041,6 +12173,10 @@ class PropertyUpdate(Model):
     longitude: float | None = None
     """
     Degrees east.
+    """
+    mail_texts: list[MailTexts] | None = None
+    """
+    Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
     """
     name: str | None = None
     """
@@ -12799,6 +12935,10 @@ class Property(Model):
     """
     Identifiers such as `wifi` and `pool`, sorted.
     """
+    articles: list[Article] | None = None
+    """
+    The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+    """
     cancellation_policies: list[NamedCancellationRule]
     """
     The cancellation policies that rate plans can choose by name.
@@ -12859,7 +12999,7 @@ class Property(Model):
     invoicing: Invoicing
     language: str | None = None
     """
-    The language of its own texts (ISO 639-1), if it is known.
+    The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default.
     """
     latitude: float
     """
@@ -12868,6 +13008,10 @@ class Property(Model):
     longitude: float
     """
     Degrees east.
+    """
+    mail_texts: list[MailTexts] | None = None
+    """
+    Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
     """
     name: str
     """
@@ -12984,6 +13128,10 @@ class PropertyCreate(Model):
     """
     Identifiers such as `wifi` and `pool`, sorted.
     """
+    articles: list[ArticleCreate] | None = None
+    """
+    The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none. An import that lacks it keeps the stored value.
+    """
     cancellation_policies: list[NamedCancellationRule] | None = None
     """
     The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
@@ -13040,7 +13188,7 @@ class PropertyCreate(Model):
     invoicing: Invoicing | None = None
     language: str | None = None
     """
-    The language of its own texts (ISO 639-1), if it is known. An import that lacks it keeps the stored value.
+    The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default. An import that lacks it keeps the stored value.
     """
     latitude: float
     """
@@ -13049,6 +13197,10 @@ class PropertyCreate(Model):
     longitude: float
     """
     Degrees east.
+    """
+    mail_texts: list[MailTexts] | None = None
+    """
+    Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them. An import that lacks it keeps the stored value.
     """
     name: str
     """

@@ -2932,7 +2932,7 @@ export class ReservationsResource extends Resource {
   /**
    * Get the history of a reservation.
    *
-   * For staff: events, who caused them, and colleagues' notes, in chronological order.
+   * For staff: events, who caused them, and colleagues' notes and emails, in chronological order.
    *
    * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
@@ -2986,6 +2986,18 @@ export class ReservationsResource extends Resource {
    */
   sendLink(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/links`, takesKey: true }, options);
+  }
+
+  /**
+   * Write to a guest.
+   *
+   * Sends an email with a text, an invoice or both. Replies go to the property's address. The history of the reservation lists it
+   * with its status. A reservation has at most 40 messages.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  createMessage(reservationId: string, body: types.ReservationMessageCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.ReservationMessage> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/messages`, body, takesKey: true }, options);
   }
 
   /**

@@ -153,6 +153,44 @@ export type AriNight = {
 };
 
 /**
+ * An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
+ *
+ * - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+ */
+export type Article = {
+    /**
+     * The price of one, in minor units.
+     */
+    amount: number;
+    /**
+     * Its id, by which it is posted to a folio like an extra. It changes with the name.
+     */
+    id: string;
+    /**
+     * The name on bills; unique among the property's articles and extras.
+     */
+    name: string;
+    tax?: ExtraTax;
+};
+
+/**
+ * An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
+ *
+ * - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+ */
+export type ArticleCreate = {
+    /**
+     * The price of one, in minor units.
+     */
+    amount: number;
+    /**
+     * The name on bills; unique among the property's articles and extras.
+     */
+    name: string;
+    tax?: ExtraTax;
+};
+
+/**
  * An entry of the audit log.
  */
 export type AuditRecord = {
@@ -4779,7 +4817,7 @@ export type FolioLineCreate = {
      */
     exempt_persons?: number;
     /**
-     * One of the property's extras, at its present price and with its tax.
+     * One of the property's extras or articles, at its present price and with its tax.
      */
     extra_id?: string;
     /**
@@ -5248,6 +5286,8 @@ export type GuestUpdate = {
 
 /**
  * An entry in the history of a reservation.
+ *
+ * - `sent_message`: The email that staff has written.
  */
 export type HistoryEntry = {
     /**
@@ -5258,6 +5298,7 @@ export type HistoryEntry = {
      * Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
      */
     by?: string;
+    sent_message?: ReservationMessage;
     /**
      * The room, if it happened to one of several, or if a line was posted to one.
      */
@@ -5267,7 +5308,8 @@ export type HistoryEntry = {
      */
     text?: string;
     /**
-     * The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden`, `line_posted` and `line_moved`.
+     * The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
+     * `restrictions_overridden`, `line_posted` and `line_moved`.
      */
     what: string;
 };
@@ -6378,6 +6420,29 @@ export type LostGroup = {
      * Number of voters that can be reached
      */
     voters_up: number;
+};
+
+/**
+ * The property's own texts for emails to guests, in one language. Without a text in their language, guests get the English one, else
+ * the one in the property's language.
+ */
+export type MailTexts = {
+    /**
+     * Plain text for the email on the day after departure.
+     */
+    after_departure?: string;
+    /**
+     * Plain text for the email before arrival. Guests who book too late for that email get it with their confirmation.
+     */
+    before_arrival?: string;
+    /**
+     * The language of the texts (ISO 639-1).
+     */
+    language: string;
+    /**
+     * Plain text for the confirmation.
+     */
+    on_confirmation?: string;
 };
 
 /**
@@ -7943,6 +8008,10 @@ export type Property = {
      */
     amenities: Array<string>;
     /**
+     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+     */
+    articles?: Array<Article>;
+    /**
      * The cancellation policies that rate plans can choose by name.
      */
     cancellation_policies: Array<NamedCancellationRule>;
@@ -7998,7 +8067,7 @@ export type Property = {
     id: string;
     invoicing: Invoicing;
     /**
-     * The language of its own texts (ISO 639-1), if it is known.
+     * The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default.
      */
     language?: string;
     /**
@@ -8009,6 +8078,10 @@ export type Property = {
      * Degrees east.
      */
     longitude: number;
+    /**
+     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+     */
+    mail_texts?: Array<MailTexts>;
     /**
      * The name that guests see.
      */
@@ -8131,6 +8204,10 @@ export type PropertyCreate = {
      */
     amenities?: Array<string>;
     /**
+     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none. An import that lacks it keeps the stored value.
+     */
+    articles?: Array<ArticleCreate>;
+    /**
      * The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
      */
     cancellation_policies?: Array<NamedCancellationRule>;
@@ -8182,7 +8259,7 @@ export type PropertyCreate = {
     guest_register?: RegisterSettings;
     invoicing?: Invoicing;
     /**
-     * The language of its own texts (ISO 639-1), if it is known. An import that lacks it keeps the stored value.
+     * The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default. An import that lacks it keeps the stored value.
      */
     language?: string;
     /**
@@ -8193,6 +8270,10 @@ export type PropertyCreate = {
      * Degrees east.
      */
     longitude: number;
+    /**
+     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them. An import that lacks it keeps the stored value.
+     */
+    mail_texts?: Array<MailTexts>;
     /**
      * The name that guests see.
      */
@@ -8336,7 +8417,8 @@ export type PropertyPhotoCreate = {
      */
     alt_text?: string;
     /**
-     * A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 10 MB and 50 megapixels, and at least 480 pixels wide and high.
+     * A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A baseline JPEG can have 210
+     * megapixels, and other files 50.
      */
     image: string;
     /**
@@ -8884,6 +8966,10 @@ export type PropertyUpdate = {
      */
     amenities?: Array<string>;
     /**
+     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+     */
+    articles?: Array<ArticleCreate>;
+    /**
      * The cancellation policies that rate plans can choose by name.
      */
     cancellation_policies?: Array<NamedCancellationRule>;
@@ -8931,7 +9017,7 @@ export type PropertyUpdate = {
     guest_register?: RegisterSettingsOrNull;
     invoicing?: InvoicingOrNull;
     /**
-     * The language of its own texts (ISO 639-1), if it is known.
+     * The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default.
      */
     language?: string | null;
     /**
@@ -8942,6 +9028,10 @@ export type PropertyUpdate = {
      * Degrees east.
      */
     longitude?: number;
+    /**
+     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+     */
+    mail_texts?: Array<MailTexts>;
     /**
      * The name that guests see.
      */
@@ -10537,6 +10627,62 @@ export type ReservationImportResult = {
      */
     unchanged: number;
 };
+
+/**
+ * An email that staff has written.
+ *
+ * - `status`: Whether it has been sent.
+ */
+export type ReservationMessage = {
+    /**
+     * The recipient, unless their data was erased.
+     */
+    email?: string;
+    /**
+     * Identifies it within the reservation.
+     */
+    id: string;
+    /**
+     * The number of the attached invoice or credit note.
+     */
+    invoice_number?: string;
+    status: ReservationMessageStatus;
+    /**
+     * The subject, if staff has written one.
+     */
+    subject?: string;
+    /**
+     * Plain text.
+     */
+    text: string;
+};
+
+/**
+ * An email with a text, an invoice or both.
+ */
+export type ReservationMessageCreate = {
+    /**
+     * The recipient. By default the payer of the invoice, or without an invoice the guest.
+     */
+    email?: string;
+    /**
+     * An invoice or a credit note of the reservation, which is attached as PDF.
+     */
+    invoice_id?: string;
+    /**
+     * By default it names the booking or the invoice.
+     */
+    subject?: string;
+    /**
+     * Plain text, with its own greeting. It can be empty if an invoice is attached.
+     */
+    text: string;
+};
+
+/**
+ * Whether the mail server has accepted an email. One that has `failed` is not tried again.
+ */
+export type ReservationMessageStatus = 'queued' | 'sent' | 'failed' | (string & {});
 
 /**
  * A note for colleagues.

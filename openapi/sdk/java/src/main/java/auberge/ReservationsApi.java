@@ -384,6 +384,24 @@ public final class ReservationsApi {
     }
 
     /**
+     * Write to a guest.
+     *
+     * Sends an email with a text, an invoice or both. Replies go to the property's address. The history of the
+     * reservation lists it with its status. A reservation has at most 40 messages.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public ReservationMessage createMessage(String reservationId, ReservationMessageCreate body) {
+        return createMessage(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ReservationMessage createMessage(String reservationId, ReservationMessageCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/messages", List.of(reservationId), null, body, true),
+                options, ReservationMessage.class);
+    }
+
+    /**
      * Add a note to a reservation.
      *
      * For colleagues: guests do not see it. A reservation has at most 100 notes.
@@ -552,7 +570,7 @@ public final class ReservationsApi {
     /**
      * Get the history of a reservation.
      *
-     * For staff: events, who caused them, and colleagues' notes, in chronological order.
+     * For staff: events, who caused them, and colleagues' notes and emails, in chronological order.
      *
      * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
      * {@code hotel:manage}.

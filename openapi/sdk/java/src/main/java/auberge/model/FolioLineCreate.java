@@ -90,7 +90,7 @@ public final class FolioLineCreate {
     }
 
     /**
-     * One of the property's extras, at its present price and with its tax.
+     * One of the property's extras or articles, at its present price and with its tax.
      */
     public String extraId() {
         return extraId;

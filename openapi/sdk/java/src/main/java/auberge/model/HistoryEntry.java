@@ -12,6 +12,8 @@ public final class HistoryEntry {
 
     @JsonProperty("by") private String by;
 
+    @JsonProperty("sent_message") private ReservationMessage sentMessage;
+
     @JsonProperty("stay_id") private String stayId;
 
     @JsonProperty("text") private String text;
@@ -46,6 +48,19 @@ public final class HistoryEntry {
     }
 
     /**
+     * The email that staff has written.
+     */
+    public ReservationMessage sentMessage() {
+        return sentMessage;
+    }
+
+    /** Sets {@link #sentMessage()}. */
+    public HistoryEntry sentMessage(ReservationMessage sentMessage) {
+        this.sentMessage = sentMessage;
+        return this;
+    }
+
+    /**
      * The room, if it happened to one of several, or if a line was posted to one.
      */
     public String stayId() {
@@ -72,8 +87,8 @@ public final class HistoryEntry {
     }
 
     /**
-     * The event, as in {@code timeline} of the reservation; {@code note} for a note; {@code restrictions_overridden}, {@code line_posted}
-     * and {@code line_moved}.
+     * The event, as in {@code timeline} of the reservation; {@code note} for a note; {@code message} for an email of staff;
+     * {@code restrictions_overridden}, {@code line_posted} and {@code line_moved}.
      */
     public String what() {
         return what;

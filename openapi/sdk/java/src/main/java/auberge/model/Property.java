@@ -17,6 +17,8 @@ public final class Property {
 
     @JsonProperty("amenities") private List<String> amenities;
 
+    @JsonProperty("articles") private List<Article> articles;
+
     @JsonProperty("cancellation_policies") private List<NamedCancellationRule> cancellationPolicies;
 
     @JsonProperty("card_incidentals_max") private Long cardIncidentalsMax;
@@ -54,6 +56,8 @@ public final class Property {
     @JsonProperty("latitude") private double latitude;
 
     @JsonProperty("longitude") private double longitude;
+
+    @JsonProperty("mail_texts") private List<MailTexts> mailTexts;
 
     @JsonProperty("name") private String name;
 
@@ -146,6 +150,19 @@ public final class Property {
     /** Sets {@link #amenities()}. */
     public Property amenities(List<String> amenities) {
         this.amenities = amenities;
+        return this;
+    }
+
+    /**
+     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+     */
+    public List<Article> articles() {
+        return articles;
+    }
+
+    /** Sets {@link #articles()}. */
+    public Property articles(List<Article> articles) {
+        this.articles = articles;
         return this;
     }
 
@@ -361,7 +378,7 @@ public final class Property {
     }
 
     /**
-     * The language of its own texts (ISO 639-1), if it is known.
+     * The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default.
      */
     public String language() {
         return language;
@@ -396,6 +413,19 @@ public final class Property {
     /** Sets {@link #longitude()}. */
     public Property longitude(double longitude) {
         this.longitude = longitude;
+        return this;
+    }
+
+    /**
+     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+     */
+    public List<MailTexts> mailTexts() {
+        return mailTexts;
+    }
+
+    /** Sets {@link #mailTexts()}. */
+    public Property mailTexts(List<MailTexts> mailTexts) {
+        this.mailTexts = mailTexts;
         return this;
     }
 

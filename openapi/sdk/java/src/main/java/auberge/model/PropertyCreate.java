@@ -16,6 +16,8 @@ public final class PropertyCreate {
 
     @JsonProperty("amenities") private List<String> amenities;
 
+    @JsonProperty("articles") private List<ArticleCreate> articles;
+
     @JsonProperty("cancellation_policies") private List<NamedCancellationRule> cancellationPolicies;
 
     @JsonProperty("card_incidentals_max") private Long cardIncidentalsMax;
@@ -51,6 +53,8 @@ public final class PropertyCreate {
     @JsonProperty("latitude") private double latitude;
 
     @JsonProperty("longitude") private double longitude;
+
+    @JsonProperty("mail_texts") private List<MailTexts> mailTexts;
 
     @JsonProperty("name") private String name;
 
@@ -140,6 +144,20 @@ public final class PropertyCreate {
     /** Sets {@link #amenities()}. */
     public PropertyCreate amenities(List<String> amenities) {
         this.amenities = amenities;
+        return this;
+    }
+
+    /**
+     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none. An
+     * import that lacks it keeps the stored value.
+     */
+    public List<ArticleCreate> articles() {
+        return articles;
+    }
+
+    /** Sets {@link #articles()}. */
+    public PropertyCreate articles(List<ArticleCreate> articles) {
+        this.articles = articles;
         return this;
     }
 
@@ -345,7 +363,8 @@ public final class PropertyCreate {
     }
 
     /**
-     * The language of its own texts (ISO 639-1), if it is known. An import that lacks it keeps the stored value.
+     * The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default. An import
+     * that lacks it keeps the stored value.
      */
     public String language() {
         return language;
@@ -380,6 +399,20 @@ public final class PropertyCreate {
     /** Sets {@link #longitude()}. */
     public PropertyCreate longitude(double longitude) {
         this.longitude = longitude;
+        return this;
+    }
+
+    /**
+     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+     * An import that lacks it keeps the stored value.
+     */
+    public List<MailTexts> mailTexts() {
+        return mailTexts;
+    }
+
+    /** Sets {@link #mailTexts()}. */
+    public PropertyCreate mailTexts(List<MailTexts> mailTexts) {
+        this.mailTexts = mailTexts;
         return this;
     }
 

@@ -29,8 +29,8 @@ public final class PropertyPhotoCreate {
     }
 
     /**
-     * A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 10 MB and 50 megapixels, and at least 480 pixels wide
-     * and high.
+     * A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A
+     * baseline JPEG can have 210 megapixels, and other files 50.
      */
     public String image() {
         return image;

@@ -17,6 +17,8 @@ public final class PropertyUpdate {
 
     @JsonProperty("amenities") private List<String> amenities;
 
+    @JsonProperty("articles") private List<ArticleCreate> articles;
+
     @JsonProperty("cancellation_policies") private List<NamedCancellationRule> cancellationPolicies;
 
     @JsonProperty("card_incidentals_max") private Optional<Long> cardIncidentalsMax;
@@ -50,6 +52,8 @@ public final class PropertyUpdate {
     @JsonProperty("latitude") private Double latitude;
 
     @JsonProperty("longitude") private Double longitude;
+
+    @JsonProperty("mail_texts") private List<MailTexts> mailTexts;
 
     @JsonProperty("name") private String name;
 
@@ -112,6 +116,14 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate amenities(List<String> amenities) {
         this.amenities = amenities;
+        return this;
+    }
+
+    /**
+     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+     */
+    public PropertyUpdate articles(List<ArticleCreate> articles) {
+        this.articles = articles;
         return this;
     }
 
@@ -231,7 +243,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * The language of its own texts (ISO 639-1), if it is known.
+     * The language of its own texts and of emails to it (ISO 639-1). Bookings by staff have it by default.
      */
     public PropertyUpdate language(String language) {
         this.language = Optional.ofNullable(language);
@@ -251,6 +263,14 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate longitude(double longitude) {
         this.longitude = longitude;
+        return this;
+    }
+
+    /**
+     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+     */
+    public PropertyUpdate mailTexts(List<MailTexts> mailTexts) {
+        this.mailTexts = mailTexts;
         return this;
     }
 

@@ -1,0 +1,69 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
+ */
+public final class Article {
+    @JsonProperty("amount") private long amount;
+
+    @JsonProperty("id") private String id;
+
+    @JsonProperty("name") private String name;
+
+    @JsonProperty("tax") private ExtraTax tax;
+
+    /**
+     * The price of one, in minor units.
+     */
+    public long amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public Article amount(long amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * Its id, by which it is posted to a folio like an extra. It changes with the name.
+     */
+    public String id() {
+        return id;
+    }
+
+    /** Sets {@link #id()}. */
+    public Article id(String id) {
+        this.id = id;
+        return this;
+    }
+
+    /**
+     * The name on bills; unique among the property's articles and extras.
+     */
+    public String name() {
+        return name;
+    }
+
+    /** Sets {@link #name()}. */
+    public Article name(String name) {
+        this.name = name;
+        return this;
+    }
+
+    /**
+     * Its only tax: one of the property's {@code taxes}, whose changes it follows.
+     */
+    public ExtraTax tax() {
+        return tax;
+    }
+
+    /** Sets {@link #tax()}. */
+    public Article tax(ExtraTax tax) {
+        this.tax = tax;
+        return this;
+    }
+}
