@@ -24,7 +24,7 @@ account-two-step-since = Eingeschaltet seit { $date }: Zur Anmeldung gehört ein
 account-two-step-text = Schützen Sie Ihr Konto zusätzlich zum Passwort mit einem Code aus einer Authenticator-App.
 account-two-step-change = Ändern
 two-step-turn-on = Einschalten
-two-step-intro = Zur Anmeldung gehört dann außer Ihrem Passwort ein Code aus einer Authenticator-App auf Ihrem Telefon. Wer nur Ihr Passwort kennt, kommt damit nicht hinein.
+two-step-intro = Zum Anmelden brauchen Sie künftig neben Ihrem Passwort einen Code aus einer Authenticator-App auf Ihrem Telefon. Wer nur Ihr Passwort kennt, kommt damit nicht hinein.
 two-step-open = Öffnen Sie eine Authenticator-App, zum Beispiel Google Authenticator, Microsoft Authenticator oder Aegis, und fügen Sie ein Konto hinzu.
 two-step-scan = Scannen Sie dieses Bild, oder tippen Sie den Schlüssel darunter ein.
 two-step-picture = QR-Code für die Authenticator-App
@@ -33,14 +33,14 @@ two-step-code = Code der App
 two-step-digits = Sechs Ziffern
 two-step-wrong-code = Dieser Code stimmt nicht. Prüfen Sie, ob die Uhr Ihres Telefons richtig geht, und geben Sie den aktuellen Code ein.
 two-step-on = Die Bestätigung in zwei Schritten ist eingeschaltet
-two-step-codes = Bewahren Sie diese Wiederherstellungscodes an einem sicheren Ort auf. Falls Sie Ihr Telefon verlieren, melden Sie sich mit jedem davon einmal an. Sie werden nicht noch einmal angezeigt.
+two-step-codes = Bewahren Sie diese Wiederherstellungscodes an einem sicheren Ort auf. Falls Sie Ihr Telefon verlieren, können Sie sich damit anmelden. Jeder Code gilt einmal. Die Codes werden nicht noch einmal angezeigt.
 two-step-codes-saved = Ich habe sie gespeichert
 two-step-since = Eingeschaltet seit { $date }. Sie haben noch { $codes ->
     [one] { $codes } unbenutzten Wiederherstellungscode
    *[other] { $codes } unbenutzte Wiederherstellungscodes
 }.
 two-step-turn-off = Ausschalten
-two-step-turn-off-text = Für eine andere App oder neue Wiederherstellungscodes schalten Sie sie aus und wieder ein.
+two-step-turn-off-text = Für eine andere App oder neue Wiederherstellungscodes schalten Sie die Bestätigung aus und wieder ein.
 two-step-code-or-recovery = Code der App oder ein Wiederherstellungscode
 two-step-off-button = Ausschalten
 two-step-is-off = Die Bestätigung in zwei Schritten ist ausgeschaltet.

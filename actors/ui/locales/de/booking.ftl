@@ -42,7 +42,7 @@ refund-done = { $amount } wurden auf Ihre Karte erstattet. Bis Ihre Bank den Bet
 refund-failed = Ihre Bank konnte die Erstattung von { $amount } nicht gutschreiben. Das Hotel wird sich deshalb bei Ihnen melden.
 refund-owed = Das Hotel schuldet Ihnen eine Erstattung von { $amount } und meldet sich deswegen bei Ihnen.
 
-booking-for = gebucht für { $guest }
+booking-for = Gebucht für { $guest }
 booking-requests = Besondere Wünsche:
 booking-arrival = Ankunft:
 about-time = gegen { $time } Uhr

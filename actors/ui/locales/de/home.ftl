@@ -1,6 +1,6 @@
 home-title = Gut schlafen, wo auch immer Sie sind
 home-description = Hotel finden und online buchen: Alle Preise gelten für den gesamten Aufenthalt, einschließlich Steuern und Gebühren.
-home-lead = Vom kleinen Gasthof bis zum Grandhotel – und der volle Preis steht von Anfang an da.
+home-lead = Vom kleinen Gasthof bis zum Grandhotel – mit dem Endpreis von Anfang an.
 home-cities = Beliebte Städte
 home-price = Von Anfang an der Endpreis
 home-price-text = Jeder Preis gilt für Ihren gesamten Aufenthalt, einschließlich Steuern und Gebühren. Zahlen Sie eine Kurtaxe erst im Hotel, steht sie neben dem Preis.

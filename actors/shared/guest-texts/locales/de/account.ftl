@@ -30,7 +30,7 @@ role-hotels = { $hotels ->
    *[other] Sie gehören jetzt zum Personal von { $hotels } Hotels.
 }
 two-step-on-title = Die Bestätigung in zwei Schritten ist eingeschaltet
-two-step-on-text = Zum Anmelden brauchen Sie ab jetzt neben dem Passwort einen Code aus Ihrer Authentifizierungs-App.
+two-step-on-text = Zum Anmelden brauchen Sie ab jetzt neben dem Passwort einen Code aus Ihrer Authenticator-App.
 two-step-off-title = Die Bestätigung in zwei Schritten ist ausgeschaltet
 two-step-off-text = Zum Anmelden genügt ab jetzt das Passwort. Auf Ihrer Kontoseite können Sie die Bestätigung in zwei Schritten wieder einschalten.
 passkey-added-title = Ein Passkey wurde hinzugefügt

@@ -29,7 +29,7 @@ desk-block-bookings = Buchungen
 desk-block-no-bookings = Noch hat niemand gebucht.
 desk-block-more-bookings = Weitere Buchungen
 desk-block-link = Link für Gäste
-desk-block-link-hint = Wer ihn hat, kann aus diesem Kontingent buchen. Auf der Seite des Hotels bewirkt der Code { $code } dasselbe.
+desk-block-link-hint = Wer den Link hat, kann aus diesem Kontingent buchen. Auf der Seite des Hotels bewirkt der Code { $code } dasselbe.
 desk-block-new-organiser = Oder neuer Veranstalter
 desk-block-new-organiser-hint = Der Name genügt. Ergänzen Sie die Anschrift vor der Rechnung unter Firmen.
 desk-block-of-booking = Kontingent:
@@ -37,7 +37,7 @@ desk-block-rooms-left = übrige Zimmer im Kontingent
 desk-blocked = In Kontingenten
 
 desk-block-form-field-name = Name
-desk-block-form-field-name-hint = Die Gäste sehen ihn.
+desk-block-form-field-name-hint = Für Gäste sichtbar.
 desk-block-form-field-status = Status
 desk-block-form-field-status-hint = Nur ein festes Kontingent nimmt Zimmer aus dem Verkauf.
 desk-block-form-field-cut-off = Abruffrist

@@ -10,7 +10,7 @@ desk-invite-code-read = Lesen:
 desk-invite-code-write = Lesen und Schreiben:
 desk-invite-code-hint = Fügen Sie ihn hier ein. Er gilt einmal und nur 24 Stunden.
 desk-invite-code-connect = Verbinden
-desk-invite-code-safe = Bei Beds24 ändert sich nichts, bis Sie einschalten.
+desk-invite-code-safe = Bei Beds24 ändert sich nichts, bis Sie die Anbindung einschalten.
 
 desk-mapping = Zimmer und Raten
 desk-mapping-text = Das sind die Zimmer von „{ $property }“ bei Beds24. Wählen Sie für jedes Zimmer Ihre Zimmerkategorie und für jeden seiner Preise Ihre Rate. Ein Preis ohne Rate wird geschlossen.

@@ -2,7 +2,7 @@
 
 # The search and the list of guests
 desk-results-for-query = Treffer zu „{ $query }“
-desk-guests-by-name = Nach Name
+desk-guests-by-name = Von A bis Z
 desk-no-guests-yet = Es gibt noch keine Gäste. Jede bestätigte Buchung legt ihren Gast an.
 desk-no-guests-found = Nichts gefunden. Versuchen Sie den Anfang eines Namens oder Ortes, eine Telefonnummer, eine ganze E-Mail-Adresse, eine Buchungsnummer oder das Zimmer eines Gastes im Haus.
 desk-earlier-bookings-hint = Frühere und stornierte Buchungen stehen auf der Seite ihres Gastes.
