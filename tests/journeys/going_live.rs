@@ -9,7 +9,9 @@ use super::text;
 async fn a_rehearsal_ends_after_a_preview_and_the_hotel_goes_on_without_a_bank() {
     let mut server = TestServer::open().await;
     let (admin, partner) = (server.admin().await, server.booker().await);
-    let (attic, stay) = (server.hotel_id("attic").await, Stay::from_day(0, 2));
+    // The guest arrives today, and the hotel's date changes before that of UTC.
+    let today = jiff::Timestamp::now().in_tz("Europe/Warsaw").unwrap().date().to_string();
+    let (attic, stay) = (server.hotel_id("attic").await, Stay::from_day((today > day(0)).into(), 2));
     let test = partner.hold(&partner.offer(&attic, &stay, "Saver").await, "test@guest.example").await;
     partner.pay(&test, "pm_card_visa").await;
     partner.once(&test, "confirmed").await;
