@@ -14,7 +14,7 @@ use crate::books::cash_book;
 use crate::hotel::{put, reindex};
 use crate::inventory::{ari_watch, calendar_history, set_calendar};
 use crate::invoices::issue;
-use crate::mails::messages;
+use crate::messages;
 use crate::rooms::{edit, outages};
 use crate::{Reservations, companies, configure, feeds, guests, test_clock};
 

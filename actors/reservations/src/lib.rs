@@ -43,6 +43,7 @@ pub mod invariants;
 mod inventory;
 mod invoices;
 mod mails;
+mod messages;
 mod publish;
 mod query;
 mod reports;

@@ -2,7 +2,6 @@
 
 mod attachments;
 mod invoice;
-pub(crate) mod messages;
 mod occasions;
 mod own_words;
 mod templates;

@@ -15,7 +15,7 @@ use protocol::{Personal, Timestamp};
 use crate::booking::consistency;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::calendar::check_bounds;
-use crate::mails::messages;
+use crate::messages;
 
 /// The most stays of a reservation, with those that were cancelled, and the most extras.
 const STAYS_MAX: usize = 500;
