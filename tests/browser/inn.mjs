@@ -21,7 +21,7 @@ async function look(page, name) {
   await shoot(page, `inn-${name}`);
   const text = await page.locator("main").evaluate((main) => {
     const copy = main.cloneNode(true);
-    for (const other of copy.querySelectorAll("[name=in_country], [lang], [hreflang], textarea")) other.remove();
+    for (const other of copy.querySelectorAll("[name=in_country], [name=language], [lang], [hreflang], textarea")) other.remove();
     return copy.innerHTML.replace(/<[^>]*>/g, " ");
   });
   assert.deepEqual(text.toLowerCase().match(/\p{L}{3,}/gu).filter((word) => english.has(word) && !german.has(word)), [], name);
@@ -88,6 +88,7 @@ export async function inn() {
   const [desk, hotel] = page.url().match(/.*\/(htl_\w+)/);
   const shown = async (from, to, party) => {
     await page.goto(`${SERVER_URL}/hotels/${hotel}?check_in=${day(from)}&check_out=${day(to)}&${party}`);
+    for (const terms of await page.locator(".rooms summary").all()) await terms.click();
     return (await page.locator(".rooms").innerText()).replaceAll("\u00a0", " ");
   };
   const weekend = await shown(0, 2, "adults=2");
