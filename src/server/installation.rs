@@ -1,7 +1,7 @@
 //! The process as the pages for operators see it: its stored settings, the recovery file, and the mails in its folder.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 
 use ::mail::{TrialError, TrialStep};
 use async_trait::async_trait;
@@ -15,6 +15,7 @@ use ui::installation::{InboxMail, Passed, Reason, Rejection, Table, TableState, 
 use crate::backups::recovery_file::RecoveryFile;
 use crate::backups::target::Target;
 use crate::bank::PaymentSettings;
+use crate::instance::Instance;
 use crate::reload::Reload;
 use crate::security_log::SecurityLog;
 use crate::settings::stored::{self, Tables};
@@ -30,6 +31,7 @@ const DKIM_KEY: &str = "dkim-key";
 const INBOX_MAX: usize = 100;
 
 pub(crate) struct Installation {
+    instance: Weak<Instance>,
     reload: Reload,
     file: Settings,
     /// The bank of this process.
@@ -46,6 +48,7 @@ impl Installation {
     pub fn of(server: &Server) -> Self {
         let settings = &server.settings;
         Self {
+            instance: Arc::downgrade(&server.instance),
             reload: server.reload.clone(),
             file: server.file_settings.clone(),
             bank: server.dependencies.apis.bank.mode(),
@@ -338,6 +341,10 @@ impl ui::installation::Installation for Installation {
             )?)
         };
         made.await.map_err(|error| format!("{error:#}"))
+    }
+
+    fn is_paused(&self) -> bool {
+        self.instance.upgrade().is_some_and(|instance| !instance.is_sending())
     }
 
     fn has_inbox(&self) -> bool {

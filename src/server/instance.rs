@@ -257,6 +257,11 @@ impl Instance {
         !self.is_paused.load(Ordering::Acquire)
     }
 
+    /// Whether it acts, and no restore holds its effects back.
+    pub(crate) fn is_sending(&self) -> bool {
+        self.is_acting() && !self.node.status().iter().any(|replica| replica.effects_held)
+    }
+
     /// The effects of `auth` only make signing keys, without which nobody could take over.
     pub(crate) fn pause_effects(&self, paused: bool) {
         self.is_paused.store(paused, Ordering::Release);
@@ -284,8 +289,8 @@ async fn timely<T>(call: impl Future<Output = Result<T, String>>) -> Result<T, S
 fn replaced(at: Timestamp) -> String {
     let at = jiff::Timestamp::from_second(at.seconds()).unwrap_or_default();
     format!(
-        "bookings, emails and payments are paused, because another instance of this store took over at {at}: stop this one, or stop the other \
-         and run {TAKE_OVER}"
+        "bookings, updates of portals, emails and payments are paused, because another instance of this store took over at {at}: stop this \
+         one, or stop the other and run {TAKE_OVER}"
     )
 }
 

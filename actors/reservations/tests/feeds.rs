@@ -39,11 +39,11 @@ pub fn doubles_taken(bench: &ReservationBench, nth: i32) -> u32 {
     taken(bench, hotel().room_types[0].id, day(nth))
 }
 
-/// The tasks of all feeds. No night is overbooked.
+/// The tasks of all feeds, without today's arrivals. No night is overbooked.
 pub fn tasks(bench: &ReservationBench) -> Vec<FeedTaskKind> {
     let audit = bench.call(&clerk(), GetNightAudit { hotel: hotel().id }).unwrap();
     assert_eq!(audit.overbookings, []);
-    audit.feed_tasks.iter().map(|task| task.kind).collect()
+    audit.feed_tasks.iter().map(|task| task.kind).filter(|kind| *kind != FeedTaskKind::Arriving).collect()
 }
 
 pub fn key(bench: &ReservationBench, room: RoomId) -> String {
@@ -111,7 +111,7 @@ impl<'a> Portal<'a> {
         self.bench.call(&clerk(), DismissFeedTasks { hotel: hotel().id, feed: self.feed }).unwrap();
     }
 
-    fn book(&self, (from, to): Days) -> Result<Reservation, Refusal> {
+    pub fn book(&self, (from, to): Days) -> Result<Reservation, Refusal> {
         let stay = ClosureStay { from: day(from), to: day(to), adults: 1, amount: 0 };
         self.bench.call(&clerk(), BookClosure { hotel: hotel().id, feed: self.feed, stay })
     }

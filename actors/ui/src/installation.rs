@@ -156,6 +156,8 @@ pub trait Installation: Send + Sync {
     ) -> Result<Passed, Rejection>;
     /// The recovery file, as JSON. Fails unless the security log has recorded it.
     async fn recovery_file(&self, by: &Principal) -> Result<Vec<u8>, String>;
+    /// Whether this instance sends nothing, because it is a copy of the store or another one has taken over.
+    fn is_paused(&self) -> bool;
     /// Whether mails are written to files, not sent to a server.
     fn has_inbox(&self) -> bool;
     /// The newest mails, or the one with this name. Fails unless the security log has recorded it.

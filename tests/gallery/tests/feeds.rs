@@ -50,3 +50,40 @@ async fn a_feed_is_added_and_its_closure_becomes_a_stay() {
     }
     assert!(submit(&mut browser, &feeds.body, "/feeds", &[("remove", "1")]).await.has("no longer read"));
 }
+
+#[tokio::test]
+async fn overlapping_closures_are_marked_and_a_stay_gets_all_nights_of_its_portal() {
+    let (site, hotel) = (Site::start().await, gallery::hotel(0));
+    let room_type = site.as_administrator(GetManagedHotel { hotel }).await.hotel.room_types[0].id;
+    let room = site.as_administrator(AddRooms { hotel, rooms: vec![("7".into(), room_type)] }).await[0].id;
+    let today = site.as_administrator(GetNightAudit { hotel }).await.today;
+    let (mut browser, desk) = (site.browser(), format!("/desk/{hotel}"));
+    sign_in(&mut browser, STAFF_EMAIL, &desk).await;
+    let mut last = String::new();
+    for (channel, days) in [("Vrbo", 0..2), ("Airbnb", 1..4)] {
+        let page = open(&mut browser, &format!("{desk}/channels/feeds")).await;
+        let (room, url) = (room.to_string(), format!("webcal://localhost:1/{channel}"));
+        submit(
+            &mut browser,
+            page.body.split_once("add-title").unwrap().1,
+            "/feeds",
+            &[("room_id", &room), ("channel", channel), ("url", &url)],
+        )
+        .await;
+        let feeds = site.as_administrator(ListFeeds { hotel }).await;
+        let feed = feeds.iter().find(|feed| feed.channel == channel).unwrap().id;
+        let result =
+            Ok(FeedReading { closed: days.map(|days| today.plus_days(days)).collect(), unreadable: 0 });
+        site.as_channels(FeedFetched { hotel, feed, result }).await;
+        last = feed.to_string();
+    }
+    let page = open(&mut browser, &desk).await;
+    let link = format!("?from={today}&amp;to={}", today.plus_days(1));
+    assert!(page.has("A guest may arrive today") && page.body.contains(&link), "{}", page.body);
+    let chart = open(&mut browser, &format!("{desk}/chart")).await;
+    assert_eq!(chart.body.matches("closure overlaps").count(), 2);
+    let page = submit(&mut browser, &chart.body, &last, &[]).await;
+    for text in ["3 nights", "Enter the name", "One guest is assumed", "Enter the price"] {
+        assert!(page.has(text), "{text}: {}", page.body);
+    }
+}

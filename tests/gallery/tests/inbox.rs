@@ -95,3 +95,36 @@ async fn staff_maps_a_room_sets_a_rate_picks_a_side_and_dismisses() {
     assert!(page.has("keine oder zu viele Zimmer"), "{}", page.body);
     assert!(submit(browser, &page.body, "/channels", &[("dismiss", "1")]).await.has("ist verworfen"));
 }
+
+#[tokio::test]
+async fn staff_cancels_a_booking_that_is_paid_at_its_portal_and_corrects_the_fee() {
+    let site = Site::start().await;
+    let hotel = site.as_administrator(GetHotel { hotel: gallery::hotel(0) }).await;
+    let stay = ChannelStay {
+        key: None,
+        room: "DBL".to_owned(),
+        room_type: Some(hotel.room_types[0].id),
+        rate_plan: None,
+        check_in: TODAY.plus_days(30),
+        check_out: TODAY.plus_days(32),
+        adults: 2,
+        children: Vec::new(),
+        total: Money::new(20_000, hotel.currency),
+        nights: Vec::new(),
+        guest_name: None,
+    };
+    let paid = ChannelBooking { stays: vec![stay], payment: ChannelPayment::AtChannel, ..booking("73") };
+    let id = deliver(&site, paid).await.outcome.reservation.unwrap();
+    let (browser, path) = (&mut site.browser(), &format!("/desk/{}/bookings/{id}", hotel.id));
+    sign_in(browser, STAFF_EMAIL, path).await;
+    let page = open(browser, path).await;
+    assert!(page.has("Paid at Booking.com") && !page.has("Correct the cancellation fee"), "{}", page.body);
+    let form = open(browser, &format!("{path}/cancel")).await;
+    let mut page = submit(browser, &form.body, "/cancel", &[]).await;
+    assert!(page.has("Cancel in its extranet too."), "{}", page.body);
+    for (typed, fee) in [("80", 8_000), ("0", 0)] {
+        page = submit(browser, &page.body, "/folio/post/fee", &[("amount", typed)]).await;
+        let found = site.reservation(id).await;
+        assert_eq!((found.penalty(), found.folio.paid_elsewhere(), found.folio.balance()), (fee, fee, 0));
+    }
+}

@@ -1,7 +1,10 @@
 //! The matters that feeds leave to staff. They are derived from the present state, so a task ends with its cause.
 
-use contracts::reservations::{DismissFeedTasks, FeedTask, FeedTaskKind, NightSet, Nights, Refusal, Room};
+use contracts::reservations::{
+    DismissFeedTasks, FeedTask, FeedTaskKind, NightSet, Nights, Refusal, Room, StayStatus,
+};
 use contracts::scope;
+use domain::text::lower_case;
 use domain::{Date, Hotel, StayDates};
 use group::{Turn, View};
 
@@ -9,8 +12,9 @@ use super::{closed_rooms, horizon, is_of_portal, stays_on};
 use crate::feed_state::FeedState;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::taken;
-use crate::rooms::{closures, segments};
-use crate::state::{FEEDS, ROOMS};
+use crate::rooms::closures;
+use crate::rooms::segments::{self, Row};
+use crate::state::{FEEDS, RESERVATIONS, ROOMS};
 use crate::{Reservations, access};
 
 /// `rooms` are those with feeds.
@@ -44,8 +48,11 @@ fn of_feed(
 ) -> Vec<FeedTask> {
     let state = &feed.nights;
     let unchecked = state.closed.within(coming).without(&state.checked).without(&state.waiting());
-    let stays = stays_on(view, room, &unchecked.without(&room.closed).union(&state.dropped));
+    // With last night: a portal joins the booking that ends today and the one that begins.
+    let closed = state.closed.within(Nights { from: coming.from.plus_days(-1), ..coming });
+    let stays = stays_on(view, room, &closed.without(&room.closed).union(&state.dropped));
     let (own, others): (Vec<_>, Vec<_>) = stays.into_iter().partition(|row| is_of_portal(view, feed, row));
+    let duplicates = own.iter().filter(|row| has_twin(view, feed, row)).map(segments::nights).collect();
     let [own, others] = [own, others].map(|rows| rows.iter().map(segments::nights).collect::<NightSet>());
     let about = |nights: NightSet| Some(nights.within(coming)).filter(|nights| !nights.is_empty());
     let tasks = [
@@ -55,11 +62,46 @@ fn of_feed(
         (FeedTaskKind::Reopening, about(state.waiting())),
         (FeedTaskKind::Reopened, about(state.reopened.without(&own))),
         (FeedTaskKind::StayDropped, about(state.dropped.intersection(&own))),
+        (FeedTaskKind::Arriving, about(arriving(room, &closed.without(&own), coming.from))),
+        (FeedTaskKind::PossibleDuplicate, about(duplicates)),
     ];
     let task = |(kind, nights): (_, Option<NightSet>)| {
         Some(FeedTask { kind, feed: feed.id, room: room.id, channel: feed.channel.clone(), nights: nights? })
     };
     tasks.into_iter().filter_map(task).collect()
+}
+
+/// The closure that begins today, unless it is longer than any stay. `closed` is without the portal's own stays.
+fn arriving(room: &Room, closed: &NightSet, today: Date) -> NightSet {
+    let is_free = |night| closed.contains(night) && room.closed.contains(night);
+    if is_free(today.plus_days(-1)) || !is_free(today) {
+        return NightSet::default();
+    }
+    let coming = closed.within(horizon(today));
+    let first = coming.periods().iter().take(1).copied();
+    first.filter(|period| period.to.0 - period.from.0 < StayDates::NIGHTS_MAX).collect()
+}
+
+/// Whether a stay was made of a closure, and a numbered booking of its portal could be the same: it has these nights, no other name, and
+/// no closure of its own.
+fn has_twin(view: &View<'_>, feed: &FeedState, row: &Row) -> bool {
+    let ((room_type, until, id, _), segment) = row;
+    let Some(own) = view.get(&RESERVATIONS, id).filter(|own| own.source.is_provisional()) else {
+        return false;
+    };
+    let is_twin = |((.., id, _), other): &Row| {
+        let Some(found) = view.get(&RESERVATIONS, id) else { return false };
+        let closes =
+            |feed: &FeedState| feed.is_source(&found.source) && feed.nights.closed.contains(other.from);
+        let room = || view.get(&ROOMS, &(own.hotel, other.room?));
+        (feed.is_source(&found.source) && !found.source.is_provisional())
+            && [segment.status, other.status].contains(&StayStatus::Expected)
+            && (own.guest.name == own.source.name()
+                || lower_case(&own.guest.name) == lower_case(&found.guest.name))
+            && !room().is_some_and(|room| closures::feeds_in_view(view, &room).iter().any(closes))
+    };
+    let rows = segments::in_view(view, *room_type, segment.from, *until);
+    rows.iter().filter(|other| segments::nights(other) == segments::nights(row)).any(is_twin)
 }
 
 /// The nights that a feed has closed after another. A period that is longer than any stay is a closed season or the end of the

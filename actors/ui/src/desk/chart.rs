@@ -1,8 +1,8 @@
 //! The tape chart: rooms down, nights across, a bar for each stay.
 
 use contracts::reservations::{
-    Bar, Block, BlockStatus, Closure, GetCalendar, GetChartRevision, GetTapeChart, ListBlocks, Nights,
-    Outage, RoomStatus, StayStatus, TapeChart,
+    Bar, Block, BlockStatus, Closure, GetCalendar, GetChartRevision, GetTapeChart, ListBlocks, ListClosures,
+    Nights, Outage, RoomStatus, StayStatus, TapeChart,
 };
 use contracts::scope;
 use domain::{Date, RoomType, StayDates};
@@ -51,8 +51,8 @@ struct Group<'a> {
     name: &'a str,
     free: Vec<i64>,
     rooms: Vec<RoomRow<'a>>,
-    unassigned: Vec<Lane<'a>>,
-    options: Vec<Lane<'a>>,
+    unassigned: Vec<Lane>,
+    options: Vec<Lane>,
     blocks: Vec<BlockLane<'a>>,
 }
 
@@ -70,17 +70,19 @@ struct RoomRow<'a> {
     id: String,
     number: &'a str,
     condition: &'static str,
-    lane: Lane<'a>,
+    lane: Lane,
 }
 
 /// A bar, a closure or a period out of order, after some empty nights.
 #[derive(Default, Serialize)]
-struct Cell<'a> {
+struct Cell {
     gap: i32,
     span: i32,
     /// CSS classes.
     kind: String,
-    text: &'a str,
+    /// The start of a name, for which the bar is too short.
+    given_names: String,
+    text: String,
     /// For screen readers, and as a tooltip.
     about: String,
     closure: Option<ClosureLink>,
@@ -104,8 +106,8 @@ struct ClosureLink {
 
 /// A row of the chart.
 #[derive(Serialize)]
-struct Lane<'a> {
-    cells: Vec<Cell<'a>>,
+struct Lane {
+    cells: Vec<Cell>,
     /// The empty nights after the last cell.
     rest: i32,
 }
@@ -127,12 +129,17 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let (chart, calendars) =
         futures::try_join!(client.call(&desk.call, GetTapeChart { hotel, nights }), try_join_all(calendars))?;
     let blocks = client.call(&desk.call, ListBlocks::on(hotel, nights)).await?;
+    let listed = if chart.closures.is_empty() {
+        Vec::new()
+    } else {
+        client.call(&desk.call, ListClosures { hotel, nights }).await?
+    };
     let groups = desk.hotel.room_types.iter().zip(calendars).filter_map(|(room_type, calendar)| {
         let free = calendar
             .iter()
             .map(|(_, night, _)| i64::from(night.rooms.unwrap_or(room_type.rooms)) - i64::from(night.taken));
         let blocks = blocks.iter().filter_map(|block| block_lane(block, room_type, nights)).collect();
-        Some(Group { blocks, ..group(&context, &chart, room_type, nights, free.collect())? })
+        Some(Group { blocks, ..group(&context, &chart, &listed, room_type, nights, free.collect())? })
     });
     let day = |date: Date| Day {
         weekday: format::weekday(context.locale, date),
@@ -165,6 +172,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 fn group<'a>(
     context: &PageContext,
     chart: &'a TapeChart,
+    listed: &[Closure],
     room_type: &'a RoomType,
     nights: Nights,
     free: Vec<i64>,
@@ -178,7 +186,7 @@ fn group<'a>(
             .iter()
             .filter(|outage| outage.nights.to >= nights.from && outage.nights.from <= nights.to);
         let closures = chart.closures.iter().filter(|closure| closure.room == room.id);
-        let closures = closures.map(|closure| (closure.nights, closed(context, closure, nights)));
+        let closures = closures.map(|closure| (closure.nights, closed(context, closure, listed, nights)));
         let cells = stays
             .chain(closures)
             .chain(outages.map(|outage| (outage.nights, out_of_order(context, outage))))
@@ -193,7 +201,7 @@ fn group<'a>(
     let rooms: Vec<_> =
         chart.rooms.iter().filter(|status| status.room.room_type == room_type.id).map(room).collect();
     let [unassigned, options] = [false, true].map(|is_option| {
-        let mut rows: Vec<Vec<(Nights, Cell<'a>)>> = Vec::new();
+        let mut rows: Vec<Vec<(Nights, Cell)>> = Vec::new();
         for bar in
             bars.iter().copied().filter(|bar| bar.room.is_none() && bar.option_until.is_some() == is_option)
         {
@@ -223,7 +231,7 @@ fn block_lane<'a>(block: &'a Block, room_type: &RoomType, nights: Nights) -> Opt
     })
 }
 
-fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {
+fn stay(context: &PageContext, bar: &Bar) -> Cell {
     let kind = match bar.status {
         StayStatus::InHouse => "in-house",
         StayStatus::Departed => "departed",
@@ -244,9 +252,14 @@ fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {
         .filter(|(applies, ..)| *applies)
         .map(|(_, class, note)| (class, format!(", {}", text!(context.locale, note))))
         .unzip();
+    let name = guest_texts::guest_name(context.locale, &bar.guest_name);
+    // The last word of `Acme GmbH` or `Sam Davis Jr.` is no surname.
+    let is_short = bar.nights.from == bar.nights.to && name.ends_with(char::is_lowercase);
+    let (given_names, text) = name.rsplit_once(' ').filter(|_| is_short).unwrap_or(("", name.as_str()));
     Cell {
         kind: format!("{kind}{classes}"),
-        text: &bar.guest_name,
+        given_names: given_names.to_owned(),
+        text: text.to_owned(),
         about: format!("{}, {status}{notes}", words::nights(context, stay)),
         reservation: bar.reservation.to_string(),
         stay: bar.stay,
@@ -255,17 +268,26 @@ fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {
     }
 }
 
-fn closed<'a>(context: &PageContext, closure: &'a Closure, chart: Nights) -> Cell<'a> {
-    let Closure { feed, channel, nights, .. } = closure;
-    let is_whole = StayDates::new(nights.from, nights.to.plus_days(1)).is_ok();
+/// A bar lacks the nights that another one has. Its stay gets all that the portal has `listed`, so that it is not too short.
+fn closed(context: &PageContext, closure: &Closure, listed: &[Closure], chart: Nights) -> Cell {
+    let Closure { feed, channel, nights: shown, room } = closure;
+    let is_stay = |nights: Nights| StayDates::new(nights.from, nights.to.plus_days(1)).is_ok();
+    let meets =
+        |one: &&Closure| one.room == *room && one.nights.from <= shown.to && shown.from <= one.nights.to;
+    let bookings = || listed.iter().filter(meets).filter(|one| is_stay(one.nights));
+    let nights = bookings().find(|one| one.feed == *feed).map_or(*shown, |own| own.nights);
+    let is_whole = is_stay(nights);
+    let overlaps = nights != *shown || (is_whole && bookings().any(|one| one.feed != *feed));
+    let about = if overlaps { "desk-closure-overlap" } else { "desk-closure-nights" };
     let (from, to) = if is_whole {
         (nights.from, nights.to)
     } else {
         (nights.from.max(chart.from), nights.to.min(chart.to))
     };
     Cell {
-        text: channel,
-        about: text!(context.locale, "desk-closure-nights", nights = words::nights(context, *nights)),
+        kind: if overlaps { "closure overlaps" } else { "closure" }.to_owned(),
+        text: channel.clone(),
+        about: text!(context.locale, about, nights = words::nights(context, nights)),
         closure: Some(ClosureLink {
             feed: feed.to_string(),
             from: from.to_string(),
@@ -276,14 +298,14 @@ fn closed<'a>(context: &PageContext, closure: &'a Closure, chart: Nights) -> Cel
     }
 }
 
-fn out_of_order<'a>(context: &PageContext, outage: &'a Outage) -> Cell<'a> {
+fn out_of_order(context: &PageContext, outage: &Outage) -> Cell {
     let about =
         text!(context.locale, "desk-out-of-order-nights", nights = words::nights(context, outage.nights));
-    Cell { kind: "closed".to_owned(), text: &outage.reason, about, ..Cell::default() }
+    Cell { kind: "closed".to_owned(), text: outage.reason.clone(), about, ..Cell::default() }
 }
 
 /// Places cells, which do not overlap, on the nights of the chart.
-fn lane(mut cells: Vec<(Nights, Cell<'_>)>, chart: Nights) -> Lane<'_> {
+fn lane(mut cells: Vec<(Nights, Cell)>, chart: Nights) -> Lane {
     cells.sort_by_key(|(nights, _)| nights.from);
     let (width, mut end) = (chart.to.0 - chart.from.0 + 1, 0);
     let place = |(nights, cell)| {

@@ -1,6 +1,8 @@
 //! The nights that portals' calendars have closed: making a stay of them, and their tasks.
 
-use contracts::reservations::{BookClosure, ClosureStay, DismissFeedTasks, FeedTask, FeedTaskKind};
+use contracts::reservations::{
+    BookClosure, ClosureStay, DismissFeedTasks, FeedTask, FeedTaskKind, Reservation,
+};
 use contracts::scope;
 use domain::{Date, FeedId};
 use poem::{Response, handler};
@@ -36,6 +38,21 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
     desk.show(&mut context, Section::Chart, &text!(locale, "desk-closure"), &page)
 }
 
+/// The details that a stay still lacks because it was made of a closure.
+#[derive(Serialize)]
+pub(super) struct MissingDetails {
+    name: bool,
+    /// It has the one guest that it began with, which may be right.
+    party: bool,
+    price: bool,
+}
+
+pub(super) fn missing(reservation: &Reservation) -> Option<MissingDetails> {
+    let name = reservation.guest.name == reservation.source.name();
+    let (party, price) = (reservation.guests() == 1, reservation.nights().all(|night| night.price == 0));
+    (reservation.source.is_provisional() && (name || price)).then_some(MissingDetails { name, party, price })
+}
+
 /// The tasks of one feed.
 #[derive(Serialize)]
 pub(super) struct FeedTasks {
@@ -46,6 +63,8 @@ pub(super) struct FeedTasks {
     from: String,
     texts: Vec<String>,
     can_be_dismissed: bool,
+    /// The first and the last night of a closure that begins today.
+    arriving: Option<(String, String)>,
 }
 
 pub(super) async fn tasks(
@@ -56,6 +75,8 @@ pub(super) async fn tasks(
     let rooms = if tasks.is_empty() { Vec::new() } else { desk.rooms(context).await? };
     let of_feed = |tasks: &[FeedTask]| {
         let first = tasks.iter().find_map(|task| task.nights.each().next()).unwrap_or(desk.today);
+        let arriving = tasks.iter().find(|task| task.kind == FeedTaskKind::Arriving);
+        let arriving = arriving.and_then(|task| task.nights.span());
         Some(FeedTasks {
             id: tasks[0].feed.to_string(),
             number: rooms.iter().find(|status| status.room.id == tasks[0].room)?.room.number.clone(),
@@ -63,6 +84,7 @@ pub(super) async fn tasks(
             from: first.plus_days(-1).to_string(),
             texts: tasks.iter().map(|task| task_text(context, task)).collect(),
             can_be_dismissed: tasks.iter().any(|task| task.kind.can_be_dismissed()),
+            arriving: arriving.map(|nights| (nights.from.to_string(), nights.to.to_string())),
         })
     };
     Ok(tasks.chunk_by(|one, next| one.feed == next.feed).filter_map(of_feed).collect())
@@ -79,6 +101,8 @@ fn task_text(context: &PageContext, task: &FeedTask) -> String {
         FeedTaskKind::Reopening => text!(locale, "desk-feed-reopening", nights = nights),
         FeedTaskKind::Reopened => text!(locale, "desk-feed-reopened", nights = nights),
         FeedTaskKind::StayDropped => text!(locale, "desk-feed-stay-dropped", nights = nights),
+        FeedTaskKind::Arriving => text!(locale, "desk-feed-arriving", nights = nights),
+        FeedTaskKind::PossibleDuplicate => text!(locale, "desk-feed-duplicate", nights = nights),
     }
 }
 

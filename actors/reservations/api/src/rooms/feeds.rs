@@ -63,6 +63,8 @@ enum CalendarFeedTaskKind {
     Reopening,
     Reopened,
     StayDropped,
+    Arriving,
+    PossibleDuplicate,
 }
 
 impl From<&reservations::FeedTask> for CalendarFeedTask {
@@ -142,7 +144,8 @@ impl Api {
 
     /// Dismiss the tasks of a calendar feed
     ///
-    /// They leave `feed_tasks` of the night audit, except for `stale` and `reopening`, which end with their cause. No closure changes.
+    /// They leave `feed_tasks` of the night audit, except for `stale`, `reopening`, `arriving` and `possible_duplicate`, which end with
+    /// their cause. No closure changes.
     #[oai(
         path = "/properties/:hotel_id/feeds/:feed_id/dismiss",
         method = "post",

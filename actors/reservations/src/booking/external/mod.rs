@@ -24,6 +24,7 @@ use self::quote::Priced;
 use self::unnumbered::Arrived;
 use super::{author, find, list_for_owner, list_for_staff, record, save};
 use crate::folio::Posting;
+use crate::folio::portal::keep_fee;
 use crate::inventory::taken::{self, Rooms};
 use crate::state::{BY_EXTERNAL_ID, BY_NUMBER, COMPANIES, HOTELS, RESERVATIONS, ROOMS};
 use crate::{Effect, Occasion, Recipient, Reservations, access, clock, hotel, zone};
@@ -81,12 +82,13 @@ pub(crate) fn preview(
             .find_map(|key| view.get(&BY_EXTERNAL_ID, &key))
             .or_else(|| Some(view.scan(&BY_NUMBER, &own_number(&external.source)?).next()?.0.1))
             .and_then(|id| view.get(&RESERVATIONS, &id))
-            .filter(|known| known.hotel == hotel.id)
-            .or_else(|| {
-                arrived(external)?
-                    .find(&hotel, |key| view.get(&RESERVATIONS, &view.get(&BY_EXTERNAL_ID, &key)?))
-            });
-        Ok(known.map_or(RecordOutcome::Created, |known| compare(&known, external)))
+            .filter(|known| known.hotel == hotel.id);
+        if let Some(known) = known {
+            return Ok(compare(&known, external));
+        }
+        let stored = |key| view.get(&RESERVATIONS, &view.get(&BY_EXTERNAL_ID, &key)?);
+        let stay = arrived(external).and_then(|arrived| arrived.find(&hotel, stored));
+        Ok(if stay.is_some() { RecordOutcome::Completed } else { RecordOutcome::Created })
     };
     Ok(request.reservations.iter().map(outcome).collect())
 }
@@ -106,7 +108,7 @@ fn arrived(external: &ExternalReservation) -> Option<Arrived<'_>> {
     };
     let arrived =
         Arrived { channel, name: &external.guest.name, room_type: stay.room_type, dates: stay.dates };
-    (external.status != ExternalStatus::Cancelled).then_some(arrived)
+    (external.status != ExternalStatus::Cancelled && !external.details.is_day_use).then_some(arrived)
 }
 
 fn compare(known: &Reservation, external: &ExternalReservation) -> RecordOutcome {
@@ -176,15 +178,24 @@ impl<'a> Recorder<'a> {
             .find_map(|key| turn.get(&BY_EXTERNAL_ID, &key))
             .or_else(own);
         let known = known.and_then(|id| find(turn, id)).filter(|known| known.hotel == self.hotel.id);
-        let stored = |key| find(turn, turn.get(&BY_EXTERNAL_ID, &key)?);
-        if let Some(known) = known.or_else(|| arrived(external)?.find(self.hotel, stored)) {
+        if let Some(known) = known {
             return Recorded {
                 reservation: known.id,
                 outcome: compare(&known, external),
                 overbooked: Vec::new(),
             };
         }
+        let stored = |key| find(turn, turn.get(&BY_EXTERNAL_ID, &key)?);
+        if let Some(stay) = arrived(external).and_then(|arrived| arrived.find(self.hotel, stored)) {
+            let reservation = stay.id;
+            let outcome = portal::imported::complete(turn, self.hotel, stay, external);
+            return Recorded { reservation, outcome, overbooked: Vec::new() };
+        }
         let mut reservation = self.create(turn, external, priced);
+        // Staff has entered it, as it does a booking at the desk.
+        if external.source.is_provisional() {
+            reservation.details.language = self.hotel.language.clone().unwrap_or_default();
+        }
         // Its portal may revise it after the desk has changed it.
         if matches!(external.status, ExternalStatus::Confirmed | ExternalStatus::CheckedIn)
             && reservation.dates().check_out() >= self.posting.today
@@ -308,13 +319,5 @@ impl<'a> Recorder<'a> {
         turn.put(&BY_EXTERNAL_ID, &key(self.hotel.id, &external.source), &id);
         taken::exchange(turn, &reservation, &Rooms::default(), &taken::of_reservation(&reservation), now);
         reservation
-    }
-}
-
-/// Charges the fee of a stay that did not take place. It has its share of the taxes of the nights, like one that is charged here.
-fn keep_fee(posting: Posting, reservation: &mut Reservation, kind: FeeKind, fee: i64) {
-    if fee > 0 {
-        posting.open(reservation);
-        posting.void_stay(reservation, kind, fee);
     }
 }

@@ -1,7 +1,7 @@
 //! Stays that were made from closures. A feed has no booking numbers, so they have provisional ids until their booking arrives.
 
 use contracts::channels::booking_key;
-use contracts::reservations::{Reservation, Status};
+use contracts::reservations::{Reservation, Source, Status};
 use domain::text::lower_case;
 use domain::{Date, Hotel, HotelId, RoomTypeId, StayDates};
 use group::Turn;
@@ -19,7 +19,7 @@ pub(super) struct Arrived<'a> {
 }
 
 fn ids(check_in: Date) -> impl Iterator<Item = String> {
-    (1..u32::MAX).map(move |nth| format!("ical-{check_in}-{nth}"))
+    (1..u32::MAX).map(move |nth| format!("{}{check_in}-{nth}", Source::PROVISIONAL_PREFIX))
 }
 
 pub(crate) fn next_id(

@@ -37,6 +37,14 @@ pub enum Source {
 }
 
 impl Source {
+    /// The start of the id of a stay that was made of a closure, until its booking's number is known.
+    pub const PROVISIONAL_PREFIX: &str = "ical-";
+
+    /// Whether its id has the [`Self::PROVISIONAL_PREFIX`].
+    pub fn is_provisional(&self) -> bool {
+        matches!(self, Self::Channel { id, .. } if id.starts_with(Self::PROVISIONAL_PREFIX))
+    }
+
     /// The source of a reservation that is made here.
     pub const fn of(owner: &Owner) -> Self {
         match owner {
@@ -191,4 +199,6 @@ pub enum RecordOutcome {
     Unchanged,
     /// It is known with other dates, or only one side has cancelled it. It stays as it is.
     Differs,
+    /// It is a stay that was made of a closure, which gets its number and the details that the desk has not entered.
+    Completed,
 }

@@ -127,12 +127,16 @@ pub enum FeedTaskKind {
     Reopened,
     /// The feed has dropped nights of a stay of its portal.
     StayDropped,
+    /// A closure begins today, so a guest may arrive who has no stay.
+    Arriving,
+    /// A stay that was made of a closure may be a booking that has also come with its number.
+    PossibleDuplicate,
 }
 
 impl FeedTaskKind {
     /// Whether [`DismissFeedTasks`] ends it. The others end with their cause.
     pub const fn can_be_dismissed(self) -> bool {
-        !matches!(self, Self::Stale | Self::Reopening)
+        !matches!(self, Self::Stale | Self::Reopening | Self::Arriving | Self::PossibleDuplicate)
     }
 }
 

@@ -223,7 +223,7 @@ fn summary(locale: Locale, desk: &Desk, message: &ChannelMessage) -> InboxMessag
     });
     InboxMessage {
         id: message.id.to_string(),
-        channel: booking.channel.clone(),
+        channel: crate::desk::words::portal(&booking.channel).to_owned(),
         number: booking.id.clone(),
         received: format::instant(locale, message.received_at, &desk.hotel.time_zone),
         href: outcome.reservation.map(|id| desk.href(&format!("/bookings/{id}"))),

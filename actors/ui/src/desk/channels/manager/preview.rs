@@ -1,6 +1,6 @@
 //! The third step: the calendar that the channel manager gets, and the button that switches the connection on.
 
-use contracts::channels::{ConnectionState, GetConnection};
+use contracts::channels::{ConnectionState, GetConnection, ListFeeds};
 use contracts::scope;
 use domain::{Date, Hotel, StayDates};
 use poem::{Response, handler};
@@ -21,6 +21,7 @@ struct ChannelPreviewPage<'a> {
     rooms: Vec<PreviewedRoom<'a>>,
     /// The channel manager's rooms that have no room type.
     unmapped: Vec<&'a str>,
+    has_feeds: bool,
     is_on: bool,
     /// That of the connection, so that only this mapping is switched on.
     version: u32,
@@ -55,6 +56,7 @@ pub(in crate::desk::channels) async fn show(
     else {
         return Ok(context.redirect(&desk.href("/channels/manager")));
     };
+    let has_feeds = !context.client().call(&desk.call, ListFeeds { hotel: hotel.id }).await?.is_empty();
     let from = fields.one::<Date, _>("from");
     let previews =
         connection::preview(context.client(), &desk.call, hotel, (property, mapping), from).await?;
@@ -77,6 +79,7 @@ pub(in crate::desk::channels) async fn show(
         currency: hotel.currency.to_string(),
         rooms: rooms.collect(),
         unmapped: unmapped.map(|room| room.name.as_str()).collect(),
+        has_feeds,
         is_on: stored.state == ConnectionState::On,
         version: stored.version,
     };

@@ -1,7 +1,8 @@
 //! The status of the connection, and its buttons.
 
 use contracts::channels::{
-    CompareConnection, ConnectionState, Difference, Disconnect, FailureKind, GetConnection, UpdateConnection,
+    CompareConnection, ConnectionState, Difference, Disconnect, FailureKind, GetConnection, ListFeeds,
+    UpdateConnection,
 };
 use contracts::scope;
 use input::{Input, Int};
@@ -21,6 +22,9 @@ struct ConnectionPage<'a> {
     has_properties: bool,
     is_connecting: bool,
     is_on: bool,
+    /// This server is not the live one.
+    is_paused: bool,
+    has_feeds: bool,
     is_comparing: bool,
     version: u32,
     exchanged: Option<String>,
@@ -78,6 +82,7 @@ pub(in crate::desk::channels) async fn show(mut context: PageContext) -> Result<
     else {
         return Ok(context.redirect(&desk.href("/channels/manager/code")));
     };
+    let has_feeds = !context.client().call(&desk.call, ListFeeds { hotel: hotel.id }).await?.is_empty();
     let property = connection::mapped(&stored).map(|(property, _)| property);
     let time = |at| format::deadline(locale, at, &hotel.time_zone, now);
     let difference = |found: &Difference| {
@@ -98,6 +103,8 @@ pub(in crate::desk::channels) async fn show(mut context: PageContext) -> Result<
         has_properties: !stored.properties.is_empty(),
         is_connecting: stored.state == ConnectionState::Connecting,
         is_on: stored.state == ConnectionState::On,
+        is_paused: context.site.installation.as_ref().is_some_and(|server| server.is_paused()),
+        has_feeds,
         is_comparing: stored.is_reading || stored.is_comparing,
         version: stored.version,
         exchanged: stored.exchanged_at.map(time),

@@ -1,0 +1,105 @@
+//! Completes a stay that was made of a closure with the row of an import, which is applied like a first message of its portal.
+
+use contracts::channels::{
+    BookingOutcome, ChannelBooking, ChannelPayment, ChannelStay, ChannelTouristTax, Decisions, Origin, Side,
+};
+use contracts::reservations::{
+    ApplyChannelBooking, ExternalReservation, ExternalStay, IMPORTED_NAME, PortalStay, RecordOutcome,
+    Reservation,
+};
+use domain::{ChannelMessageId, Hotel, Money};
+use group::Turn;
+
+use super::{Revision, base};
+use crate::booking::external::Recorder;
+use crate::booking::{find, save};
+use crate::{Reservations, zone};
+
+/// The reservation gets no owner, so that any sender may revise it later, as after an import.
+pub(crate) fn complete(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    mut found: Reservation,
+    row: &ExternalReservation,
+) -> RecordOutcome {
+    let Some(stay) = found.stays.iter().find(|stay| stay.is_external) else { return RecordOutcome::Differs };
+    let (id, desk, mut record) = (found.id, base::stay(&found, stay), base::of(&found));
+    let request = ApplyChannelBooking {
+        hotel: hotel.id,
+        message: ChannelMessageId(0),
+        origin: Origin::Connection,
+        booking: booking(hotel, row, &desk),
+        decisions: Decisions { side: Some(Side::Desk), ..Decisions::default() },
+        resolved_by: None,
+    };
+    // The message has the desk's values, so they must not clash with it.
+    record.stays = vec![desk];
+    found.portal = Some(Box::new(record));
+    let mut revision = Revision {
+        request: &request,
+        recorder: Recorder::new(turn, hotel),
+        zone: zone::in_turn(turn, &hotel.time_zone),
+        outcome: BookingOutcome::default(),
+        claims: Vec::new(),
+    };
+    let Some(part) = revision.parts(true).into_iter().flatten().next() else { return RecordOutcome::Differs };
+    if revision.revise(turn, found, request.booking.id.clone(), part).is_err() {
+        return RecordOutcome::Differs;
+    }
+    let Some(mut found) = find(turn, id).filter(|found| !found.source.is_provisional()) else {
+        return RecordOutcome::Differs;
+    };
+    // The desk may have recorded the same payment.
+    let (paid, posting) = ((row.paid - found.paid()).min(found.due_from_guest()), revision.recorder.posting);
+    if let Some(record) = found.portal.as_mut().filter(|_| paid > 0) {
+        posting.paid_elsewhere(&mut found.folio, paid);
+        record.imported_lines = Some(found.folio.lines.len() as u32);
+        save(turn, found, posting.now);
+    }
+    RecordOutcome::Completed
+}
+
+fn booking(hotel: &Hotel, row: &ExternalReservation, desk: &PortalStay) -> ChannelBooking {
+    let (channel, id) = row.source.external_id().unwrap_or_default();
+    let mut guest = row.guest.clone();
+    if guest.name == IMPORTED_NAME {
+        guest.name.clear();
+    }
+    ChannelBooking {
+        channel: channel.to_owned(),
+        id: id.to_owned(),
+        revision: 1,
+        is_cancelled: false,
+        guest,
+        country: row.country.clone(),
+        requests: row.details.requests.clone(),
+        stays: row.stays.iter().map(|stay| room(hotel, stay, desk)).collect(),
+        cancellation_fee: None,
+        commission: Some(Money::new(row.details.commission, hotel.currency)),
+        payment: ChannelPayment::AtHotel,
+        tourist_tax: ChannelTouristTax::AsConfigured,
+    }
+}
+
+/// A stay begins with one adult and no price. Any other value is the desk's, and is kept.
+fn room(hotel: &Hotel, row: &ExternalStay, desk: &PortalStay) -> ChannelStay {
+    let has_party = desk.adults != 1 || !desk.children.is_empty();
+    let (adults, children) =
+        if has_party { (desk.adults, &desk.children) } else { (row.adults, &row.children) };
+    let has_price = desk.prices.iter().any(|price| *price > 0);
+    let (total, nights) =
+        if has_price { (desk.gross.iter().sum(), &desk.gross) } else { (row.total, &row.nightly) };
+    ChannelStay {
+        key: None,
+        room: String::new(),
+        room_type: Some(row.room_type),
+        rate_plan: row.rate_plan,
+        check_in: row.dates.check_in(),
+        check_out: row.dates.check_out(),
+        adults,
+        children: children.clone(),
+        total: Money::new(total, hotel.currency),
+        nights: nights.clone(),
+        guest_name: row.guest_name.clone(),
+    }
+}
