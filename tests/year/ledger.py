@@ -153,11 +153,13 @@ class Account:
                 self.second = self.second.after(own, now)
             case steps.Import(stay, status):
                 self._import(stay, status, now)
+            case steps.Cancel() if self.booking.channel == "portal":
+                # The portal states no fee, so that of the terms is kept from the money that it has collected.
+                self.paid_elsewhere = min(self._fee(self.rooms, now), self.paid_elsewhere)
+                self._void("cancelled", self.paid_elsewhere)
             case steps.Cancel():
-                # A portal applies its own terms, and the hotel charges nothing when it cancels.
+                # The hotel charges nothing when it cancels.
                 self._void("cancelled", self._fee(self.rooms, now) if self.booking.card else 0)
-                if self.booking.channel == "portal":
-                    self.paid_elsewhere = 0
                 self._settle_card(now)
             case steps.NoShow():
                 fee = self._fee(self.rooms, now)

@@ -27,7 +27,7 @@ fn stay_of(revision: u64, length: i32) -> ChannelBooking {
     booking(revision, [room(nights(DAY, length), 10_000 * i64::from(length))])
 }
 
-fn pay_all(bench: &ReservationBench, found: &Reservation) {
+pub fn pay_all(bench: &ReservationBench, found: &Reservation) {
     let (reservation, payment) = (found.id, PaymentId(found.version.into()));
     let (amount, method) = (Money::new(found.totals().due, found.currency), Some(HotelMethod::Cash));
     let paid =

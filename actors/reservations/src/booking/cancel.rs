@@ -11,8 +11,8 @@ use protocol::{Principal, Timestamp};
 
 use super::dues::collect;
 use super::{cancel_open_payment, find_expected, mail, record, release_rooms, save, set_state};
-use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
+use crate::folio::{Posting, portal};
 use crate::{Effect, Occasion, Recipient, Reservations, access, clock, zone};
 
 pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Result<Reservation, Refusal> {
@@ -53,7 +53,9 @@ pub(crate) fn carry_out(
     set_state(turn, &mut reservation, State::Cancelled { by: Some(by), refund: 0 });
     record(&mut reservation, now, TimelineEvent::Cancelled);
     if was_confirmed {
-        Posting::at(turn, &reservation, now).void_stay(&mut reservation, FeeKind::Cancellation, penalty);
+        let (posting, since) = (Posting::at(turn, &reservation, now), reservation.folio.lines.len());
+        posting.void_stay(&mut reservation, FeeKind::Cancellation, penalty);
+        portal::cancelled_here(posting, &mut reservation, penalty, since);
         let refund = refund_overpayment(turn, &mut reservation);
         reservation.state = State::Cancelled { by: Some(by), refund };
         collect::restart(turn, &mut reservation);

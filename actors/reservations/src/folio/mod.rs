@@ -8,6 +8,7 @@ mod fees;
 mod moves;
 pub(crate) mod nights;
 mod payment;
+pub(crate) mod portal;
 pub(crate) mod receipt;
 mod refit;
 pub(crate) mod refund;

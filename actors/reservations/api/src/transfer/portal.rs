@@ -67,7 +67,8 @@ struct ChannelReservation {
     tourist_tax: Option<ChannelTouristTax>,
     /// The portal's commission, for reports.
     commission: Option<Money>,
-    /// The fee of a cancellation. Without it, the hotel keeps the money that it has received, as far as the rate plan's policy allows.
+    /// The fee for all rooms that are cancelled or dropped so far. Without it, the hotel keeps the money that it or the portal has received,
+    /// as far as the rate plan's policy allows.
     cancellation_fee: Option<Money>,
 }
 

@@ -123,5 +123,15 @@ pub(crate) fn terms(
         }
         _ => terms::settle(reservation, quote, room.penalty_at(now).min(reservation.fee_max()), false, now),
     };
-    Ok(StayChange { cancelled_room: Some(request.stay), ..change })
+    let mut change = StayChange { cancelled_room: Some(request.stay), ..change };
+    // The portal's money for this room pays for no other.
+    if reservation.folio.paid_elsewhere() > 0 {
+        let (mut changed, posting) = (reservation.clone(), Posting::on(now, today));
+        changed.cancelled_stays.push(stay.clone());
+        posting.change(&mut changed, &change);
+        folio::portal::cancelled_here(posting, &mut changed, change.penalty, reservation.folio.lines.len());
+        let totals = changed.totals();
+        (change.refund, change.due_at_hotel) = (totals.refundable, totals.due_for_stay);
+    }
+    Ok(change)
 }

@@ -6,6 +6,7 @@ pub(crate) mod dates;
 mod fees;
 pub(crate) mod kept_nights;
 pub(crate) mod pending;
+pub(crate) mod price;
 pub(crate) mod terms;
 
 use std::borrow::Cow;
@@ -219,8 +220,11 @@ fn take_effect(
         |reservation: &Reservation| (reservation.hotel, reservation.dates().check_in(), reservation.id);
     turn.remove(&BY_HOTEL, &place(reservation));
     let ends_earlier = change.quote.stay.check_out() < reservation.dates().check_out();
-    let posting = Posting::at(turn, reservation, now);
+    let (posting, since) = (Posting::at(turn, reservation, now), reservation.folio.lines.len());
     posting.change(reservation, &change);
+    if change.cancelled_room.is_some() {
+        crate::folio::portal::cancelled_here(posting, reservation, change.penalty, since);
+    }
     if let Some(payment) = change.payment {
         posting.payment(reservation, payment, change.payable, None);
     }

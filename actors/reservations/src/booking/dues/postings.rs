@@ -3,7 +3,7 @@
 use contracts::reservations::{
     DESCRIPTION_CHARS_MAX, DiscountKind, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX,
     LineReference, NewLine, PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status, StayState,
-    StayStatus,
+    StayStatus, TimelineEvent,
 };
 use contracts::scope;
 use domain::text::is_blank;
@@ -14,8 +14,8 @@ use super::collect::require_idle;
 use super::discounts;
 use super::payers::require_known;
 use crate::booking::guest::erase;
-use crate::booking::{author, find_with_scope, save};
-use crate::folio::{self, Posting};
+use crate::booking::{author, find_with_scope, record, save};
+use crate::folio::{self, Posting, portal};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::state::HOTELS;
 use crate::{Reservations, access, clock};
@@ -36,7 +36,10 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
         access::require(turn.caller(), reservation.hotel, scope::BILLING_WRITE)?;
         require_known(turn, &reservation, payer)?;
     }
-    if matches!(request.line, NewLine::Discount { .. } | NewLine::TaxWaiver { .. }) {
+    if matches!(
+        request.line,
+        NewLine::Discount { .. } | NewLine::TaxWaiver { .. } | NewLine::PortalFee { .. }
+    ) {
         access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
         require_idle(&reservation)?;
     } else {
@@ -76,6 +79,10 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
             discounts::grant(posting, &mut reservation, &request, amount, &lines)
                 .map_err(Refusal::Invalid)?;
         }
+        NewLine::PortalFee { amount } => {
+            let fee = if amount == 0 { 0 } else { check_amount(amount, AMOUNT_MAX)? };
+            return set_portal_fee(turn, reservation, fee, posting);
+        }
         NewLine::TaxWaiver { persons, reason } => {
             discounts::waive_tax(posting, &mut reservation, stay, persons, &reason)
                 .map_err(Refusal::Invalid)?;
@@ -88,6 +95,27 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
     (line.stay, line.payer) = (line.stay.or(request.stay), payer.unwrap_or(line.payer));
     line.reference = request.reference.map(|text| Box::new(LineReference { text, is_imported: false }));
     Ok(sign(turn, reservation, since, posting))
+}
+
+/// The author is in the timeline and not on the lines, so that these cannot be reversed without the portal's money.
+fn set_portal_fee(
+    turn: &mut Turn<'_, Reservations>,
+    mut reservation: Reservation,
+    fee: i64,
+    posting: Posting,
+) -> Result<PostedLine, Refusal> {
+    let (before, has_rooms) = (reservation.clone(), reservation.cancelled_portal_stays().next().is_some());
+    let own = reservation.portal.take().filter(|_| has_rooms);
+    let mut own = own.ok_or(Refusal::WrongStatus { status: before.status() })?;
+    portal::set_fee(posting, &mut reservation, &mut own, fee);
+    portal::post_collected(posting, &mut reservation, &own);
+    reservation.portal = Some(own);
+    if reservation != before {
+        posting.withhold_overpayment(&mut reservation, &before.totals_by_payer());
+        record(&mut reservation, posting.now, TimelineEvent::Changed);
+        reservation = save(turn, reservation, posting.now);
+    }
+    Ok(PostedLine { number: reservation.folio.lines.len() as u32, reservation })
 }
 
 pub(crate) fn reverse_line(
@@ -224,7 +252,13 @@ fn is_same(line: &FolioLine, new: &NewLine, hotel: &Hotel) -> bool {
         (NewLine::TaxWaiver { reason, .. }, _) => {
             matches!(&line.discount, DiscountKind::Waiver { reason: own } if own == reason)
         }
-        (NewLine::Charge { .. } | NewLine::Extra { .. } | NewLine::Discount { .. }, _) => false,
+        (
+            NewLine::Charge { .. }
+            | NewLine::Extra { .. }
+            | NewLine::Discount { .. }
+            | NewLine::PortalFee { .. },
+            _,
+        ) => false,
     }
 }
 

@@ -61,6 +61,9 @@ pub enum NewLine {
     /// So many guests of a stay owe no tourist tax for the nights that it has now. Those of earlier waivers count, so posting it again
     /// covers the nights that were added since. It is a discount, with a line for each payer of the taxes.
     TaxWaiver { persons: u32, reason: String },
+    /// It replaces the [fee of a portal's cancelled rooms](Reservation::portal_fee), and can be 0. A portal that collects the price owes
+    /// it. The reply has the number of the folio's last line.
+    PortalFee { amount: i64 },
 }
 
 /// Reverses an incidental or a discount, and returns the reversing line. Repeating it changes nothing.

@@ -5,7 +5,7 @@ use protocol::{Access, Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::channel_booking::{ChannelBooking, ChannelPayment, ChannelTouristTax, Decisions, Origin};
-use super::{Reservation, Source};
+use super::{FeeKind, FolioItem, FolioLine, Reservation, Source, Status, Stay};
 
 /// Creates or revises the reservations of a portal's booking. It is never refused: `channels` gets the outcome as an event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
@@ -44,7 +44,7 @@ pub struct PortalRecord {
     /// Empty if it is cancelled.
     #[impersonal]
     pub stays: Vec<PortalStay>,
-    /// In minor units.
+    /// The one that the portal has stated, in minor units.
     pub cancellation_fee: Option<i64>,
     /// The numbers of the folio's lines for the portal's cancellation.
     pub fee_lines: Vec<u32>,
@@ -56,6 +56,9 @@ pub struct PortalRecord {
     pub imported_lines: Option<u32>,
     /// [`ExternalDetails::commission`](super::ExternalDetails::commission).
     pub imported_commission: i64,
+    /// The part of [`Reservation::portal_fee`] that the portal owes if it collects the price.
+    #[serde(default)]
+    pub fee_collected: i64,
 }
 
 /// A room of a [`PortalRecord`].
@@ -79,6 +82,25 @@ pub struct PortalStay {
 }
 
 impl Reservation {
+    /// The rooms that a portal has delivered, and that either side has cancelled.
+    pub fn cancelled_portal_stays(&self) -> impl Iterator<Item = &Stay> {
+        let is_delivered = matches!(self.source, Source::Channel { .. });
+        let last = self.stays.iter().filter(|_| self.status() == Status::Cancelled);
+        self.cancelled_stays.iter().chain(last).filter(move |stay| is_delivered && stay.is_external)
+    }
+
+    /// Whether a line is a cancellation fee or its waiver, other than for a room that the desk has added.
+    pub fn is_portal_fee(&self, line: &FolioLine) -> bool {
+        let mut stays = self.stays.iter().chain(&self.cancelled_stays);
+        matches!(line.item, FolioItem::Fee(FeeKind::Cancellation | FeeKind::RoomCancellation))
+            && !stays.any(|stay| !stay.is_external && line.stay == Some(stay.number))
+    }
+
+    /// The sum of the lines that [are a portal's fee](Self::is_portal_fee), in minor units.
+    pub fn portal_fee(&self) -> i64 {
+        self.folio.lines.iter().filter(|line| self.is_portal_fee(line)).map(|line| line.amount).sum()
+    }
+
     /// Whether it came from the hotel's former system, even if its portal has revised it since.
     pub fn was_imported(&self) -> bool {
         matches!(self.source, Source::Import { .. })

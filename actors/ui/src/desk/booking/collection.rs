@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use contracts::channels::ChannelPayment;
 use contracts::payments::BankMode;
 use contracts::reservations::{
     Collection, Confirm, Deadline, ExtendDeadline, FolioItem, Payer, PaymentRequest, RequestPayment,
-    RequestReason, Reservation, RetryCharge, Status, WaiveFees,
+    RequestReason, Reservation, RetryCharge, Source, Status, WaiveFees,
 };
 use domain::input::Amount;
 use domain::{Date, Money};
@@ -126,6 +127,13 @@ pub(super) async fn view(
         && reservation.folio.sum_of_guests(FolioItem::is_in_room_price) == 0;
     let names: BTreeSet<String> = if is_billed {
         BTreeSet::from([text!(locale, "schedule-company")])
+    } else if let (Source::Channel { name, .. }, Some(portal)) = (&reservation.source, &reservation.portal) {
+        let terms = match portal.payment {
+            ChannelPayment::AtChannel => "desk-paid-at-portal",
+            ChannelPayment::VirtualCard => "desk-paid-by-virtual-card",
+            ChannelPayment::AtHotel => "desk-portal-paid-at-hotel",
+        };
+        BTreeSet::from([text!(locale, terms, name = words::portal(name))])
     } else {
         reservation.parts.iter().map(|part| words::payment_terms(locale, part.payment)).collect()
     };
@@ -186,7 +194,7 @@ pub(in crate::desk) async fn send_link(
     let sent = context.client().call(&opened.desk.call, request).await;
     let result =
         sent.map(|sent| text!(context.locale, "desk-payment-link-sent-to", email = &sent.guest.email));
-    opened.show_result(context, result, "")
+    opened.show_mailed(context, result)
 }
 
 #[handler]

@@ -6,6 +6,7 @@ use contracts::reservations::{
     DESCRIPTION_CHARS_MAX, MoveLines, NewLine, PaidBy, Payer, PostLine, Reservation, ReverseLine, Routing,
     SetRouting, StayStatus, WAIVER_REASON_CHARS_MAX,
 };
+use domain::input::Amount;
 use domain::{ExtraId, Percent};
 use input::{Input, Int, Text};
 use poem::{Response, handler};
@@ -62,6 +63,12 @@ struct NewWaiver {
 }
 
 #[derive(Clone, Input)]
+struct NewFee {
+    #[input(Amount)]
+    amount: i64,
+}
+
+#[derive(Clone, Input)]
 struct LineToReverse {
     #[input(Int<1, 1_000_000>)]
     line: u32,
@@ -90,6 +97,7 @@ pub(super) struct Forms {
     articles: Vec<(String, String, String)>,
     discount: Option<FormView>,
     waiver: Option<FormView>,
+    fee: Option<FormView>,
     has_rooms: bool,
     /// The payers to whom lines can move.
     targets: Vec<Choice>,
@@ -119,11 +127,13 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
     let buttons = items.iter().filter(|one| !one.is_compulsory).take(BUTTONS_MAX);
     for (name, form) in [("charge", &mut *charge), ("extra", &mut *extra), ("discount", &mut *discount)] {
         form.offer("/stay", rooms.clone());
-        form.fill("/stay", tab.payer.stay().map(|stay| stay.to_string()).unwrap_or_default());
+        form.fill("/stay", tab.payer.stay().or(tab.post_to).map(|stay| stay.to_string()).unwrap_or_default());
         tab.restore(context, name, form);
     }
-    let booker =
-        Choice::new(Payer::Booker, text!(locale, "desk-bill-booker", name = &reservation.guest.name));
+    let booker = Choice::new(
+        Payer::Booker,
+        text!(locale, "desk-bill-booker", name = guest_texts::guest_name(locale, &reservation.guest.name)),
+    );
     let companies = bill.companies.iter().map(|company| Choice::new(company.id, &company.details.name));
     let guest =
         |payer: Payer| Choice::new(payer, text!(locale, "desk-bill-guest", room = bill.name_of(payer)));
@@ -144,6 +154,7 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
         articles: buttons.map(|one| (one.id.to_string(), one.name.clone(), price(one.amount))).collect(),
         discount: can_discount.then(|| discount.view_for("discount")),
         waiver: waiver(bill),
+        fee: portal_fee(bill),
         has_rooms: reservation.stays.len() > 1,
         targets: targets.filter(|choice| choice.value != tab.payer.to_string()).collect(),
         routing: routing.view_for("routing"),
@@ -180,6 +191,15 @@ fn waiver(bill: &Bill<'_>) -> Option<FormView> {
     Some(form.view_for("waiver"))
 }
 
+/// The form that corrects the fee of a portal's cancelled rooms, if there are any.
+fn portal_fee(bill: &Bill<'_>) -> Option<FormView> {
+    let reservation = bill.reservation;
+    reservation.portal.as_ref().and_then(|_| reservation.cancelled_portal_stays().next())?;
+    let mut form = Form::showing(bill.context, NewFee { amount: reservation.portal_fee() });
+    bill.tab.restore(bill.context, "fee", &mut form);
+    Some(form.view_for("fee"))
+}
+
 /// A line from the booker's tab follows the routing. On another tab it is that payer's.
 #[handler]
 pub(in crate::desk) async fn post_line(
@@ -193,7 +213,7 @@ pub(in crate::desk) async fn post_line(
         Form::<NewExtra>::new(&context),
         Form::<NewDiscount>::new(&context),
     );
-    let mut waiver = Form::<NewWaiver>::new(&context);
+    let (mut waiver, mut fee) = (Form::<NewWaiver>::new(&context), Form::<NewFee>::new(&context));
     let (new, form): (_, &mut FormState) = match kind.as_str() {
         "charge" => {
             let new =
@@ -227,6 +247,10 @@ pub(in crate::desk) async fn post_line(
                 &mut *waiver,
             )
         }
+        "fee" => {
+            let new = fee.submitted(&context, &fields)?;
+            (new.map(|NewFee { amount }| (None, NewLine::PortalFee { amount })), &mut *fee)
+        }
         _ => return Err(PageError::NotFound),
     };
     if let Some((stay, line)) = new {
@@ -236,7 +260,12 @@ pub(in crate::desk) async fn post_line(
         if let Some(posted) = super::outcome(&context, form, posted)? {
             let payer = posted.reservation.folio.line(posted.number).map_or(tab.payer, |line| line.payer);
             let done = text!(context.locale, "desk-posted-to-folio");
-            return Ok(context.redirect_with(&opened.tab_href(payer), "", done));
+            // The next article is usually for the same room.
+            let back = match stay.filter(|_| kind == "extra" && payer.stay().is_none()) {
+                Some(stay) => format!("{}?payer={payer}&post_to={stay}", opened.href()),
+                None => opened.tab_href(payer),
+            };
+            return Ok(context.redirect_with(&back, "", done));
         }
     }
     Ok(tab.again(&mut context, &opened, &kind, form))

@@ -2,8 +2,8 @@
 //! taken while the rest waits for staff.
 
 pub(crate) mod base;
+pub(super) mod imported;
 mod merge;
-mod money;
 mod revise;
 pub(crate) mod waiting;
 mod wanted;
@@ -24,6 +24,7 @@ use super::Recorder;
 use super::quote::Priced;
 use super::unnumbered::Arrived;
 use crate::booking::find;
+use crate::folio::portal as money;
 use crate::state::{BY_EXTERNAL_ID, Claim, HOTELS, RESERVATIONS};
 use crate::{Reservations, access, zone};
 
@@ -179,7 +180,7 @@ impl Revision<'_> {
             stays: stays.map(|(own, wanted)| PortalStay { number: own.number, ..wanted.stay }).collect(),
             payment: booking.payment,
             tourist_tax: booking.tourist_tax,
-            cancellation_fee: part.fee,
+            cancellation_fee: part.fee.filter(|_| booking.is_cancelled),
             ..PortalRecord::default()
         };
         money::replace_fee(self.recorder.posting, &mut reservation, &mut record);

@@ -1,5 +1,6 @@
 //! Carries out a later revision of a reservation.
 
+use contracts::channels::ChannelPayment;
 use contracts::reservations::{
     CancelledBy, FeeKind, InvalidField, PortalRecord, Quote, Reservation, Source, State, Status, Stay,
     StayChange, StayState, TimelineEvent,
@@ -9,12 +10,12 @@ use group::Turn;
 
 use super::merge::Plan;
 use super::wanted::Part;
-use super::{Revision, base, money};
+use super::{Revision, base};
 use crate::Reservations;
 use crate::booking::change::{kept_nights, pending, terms};
 use crate::booking::dues::collect;
 use crate::booking::{self, external, list_for_staff};
-use crate::folio::{self, split};
+use crate::folio::{self, portal as money, split};
 use crate::inventory::taken;
 use crate::state::{BY_EXTERNAL_ID, BY_HOTEL};
 
@@ -60,9 +61,12 @@ impl Revision<'_> {
         }
         // A cancellation that waits or comes too late leaves the money as it is.
         let is_cancelled = message.is_cancelled && record.stays.is_empty();
-        if is_cancelled || !message.is_cancelled {
+        // Without a fee, a cancellation says nothing about the money that the portal has collected.
+        let keeps_money = part.fee.is_none() && record.payment == ChannelPayment::AtChannel;
+        if (is_cancelled && !keeps_money) || !message.is_cancelled {
             record.payment = message.payment;
         }
+        let stated_before = record.cancellation_fee;
         if is_cancelled && changes_rooms {
             record.cancellation_fee = part.fee;
         } else if is_cancelled && part.fee.is_some() && part.fee != record.cancellation_fee {
@@ -72,12 +76,19 @@ impl Revision<'_> {
             } else {
                 plan.is_too_late |= part.fee != Some(0) || !record.fee_lines.is_empty();
             }
-        } else if !message.is_cancelled {
+        } else if !message.is_cancelled && (before.status() != Status::Cancelled || quote.is_some()) {
             record.cancellation_fee = None;
             money::replace_fee(posting, &mut reservation, &mut record);
         }
         if changes_rooms {
-            self.change_rooms(turn, &mut reservation, &mut record, quote, &plan.cancelled);
+            self.change_rooms(turn, &mut reservation, &mut record, quote, &plan.cancelled, part.fee);
+        }
+        if !message.is_cancelled && has_dropped_rooms(&reservation, &record) {
+            // A repeat leaves the desk's correction.
+            if let Some(fee) = part.fee.filter(|_| part.fee != stated_before) {
+                money::set_fee(posting, &mut reservation, &mut record, fee);
+            }
+            record.cancellation_fee = part.fee.or(stated_before);
         }
         money::post_collected(posting, &mut reservation, &record);
         if reservation.folio != before.folio {
@@ -162,6 +173,7 @@ impl Revision<'_> {
         record: &mut PortalRecord,
         quote: Option<Quote>,
         cancelled: &[u16],
+        stated_fee: Option<i64>,
     ) {
         let (posting, now) = (self.recorder.posting, self.recorder.posting.now);
         pending::end(turn, reservation, now);
@@ -173,13 +185,22 @@ impl Revision<'_> {
         let has_fewer_rooms = quote.as_ref().is_none_or(|left| {
             left.stays(&reservation.stays, reservation.last_stay_number()).len() < reservation.stays.len()
         });
-        if self.request.booking.is_cancelled || has_fewer_rooms {
-            // The money that the portal gives back is not there for a fee.
-            money::post_collected(posting, reservation, record);
+        if !cancelled.is_empty() && (self.request.booking.is_cancelled || has_fewer_rooms) {
+            let released = money::released(reservation, record);
+            if released == 0 {
+                // The message may have changed who collects the price.
+                money::post_collected(posting, reservation, record);
+            }
             let parts = cancelled.iter().filter_map(|stay| reservation.part(stay.part_number));
             let by_policy: i64 = parts.map(|part| reservation.quote_of(part).penalty_at(now)).sum();
             let paid = reservation.totals().fee_max - quote.as_ref().map_or(0, |left| left.total);
-            fee = record.cancellation_fee.unwrap_or_else(|| by_policy.min(paid).max(0));
+            if let Some(stated) = stated_fee {
+                fee = (stated - reservation.portal_fee()).max(0);
+                record.fee_collected = record.fee_collected.max(stated);
+            } else {
+                fee = by_policy.min(paid.max(released));
+                record.fee_collected += fee.min(released);
+            }
         }
         if let Some(quote) = quote {
             turn.remove(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id));
@@ -200,6 +221,13 @@ impl Revision<'_> {
             posting.change(reservation, &change);
             reservation.stays.iter_mut().for_each(|stay| stay.is_external |= stay.number > last);
             list_for_staff(turn, reservation);
+            let new: Vec<_> = reservation.stays.iter().filter(|stay| stay.number > last).cloned().collect();
+            let mut gained = new.len().saturating_sub(cancelled.len());
+            for stay in &new {
+                if gained > 0 && money::reinstate(posting, reservation, record, stay) {
+                    gained -= 1;
+                }
+            }
             for stay in cancelled {
                 booking::record_for(reservation, Some(stay.number), now, TimelineEvent::RoomCancelled);
                 reservation.cancelled_stays.push(stay);
@@ -210,12 +238,19 @@ impl Revision<'_> {
             collect::restart(turn, reservation);
             booking::record(reservation, now, TimelineEvent::Cancelled);
         }
-        // The fee for a dropped room stays: no later message states it again.
-        if self.request.booking.is_cancelled {
+        // The fee for a dropped room stays until that room comes back.
+        if self.request.booking.is_cancelled || reservation.status() == Status::Cancelled {
             record.fee_lines = money::fees_after(reservation, since);
         }
         taken::exchange(turn, reservation, &before, &taken::of_reservation(reservation), now);
     }
+}
+
+/// Whether the portal has cancelled rooms of a reservation that goes on.
+fn has_dropped_rooms(reservation: &Reservation, record: &PortalRecord) -> bool {
+    let is_dropped = |stay: &Stay| record.stays.iter().all(|base| base.number != stay.number);
+    matches!(reservation.status(), Status::Confirmed | Status::CheckedIn)
+        && reservation.cancelled_portal_stays().any(is_dropped)
 }
 
 /// The extras that lie within the dates of their rooms after a change.

@@ -112,13 +112,14 @@ impl Revision<'_> {
             }
         }
         let commission = booking.commission.and_then(|money| self.convert(money));
-        let fee = booking.cancellation_fee.filter(|_| booking.is_cancelled);
+        let fee = booking.cancellation_fee.filter(|_| booking.is_cancelled || is_known);
         // A cancellation needs its rooms only for a fee that has no reservation yet.
         if booking.is_cancelled && (is_known || fee.is_none_or(|fee| fee.amount <= 0)) {
             self.outcome.problems.clear();
         }
         let fee = fee.and_then(|money| self.convert(money));
-        let mut parts = vec![Part { fee: fee.and(Some(0)), ..Part::default() }; RESERVATIONS_MAX];
+        let further_fee = fee.and(booking.is_cancelled.then_some(0));
+        let mut parts = vec![Part { fee: further_fee, ..Part::default() }; RESERVATIONS_MAX];
         (parts[0].fee, parts[0].commission) = (fee, commission);
         for (part, stays) in parts.iter_mut().zip(periods.iter().flat_map(|stays| stays.chunks(PARTS_MAX))) {
             part.stays = stays.to_vec();
