@@ -57,7 +57,7 @@ pub mod zone;
 
 pub use documents::booking_links::BookingLinks;
 pub use documents::ics::calendar_file;
-pub use documents::{confirmation_pdf, link_for};
+pub use documents::{calendar_name, confirmation_name, confirmation_pdf, link_for};
 pub use effects::ReservationEffects;
 pub use feeds::outgoing::file as feed_file;
 pub use invoices::document::{Described, described, invoice_file_name, invoice_pdf};
@@ -287,6 +287,7 @@ impl Service for Reservations {
             | Query::ListTestClocks(_)
             | Query::GetHotelTime(_)
             | Query::PreviewChange(_)
+            | Query::PreviewPrice(_)
             | Query::PreviewCancelRoom(_)
             | Query::FindBooking(_)
             | Query::ListNotes(_)

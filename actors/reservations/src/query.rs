@@ -62,6 +62,7 @@ pub(crate) fn dispatch(
         }
         Query::GetHotelTime(request) => clock::now_in(view, request.hotel).into(),
         Query::PreviewChange(request) => queries::preview_change(view, caller, request)?.into(),
+        Query::PreviewPrice(request) => queries::preview_price(view, caller, request)?.into(),
         Query::PreviewCheckOut(PreviewCheckOut { check_out: request }) => {
             departure::preview(view, caller, queries::visible(view, caller, request.reservation)?, &request)?
                 .into()

@@ -1,5 +1,6 @@
 //! The forms behind the tape chart, without its script.
 
+use contracts::reservations::AddRooms;
 use gallery::STAFF_EMAIL;
 
 use crate::desk_booking::{open, submit};
@@ -55,4 +56,57 @@ async fn an_agreed_price_is_for_each_room_and_night_or_for_the_stay() {
         let at = page.body.find("rsv_").expect("it is booked");
         assert_eq!(site.reservation(page.body[at..at + 30].parse().unwrap()).await.booked_total(), total);
     }
+}
+
+#[tokio::test]
+async fn a_price_is_saved_only_as_it_was_shown() {
+    let site = Site::start().await;
+    let (party, mut browser) = (site.book_party().await, site.browser());
+    let booking = format!("/desk/{}/bookings/{}", party.hotel, party.id);
+    let total = async || {
+        let quote = site.reservation(party.id).await.as_quote();
+        quote.total - quote.extras_total()
+    };
+    sign_in(&mut browser, STAFF_EMAIL, &booking).await;
+    let longer = |days| format!("{booking}/change?check_out={}", party.dates().check_out().plus_days(days));
+    let page = open(&mut browser, &longer(1)).await;
+    let page = submit(&mut browser, &page.body, "/change", &[("keep_price", "1")]).await;
+    assert!(page.has("prices for your new entries") && page.has("is free of charge."), "{}", page.body);
+    let page = submit(&mut browser, &page.body, "/change", &[]).await;
+    assert!(page.has("The stay has been changed.") && page.has("is free of charge."), "{}", page.body);
+
+    let (before, typed) = (total().await, [("agreed_price", "2000"), ("agreed_per", "stay")]);
+    let page = open(&mut browser, &format!("{booking}/price")).await;
+    let page = submit(&mut browser, &page.body, "/price", &typed).await;
+    assert_eq!(total().await, before);
+    let page = submit(&mut browser, &page.body, "/price", &typed).await;
+    assert!(page.has("The price has been changed.") && !page.has("is free of charge."), "{}", page.body);
+    assert_eq!(total().await, 200_000);
+
+    let page = open(&mut browser, &longer(2)).await;
+    let page = submit(&mut browser, &page.body, "/change", &[("agreed_price", "295")]).await;
+    assert_eq!(total().await, 200_000);
+    submit(&mut browser, &page.body, "/change", &[]).await;
+    assert_eq!(total().await, 3 * 29_500 * i64::from(party.dates().length() + 2));
+}
+
+#[tokio::test]
+async fn a_swap_into_a_room_that_is_too_small_warns_and_is_no_upgrade() {
+    let site = Site::start().await;
+    let (party, mut browser) = (site.book_party().await, site.browser());
+    let booking = format!("/desk/{}/bookings/{}", party.hotel, party.id);
+    sign_in(&mut browser, STAFF_EMAIL, &booking).await;
+    let page = open(&mut browser, &format!("{booking}/rooms/add?guests=4")).await;
+    submit(&mut browser, &page.body, "/add", &[]).await;
+    let family = site.reservation(party.id).await.stays[3].last_night().room_type;
+    let rooms = vec![("40".to_owned(), family)];
+    site.as_administrator(AddRooms { hotel: party.hotel, rooms }).await;
+    let door = site.reservation(party.id).await.stays[3].last_night().room.unwrap().to_string();
+
+    let page = open(&mut browser, &format!("{booking}/move?stay=1&room={door}")).await;
+    assert!(page.has("Family room → ") && page.has("is too small for 4 guests"), "{}", page.body);
+    let key = page.body.split_once("name=\"swap\" value=\"").unwrap().1.split('"').next().unwrap();
+    let page = submit(&mut browser, &page.body, "/move", &[("room", &door), ("swap", key)]).await;
+    assert!(page.has("is too small for 4 guests") && page.has("upgraded to Family room"), "{}", page.body);
+    assert_eq!(page.body.matches("upgraded to").count(), 1);
 }

@@ -32,6 +32,10 @@ async fn one_room_stays_one_leaves_and_one_does_not_come() {
     let page = submit(&mut browser, row(&page, 3), "/no-show", &[]).await;
     let page = submit(&mut browser, &page.body, "/check-in", &[]).await;
     assert_eq!(statuses().await, [StayStatus::InHouse, StayStatus::InHouse, StayStatus::NoShow]);
+    let mut guest = site.browser();
+    guest.get(&format!("/bookings/{}?key={}", party.id, site.tag(party.id).await)).await;
+    let list = guest.get("/bookings").await;
+    assert!(list.has("Current stay") && !list.has("Upcoming"), "{}", list.body);
 
     // Nobody leaves early without a choice of the fee.
     let csrf = page.hidden("csrf");

@@ -3,8 +3,8 @@
 use contracts::payments::{NotPayable, Payable};
 use contracts::reservations::{
     AwaitPaymentApplied, BookingLink, CancelRoom, FindBooking, GetGuestContact, GetPayable,
-    GetReceiptDetails, GetReservationByLink, GuestContact, ListNotes, Note, PreviewChange, Refusal,
-    Reservation, StayChange,
+    GetReceiptDetails, GetReservationByLink, GuestContact, ListNotes, Note, PreviewChange, PreviewPrice,
+    Refusal, Reservation, StayChange,
 };
 use contracts::scope;
 use domain::ReservationId;
@@ -84,6 +84,24 @@ pub(crate) fn preview_change(
     let hotel = view.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let found = split::for_change(found, request.quote.changed_room).map_err(|_| Refusal::OfferExpired)?;
     terms(Caller::of(caller, &found), &found, &hotel, request, clock::now_in(view, found.hotel))
+}
+
+pub(crate) fn preview_price(
+    view: &View<'_>,
+    caller: &Principal,
+    request: PreviewPrice,
+) -> Result<StayChange, Refusal> {
+    let found = visible(view, caller, request.reservation)?;
+    access::require(caller, found.hotel, scope::DESK_WRITE)?;
+    if let Some(quote) = &request.quote {
+        super::sale::hold::check_quote(quote, quote.stay.length())?;
+    }
+    let (hotel, now) = (hotel(view, found.hotel)?.hotel, clock::now_in(view, found.hotel));
+    let today = hotel.times.business_date(&crate::zone::named(&hotel.time_zone), now);
+    let found = split::for_change(found, request.stay)?;
+    let quote = super::change::price::quote(&found, &hotel, request, (now, today))?;
+    let change = PreviewChange { reservation: found.id, quote, penalty: None, keep_price: false };
+    terms(Caller::of(caller, &found), &found, &hotel, change, now)
 }
 
 pub(crate) fn preview_cancel_room(

@@ -114,8 +114,8 @@ pub use cash_book::{
     CashRefusal, GetCashDay, MovedCashEntry, RecordCash, ReverseCashEntry,
 };
 pub use change::{
-    AddStays, CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation, Changes,
-    PendingChange, PreviewChange, StayChange, WithdrawChange,
+    AddStays, AgreedPrice, CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation,
+    Changes, PendingChange, PreviewChange, PreviewPrice, StayChange, WithdrawChange,
 };
 pub use channel_values::cleaned_requests;
 pub use collection::{
@@ -474,6 +474,7 @@ protocol::contract! {
         GetCashDay,
         GetAri,
         ListHeadCounts,
+        PreviewPrice,
     }
 
     /// The replies to queries.

@@ -89,7 +89,7 @@
         return true;
       } else {
         // The card form, or the sign-in.
-        location.assign(path.startsWith(desk) ? answer.url : location.href);
+        location.assign(path.startsWith(desk) || answer.url.includes("again=") ? answer.url : location.href);
       }
     } catch {
       const failure = Object.assign(notice("failed", result.dataset.failed), { role: "alert", tabIndex: -1 });

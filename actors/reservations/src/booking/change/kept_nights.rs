@@ -77,6 +77,25 @@ pub(super) fn keep_price(quote: &mut Quote, reservation: &Reservation, hotel: &H
     keep(quote, reservation, quote.nights_over, hotel);
 }
 
+/// `quote` with these prices for its nights that are not over. Taxes for each person stay as they are: a portal may have collected them.
+pub(super) fn with_prices(quote: &Quote, prices: &[i64], reservation: &Reservation, hotel: &Hotel) -> Quote {
+    let mut priced = Quote { room_prices: Vec::new(), savings: 0, ..quote.clone() };
+    priced.nightly[usize::from(quote.nights_over)..].copy_from_slice(prices);
+    let taxes = Taxes::of(&priced, |_| true, hotel);
+    set_taxes(&mut priced, taxes);
+    if reservation.was_confirmed() {
+        keep(&mut priced, reservation, quote.nights_over, hotel);
+    }
+    let mut taxes = priced.taxes.clone();
+    // A complimentary stay had none in its price.
+    if quote.total > 0 {
+        taxes.retain(|tax| tax.rate.is_some());
+        taxes.extend(quote.taxes.iter().filter(|tax| tax.rate.is_none()).cloned());
+    }
+    set_taxes(&mut priced, Taxes([taxes, quote.taxes_at_hotel.clone()]));
+    priced
+}
+
 fn set_taxes(quote: &mut Quote, taxes: Taxes) {
     [quote.taxes, quote.taxes_at_hotel] = taxes.0;
     let added = quote.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);

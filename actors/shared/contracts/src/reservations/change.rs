@@ -71,6 +71,28 @@ pub struct PreviewChange {
     pub keep_price: bool,
 }
 
+/// Previews a change at a price that staff has agreed with the guest. [`ChangeStay`] makes it, with the quote of the reply. Nights
+/// that are over keep their price.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = StayChange, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+pub struct PreviewPrice {
+    pub reservation: ReservationId,
+    /// The number of the one stay that changes. See [`Quote::changed_room`].
+    pub stay: Option<u16>,
+    /// From an offer for a change. `None`: only the price changes, whether or not these rooms are still on sale.
+    pub quote: Option<Quote>,
+    pub price: AgreedPrice,
+}
+
+/// In minor units, with the taxes that are part of the total. Extras are added to it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum AgreedPrice {
+    /// For each room and each night that is not over.
+    Night(i64),
+    /// For all rooms and nights, with those that are over.
+    Stay(i64),
+}
+
 /// Gives up a change that waits for its payment: the old stay stands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]

@@ -1,10 +1,10 @@
 //! The page that gives a stay a numbered room, moves it to another, or swaps it with the stay that has that room.
 
 use contracts::reservations::{
-    AssignRoom, Bar, GetTapeChart, Nights, Refusal, RoomStatus, Stay, StayState, StayStatus, SwapRooms,
-    SwappedStay, TapeChart,
+    AssignRoom, Bar, GetReservation, GetTapeChart, Nights, Refusal, RoomStatus, Stay, StayState, StayStatus,
+    SwapRooms, SwappedStay, TapeChart,
 };
-use domain::{Date, RoomId, RoomType};
+use domain::{Date, Hotel, RoomId, RoomType, RoomTypeId};
 use group::Failure;
 use input::{Input, Text};
 use poem::{Response, handler};
@@ -14,7 +14,7 @@ use super::{Link, Opened, outcome};
 use crate::desk::frame::Section;
 use crate::desk::words;
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
 
 #[derive(Clone, Input)]
 struct Move {
@@ -35,7 +35,7 @@ struct Move {
 #[derive(Serialize)]
 struct Swap {
     key: String,
-    /// The guest, the old and the new room, and the nights of each side.
+    /// The guest, the old and the new room, and the nights of each side, with the room types if they differ.
     sides: [[String; 4]; 2],
     #[serde(skip)]
     command: SwapRooms,
@@ -54,6 +54,8 @@ struct MovePage<'a> {
     swap: Option<Swap>,
     /// The chosen room, if it is of another type than the booked one.
     upgrade: Option<String>,
+    /// The name of each guest whose new room is too small, and the warning.
+    too_small: Vec<(String, String)>,
 }
 
 template!(MovePage<'_>, "desk/booking/move.html");
@@ -62,6 +64,7 @@ template!(MovePage<'_>, "desk/booking/move.html");
 struct DoorGroup<'a> {
     name: &'a str,
     is_upgrade: bool,
+    is_too_small: bool,
     rooms: Vec<Choice>,
 }
 
@@ -103,6 +106,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         None => {}
     }
     let door = chart.rooms.iter().map(|status| &status.room).find(|room| Some(room.id) == chosen);
+    let crowded = crowded(&context, &opened, &chart, (stay, chosen), swap.as_ref()).await?;
     let upgrade = door.filter(|room| room.room_type != stay.last_night().room_type);
     let option = |RoomStatus { room, condition, .. }: &RoomStatus| {
         let others = chart.bars.iter().filter(|bar| {
@@ -125,7 +129,8 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     };
     let groups = desk.hotel.room_types.iter().map(|RoomType { id, name, .. }| DoorGroup {
         name,
-        is_upgrade: *id != stay.last_night().room_type,
+        is_upgrade: is_upgrade(&desk.hotel, stay, *id),
+        is_too_small: too_small(locale, &desk.hotel, stay, *id).is_some(),
         rooms: chart.rooms.iter().filter(|status| status.room.room_type == *id).map(option).collect(),
     });
     let groups = groups.collect();
@@ -148,9 +153,51 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         nights: [from, first, last].map(|night| night.to_string()),
         can_unlock: stay.is_room_locked && stay.state == StayState::Expected,
         swap,
-        upgrade: upgrade.map(|room| room.id.to_string()),
+        upgrade: upgrade.filter(|_| crowded.is_empty()).map(|room| room.id.to_string()),
+        too_small: crowded,
     };
     desk.show(&mut context, Section::Other, &title, &page)
+}
+
+/// Whether a room type is another than the booked one, and neither smaller nor cheaper.
+pub(super) fn is_upgrade(hotel: &Hotel, stay: &Stay, room_type: RoomTypeId) -> bool {
+    let find = |id: RoomTypeId| hotel.room_types.iter().find(|one| one.id == id);
+    let price =
+        |of: &RoomType| of.rate_plans.iter().map(|plan| plan.amount).filter(|amount| *amount > 0).min();
+    find(stay.last_night().room_type)
+        .zip(find(room_type))
+        .is_some_and(|(old, new)| new.id != old.id && new.sleeps >= old.sleeps && price(new) >= price(old))
+}
+
+/// The warning that the guests of a stay do not fit into a room of this type. Staff may still move them, and add a bed.
+pub(super) fn too_small(locale: Locale, hotel: &Hotel, stay: &Stay, room_type: RoomTypeId) -> Option<String> {
+    let found = hotel.room_types.iter().find(|one| one.id == room_type)?;
+    let (guests, sleeps) = (stay.guests(), u32::from(found.sleeps));
+    (!found.fits(guests, &stay.children, 1))
+        .then(|| text!(locale, "desk-room-too-small", name = &found.name, sleeps = sleeps, guests = guests))
+}
+
+/// [`MovePage::too_small`].
+async fn crowded(
+    context: &PageContext,
+    Opened { desk, reservation }: &Opened,
+    chart: &TapeChart,
+    (stay, room): (&Stay, Option<RoomId>),
+    swap: Option<&Swap>,
+) -> Result<Vec<(String, String)>, PageError> {
+    let warning = |booker: &String, stay: &Stay, room: Option<RoomId>| {
+        let door = chart.rooms.iter().find(|door| Some(door.room.id) == room)?;
+        let why = too_small(context.locale, &desk.hotel, stay, door.room.room_type)?;
+        Some((stay.guest_name.as_ref().unwrap_or(booker).clone(), why))
+    };
+    let mut warnings: Vec<_> = warning(&reservation.guest.name, stay, room).into_iter().collect();
+    if let Some(swap) = swap {
+        let side = &swap.command.other;
+        let other = context.find(&desk.call, GetReservation { reservation: side.reservation }).await?;
+        warnings
+            .extend(other.stay(side.stay).and_then(|stay| warning(&other.guest.name, stay, Some(side.room))));
+    }
+    Ok(warnings)
 }
 
 /// Whether a move raises no question of price, and replaces no later move.
@@ -182,10 +229,15 @@ fn find_swap(
         room,
         from: Some(from),
     };
-    let number = |id| chart.rooms.iter().find(|door| door.room.id == id).map(|door| door.room.number.clone());
+    let door = |id: RoomId| chart.rooms.iter().map(|door| &door.room).find(|door| door.id == id);
     let shown = |bar: &Bar, old, new, from| {
-        let since = text!(context.locale, "desk-swap-from", date = format::day(context.locale, from));
-        Some([bar.guest_name.clone(), number(old)?, number(new)?, since])
+        let (old, new) = (door(old)?, door(new)?);
+        let mut since = text!(context.locale, "desk-swap-from", date = format::day(context.locale, from));
+        if old.room_type != new.room_type {
+            let [old, new] = [old, new].map(|door| desk.room_type_name(door.room_type));
+            since = format!("{old} → {new}, {since}");
+        }
+        Some([bar.guest_name.clone(), old.number.clone(), new.number.clone(), since])
     };
     Some(Swap {
         key: format!(
@@ -235,6 +287,13 @@ async fn send(
     }
     let Some(moved) = outcome(context, form, result)? else { return Ok(None) };
     let name = moved.stay(stay).and_then(|stay| stay.guest_name.as_ref()).unwrap_or(&moved.guest.name);
+    let nights = moved.stay(stay).map_or(&[][..], |stay| &stay.nights[..]);
+    if let Some([_, night]) = nights.windows(2).rfind(|pair| pair[0].room != pair[1].room)
+        && let Some(door) = doors.iter().find(|door| Some(door.room.id) == night.room)
+    {
+        let (number, date) = (&door.room.number, format::day(locale, night.date));
+        return Ok(Some(text!(locale, "desk-room-assigned-from", name = name, number = number, date = date)));
+    }
     Ok(Some(match words::room_numbers(moved.stay(stay), doors) {
         numbers if numbers.is_empty() => text!(locale, "desk-stay-awaits-room"),
         numbers => text!(locale, "desk-room-assigned", name = name, numbers = numbers),

@@ -7,7 +7,7 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::next::{Actions, Button};
-use super::{Link, Opened, departure, outcome};
+use super::{Link, Opened, departure, moves, outcome, price};
 use crate::desk::frame::Section;
 use crate::desk::words;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
@@ -22,7 +22,10 @@ pub(super) struct RoomRow {
     lacks_door: bool,
     room_type: String,
     rate: String,
+    /// That it has a room of another type.
     upgrade: Option<String>,
+    too_small: Option<String>,
+    free_nights: Option<String>,
     guest: String,
     party: String,
     dates: String,
@@ -33,6 +36,7 @@ pub(super) struct RoomRow {
     can_move: bool,
     can_name: bool,
     can_change: bool,
+    can_change_price: bool,
     can_cancel: bool,
     can_leave_early: bool,
     buttons: Vec<Button>,
@@ -65,6 +69,8 @@ fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
     };
     let meals = stay.meal_plan.map(|meals| format!(" · {}", guest_texts::meals(locale, meals)));
     let upgrade = stay.nights.iter().find_map(|night| night.upgrade);
+    let has_price = is_open && !reservation.is_day_use && stay.check_out() > desk.today;
+    let open_nights = || stay.nights.iter().filter(|night| has_price && night.date >= desk.today);
     RoomRow {
         stay: stay.number,
         name: words::room_name(locale, reservation, stay, doors),
@@ -73,8 +79,18 @@ fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
             && stay.nights.iter().any(|night| night.date >= desk.today && night.room.is_none()),
         room_type: stay.room_name.clone(),
         rate: format!("{}{}", stay.plan_name, meals.unwrap_or_default()),
-        upgrade: upgrade.map(|room_type| desk.room_type_name(room_type).to_owned()),
-        guest: stay.guest_name.as_ref().unwrap_or(&reservation.guest.name).clone(),
+        upgrade: upgrade.map(|room_type| {
+            let name = desk.room_type_name(room_type);
+            if moves::is_upgrade(&desk.hotel, stay, room_type) {
+                text!(locale, "desk-upgraded-to", upgrade = name)
+            } else {
+                text!(locale, "desk-moved-to-type", name = name)
+            }
+        }),
+        too_small: open_nights()
+            .find_map(|night| moves::too_small(locale, &desk.hotel, stay, night.upgrade?)),
+        free_nights: price::free_nights(locale, open_nights()),
+        guest: guest_texts::guest_name(locale, stay.guest_name.as_ref().unwrap_or(&reservation.guest.name)),
         party: party::of_room(locale, &stay.party()),
         dates,
         length,
@@ -92,6 +108,7 @@ fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
         can_move,
         can_name: opened.can_change() && status != StayStatus::Cancelled,
         can_change: is_open && has_others && !reservation.is_day_use,
+        can_change_price: has_price && has_others,
         can_cancel: is_open && has_others && status == StayStatus::Expected,
         can_leave_early: has_others && departure::is_early(context, reservation, Some(stay.number)),
         buttons: if has_others { actions.of_room(stay) } else { Vec::new() },

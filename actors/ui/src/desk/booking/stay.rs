@@ -3,25 +3,33 @@
 //! It is one form, which acts only on the values that it shows. For that, an offer is sealed with the request that it answers.
 
 use contracts::reservations::{
-    AddStays, AssignRoom, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetOffers, Offer, PreviewChange, Quote,
-    ROOMS_MAX, Refusal, Status,
+    AddStays, AgreedPrice, AssignRoom, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetOffers, Offer, PreviewChange,
+    PreviewPrice, Quote, ROOMS_MAX, Refusal, Status,
 };
+use domain::input::Amount;
 use domain::{Date, RatePlanId, RoomId, RoomTypeId, StayDates};
 use futures::future::join_all;
 use group::Failure;
 use input::{Input, Int, Lines, Text};
 use poem::{Response, handler};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
+use super::price::{self, Cost, Per};
 use super::{Link, Opened, outcome};
 use crate::desk::frame::Section;
 use crate::desk::words::{self, read_ages};
-use crate::kit::format::{self, amount};
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 use crate::parts::extras::{self, ExtraField};
 
-/// An offer, its request, and the version of the reservation for which it was priced.
-type Sealed = (Quote, GetOffers, u32);
+/// An offer, its request, the version of the reservation for which it was priced, and how.
+type Sealed = (Quote, GetOffers, u32, Pricing);
+
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
+enum Pricing {
+    Offered,
+    Kept,
+    Agreed(AgreedPrice),
+}
 
 #[derive(Clone, Input)]
 struct Wanted {
@@ -38,11 +46,24 @@ struct Wanted {
     offer: String,
     #[input(default)]
     keep_price: bool,
+    #[input(Option<Amount>)]
+    agreed_price: Option<i64>,
+    agreed_per: Option<Per>,
     /// A line for each new room.
     #[input(Lines<0, 6_000>, default)]
     guest_names: String,
     /// The door to which the bar of the tape chart was dragged.
     room: Option<RoomId>,
+}
+
+impl Wanted {
+    fn pricing(&self) -> Pricing {
+        match price::agreed(self.agreed_price, self.agreed_per) {
+            Some(price) => Pricing::Agreed(price),
+            None if self.keep_price => Pricing::Kept,
+            None => Pricing::Offered,
+        }
+    }
 }
 
 #[derive(Serialize)]
@@ -59,6 +80,8 @@ struct ChangePage {
     can_keep_price: bool,
     extras: Vec<ExtraField>,
     offers: Vec<OfferRow>,
+    /// Why the agreed price leaves no offer.
+    obstacle: Option<String>,
 }
 
 template!(ChangePage, "desk/booking/change.html");
@@ -68,10 +91,7 @@ struct OfferRow {
     sealed: String,
     room: String,
     plan: String,
-    /// The total of the booking after a change.
-    total: Option<String>,
-    difference: String,
-    refund: Option<String>,
+    cost: Cost,
     is_booked_rate: bool,
     is_of_block: bool,
     is_chosen: bool,
@@ -125,22 +145,33 @@ async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Resul
     let plan = own.map_or(booked.rate_plan, |stay| stay.last_night().rate_plan);
     let chosen = shown.as_ref().map_or(plan, |(quote, ..)| quote.rate_plan);
     let mut offers: Vec<OfferRow> = Vec::new();
+    let (pricing, mut obstacle) = (form.value.pricing(), None);
     if let Some(request) = request {
         match shown.filter(|_| is_submitted) {
-            Some(sealed) if sealed.1 == request => {
+            Some(sealed) if sealed.1 == request && sealed.3 == pricing => {
                 if let Some((tone, done)) = send(&context, &opened, &mut form, sealed).await? {
                     return Ok(context.redirect_with(&link.way_back, tone, done));
                 }
             }
             None if !is_submitted => {}
-            None if (request.stay, request.guests) == (start.stay, start.guests) => {
+            None if (request.stay, request.guests, pricing)
+                == (start.stay, start.guests, Pricing::Offered) =>
+            {
                 form.fail(text!(locale, "form-failed"), text!(locale, "desk-rate-required"));
             }
             _ => form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-check-new-offers")),
         }
         let found = find_offers(&context, &opened, &mut form, &request).await?;
-        let rows = found.iter().map(|offer| row(&context, &opened, &request, &offer.quote));
-        offers.extend(join_all(rows).await.into_iter().flatten());
+        let rows = found.iter().map(|offer| row(&context, &opened, &request, offer.quote.clone(), pricing));
+        for row in join_all(rows).await {
+            match row {
+                Ok(row) => offers.push(row),
+                Err(Failure::Refused(refusal)) if matches!(pricing, Pricing::Agreed(_)) => {
+                    obstacle = Some(price::obstacle(&context, &refusal));
+                }
+                Err(_) => {}
+            }
+        }
     }
     for offer in &mut offers {
         (offer.is_booked_rate, offer.is_chosen) =
@@ -170,6 +201,7 @@ async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Resul
         can_keep_price: !adds && reservation.status() != Status::Held,
         extras: extra_fields,
         offers,
+        obstacle,
     };
     desk.show(&mut context, Section::Other, &title, &page)
 }
@@ -224,49 +256,36 @@ fn add_defaults(fields: &mut Fields, start: &GetOffers, extras: &[ExtraField]) {
     fields.0.extend(extras.iter().map(|extra| (extra.name.clone(), extra.quantity.to_string())));
 }
 
-/// `None` for a change that would be refused.
+/// Fails for a change that would be refused.
 async fn row(
     context: &PageContext,
     Opened { desk, reservation }: &Opened,
     request: &GetOffers,
-    quote: &Quote,
-) -> Option<OfferRow> {
-    let price = |minor: i64| amount(context.locale, minor.abs(), quote.currency);
-    let (total, difference, refund) = if request.change_of.is_some() {
-        let preview = PreviewChange {
-            reservation: reservation.id,
-            quote: quote.clone(),
-            penalty: None,
-            keep_price: false,
-        };
-        let change = context.client().call(&desk.call, preview).await.ok()?;
-        (Some(price(change.quote.total)), change.difference(), change.refund)
-    } else {
-        (None, quote.total, 0)
+    mut quote: Quote,
+    pricing: Pricing,
+) -> Result<OfferRow, Failure<Refusal>> {
+    let cost = match (request.change_of, pricing) {
+        (None, _) => Cost::of_new_rooms(context.locale, &quote),
+        (Some(id), Pricing::Agreed(price)) => {
+            let preview =
+                PreviewPrice { reservation: id, stay: quote.changed_room, quote: Some(quote), price };
+            let change = context.client().call(&desk.call, preview).await?;
+            quote = change.quote.clone();
+            Cost::of_change(context.locale, reservation, &change)
+        }
+        (Some(id), _) => {
+            let keep_price = pricing == Pricing::Kept;
+            let preview = PreviewChange { reservation: id, quote: quote.clone(), penalty: None, keep_price };
+            let change = context.client().call(&desk.call, preview).await?;
+            Cost::of_change(context.locale, reservation, &change)
+        }
     };
-    let changed = quote.changed_room.and(quote.changed_parts().next()).unwrap_or(quote);
-    Some(OfferRow {
-        sealed: context.site.dependencies.offers.seal(&(quote, request, reservation.version), None),
+    let changed = quote.changed_room.and(quote.changed_parts().next()).unwrap_or(&quote);
+    Ok(OfferRow {
+        sealed: context.site.dependencies.offers.seal(&(&quote, request, reservation.version, pricing), None),
         room: changed.rooms_text(),
         plan: changed.plan_name.clone(),
-        total,
-        difference: match difference {
-            0 => text!(context.locale, "desk-same-price"),
-            1.. => format!("+ {}", price(difference)),
-            _ => format!("− {}", price(difference)),
-        },
-        refund: (refund > 0).then(|| match reservation.deferred_refund().min(refund) {
-            0 => text!(context.locale, "desk-refund-preview", refund = price(refund)),
-            deferred => {
-                let (refund, deferred) = (price(refund), price(deferred));
-                text!(
-                    context.locale,
-                    "desk-refund-preview-with-deferred",
-                    refund = refund,
-                    deferred = deferred
-                )
-            }
-        }),
+        cost,
         is_booked_rate: false,
         is_of_block: request.change_of.is_none() && quote.block.is_some(),
         is_chosen: false,
@@ -280,7 +299,7 @@ async fn send(
     context: &PageContext,
     Opened { desk, reservation: before }: &Opened,
     form: &mut Form<Wanted>,
-    (quote, request, version): Sealed,
+    (quote, request, version, pricing): Sealed,
 ) -> Result<Option<(&'static str, String)>, PageError> {
     let (locale, reservation, call) = (context.locale, before.id, form.keyed(context, &desk.call));
     let expect = Some(version);
@@ -290,7 +309,8 @@ async fn send(
         let result = context.client().call(&call, AddStays { reservation, quote, guest_names, expect }).await;
         return Ok(outcome(context, form, result)?.map(|_| ("", text!(locale, "desk-room-added"))));
     }
-    let (stay, keep_price) = (quote.changed_room.unwrap_or(before.lead_stay().number), form.value.keep_price);
+    let (stay, keep_price) =
+        (quote.changed_room.unwrap_or(before.lead_stay().number), pricing == Pricing::Kept);
     let command = ChangeStay { reservation, expect, quote, penalty: None, admission: None, keep_price };
     let result = context.client().call(&call, command).await;
     if outcome(context, form, result)?.is_none() {

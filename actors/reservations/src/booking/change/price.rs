@@ -1,0 +1,120 @@
+//! A price that staff agrees for rooms that are already booked. It becomes the price of their nights that are not over.
+
+use contracts::reservations::{
+    AgreedPrice, FolioItem, InvalidField, OFFER_SECS, PreviewPrice, Quote, Refusal, Reservation, RoomPrices,
+};
+use domain::pricing::allocate;
+use domain::{Date, Hotel};
+use protocol::Timestamp;
+
+use super::kept_nights;
+use crate::hotel::limits::AMOUNT_MAX;
+
+/// The quote for the change. The stay of the request is a part of its own in `reservation`.
+pub(crate) fn quote(
+    reservation: &Reservation,
+    hotel: &Hotel,
+    request: PreviewPrice,
+    (now, today): (Timestamp, Date),
+) -> Result<Quote, Refusal> {
+    let PreviewPrice { stay, quote, price, .. } = request;
+    let quote = quote.unwrap_or_else(|| unchanged(reservation, stay, (now, today)));
+    if quote.changed_room != stay || quote.currency != hotel.currency {
+        return Err(Refusal::OfferExpired);
+    }
+    let (extras, increment) = (quote.extras.clone(), quote.currency.rounding_increment());
+    let mut quote = quote.with_extras(Vec::new());
+    let only = stay.and_then(|number| reservation.stay(number)).map(|stay| stay.part_number);
+    let (mut open, mut charged) = (Vec::new(), 0);
+    for part in quote.parts_mut() {
+        let booked = reservation.part(part.part_number).ok_or(Refusal::OfferExpired)?;
+        if reservation.has_ended(booked) || only.is_some_and(|only| only != booked.number) {
+            continue;
+        }
+        let booked = reservation.only(booked);
+        let over = kept_nights::count_over(&booked, part.stay, today);
+        let past = price_of_first(&booked, over);
+        charged += past;
+        if u32::from(over) < part.stay.length() {
+            // Rooms that only get another price take nothing more from their block.
+            part.block = part.block.filter(|_| !part.is_kept);
+            (part.is_kept, part.nights_over) = (false, over);
+            open.push((part, booked, past));
+        }
+    }
+    let parts: Vec<&Quote> = open.iter().map(|(part, ..)| &**part).collect();
+    let shares = shares(&parts, price, charged, increment).ok_or(Refusal::Invalid(InvalidField::Total))?;
+    for ((part, booked, past), share) in open.into_iter().zip(shares) {
+        *part = priced(part, &booked, hotel, (past, share)).ok_or(Refusal::Invalid(InvalidField::Total))?;
+    }
+    Ok(quote.added_up().map_err(Refusal::Invalid)?.with_extras(extras))
+}
+
+fn unchanged(reservation: &Reservation, changed_room: Option<u16>, (now, today): (Timestamp, Date)) -> Quote {
+    let mut quote = reservation.as_quote();
+    for part in quote.parts_mut() {
+        part.is_kept = true;
+    }
+    let nights_over = kept_nights::count_over(reservation, quote.stay, today);
+    Quote { nights_over, changed_room, expires_at: now.plus_secs(OFFER_SECS), ..quote }
+}
+
+/// With the taxes that were added.
+fn price_of_first(booked: &Reservation, nights: u8) -> i64 {
+    let end = booked.dates().check_in().plus_days(nights.into());
+    let taxes = booked.folio.taxes_on(|night| night < end, FolioItem::is_in_room_price);
+    let added = taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
+    booked.as_quote().nightly.into_iter().take(nights.into()).chain(added).sum()
+}
+
+/// The price of the open nights of each part. `charged` is that of the nights that are over.
+fn shares(parts: &[&Quote], price: AgreedPrice, charged: i64, increment: i64) -> Option<Vec<i64>> {
+    let (mut nights, mut prices) = (Vec::<i64>::new(), Vec::<i64>::new());
+    for part in parts {
+        let open = &part.nightly[usize::from(part.nights_over)..];
+        nights.push(open.len() as i64 * i64::from(part.rooms));
+        prices.push(open.iter().sum());
+    }
+    let (sum, weights) = match price {
+        AgreedPrice::Night(each) => (each.saturating_mul(nights.iter().sum()), nights),
+        // A room that had no price must not stay free.
+        AgreedPrice::Stay(all) if prices.contains(&0) => (all.saturating_sub(charged), nights),
+        AgreedPrice::Stay(all) => (all.saturating_sub(charged), prices),
+    };
+    (!parts.is_empty() && (0..=AMOUNT_MAX).contains(&sum) && sum % increment == 0)
+        .then(|| allocate(sum, &weights, increment))
+}
+
+/// Equal rooms whose open nights cost `share` with their taxes. `None` if that does not cover the taxes for each person.
+fn priced(part: &Quote, booked: &Reservation, hotel: &Hotel, (past, share): (i64, i64)) -> Option<Quote> {
+    let (increment, total) = (part.currency.rounding_increment(), past + share);
+    let equal = vec![1; part.nightly.len() - usize::from(part.nights_over)];
+    let at = |steps: i64| {
+        kept_nights::with_prices(part, &allocate(steps * increment, &equal, increment), booked, hotel)
+    };
+    // The highest price of the nights that leaves room for the taxes which are added.
+    let (mut low, mut high) = (0, share / increment);
+    if at(high).total <= total {
+        low = high;
+    }
+    while low < high {
+        let middle = high - (high - low) / 2;
+        (low, high) = if at(middle).total <= total { (middle, high) } else { (low, middle - 1) };
+    }
+    let mut quote = at(low);
+    // Rounded taxes skip some totals.
+    if share > 0 && quote.total != total {
+        let missing = Some(total - quote.total).filter(|missing| *missing > 0)?;
+        quote.taxes.iter_mut().rfind(|tax| !tax.included && tax.rate.is_some())?.amount += missing;
+        quote.total = total;
+    }
+    // Or the booked rooms would keep their prices, and leave only the rest to the new ones.
+    if quote.rooms > booked.rooms() {
+        let rooms = vec![1; quote.rooms as usize];
+        let nights: Vec<_> = quote.nightly.iter().map(|price| allocate(*price, &rooms, increment)).collect();
+        let of_room =
+            |room: usize| RoomPrices { rooms: 1, nightly: nights.iter().map(|night| night[room]).collect() };
+        quote.room_prices = (0..rooms.len()).map(of_room).collect();
+    }
+    Some(quote)
+}
