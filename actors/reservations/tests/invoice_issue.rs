@@ -1,11 +1,12 @@
 //! Who gets which invoice or credit note, and when.
 
-use contracts::payments::BankMode;
+use contracts::payments::{BankMode, HotelMethod};
 use contracts::reservations::InvoiceForm::{Automatic, Simplified, Written};
 use contracts::reservations::{
     AdvanceTestClock, AuditTask, BookForGuest, Cancel, CreateTestClock, DetailsChange, GetNightAudit,
-    Invoice, InvoiceAddress, InvoiceCompany, InvoiceForm, IssueInvoice, ListReservationInvoices, Modify,
-    PaidBy, Refusal, Reservation, ReverseLine, Routing, SetBankMode, SetRouting,
+    Invoice, InvoiceAddress, InvoiceCompany, InvoiceForm, IssueCreditNote, IssueInvoice,
+    ListReservationInvoices, Modify, PaidBy, Refusal, Reservation, ReverseLine, Routing, SetBankMode,
+    SetRouting,
 };
 use domain::Money;
 use reservations::Effect;
@@ -14,7 +15,7 @@ use crate::change_stay::check;
 use crate::collection::go_to;
 use crate::common::*;
 use crate::companies::{DAY, book, booking, with_company};
-use crate::invoices::{open_inn, to_company, unpaid, with_minibar};
+use crate::invoices::{open_inn, receive, to_company, unpaid, with_minibar};
 use crate::rooms::clerk;
 use crate::transfer::{import, successor};
 
@@ -227,4 +228,59 @@ fn after_an_import_only_stays_that_had_not_ended_get_an_invoice() {
     import(&old, &new);
     go_to(&new, CLOSE);
     assert_eq!((totals(&new, &ended), totals(&new, &coming)), (vec![], vec![(Simplified, 22_190)]));
+}
+
+#[test]
+fn the_line_of_the_nights_ends_on_the_day_of_departure() {
+    let bench = open_inn();
+    let booked = unpaid(&bench);
+    go_to(&bench, CLOSE);
+    let content = documents(&bench, &booked).remove(0).content;
+    assert_eq!(content.lines[0].dates, (booked.dates().check_in(), booked.dates().check_out()));
+}
+
+/// An invoice without days to pay.
+fn to_guest(bench: &ReservationBench, of: &Reservation, lines: &[u32]) -> Invoice {
+    let request = IssueInvoice { payment_days: Some(0), ..to_company(of, Some(lines)) };
+    bench.call(&clerk(), request).unwrap().invoice
+}
+
+fn open_amounts(bench: &ReservationBench, of: &Reservation) -> Vec<i64> {
+    check(bench);
+    let found = bench.call(&clerk(), ListReservationInvoices { reservation: of.id }).unwrap();
+    found.into_iter().map(|status| status.open).collect()
+}
+
+#[test]
+fn money_that_follows_an_invoice_settles_it_and_only_the_rest_is_on_the_next() {
+    for (cash, card, first, rest) in
+        [(10_000, 500, 0, 0), (4_000, 500, 6_000, 0), (10_500, 700, 0, 700), (9_000, 2_000, 0, 500)]
+    {
+        let bench = open_inn();
+        let booked = unpaid(&bench);
+        assert_eq!(to_guest(&bench, &booked, &[1, 2]).content.total, 10_500);
+        receive(&bench, &booked, 1, HotelMethod::Cash, cash);
+        receive(&bench, &booked, 2, HotelMethod::CardTerminal, card);
+        assert_eq!(open_amounts(&bench, &booked), [first]);
+        let second = to_guest(&bench, &booked, &[3, 4, 5]).content;
+        let listed: Vec<_> = second.payments.iter().map(|one| (one.method.as_str(), one.amount)).collect();
+        assert_eq!(
+            (second.paid, listed),
+            (rest, Vec::from_iter((rest > 0).then_some(("card_terminal", rest))))
+        );
+        assert_eq!(open_amounts(&bench, &booked), [first, 11_690 - rest]);
+    }
+}
+
+#[test]
+fn a_payment_finds_the_invoice_with_its_amount_and_follows_its_correction() {
+    let bench = open_inn();
+    let booked = unpaid(&bench);
+    to_guest(&bench, &booked, &[1, 2]);
+    let invoice = to_guest(&bench, &booked, &[3, 4, 5]).content.id;
+    receive(&bench, &booked, 1, HotelMethod::Cash, 11_690);
+    assert_eq!(open_amounts(&bench, &booked), [10_500, 0]);
+    bench.call(&clerk(), IssueCreditNote { invoice, expect: None }).unwrap();
+    assert_eq!(to_guest(&bench, &booked, &[3, 4, 5]).content.paid, 11_690);
+    assert_eq!(open_amounts(&bench, &booked), [10_500, 0, 0, 0]);
 }

@@ -1,6 +1,8 @@
 //! The bill at the desk has a tab for each payer.
 
-use contracts::reservations::{CheckIn, GetManagedHotel, InvoiceForm, NewLine, Payer, PostLine, Status};
+use contracts::reservations::{
+    CheckIn, GetManagedHotel, InvoiceForm, NewLine, Payer, PostLine, Precondition, PutHotel, Status,
+};
 use gallery::STAFF_EMAIL;
 
 use crate::desk_booking::{open, submit};
@@ -155,4 +157,69 @@ async fn an_article_is_posted_and_the_check_out_invoices_each_payer() {
         "only the booker has an address"
     );
     assert_eq!((found.status(), found.lines_to_invoice().len()), (Status::CheckedOut, 0));
+}
+
+#[tokio::test]
+async fn the_desk_says_what_an_invoice_lacks_and_which_one_is_paid() {
+    let site = Site::start().await;
+    let (party, mut browser) = (site.book_party().await, site.browser());
+    let desk = format!("/desk/{}", party.hotel);
+    let booking = format!("{desk}/bookings/{}", party.id);
+    let managed = site.as_administrator(GetManagedHotel { hotel: party.hotel }).await;
+    let hotel = domain::Hotel { vat_id: None, country: "DE".into(), ..managed.hotel };
+    site.as_administrator(PutHotel {
+        hotel,
+        expect: Precondition::Version(managed.version),
+        rooms: Vec::new(),
+    })
+    .await;
+    site.as_administrator(CheckIn::all(party.id)).await;
+    let charge = |amount| NewLine::Charge { description: "Dinner".into(), amount, tax: Default::default() };
+    site.as_administrator(PostLine::new(party.id, charge(900))).await;
+    let mut last = String::new();
+    for amount in [30_000, 1_850] {
+        // Unlike the booker, this guest has no address.
+        let line = PostLine {
+            stay: Some(2),
+            payer: Some(Payer::Guest(2)),
+            ..PostLine::new(party.id, charge(amount))
+        };
+        last = site.as_administrator(line).await.number.to_string();
+    }
+    sign_in(&mut browser, STAFF_EMAIL, &booking).await;
+    let page = open(&mut browser, &format!("{booking}?post_to=2")).await;
+    assert!(page.has("<option value=\"2\" selected") && !page.has("invoice-notes"), "{}", page.body);
+
+    let morning = i64::from(party.dates().check_out().0) * 86_400 + 9 * 3_600;
+    site.advance_hotel_clock(party.hotel, protocol::Timestamp(morning * 1_000)).await;
+    let page = open(&mut browser, &desk).await;
+    assert!(page.has("Pay and check out") && page.has("?post_to=2"), "{}", page.body);
+
+    let page = open(&mut browser, &booking).await;
+    submit(&mut browser, &page.body, "/payments", &[("method", "cash")]).await;
+    let form =
+        open(&mut browser, &format!("{booking}/invoice?payer=guest-2")).await.body.replace(" checked", "");
+    let page =
+        submit(&mut browser, &form, "/invoice?payer=guest-2", &[("lines", &last), ("refresh", "1")]).await;
+    assert!(page.has(">€18.50</b>") && page.has("already paid: €0.00"), "{}", page.body);
+    let address = [("street", "Kai 1"), ("city", "Hamburg"), ("country", "DE"), ("language", "de")];
+    let page = submit(&mut browser, &page.body, "/invoice?payer=guest-2", &address).await;
+    assert!(page.has("Payment for") && page.has("€18.50 due by"), "{}", page.body);
+    let page = submit(
+        &mut browser,
+        &page.body,
+        "/payments?payer=guest-2",
+        &[("method", "cash"), ("amount", "18.50")],
+    )
+    .await;
+    assert!(!page.has("Payment for") && !page.has("€18.50 due by"), "{}", page.body);
+
+    let page = submit(&mut browser, &page.body, "/payments?payer=guest-2", &[("method", "cash")]).await;
+    for part in ["Invoice and check out", "Enter the tax number", "€250.00", "Enter the address"] {
+        assert!(page.has(part), "{part}: {}", page.body);
+    }
+    submit(&mut browser, &page.body, "/check-out", &[("action", "with-invoice")]).await;
+    let page = open(&mut browser, &format!("{desk}/invoices")).await;
+    let named = format!("{}</a> <small class=\"soft\">Simplified invoice", party.guest.name);
+    assert!(page.has(&named), "{}", page.body);
 }

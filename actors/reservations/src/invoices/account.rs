@@ -230,7 +230,7 @@ fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompa
         if numbers.is_empty() || !ledger.includes(reservation.currency, reservation.test_bank) {
             continue;
         }
-        let draft = lines::of_charges(&reservation.folio, &charges);
+        let draft = lines::of_charges(&reservation, &charges);
         let named = guests(&reservation, &charges);
         written += reservation.folio.lines.len();
         printed += text_bytes(&named, &draft.lines);

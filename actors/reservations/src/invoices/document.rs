@@ -9,7 +9,7 @@ use contracts::reservations::{
 };
 use domain::{Colour, Percent, ReservationId};
 use group::{Call, Client, Failure};
-use guest_texts::{Locale, tax_name, text};
+use guest_texts::{Locale, guest_name, tax_name, text};
 use serde_json::{Value, json};
 
 /// Renders the file. `call` is in the name of `reservations`.
@@ -57,6 +57,8 @@ fn data(document: &InvoiceDocument) -> Value {
         |vat: &VatAmount| json!({ "text": vat_text(content, vat), "net": vat.net, "amount": vat.amount });
     let payment = |one: &InvoicePayment| json!({ "date": one.date.to_string(), "method": method_text(locale, one.method), "amount": one.amount });
     let terms = &seller.invoicing;
+    // The label agrees with the XML inside the file.
+    let is_vat_id = |number: &str| super::xml::vat_id(number).is_some();
     json!({
         "language": content.language, "number": content.number, "test": content.is_test,
         "cancels": content.cancels.as_ref().map(|one| json!({ "number": one.number, "issued_on": one.issued_on.to_string() })),
@@ -66,9 +68,13 @@ fn data(document: &InvoiceDocument) -> Value {
             "name": terms.legal_name.as_ref().unwrap_or(&seller.trading_name), "trading_name": seller.trading_name,
             "address": address(&seller.address), "vat_id": seller.vat_id, "email": seller.email, "phone": seller.phone,
             "iban": terms.iban.as_deref().map(domain::iban_in_groups), "bic": terms.bic, "footer": terms.footer,
+            "is_vat_id": is_vat_id(&seller.vat_id),
         },
-        "buyer": { "name": buyer.name, "address": address(&buyer.address), "vat_id": buyer.vat_id, "reference": buyer.reference },
-        "guest_name": recipient.as_ref().map_or(ERASED_NAME, |recipient| &recipient.guest_name),
+        "buyer": {
+            "name": buyer.name, "address": address(&buyer.address), "vat_id": buyer.vat_id, "reference": buyer.reference,
+            "is_vat_id": buyer.vat_id.as_deref().is_some_and(is_vat_id),
+        },
+        "guest_name": guest_name(locale, recipient.as_ref().map_or(ERASED_NAME, |recipient| &recipient.guest_name)),
         "booking": {
             "number": content.subject.reservation().map(|id| BookingNumber::from(id).to_string()),
             "check_in": content.stay.0.to_string(), "check_out": content.stay.1.to_string(),
@@ -132,7 +138,7 @@ pub(super) fn method_text(locale: Locale, method: PaymentKind) -> String {
 /// The buyer, or a placeholder once the invoice is anonymised.
 pub(super) fn buyer(invoice: &Invoice) -> Buyer {
     let erased = || Buyer {
-        name: ERASED_NAME.to_owned(),
+        name: guest_name(guest_texts::locale(&invoice.content.language), ERASED_NAME),
         address: PostalAddress {
             country: invoice.content.seller.address.country.clone(),
             ..PostalAddress::default()

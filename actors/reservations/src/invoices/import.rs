@@ -114,6 +114,8 @@ fn mark(reservation: &mut Reservation, invoice: &Invoice) -> Result<(), InvalidF
             is_anonymised: invoice.recipient.is_none(),
             is_imported: true,
             updated_at: Default::default(),
+            mailed_at: None,
+            credit_note_mailed_at: None,
         }),
     }
     Ok(())

@@ -49,7 +49,7 @@ pub(super) fn write_invoice(
 ) -> Result<Invoice, Refusal> {
     let (numbers, charges) = charges(reservation, payer, request.lines.as_deref())?;
     let (total, currency) = (charges.iter().map(|charge| charge.amount).sum(), reservation.currency);
-    let mut draft = lines::of_charges(&reservation.folio, &charges);
+    let mut draft = lines::of_charges(reservation, &charges);
     if total < 0 || draft.lines.is_empty() {
         return Err(Refusal::NothingToInvoice);
     }
@@ -87,7 +87,15 @@ pub(super) fn write_invoice(
         due_on: issued_on.plus_days(if paid < total { days.into() } else { 0 }),
         by: author(turn, form),
         seller,
-        language: request.language.unwrap_or_else(|| reservation.details.language.clone()),
+        language: request.language.unwrap_or_else(|| match &hotel.language {
+            // Portals and imports do not name the guest's.
+            Some(own)
+                if reservation.details.language.is_empty() && reservation.source.external_id().is_some() =>
+            {
+                own.clone()
+            }
+            _ => reservation.details.language.clone(),
+        }),
         stay: match reservation.stay_of_payer(payer) {
             Some(stay) => (stay.check_in(), reservation.last_day_of(stay)),
             None => (reservation.dates().check_in(), reservation.last_day()),
@@ -114,6 +122,7 @@ pub(super) fn write_invoice(
         salt: turn.fresh_random(),
     };
     let invoice = chain::append(turn, hotel, content, recipient);
+    let mailed_at = super::addressee::mailed_at(turn, reservation, payer, &invoice.content);
     reservation.invoices.push(Invoiced {
         invoice: invoice.content.reference(),
         lines: numbers,
@@ -126,6 +135,8 @@ pub(super) fn write_invoice(
         is_anonymised: false,
         is_imported: false,
         updated_at: Default::default(),
+        mailed_at,
+        credit_note_mailed_at: None,
     });
     Ok(invoice)
 }
@@ -206,6 +217,9 @@ pub(super) fn write_credit_note(
         ..invoice.content
     };
     let note = chain::append(turn, hotel, content, recipient);
+    let payer = reservation.payer_of_invoice(&reservation.invoices[index]);
+    reservation.invoices[index].credit_note_mailed_at =
+        super::addressee::mailed_at(turn, reservation, payer, &note.content);
     reservation.invoices[index].credit_note = Some(note.content.reference());
     if reservation.invoices[index].is_on_account {
         // The guest owes this part again. But a corrected invoice usually follows at once.

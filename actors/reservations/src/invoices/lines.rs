@@ -3,7 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{Folio, FolioItem, FolioLine, InvoiceLine, LineTax, RevenueKind, VatAmount};
+use contracts::reservations::{
+    FolioItem, FolioLine, InvoiceLine, LineTax, Reservation, RevenueKind, VatAmount,
+};
 use domain::pricing::{allocate, round};
 use domain::{Currency, Percent, TaxAmount, TaxKind};
 
@@ -19,11 +21,17 @@ pub(super) struct Draft {
 type Excess = BTreeMap<usize, i128>;
 
 /// The lines for some charges of a folio. Equal charges share a line. Service charges follow them, and taxes come last.
-pub(super) fn of_charges(folio: &Folio, charges: &[&FolioLine]) -> Draft {
+pub(super) fn of_charges(reservation: &Reservation, charges: &[&FolioLine]) -> Draft {
     let (mut draft, mut excess) = (Draft::default(), Excess::new());
+    let departure = reservation.last_day();
     for &charge in charges {
-        for (part, reduction) in folio.parts_of(charge) {
-            draft.add_charge(&part, reduction.is_some(), charge.discount.is_waiver(), &mut excess);
+        for (part, reduction) in reservation.folio.parts_of(charge) {
+            let is_discount = reduction.is_some();
+            // A night ends on the next morning, so that its line has the same dates as the stay.
+            let is_night = part.item.is_of_night() && !is_discount && part.date < departure;
+            let dates = (part.date, part.date.plus_days(is_night.into()));
+            let whole = InvoiceLine { dates, is_discount, ..empty_line(&part) };
+            draft.add_charge(&part, &whole, charge.discount.is_waiver(), &mut excess);
         }
     }
     draft.follow_gross(excess);
@@ -94,9 +102,8 @@ impl Draft {
         }
     }
 
-    /// Adds a charge, or the part of a discount for one.
-    fn add_charge(&mut self, charge: &FolioLine, is_discount: bool, is_waiver: bool, excess: &mut Excess) {
-        let whole = InvoiceLine { is_discount, ..empty_line(charge) };
+    /// Adds a charge, or the part of a discount for one. `whole` is its line without an amount.
+    fn add_charge(&mut self, charge: &FolioLine, whole: &InvoiceLine, is_waiver: bool, excess: &mut Excess) {
         // The charge's own sums, and the rate, the amount and the line of each part of its revenue.
         let (mut sums, mut parts) = (Vec::<VatAmount>::new(), Vec::new());
         for revenue in charge.revenue().into_iter().filter(|one| one.kind != RevenueKind::ServiceCharges) {
@@ -118,7 +125,7 @@ impl Draft {
                 self.add(InvoiceLine {
                     item: FolioItem::Tax { name: tax.name.clone(), at_hotel: false },
                     tax: Some(LineTax { kind: tax.kind, rate: tax.rate }),
-                    is_discount: is_discount && tax.rate.is_none(),
+                    is_discount: whole.is_discount && tax.rate.is_none(),
                     is_exemption: is_waiver && tax.rate.is_none(),
                     quantity: if tax.rate.is_some() {
                         1

@@ -4,6 +4,7 @@
 //! [`issue`] has the commands of staff, and [`automatic`] the documents that follow by themselves.
 
 pub(crate) mod account;
+pub(crate) mod addressee;
 pub(crate) mod automatic;
 mod chain;
 pub(crate) mod document;

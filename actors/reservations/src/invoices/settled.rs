@@ -22,6 +22,13 @@ pub(super) fn of_payer(
     let earlier: Vec<&Invoiced> =
         reservation.valid_invoices().filter(|one| reservation.payer_of_invoice(one) == payer).collect();
     let mut left = received(reservation, payer);
+    reservation.settle_invoices(|payment, invoice, part| {
+        if reservation.payer_of_invoice(invoice) == payer
+            && let Some((_, own)) = left.iter_mut().find(|(id, _)| *id == Some(payment))
+        {
+            own.amount -= part;
+        }
+    });
     let documents = earlier.iter().filter_map(|one| turn.get(&INVOICES, &one.invoice.id));
     for InvoicePayment { date, method, mut amount } in documents.flat_map(|one| one.content.payments) {
         for (_, own) in left.iter_mut().filter(|(_, own)| (own.date, own.method) == (date, method)) {

@@ -279,7 +279,7 @@ fn address(address: &PostalAddress) -> String {
 }
 
 /// A tax number without its spaces, if it begins with the code of a country as a VAT id does (BR-CO-9).
-fn vat_id(number: &str) -> Option<String> {
+pub(super) fn vat_id(number: &str) -> Option<String> {
     let id = number.replace(' ', "").to_ascii_uppercase();
     let prefix = id.get(..2)?;
     (["EL", "XI"].contains(&prefix) || (prefix != "XK" && gazetteer::country(prefix).is_some())).then_some(id)

@@ -39,6 +39,8 @@ pub(super) struct InvoiceRow {
     number: String,
     date: String,
     buyer: Option<String>,
+    /// The payer of a simplified invoice, which itself names nobody.
+    guest: Option<String>,
     /// The status, and its colour.
     word: String,
     pill: &'static str,
@@ -62,8 +64,20 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
         before_updated_at: None,
     };
     let found = context.client().call(&desk.call, request).await?;
+    let unnamed = |status: &InvoiceStatus| {
+        let content = &status.invoice.content;
+        content.subject.reservation().filter(|_| content.form == InvoiceForm::Simplified)
+    };
+    let ids: Vec<_> = found.iter().take(PAGE).filter_map(unnamed).collect();
+    let booked = super::named_bookings::read(&context, &desk, &ids).await;
+    let named = |status: &InvoiceStatus| InvoiceRow {
+        guest: unnamed(status)
+            .and_then(|id| booked.get(&id))
+            .map(|one| one.name_of_payer(status.payer).to_owned()),
+        ..row(&context, &desk, status)
+    };
     let page = InvoicesPage {
-        invoices: found.iter().take(PAGE).map(|status| row(&context, &desk, status)).collect(),
+        invoices: found.iter().take(PAGE).map(named).collect(),
         only_open,
         is_disabled: desk.hotel.invoicing.disabled,
         older: (found.len() > PAGE).then(|| found[PAGE - 1].invoice.content.sequence),
@@ -113,6 +127,7 @@ pub(super) fn row(context: &PageContext, desk: &Desk, status: &InvoiceStatus) ->
         date: format::day(context.locale, content.issued_on),
         can_cancel: content.cancels.is_none() && status.credit_note.is_none() && buyer.is_some(),
         buyer,
+        guest: None,
         word,
         pill,
         total: price(if content.cancels.is_some() { -content.total } else { content.total }),

@@ -53,7 +53,7 @@ pub struct InvoiceContent {
     /// A tag of BCP 47; empty for English.
     #[impersonal]
     pub language: String,
-    /// The days of arrival and departure; for a company, the dates of the first and the last charge.
+    /// The days of arrival and departure; for a company, the first and the last date of its lines.
     pub stay: (Date, Date),
     pub currency: Currency,
     pub lines: Vec<InvoiceLine>,
@@ -197,7 +197,7 @@ pub struct InvoiceLine {
     pub item: FolioItem,
     /// Whether it is for the meals in the price of nights.
     pub is_meals: bool,
-    /// The dates of the first and the last charge.
+    /// The dates of the first and the last charge. Nights end on the next morning, like a stay.
     pub dates: (Date, Date),
     pub quantity: u32,
     /// Negative for a discount or a reversal.

@@ -1,11 +1,12 @@
 //! The split of a folio: the charges that are on invoices, and the payments that settle these.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use domain::PaymentId;
 use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{FolioItem, FolioLine, InvoiceReference, Payer, Reservation};
+use super::{FolioItem, FolioLine, InvoiceReference, Payer, ReceivedPayment, Reservation};
 use crate::payments::HotelMethod;
 
 /// An invoice on its reservation. Amounts are in minor units.
@@ -31,6 +32,12 @@ pub struct Invoiced {
     /// When it, its credit note or its open amount last changed. Saving the reservation sets it.
     #[serde(default)]
     pub updated_at: Timestamp,
+    /// When it was mailed to its payer on being issued.
+    #[serde(default)]
+    pub mailed_at: Option<Timestamp>,
+    /// The same for its credit note.
+    #[serde(default)]
+    pub credit_note_mailed_at: Option<Timestamp>,
 }
 
 impl Invoiced {
@@ -79,36 +86,13 @@ impl Reservation {
         lines
     }
 
-    /// The valid invoices with their open amounts. A payment settles the invoice that it names, and a bank transfer the one with
-    /// exactly its amount. Other payments cover their payer's charges without an invoice first, and the invoices on account last.
+    /// The valid invoices with their open amounts. A payment settles the invoice that it names, or else an earlier one with exactly
+    /// its amount, or else the earlier ones from the oldest. An invoice on account takes only a bank transfer of its amount in this
+    /// way. Other money covers its payer's charges without an invoice first, and the invoices on account last.
     pub fn open_invoices(&self) -> Vec<(&Invoiced, i64)> {
-        let mut open: Vec<_> = self.valid_invoices().map(|invoiced| (invoiced, invoiced.due)).collect();
+        let mut open = self.settle_invoices(|_, _, _| ());
         if open.is_empty() {
             return open;
-        }
-        // Nobody owes a charge that was reversed after it was invoiced.
-        for (_, line) in self.lines_to_invoice() {
-            let has_original =
-                |one: &Invoiced| line.reverses.is_some_and(|number| one.lines.contains(&number));
-            if let Some((_, amount)) = open.iter_mut().find(|(one, _)| has_original(one)) {
-                *amount += line.amount;
-            }
-        }
-        open.iter_mut().for_each(|(one, amount)| *amount = (*amount).min(one.due).max(0));
-        for (index, payment) in (0..).zip(&self.payments).filter(|(_, payment)| payment.is_accepted) {
-            let paid = payment.left();
-            let is_meant = |(one, amount): &&mut (&Invoiced, i64)| match payment.invoice {
-                Some(named) => one.invoice.id == named,
-                None => {
-                    payment.method == Some(HotelMethod::BankTransfer)
-                        && one.payments_before <= index
-                        && *amount == paid
-                        && self.payer_of_invoice(one) == payment.payer
-                }
-            };
-            if let Some((_, amount)) = open.iter_mut().find(is_meant) {
-                *amount = (*amount - paid).max(0);
-            }
         }
         for (payer, totals) in self.totals_by_payer() {
             let mut own: Vec<_> =
@@ -121,6 +105,71 @@ impl Reservation {
             }
         }
         open
+    }
+
+    /// The valid invoices, each with the amount that the payments for it leave. `settles` is told each part of such a payment.
+    pub fn settle_invoices(
+        &self,
+        mut settles: impl FnMut(PaymentId, &Invoiced, i64),
+    ) -> Vec<(&Invoiced, i64)> {
+        let mut open: Vec<_> = self.valid_invoices().map(|invoiced| (invoiced, invoiced.due)).collect();
+        if open.iter().all(|(_, amount)| *amount == 0) {
+            return open;
+        }
+        // Nobody owes a charge that was reversed after it was invoiced.
+        for (_, line) in self.lines_to_invoice() {
+            let has_original =
+                |one: &Invoiced| line.reverses.is_some_and(|number| one.lines.contains(&number));
+            if let Some((_, amount)) = open.iter_mut().find(|(one, _)| has_original(one)) {
+                *amount += line.amount;
+            }
+        }
+        open.iter_mut().for_each(|(one, amount)| *amount = (*amount).min(one.due).max(0));
+        for (index, payment) in (0u32..).zip(&self.payments).filter(|(_, payment)| payment.is_accepted) {
+            let is_transfer = payment.method == Some(HotelMethod::BankTransfer);
+            for (payer, mut paid) in self.kept_shares(payment) {
+                let is_earlier =
+                    |one: &Invoiced| one.payments_before <= index && self.payer_of_invoice(one) == payer;
+                let meant = open.iter().position(|(one, amount)| match payment.invoice {
+                    Some(named) => one.invoice.id == named,
+                    None => is_earlier(one) && *amount == paid && (is_transfer || !one.is_on_account),
+                });
+                // The money for a cancelled invoice is kept for its correction, and does not pay somebody else's.
+                let is_replaced = |old: &Invoiced| {
+                    self.valid_invoices().any(|new| {
+                        is_earlier(new) && old.lines.iter().any(|line| new.lines.binary_search(line).is_ok())
+                    })
+                };
+                let mut cancelled = self.invoices.iter().filter(|one| one.credit_note.is_some());
+                if meant.is_none()
+                    && (payment.invoice.is_some()
+                        || cancelled.any(|one| one.due == paid && is_earlier(one) && !is_replaced(one)))
+                {
+                    continue;
+                }
+                for place in meant.into_iter().chain(0..open.len()) {
+                    let (one, part) = (open[place].0, open[place].1.min(paid));
+                    if part > 0 && (meant == Some(place) || (is_earlier(one) && !one.is_on_account)) {
+                        open[place].1 -= part;
+                        paid -= part;
+                        settles(payment.id, one, part);
+                    }
+                }
+            }
+        }
+        open
+    }
+
+    /// The part of a payment that the hotel keeps, by the payers whose charges it pays.
+    fn kept_shares(&self, payment: &ReceivedPayment) -> BTreeMap<Payer, i64> {
+        let mut shares = BTreeMap::from([(payment.payer, payment.left())]);
+        for line in &self.folio.lines {
+            if line.payer != payment.payer && line.item == FolioItem::Payment(payment.id) {
+                *shares.entry(line.payer).or_default() -= line.amount;
+                *shares.entry(payment.payer).or_default() += line.amount;
+            }
+        }
+        shares
     }
 
     /// [`Self::open_invoices`] of one payer.

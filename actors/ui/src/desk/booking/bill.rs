@@ -11,7 +11,7 @@ use poem::Response;
 use serde::Serialize;
 
 use super::history::{self, Names};
-use super::{Opened, invoice, money, postings};
+use super::{Opened, StayNumber, invoice, money, postings};
 use crate::desk::frame::Desk;
 use crate::desk::words;
 use crate::kit::form::{Choice, FormState};
@@ -31,6 +31,9 @@ const CHOICES_MAX: usize = 30;
 pub(super) struct Tab {
     #[input(default)]
     pub payer: Payer,
+    /// The stay that is chosen for new charges.
+    #[input(Option<StayNumber>)]
+    pub post_to: Option<u16>,
     /// The name of the form that is shown again with its errors.
     #[input(Text<0, 64>, default)]
     open: String,
@@ -213,7 +216,7 @@ impl<'a> Bill<'a> {
         match (self.reservation.stay_of_payer(payer), company) {
             (Some(stay), _) => words::room_name(self.context.locale, self.reservation, stay, &self.doors),
             (_, Some(company)) => company.details.name.clone(),
-            (None, None) => self.reservation.guest.name.clone(),
+            (None, None) => guest_texts::guest_name(self.context.locale, &self.reservation.guest.name),
         }
     }
 
@@ -276,11 +279,9 @@ impl<'a> Bill<'a> {
                 FolioItem::Extra { name, .. } | FolioItem::Tax { name, .. } => {
                     others.insert(name.clone());
                 }
-                _ => {
-                    nights += 1;
-                    dates.to = dates.to.max(line.date.plus_days(i32::from(is_stay)));
-                }
+                _ => nights += 1,
             }
+            dates.to = dates.to.max(line.date.plus_days(i32::from(is_stay && line.item.is_of_night())));
         }
         let nights = (nights > 0).then(|| text!(locale, "nights", nights = nights));
         let (text, parts) = match lines {

@@ -71,6 +71,8 @@ struct InvoicePage {
     rows: Vec<Row>,
     /// The values of the rows that are not ticked.
     unticked: Vec<String>,
+    /// The sum of the ticked rows, and the part of it that is paid.
+    total: String,
     paid: String,
     has_tax_number: bool,
     replaces: bool,
@@ -157,13 +159,17 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
             bill::numbers(std::slice::from_ref(value)).iter().all(|line| !ticked.contains(line))
         })
     };
+    let (unticked, chosen): (Vec<String>, Vec<String>) =
+        rows.iter().map(|row| row.value.clone()).partition(is_unticked);
+    let (total, paid) = sums(reservation, payer, &bill::numbers(&chosen));
     let page = InvoicePage {
         href: opened.href(),
         query: bill::query(payer),
         payer: bill.name_of(payer),
-        unticked: rows.iter().map(|row| row.value.clone()).filter(is_unticked).collect(),
+        unticked,
         rows,
-        paid: bill.price(reservation.totals_of(payer).paid),
+        total: bill.price(total),
+        paid: bill.price(paid),
         has_tax_number: desk.hotel.vat_id.is_some(),
         replaces: reservation.simplified_invoices(payer).next().is_some(),
         is_disabled: desk.hotel.invoicing.disabled,
@@ -171,6 +177,19 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         form: form.view(),
     };
     desk.show(&mut context, Section::Other, &text!(locale, "desk-new-invoice"), &page)
+}
+
+/// The total of a new invoice with these lines, and the part that it states as paid by default.
+fn sums(reservation: &Reservation, payer: Payer, numbers: &[u32]) -> (i64, i64) {
+    // The simplified invoices that it replaces give their money back.
+    let mut after = reservation.clone();
+    for one in &mut after.invoices {
+        if numbers.iter().any(|number| one.lines.binary_search(number).is_ok()) {
+            one.credit_note = Some(one.invoice.clone());
+        }
+    }
+    let lines: Vec<&FolioLine> = numbers.iter().filter_map(|number| after.folio.line(*number)).collect();
+    (lines.iter().map(|line| line.amount).sum(), after.paid_of_lines(payer, &lines))
 }
 
 /// The company that the booker has named, or else the payer, with the address from the guest register.

@@ -64,7 +64,7 @@ pub(super) struct MoneyView {
     is_missing: bool,
     due: Option<String>,
     on_account: Option<String>,
-    /// The guest's part and the invoices that are paid later: the id, the label and the typed amount of each.
+    /// The guest's part and the invoices that can be paid separately: the id, the label and the typed amount of each.
     subjects: Vec<(String, String, String)>,
     form: FormView,
     takes_card: bool,
@@ -114,10 +114,12 @@ pub(super) fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> MoneyView
     let (reservation, payer, locale) = (bill.reservation, bill.tab.payer, bill.context.locale);
     let (due, own) = (reservation.totals_of(payer).due, reservation.due_from(payer));
     let typed = |minor| format::amount_field(locale, minor, reservation.currency);
-    let mut subjects =
-        Vec::from_iter((own > 0).then(|| (String::new(), text!(locale, "desk-guest-part"), typed(own))));
-    for (one, open) in
-        reservation.open_invoices_of(payer).into_iter().filter(|(one, open)| one.is_on_account && *open > 0)
+    let whole = if due > own { "desk-guest-part" } else { "desk-whole-balance" };
+    let mut subjects = Vec::from_iter((own > 0).then(|| (String::new(), text!(locale, whole), typed(own))));
+    for (one, open) in reservation
+        .open_invoices_of(payer)
+        .into_iter()
+        .filter(|(one, open)| *open > 0 && (one.is_on_account || *open < own))
     {
         subjects.push((
             one.invoice.id.to_string(),

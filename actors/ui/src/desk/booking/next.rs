@@ -131,18 +131,20 @@ impl Actions<'_> {
     }
 
     fn button(&self, wanted: DeskAction, stays: &[&Stay], stay: Option<u16>) -> Button {
-        let key = match wanted {
-            DeskAction::CheckIn if self.opened.desk.today < stays[0].check_in() => "desk-check-in-early",
-            DeskAction::CheckIn => "desk-check-in",
-            DeskAction::CheckOut => "desk-check-out",
-            DeskAction::NoShow => "desk-no-show",
+        let (key, anyway) = match wanted {
+            DeskAction::CheckIn if self.opened.desk.today < stays[0].check_in() => {
+                ("desk-check-in-early", "desk-check-in-early-anyway")
+            }
+            DeskAction::CheckIn => ("desk-check-in", "desk-check-in-anyway"),
+            DeskAction::CheckOut => ("desk-check-out", "desk-check-out-anyway"),
+            DeskAction::NoShow => ("desk-no-show", "desk-no-show"),
         };
         let (locale, href) = (self.context.locale, self.href(actions::name(wanted)));
         let warnings = actions::warnings(self.context, self.opened, wanted, stays, self.doors);
         let (label, kind, action) = match text!(locale, key) {
             label if wanted == DeskAction::NoShow => (label, "quiet", ""),
             label if warnings.is_empty() => (label, "", ""),
-            label => (text!(locale, "desk-action-anyway", action = label), "second", actions::ANYWAY),
+            _ => (text!(locale, anyway), "second", actions::ANYWAY),
         };
         Button { href, label, kind, action, stay, who: String::new(), warnings }
     }

@@ -27,6 +27,7 @@ struct InvoicePage {
     href: String,
     form: FormView,
     rows: Vec<UninvoicedRow>,
+    has_tax_number: bool,
     /// Whether the company may have more bookings without an invoice than were read.
     is_full: bool,
     total: String,
@@ -36,6 +37,7 @@ template!(InvoicePage, "desk/companies/invoice.html");
 
 #[derive(Serialize)]
 struct UninvoicedRow {
+    guest: Option<String>,
     href: String,
     number: String,
     from: String,
@@ -71,23 +73,33 @@ pub(in crate::desk) async fn invoice(
         }
     }
     let account = context.find(&desk.call, GetAccount { hotel, company }).await?;
+    let mut listed = account.uninvoiced.clone();
+    listed.retain(|one| form.value.reservation.is_none_or(|id| id == one.reservation));
+    let ids: Vec<_> = listed.iter().map(|one| one.reservation).collect();
+    let booked = crate::desk::named_bookings::read(&context, &desk, &ids).await;
+    // A night ends on the next morning.
+    let end = |one: &Uninvoiced| {
+        let booking = booked.get(&one.reservation).filter(|booking| !booking.is_day_use)?;
+        let own = booking.lines_on_account().into_iter().filter(|(payer, ..)| *payer == company);
+        own.map(|(.., line)| line.date.plus_days(i32::from(line.item.is_of_night()))).max()
+    };
     let row = |one: &Uninvoiced| UninvoicedRow {
+        guest: booked.get(&one.reservation).map(|booking| booking.guest.name.clone()),
         href: desk.href(&format!("/bookings/{}", one.reservation)),
         number: BookingNumber::from(one.reservation).to_string(),
         from: format::day(locale, one.dates.0),
-        to: format::day(locale, one.dates.1),
+        to: format::day(locale, end(one).unwrap_or(one.dates.1)),
         amount: format::amount(locale, one.amount, account.currency),
     };
-    let listed =
-        account.uninvoiced.iter().filter(|one| form.value.reservation.is_none_or(|id| id == one.reservation));
     let sum: i64 = match form.value.reservation {
-        Some(_) => listed.clone().map(|one| one.amount).sum(),
+        Some(_) => listed.iter().map(|one| one.amount).sum(),
         None => account.uninvoiced_total,
     };
     let page = InvoicePage {
         href: href(&desk, company),
         form: form.view(),
-        rows: listed.map(row).collect(),
+        rows: listed.iter().map(row).collect(),
+        has_tax_number: desk.hotel.vat_id.is_some(),
         is_full: account.uninvoiced.len() == INVOICED_BOOKINGS_MAX,
         total: format::amount(locale, sum, account.currency),
     };

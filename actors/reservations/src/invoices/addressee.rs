@@ -1,0 +1,44 @@
+//! Who gets a reservation's document by mail when it is issued.
+
+use contracts::reservations::{GuestRecord, InvoiceContent, InvoiceForm, Payer, Reservation, Source};
+use domain::GuestId;
+use group::Turn;
+use protocol::Timestamp;
+
+use crate::Reservations;
+use crate::state::GUESTS;
+
+pub(crate) fn email_of(
+    reservation: &Reservation,
+    payer: Payer,
+    form: InvoiceForm,
+    guest: impl FnOnce(GuestId) -> Option<GuestRecord>,
+) -> Option<String> {
+    // The guest may have paid another price to the portal, and has a receipt for that.
+    let is_paid_to_portal =
+        matches!(reservation.source, Source::Channel { .. }) && reservation.folio.paid_elsewhere() > 0;
+    let is_unproven = form == InvoiceForm::Automatic && !reservation.may_mail_typed_texts();
+    if is_unproven || (is_paid_to_portal && form != InvoiceForm::Written) {
+        return None;
+    }
+    let of_booker = &reservation.guest.email;
+    let email = match reservation.stay_of_payer(payer) {
+        Some(stay) => {
+            let record = guest(stay.guest_id?)?;
+            record.details.email.filter(|email| !email.eq_ignore_ascii_case(of_booker))?
+        }
+        None => of_booker.clone(),
+    };
+    Some(email).filter(|email| !email.is_empty())
+}
+
+/// The time of a new document, if somebody gets it.
+pub(super) fn mailed_at(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    payer: Payer,
+    content: &InvoiceContent,
+) -> Option<Timestamp> {
+    let guest = |guest| turn.get(&GUESTS, &(reservation.hotel, guest));
+    email_of(reservation, payer, content.form, guest).map(|_| content.issued_at)
+}
