@@ -3,7 +3,7 @@
 use contracts::events::{Command, EventObject, Events};
 use contracts::reservations::{
     AssignRoom, AuditTask, CheckIn, CheckOut, DayList, DeskAction, ExtraChoice, FoundStays, GetDay,
-    GetDayList, GetOffers, ListHeadCounts, ListStays, NoShow, Refusal, Reservation, StayStatus, Undo,
+    GetDayList, GetOffers, ListHeadCounts, ListStays, Modify, NoShow, Refusal, Reservation, StayStatus, Undo,
 };
 use contracts::{HotelRole, scope};
 use domain::{Extra, ExtraId, ExtraUnit, RoomId};
@@ -159,7 +159,10 @@ fn head_counts_have_cots_and_each_breakfast_once_and_no_names_for_housekeepers()
     let request =
         GetOffers { children: Some(vec![1]), extras, ..GetOffers::new(hotel, nights(DAYS[0], 2), 5, 2) };
     let quote = bench.call(&user("ann"), request).unwrap().offers.remove(0).quote;
-    pay(&bench, &hold(&bench, &user("ann"), quote).unwrap(), 1);
+    let held = hold(&bench, &user("ann"), quote).unwrap();
+    pay(&bench, &held, 1);
+    let requests = Some(Some("No gluten".to_owned()));
+    bench.call(&user("ann"), Modify { requests, ..Modify::new(held.id) }).unwrap();
 
     let counts =
         |caller: &Principal, day: &str| bench.call(caller, ListHeadCounts { hotel, night: date(day) });
@@ -168,10 +171,12 @@ fn head_counts_have_cots_and_each_breakfast_once_and_no_names_for_housekeepers()
         last.iter().map(|one| (one.adults, one.children, one.cots, one.extras[0].1)).collect();
     assert_eq!(figures, [(2, 1, 1, 2), (2, 0, 0, 1)]);
     assert!(last.iter().all(|one| one.is_last_night && one.occupant.is_some()));
+    assert!(last.iter().all(|one| one.extras.len() == 1 && one.requests.is_some()));
     assert!(counts(&clerk(), DAYS[2]).unwrap().is_empty());
 
     let housekeeper = Principal { resources: vec![HotelRole::Housekeeper.in_token(hotel)], ..clerk() };
     let first = counts(&housekeeper, DAYS[0]).unwrap();
     assert!(first.len() == 2 && first.iter().all(|one| !one.is_last_night && one.occupant.is_none()));
+    assert!(first.iter().all(|one| one.requests.is_none()));
     assert!(counts(&staff(hotel_in("other", "Europe/Berlin").id), DAYS[0]).is_err());
 }

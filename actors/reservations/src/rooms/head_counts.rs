@@ -66,8 +66,10 @@ fn of_reservation(
                 room_number: None,
                 guest_name: stay.guest_name.as_ref().unwrap_or(&found.guest.name).clone(),
             }),
+            requests: found.requests.clone().filter(|_| reads_names),
         });
     }
+    // Nothing says which extras are meals. Parking on the kitchen's list does less harm than a breakfast that is missing.
     let is_chosen = |one: &&BookedExtra| {
         one.extra.per.is_nightly() && !one.is_compulsory() && (one.from..one.end()).contains(&date)
     };

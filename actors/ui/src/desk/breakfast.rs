@@ -37,6 +37,7 @@ struct BreakfastRow<'a> {
     cots: u32,
     meals: Option<String>,
     extras: Vec<String>,
+    requests: Option<&'a str>,
     departs: bool,
     is_missing: bool,
 }
@@ -64,6 +65,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         cots: count.cots,
         meals: meals(count).map(|plan| guest_texts::meals(locale, plan)),
         extras: count.extras.iter().map(|(name, quantity)| format!("{quantity}\u{a0}× {name}")).collect(),
+        requests: count.requests.as_deref(),
         departs: count.is_last_night,
         is_missing: count.status == StayStatus::Expected && date <= desk.today,
     });

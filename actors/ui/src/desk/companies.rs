@@ -9,7 +9,7 @@ use contracts::reservations::{
     UpdateCompany,
 };
 use contracts::scope;
-use domain::{CompanyId, Currency};
+use domain::{CompanyId, Currency, ReservationId};
 use input::{Input, Int, Text};
 use language::Language;
 use poem::{Response, handler};
@@ -144,6 +144,9 @@ async fn save(
     stored: Option<Company>,
 ) -> Result<Response, PageError> {
     let (hotel, locale) = (desk.hotel.id, context.locale);
+    // The form of the booking that a new company is for.
+    let booking = context.query().one::<ReservationId, ReservationId>("booking");
+    let booking = booking.map(|id| desk.href(&format!("/bookings/{id}/company")));
     let new = || CompanyDetails { country: desk.hotel.country.clone(), ..CompanyDetails::default() };
     let details = stored.as_ref().map_or_else(new, |company| company.details.clone());
     let mut rates = Vec::new();
@@ -172,12 +175,18 @@ async fn save(
             None => form.send(&context, &desk.call, CreateCompany { hotel, details }).await?,
         };
         if let Some(saved) = saved {
-            return Ok(context.redirect_with(&href(desk, saved.id), "", text!(locale, "desk-company-saved")));
+            let (next, message) = match booking {
+                Some(booking) => {
+                    (format!("{booking}?new={}", saved.id), text!(locale, "desk-company-chosen"))
+                }
+                None => (href(desk, saved.id), text!(locale, "desk-company-saved")),
+            };
+            return Ok(context.redirect_with(&next, "", message));
         }
     }
     let (title, way_back) = match stored {
         Some(company) => (company.details.name, href(desk, company.id)),
-        None => (text!(locale, "desk-company-new"), desk.href("/companies")),
+        None => (text!(locale, "desk-company-new"), booking.unwrap_or_else(|| desk.href("/companies"))),
     };
     desk.show(&mut context, Section::Companies, &title, &CompanyFormPage { form: form.view(), way_back })
 }

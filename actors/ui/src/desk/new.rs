@@ -3,6 +3,7 @@
 //! It books the values in its fields, and only at the price that it has shown. For that, an offer is sealed with the request that it
 //! answers.
 
+mod offer;
 mod price;
 pub(super) mod returning;
 mod stay;
@@ -25,12 +26,12 @@ use poem::{Response, handler};
 use serde::Serialize;
 use visitor::attempts::AttemptRefused;
 
-use self::price::{Agreed, Per, Total, price};
+use self::offer::{OfferRow, plans, row};
+use self::price::{Agreed, Per, Total, owed_by_guest, price};
 use super::frame::{Desk, Section};
 use super::words;
 use crate::kit::form::{Choice, FormState};
-use crate::kit::format::{self, amount};
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 use crate::parts::extras;
 
 /// How often, and after what pause, a booking is read until it has the payment that staff has taken.
@@ -99,6 +100,8 @@ struct NewBookingPage<'a> {
     last_offer: &'a str,
     /// That one is not offered for this stay, so another is chosen.
     is_replaced: bool,
+    /// The id of the chosen offer, unless staff has chosen it.
+    suggested: Option<String>,
     total: Option<Total>,
     has_bank: bool,
     has_iban: bool,
@@ -112,23 +115,6 @@ struct ExtraField<'a> {
     name: &'a str,
     price: String,
     quantity: u32,
-}
-
-#[derive(Serialize)]
-struct OfferRow<'a> {
-    id: String,
-    sealed: String,
-    is_chosen: bool,
-    room: String,
-    /// The rooms and the number of guests of each part.
-    parts: Vec<(String, u32)>,
-    plan: &'a str,
-    meals: Option<String>,
-    free_until: Option<String>,
-    payment: String,
-    left: u32,
-    total: String,
-    per_night: Option<String>,
 }
 
 #[handler]
@@ -151,10 +137,11 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
     }
     let is_submitted = form.submitted(&context, &fields)?.is_some();
     let returning = returning::read(&context, &desk, &mut form, &fields).await?;
-    // The total follows it while other fields are still invalid.
-    let agreed =
-        Form::showing_only(&context, form.value.clone(), &["agreed_price", "agreed_per"]).read(&fields);
-    let agreed = agreed.and_then(|booking| booking.agreed());
+    // The total follows them while other fields are still invalid.
+    let priced = ["agreed_price", "agreed_per", "day_use"];
+    let priced = Form::showing_only(&context, form.value.clone(), &priced).read(&fields);
+    let is_day_use = priced.as_ref().is_some_and(|booking| booking.day_use);
+    let agreed = priced.and_then(|booking| booking.agreed());
     let companies = super::companies::choices(&context, &desk, None).await?;
     let (mut stay, request) = stay::read(&context, &desk, &fields, companies);
     let seal = &context.site.dependencies.offers;
@@ -164,6 +151,10 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
     let current =
         quotes().find(|quote| shown.as_ref().is_some_and(|(shown, _)| plans(shown) == plans(quote)));
     let was_chosen = shown.is_some();
+    let suggested = fields.one::<Text<1, 64>, String>("suggested");
+    let is_suggested = shown.as_ref().is_none_or(|(shown, _)| Some(plans(shown)) == suggested);
+    let is_other_party =
+        shown.as_ref().zip(request.as_ref()).is_some_and(|((_, asked), now)| asked.guests != now.guests);
 
     if is_submitted && let Some(request) = &request {
         let quote = match shown {
@@ -174,6 +165,12 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
             }
             None => None,
         };
+        // Staff has asked the guest for the amount that was shown.
+        let is_taken = matches!(form.value.payment, Payment::Cash | Payment::CardTerminal);
+        let taken = fields.one::<Text<1, 64>, String>("taken").filter(|_| is_taken);
+        let quote = quote.filter(|quote| {
+            taken.is_none_or(|taken| taken == owed_by_guest(quote, agreed, is_day_use).to_string())
+        });
         let reason = stay.value.override_reason.clone();
         if let Some(quote) = quote {
             if let Some(booked) = book(&mut context, &desk, &mut form, quote, reason).await? {
@@ -181,13 +178,17 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
             }
         } else if current.is_some() {
             form.fail(text!(locale, "desk-price-changed"), text!(locale, "desk-check-new-price"));
+        } else if let Some(failure) = stay.view().failure {
+            form.fail(text!(locale, "desk-room-not-booked"), failure.text);
         } else {
             form.fail(text!(locale, "desk-room-not-booked"), text!(locale, "desk-rate-required"));
         }
     }
 
     let in_room = quotes().find(|quote| room.is_some_and(|room| room.room_type == quote.room_type));
-    let chosen = current.or(in_room).or(quotes().next());
+    // A room that staff has not chosen follows the number of guests.
+    let follows = is_suggested && is_other_party && !is_submitted;
+    let chosen = current.filter(|_| !follows).or(in_room).or(quotes().next());
     let currency = desk.hotel.currency;
     let extras = desk.hotel.optional_extras().map(|extra| ExtraField {
         id: extra.id.to_string(),
@@ -208,7 +209,8 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         has_bank: context.site.dependencies.bank.mode != BankMode::None,
         has_iban: desk.hotel.invoicing.iban.is_some(),
         is_replaced: was_chosen && current.is_none() && chosen.is_some(),
-        total: chosen.map(|quote| Total::new(locale, quote, agreed)),
+        suggested: chosen.map(plans).or(suggested).filter(|_| is_suggested),
+        total: chosen.map(|quote| Total::new(locale, quote, agreed, is_day_use)),
     };
     desk.show(&mut context, Section::New, &text!(locale, "desk-new-booking"), &page)
 }
@@ -240,39 +242,6 @@ async fn offers(
     };
     form.fail(text!(context.locale, "desk-no-rooms-for-stay"), why);
     Ok(Vec::new())
-}
-
-/// Identifies an offer among those for a stay.
-fn plans(quote: &Quote) -> String {
-    quote.parts().iter().map(|part| part.rate_plan.to_string()).collect::<Vec<_>>().join("-")
-}
-
-fn row<'a>(
-    context: &PageContext,
-    request: &GetOffers,
-    offer: &'a Offer,
-    chosen: Option<&Quote>,
-) -> OfferRow<'a> {
-    let (locale, quote, nights) = (context.locale, &offer.quote, i64::from(offer.quote.stay.length()));
-    let free_until = quote.policy.free_until.filter(|until| *until > context.hotel_now);
-    OfferRow {
-        id: plans(quote),
-        sealed: context.site.dependencies.offers.seal(&(quote, request), None),
-        is_chosen: chosen == Some(quote),
-        room: quote.rooms_text(),
-        parts: quote.combined.iter().map(|part| (part.rooms_text(), part.guests)).collect(),
-        plan: &quote.plan_name,
-        meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
-        free_until: free_until
-            .map(|until| format::deadline(locale, until, &quote.time_zone, context.hotel_now)),
-        payment: match quote.company_total() {
-            0 => words::payment_terms(locale, quote.payment),
-            billed => text!(locale, "desk-company-billed", amount = amount(locale, billed, quote.currency)),
-        },
-        left: offer.rooms_left,
-        total: amount(locale, quote.total, quote.currency),
-        per_night: (nights > 1).then(|| amount(locale, quote.total / nights, quote.currency)),
-    }
 }
 
 /// Books, and leads to the booking. `None` after a refusal, which the form then shows.
@@ -352,7 +321,9 @@ async fn book(
     let (tone, more) = match is_taken {
         true if has_payment(context, desk, &booked).await => ("", text!(locale, "desk-booking-paid")),
         true => ("heed", text!(locale, "desk-slow-answer")),
-        false if booked.payment_request().is_some() => ("", text!(locale, "desk-payment-link-sent")),
+        false if booked.payment_request().is_some() => {
+            super::words::mailed(context, &booked.guest.email, text!(locale, "desk-payment-link-sent"))
+        }
         false => ("", String::new()),
     };
     context.flash(tone, format!("{confirmed} {more}").trim_end());

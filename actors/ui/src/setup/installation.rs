@@ -17,6 +17,8 @@ template!(SettingsStep<'_>, "setup/installation.html");
 
 #[derive(Serialize)]
 struct DoneStep {
+    /// The address of the hotel's front desk.
+    front_desk: String,
     has_target: bool,
     sends_mail: bool,
     dns_records: Vec<(String, String)>,
@@ -42,7 +44,10 @@ pub(super) async fn done(mut context: PageContext) -> Result<Response, PageError
     let installation = operator(&mut context).await?.installation;
     let states = futures::try_join!(installation.state(Table::Mail), installation.state(Table::Backups));
     let (mail, backups) = states.map_err(unavailable)?;
+    // The recovery file must not depend on the hotel's shard.
+    let hotel = super::account::own_hotel(&mut context).await.ok().flatten();
     let view = DoneStep {
+        front_desk: hotel.map_or_else(|| "/desk".to_owned(), |hotel| format!("/desk/{hotel}")),
         has_target: backups.values.contains_key("target"),
         sends_mail: mail.values.get("transport").is_some_and(|transport| transport == "smtp"),
         dns_records: mail.dns_records,

@@ -32,4 +32,6 @@ pub struct HeadCount {
     pub extras: Vec<(String, u32)>,
     /// Only for callers who may read reservations. Without the number of the room.
     pub occupant: Option<Occupant>,
+    /// The special requests of its booking. Only for callers who may read reservations.
+    pub requests: Option<String>,
 }

@@ -71,6 +71,7 @@ struct Chosen {
 #[derive(Serialize)]
 struct ChoosePage {
     link: Link,
+    new_company: String,
     form: FormView,
 }
 
@@ -82,7 +83,11 @@ pub(in crate::desk) async fn choose(mut context: PageContext, fields: Fields) ->
     let (Opened { desk, reservation }, link, locale) =
         (&opened, opened.link(&context, &fields)?, context.locale);
     let own = reservation.company.map(|_| reservation.folio.routing.company_pays());
-    let mut form = Form::<Chosen>::showing(&context, Chosen { company_id: reservation.company, pays: own });
+    let shown = match fields.one::<CompanyId, CompanyId>("new") {
+        Some(new) => Chosen { company_id: Some(new), pays: None },
+        None => Chosen { company_id: reservation.company, pays: own },
+    };
+    let mut form = Form::<Chosen>::showing(&context, shown);
     form.set_version(reservation.version);
     form.offer("/company_id", companies::choices(&context, desk, reservation.company).await?);
     let usual = Choice::new("", text!(locale, "desk-company-pays-as-usual"));
@@ -110,5 +115,6 @@ pub(in crate::desk) async fn choose(mut context: PageContext, fields: Fields) ->
         }
     }
     let title = opened.title(&context, "desk-company", None).await?;
-    desk.show(&mut context, Section::Other, &title, &ChoosePage { link, form: form.view() })
+    let new_company = desk.href(&format!("/companies/new?booking={}", reservation.id));
+    desk.show(&mut context, Section::Other, &title, &ChoosePage { link, new_company, form: form.view() })
 }

@@ -1,6 +1,7 @@
 //! The total of a new booking, at the price of its offer or at one that staff has agreed.
 
 use contracts::reservations::Quote;
+use domain::TaxAmount;
 use input::Input;
 use serde::Serialize;
 
@@ -51,10 +52,24 @@ pub(super) fn price(quote: &Quote, agreed: Option<Agreed>) -> i64 {
     agreed.map_or(quote.total, |agreed| agreed.of_rooms(quote).saturating_add(quote.extras_total()))
 }
 
+/// Nobody sleeps in a room for day use, so no tourist tax is due.
+fn due_at_hotel(quote: &Quote, is_day_use: bool) -> &[TaxAmount] {
+    if is_day_use { &[] } else { &quote.taxes_at_hotel }
+}
+
+/// The amount that is recorded if the guest pays at once: with the taxes that are due at the hotel, and without a company's share.
+pub(super) fn owed_by_guest(quote: &Quote, agreed: Option<Agreed>, is_day_use: bool) -> i64 {
+    let priced = Quote { total: price(quote, agreed), ..quote.clone() };
+    let taxes = due_at_hotel(quote, is_day_use).iter().filter(|_| quote.routing.others.company().is_none());
+    taxes.map(|tax| tax.amount).fold(priced.total - priced.company_total(), i64::saturating_add)
+}
+
 /// The total of the chosen offer.
 #[derive(Serialize)]
 pub(super) struct Total {
     amount: String,
+    /// [`owed_by_guest`], as a text and in minor units.
+    taken: (String, i64),
     room: String,
     from: String,
     to: String,
@@ -65,14 +80,16 @@ pub(super) struct Total {
 }
 
 impl Total {
-    pub fn new(locale: Locale, quote: &Quote, agreed: Option<Agreed>) -> Self {
+    pub fn new(locale: Locale, quote: &Quote, agreed: Option<Agreed>, is_day_use: bool) -> Self {
+        let taken = owed_by_guest(quote, agreed, is_day_use);
         Self {
             amount: amount(locale, price(quote, agreed), quote.currency),
+            taken: (amount(locale, taken, quote.currency), taken),
             room: quote.rooms_text(),
             from: format::day(locale, quote.stay.check_in()),
             to: format::day(locale, quote.stay.check_out()),
             nights: quote.stay.length(),
-            taxes_at_hotel: taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),
+            taxes_at_hotel: taxes_at_hotel(locale, due_at_hotel(quote, is_day_use), quote.currency),
             agreed: agreed.map(|agreed| agreed.explain(locale, quote)),
         }
     }

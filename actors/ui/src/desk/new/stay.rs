@@ -41,8 +41,9 @@ struct Line {
     rate: Option<RatePlanId>,
     #[input(Rooms, default = 1)]
     rooms: u32,
-    #[input(Guests, default = 2)]
-    guests: u32,
+    /// In all its rooms. `None`: the children, and two adults in each room that sleeps so many.
+    #[input(Option<Guests>)]
+    guests: Option<u32>,
     #[input(Ages, default)]
     children: String,
 }
@@ -105,7 +106,8 @@ impl Stay {
         let choice = |line: &Line| {
             let found = rates(&desk.hotel).find(|(_, plan)| Some(plan.id) == line.rate);
             let (room, plan) = found.ok_or_else(|| text!(locale, "desk-rate-required"))?;
-            let (rooms, guests, children) = (line.rooms, line.guests, read_ages(&line.children));
+            let (rooms, children) = (line.rooms, read_ages(&line.children));
+            let guests = line.guests.unwrap_or(rooms * u32::from(room.sleeps.min(2)) + children.len() as u32);
             Ok(RoomChoice { room_type: room.id, rate_plan: plan.id, stay, rooms, guests, children })
         };
         let lines = self.lines.iter().filter(|line| line.rate.is_some());

@@ -1,6 +1,8 @@
 //! A draft is a form as it is typed: a tree like its JSON, with the text of each field as a leaf. Fields are named by their path:
 //! `taxes.0.name`. A list of single values repeats its name; one of whole numbers can have commas instead.
 
+use std::collections::BTreeSet;
+
 use domain::Currency;
 use input::{Member, Presence, Shape, TextKind, Unit};
 use serde_json::{Map, Value};
@@ -112,6 +114,14 @@ fn typed(shape: &Shape, name: &str, fields: &Fields, units: Units) -> Value {
         }
         _ => fields.get(name).into(),
     }
+}
+
+/// The number of posted rows of a list, without those that are removed.
+pub(super) fn count_rows(list: &str, fields: &Fields) -> usize {
+    let names = fields.0.iter().filter_map(|(name, _)| name.strip_prefix(list)?.strip_prefix('.'));
+    let cells = names.filter_map(|name| name.split_once('.'));
+    let removed = cells.clone().filter(|(_, field)| *field == "remove").count();
+    cells.map(|(row, _)| row).collect::<BTreeSet<_>>().len().saturating_sub(removed)
 }
 
 fn is_untouched(shape: &Shape, draft: &Value, units: Units) -> bool {

@@ -60,7 +60,7 @@ pub(crate) struct Field {
     pub rows: Vec<Field>,
     /// Of a list: its button for another row was pressed.
     pub is_growing: bool,
-    /// Of a row: its position in the stored list, and whether it is the empty one.
+    /// Of a row: its position in the stored list, and whether it is an empty one.
     pub origin: String,
     pub is_spare: bool,
 }
@@ -175,6 +175,8 @@ impl Builder<'_> {
             ..Field::default()
         };
         let items = draft.as_array().map_or(&[][..], Vec::as_slice);
+        let id = format!("f{}", path.replace('/', "-"));
+        let is_growing = self.form.refresh == id;
         let mut field = match (shape, self.choices(shape, path, draft)) {
             (Shape::List { .. }, Some(choices)) => {
                 Field { control: "checkboxes", choices, ..Field::default() }
@@ -182,10 +184,14 @@ impl Builder<'_> {
             (_, Some(choices)) => Field { control: "select", choices, ..input("", None) },
             (Shape::Record { members, .. }, _) => self.group(&draft::editable(members), path, draft),
             (Shape::List { item, min, max }, _) if min == max || matches!(**item, Shape::Record { .. }) => {
-                let spare = (items.len() < *max).then(|| draft::of_value(item, &Value::Null, units));
-                let rows = items.iter().chain(&spare).enumerate().map(|(index, row)| Field {
+                let spare = self.form.new_rows.get(path).cloned();
+                let spare = spare.unwrap_or_else(|| draft::of_value(item, &Value::Null, units));
+                // Each press of the button adds a row, also while others are still empty.
+                let had = items.len().max(if is_growing { self.form.posted_rows } else { 0 });
+                let spares = std::iter::repeat_n(&spare, (had + 1).min(*max).saturating_sub(items.len()));
+                let rows = items.iter().chain(spares).enumerate().map(|(index, row)| Field {
                     origin: row[ORIGIN].as_str().unwrap_or_default().to_owned(),
-                    is_spare: index == items.len(),
+                    is_spare: index >= items.len(),
                     ..self.field(item, &format!("{path}/{index}"), row)
                 });
                 Field {
@@ -247,8 +253,7 @@ impl Builder<'_> {
                 (code, Some(self.stored_choices(path, &field.choices).unwrap_or(why)));
         }
         field.name = path[1..].replace('/', ".");
-        field.id = format!("f{}", path.replace('/', "-"));
-        field.is_growing = self.form.refresh == field.id;
+        (field.id, field.is_growing) = (id, is_growing);
         Field { label: self.message("field", path, ""), hint: self.message("field", path, "-hint"), ..field }
     }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use group::{Call, Failure};
-use input::{Faults, Member};
+use input::{Faults, Member, Shape};
 use poem::Response;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -31,6 +31,10 @@ pub(crate) struct FormState {
     pub(super) scope: String,
     /// The value of the button `refresh`. That of a list has its id.
     pub(super) refresh: String,
+    /// The number of rows with which that list was posted, with the empty ones.
+    pub(super) posted_rows: usize,
+    /// The draft of a new row by the path of its list, where it has more than the defaults of its type.
+    pub(super) new_rows: BTreeMap<String, Value>,
     /// The idempotency key with which the form was posted.
     once: String,
     /// The version of the stored value, and the one that the form was opened with.
@@ -66,6 +70,8 @@ impl FormState {
             hidden: &[],
             scope: String::new(),
             refresh: String::new(),
+            posted_rows: 0,
+            new_rows: BTreeMap::new(),
             once: String::new(),
             version: String::new(),
             opened_with: None,
@@ -78,6 +84,13 @@ impl FormState {
             Shown { draft: draft::typed_members(&self.members, "", fields, self.units), ..Shown::default() };
         (self.refresh, self.once) = (fields.get("refresh").to_owned(), fields.get("once").to_owned());
         self.opened_with = Some(fields.get("version").to_owned()).filter(|version| !version.is_empty());
+        let growing = self.refresh.strip_prefix("f-");
+        self.posted_rows = growing.map_or(0, |id| draft::count_rows(&id.replace('-', "."), fields));
+        for (list, new) in &self.new_rows {
+            if let Some(Value::Array(rows)) = self.shown.draft.pointer_mut(list) {
+                rows.retain(|row| !draft::differences("", new, row).is_empty());
+            }
+        }
         draft::json_of_members(&self.members, &self.shown.draft, self.units)
     }
 
@@ -101,6 +114,17 @@ impl FormState {
         if let Some(field) = self.shown.draft.pointer_mut(path) {
             *field = text.into().into();
         }
+    }
+
+    /// Gives a field of each new row of the member `list` this text. A row that has nothing else counts as empty.
+    pub fn fill_new_rows(&mut self, list: &str, path: &str, text: &str) {
+        let shape = self.members.iter().find(|member| member.name == list).map(|member| &member.shape);
+        let Some(Shape::List { item, .. }) = shape else { return };
+        let mut row = draft::of_value(item, &Value::Null, self.units);
+        if let Some(field) = row.pointer_mut(path) {
+            *field = text.into();
+        }
+        self.new_rows.insert(format!("/{list}"), row);
     }
 
     /// The text of a field.

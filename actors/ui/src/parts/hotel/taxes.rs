@@ -15,7 +15,7 @@ pub(crate) fn label(locale: Locale, tax: &TaxRule) -> String {
 /// Without taxes, the form begins with the usual ones of the hotel's country.
 pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
     let (locale, mut hotel) = (editor.context.locale, editor.input.hotel.clone());
-    let is_suggested = hotel.taxes.is_empty();
+    let (is_suggested, is_german) = (hotel.taxes.is_empty(), hotel.country == "DE");
     if is_suggested {
         let language = hotel.language.as_deref().unwrap_or(locale.language.code());
         let unknown = || vec![TaxRule::new(&text!(locale, "settings-vat"), Default::default(), true)];
@@ -38,6 +38,7 @@ pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
     let mut outcome = saved.await?;
     if is_suggested && let Outcome::Shown(sheet) = &mut outcome {
         sheet.warnings.push(text!(locale, "settings-taxes-suggested"));
+        sheet.warnings.extend(is_german.then(|| text!(locale, "settings-taxes-german-drinks")));
     }
     Ok(outcome)
 }
@@ -67,9 +68,19 @@ pub(super) async fn edit_items(editor: Editor<'_>, list: &'static str) -> Result
     let taxes = editor.input.hotel.taxes.iter().filter(|tax| tax.kind != TaxKind::Tourist).map(choice);
     let none = Choice::new("", text!(locale, "settings-no-tax"));
     form.offer(&format!("/{list}/tax/id"), std::iter::once(none).chain(taxes));
+    if let Some(tax) = usual_for_items(&editor.input.hotel) {
+        form.fill_new_rows(list, "/tax/id", &tax.id);
+    }
     let on_sale = editor.input.room_types.iter().map(|input| &input.room_type).filter(|one| one.active);
     form.offer("/extras/room_type_names", on_sale.map(|one| Choice::new(&one.name, &one.name)));
     editor.submit(list, form, |hotel, _, edit| edit.input.hotel = hotel).await
+}
+
+/// The highest rate for other charges, or else the highest VAT that does not end.
+fn usual_for_items(hotel: &Hotel) -> Option<&TaxRule> {
+    let lasting = hotel.taxes.iter().filter(|tax| tax.valid_until.is_none());
+    let fitting = lasting.filter(|tax| tax.kind == TaxKind::Vat || !tax.is_for_nights());
+    fitting.min_by_key(|tax| (tax.is_for_nights(), tax.kind, std::cmp::Reverse(tax.rate)))
 }
 
 /// The name of an extra or an article whose tax has left the list, or has become a tourist tax.

@@ -1,0 +1,58 @@
+//! An offer in the list of a new booking.
+
+use contracts::reservations::{GetOffers, Offer, Quote};
+use serde::Serialize;
+
+use crate::desk::words;
+use crate::kit::format::{self, amount};
+use crate::kit::{PageContext, text};
+
+#[derive(Serialize)]
+pub(super) struct OfferRow<'a> {
+    id: String,
+    sealed: String,
+    is_chosen: bool,
+    room: String,
+    /// The rooms and the number of guests of each part.
+    parts: Vec<(String, u32)>,
+    plan: &'a str,
+    meals: Option<String>,
+    free_until: Option<String>,
+    payment: String,
+    left: u32,
+    total: String,
+    per_night: Option<String>,
+}
+
+/// Identifies an offer among those for a stay.
+pub(super) fn plans(quote: &Quote) -> String {
+    quote.parts().iter().map(|part| part.rate_plan.to_string()).collect::<Vec<_>>().join("-")
+}
+
+pub(super) fn row<'a>(
+    context: &PageContext,
+    request: &GetOffers,
+    offer: &'a Offer,
+    chosen: Option<&Quote>,
+) -> OfferRow<'a> {
+    let (locale, quote, nights) = (context.locale, &offer.quote, i64::from(offer.quote.stay.length()));
+    let free_until = quote.policy.free_until.filter(|until| *until > context.hotel_now);
+    OfferRow {
+        id: plans(quote),
+        sealed: context.site.dependencies.offers.seal(&(quote, request), None),
+        is_chosen: chosen == Some(quote),
+        room: quote.rooms_text(),
+        parts: quote.combined.iter().map(|part| (part.rooms_text(), part.guests)).collect(),
+        plan: &quote.plan_name,
+        meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
+        free_until: free_until
+            .map(|until| format::deadline(locale, until, &quote.time_zone, context.hotel_now)),
+        payment: match quote.company_total() {
+            0 => words::payment_terms(locale, quote.payment),
+            billed => text!(locale, "desk-company-billed", amount = amount(locale, billed, quote.currency)),
+        },
+        left: offer.rooms_left,
+        total: amount(locale, quote.total, quote.currency),
+        per_night: (nights > 1).then(|| amount(locale, quote.total / nights, quote.currency)),
+    }
+}
