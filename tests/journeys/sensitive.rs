@@ -144,6 +144,44 @@ async fn exports_the_inbox_and_tests_of_settings_need_a_recent_sign_in_and_are_l
     for (kind, count) in [("hotel.exported", 3), ("accounts.listed", 1), ("inbox.read", 1)] {
         assert_eq!(logged(&server, kind).await, count, "{kind}");
     }
+    a_form_outlasts_the_sign_in(&server, &person, &cookie).await;
+}
+
+async fn a_form_outlasts_the_sign_in(server: &TestServer, person: &Person, cookie: &str) {
+    let post = async |path: &str, cookie: &str, form: &[(&str, &str)]| {
+        let request = server.anyone().form(path, form).header("origin", &server.url);
+        request.header("accept", "text/html").header("cookie", cookie).await
+    };
+    let path = "/operate/settings/mail";
+    let csrf = field(&server.anyone().get(path).header("cookie", cookie).await.text(), "csrf");
+    let typed = [
+        ("csrf", &*csrf),
+        ("transport", "smtp"),
+        ("from", "booking@inn.example"),
+        ("host", "127.0.0.1"),
+        ("port", "1"),
+        ("encryption", "none"),
+        ("recipient", "owner@inn.example"),
+        ("action", "test"),
+    ];
+    assert!(!post(path, cookie, &typed[1..]).await.text().contains("entries are kept"), "a forged form");
+    let asked = post(path, cookie, &typed).await.expect(200).text();
+    assert!(asked.contains("entries are kept") && asked.contains(&person.email), "{asked}");
+
+    let next = field(&asked, "next");
+    let sign_in = async |who: &Person| {
+        let form = [("csrf", &*csrf), ("next", &next), ("email", &who.email), ("password", &who.password)];
+        post("/sign-in", cookie, &form).await
+    };
+    let other = register(server, "other@inn.example").await;
+    assert_eq!(sign_in(&other).await.header("location"), "/bookings");
+    let resumed = sign_in(person).await.expect(200);
+    assert_eq!(logged(server, "settings.tested").await, 0);
+    let kept = typed.map(|(name, _)| (name, field(&resumed.text(), name)));
+    let kept = kept.each_ref().map(|(name, value)| (*name, value.as_str()));
+    assert_eq!(kept[1..], typed[1..]);
+    post(path, resumed.header("set-cookie").split(';').next().unwrap(), &kept).await.expect(200);
+    assert_eq!(logged(server, "settings.tested").await, 1);
 }
 
 async fn refreshed(server: &TestServer, client: &str, issued: &Value) -> Caller {

@@ -14,6 +14,9 @@
   const rootOf = (element) => (body.contains(element) ? panel : element.closest("#booking, .outcome")?.closest("main, #panel"));
   // The link that has opened the panel, the state of the booking while one of its forms is shown, and the number of the last request.
   let opener, left, latest = 0;
+  // The articles that were clicked while a form was under way, each with its room.
+  const waiting = [];
+  let closesAfter = false;
 
   // Identifies a control across renderings.
   const keyOf = (control) => control.id || control.getAttribute("href")
@@ -126,6 +129,7 @@
     const number = ++latest, { sent, button } = options;
     const fields = sent && new URLSearchParams(new FormData(sent, button));
     root.ariaBusy = "true";
+    let isDone = false;
     try {
       const response = await fetch(address, sent && { method: "POST", body: fields }), url = new URL(response.url);
       const page = new DOMParser().parseFromString(await response.text(), "text/html"), content = page.querySelector("main");
@@ -136,6 +140,7 @@
       if (page.getElementById("panel") && (BOOKING.test(url.pathname) || FORM.test(url.pathname))) show(content, url, options);
       else if (!sent || response.redirected) return location.assign(url);
       else fail(root, all(content, "h1, h1 ~ p").map((part) => part.textContent).join(" · "));
+      isDone = response.ok && !root.querySelector(".outcome .failed, [role=alert]");
     } catch {
       if (number !== latest) return;
       if (options.isNew) return location.assign(address);
@@ -143,6 +148,26 @@
       fail(root, panel.dataset.noAnswer);
     }
     abandon();
+    postWaiting(root, isDone);
+  }
+
+  // Each article is sent from the new rendering, which has a new idempotency key. After a failure, the clerk is told of the rest.
+  function postWaiting(root, mayPost) {
+    const closes = closesAfter && mayPost;
+    closesAfter = closes && waiting.length > 0;
+    if (!waiting.length) return closes && close();
+    const { key, stay } = waiting[0], button = mayPost && find(root, key);
+    if (!button) {
+      closesAfter = false;
+      const reasons = all(root, ".outcome > *");
+      fail(root, `${panel.dataset.notPosted} ${waiting.splice(0).map((one) => one.name).join(", ")}`);
+      return root.querySelector(".outcome").prepend(...reasons);
+    }
+    waiting.shift();
+    const room = button.form.elements.stay ?? {}, chosen = room.value;
+    room.value = stay;
+    button.form.requestSubmit(button);
+    room.value = chosen;
   }
 
   // No request that is under way will be shown.
@@ -156,7 +181,12 @@
     const form = event.target, root = rootOf(form);
     if (!root || event.defaultPrevented || "plain" in form.dataset || form.getAttribute("method") !== "post") return;
     event.preventDefault();
-    if (root.ariaBusy) return;
+    if (root.ariaBusy) {
+      // Two clicks on an article are two of it, however fast the answer is. Any other form is sent once.
+      const button = event.submitter;
+      if (form.matches(".articles")) waiting.push({ key: keyOf(button), name: button.firstChild.textContent, stay: form.elements.stay?.value });
+      return;
+    }
     // Fields named `action` and `method` hide these properties of a form.
     const address = event.submitter?.getAttribute("formaction") ?? form.getAttribute("action");
     load(root, address, { sent: form, button: event.submitter });
@@ -178,7 +208,11 @@
     event.preventDefault();
   });
 
-  const dismiss = () => { abandon(); close(); };
+  const dismiss = () => {
+    closesAfter = waiting.length > 0;
+    if (!closesAfter) { abandon(); close(); }
+  };
+  addEventListener("beforeunload", (event) => { if (waiting.length) event.preventDefault(); });
   panel.querySelector("[data-close]").addEventListener("click", dismiss);
   document.addEventListener("keydown", (event) => {
     if (event.key === "Escape" && !panel.hidden && !event.target.closest("dialog, .bar")) dismiss();

@@ -13,7 +13,7 @@ use visitor::sign_in::PasswordStep;
 use super::staff::label;
 use crate::kit::text::DESK_LANGUAGES;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
-use crate::parts::sign_in::finish;
+use crate::parts::sign_in::{Invited, finish};
 
 #[derive(Serialize)]
 struct JoinPage<'a> {
@@ -54,7 +54,7 @@ pub(super) async fn page(mut context: PageContext, mut fields: Fields) -> Result
     if has_account && context.is_posted() {
         context.check_form(&fields)?;
         if form.outcome(context.client().call(&ours, JoinStaff { link, account: None }).await)?.is_some() {
-            return Ok(to_sign_in(&mut context, &desk));
+            return Ok(to_sign_in(&mut context, &desk, email));
         }
     } else if let Some(NewAccount { name, password, .. }) = form.submitted(&context, &fields)? {
         let password_hash = hash(context.client(), &ours, password.clone()).await?;
@@ -65,7 +65,7 @@ pub(super) async fn page(mut context: PageContext, mut fields: Fields) -> Result
                 context.site.dependencies.sign_ins.password(&ours, &email, &password, context.address).await;
             return match step {
                 Ok(PasswordStep::Complete(signed_in)) => finish(&mut context, signed_in, &desk).await,
-                _ => Ok(to_sign_in(&mut context, &desk)),
+                _ => Ok(to_sign_in(&mut context, &desk, email)),
             };
         }
     }
@@ -79,9 +79,11 @@ pub(super) async fn page(mut context: PageContext, mut fields: Fields) -> Result
 }
 
 /// The role is in new tokens only, and a colleague may be signed in at this computer.
-fn to_sign_in(context: &mut PageContext, desk: &str) -> Response {
+fn to_sign_in(context: &mut PageContext, desk: &str, invited: String) -> Response {
+    let sealed =
+        context.site.dependencies.sessions.seal(&Invited { invited }, Some(context.now.plus_secs(3_600)));
     let accepted = text!(context.locale, "desk-invitation-accepted");
-    context.redirect_with(&format!("/sign-in?again=1&next={desk}"), "", accepted)
+    context.redirect_with(&format!("/sign-in?again=1&next={desk}&as={sealed}"), "", accepted)
 }
 
 fn invalid(context: &mut PageContext) -> Result<Response, PageError> {

@@ -200,6 +200,11 @@ impl Site {
         &self.renderers[locale.language as usize]
     }
 
+    /// Without one, mails are only written to files.
+    pub(crate) fn has_mail_server(&self) -> bool {
+        self.installation.as_ref().is_none_or(|installation| !installation.has_inbox())
+    }
+
     /// Whether the public URL uses TLS.
     pub(crate) fn secure(&self) -> bool {
         self.dependencies.public_url.starts_with("https://")

@@ -1,11 +1,12 @@
 //! Files: in responses, and in forms.
 
+use language::Locale;
 use personal_data::Export;
 use poem::http::header;
 use poem::web::Multipart;
 use poem::{Body, Response};
 
-use super::{Fields, PageError};
+use super::{Fields, PageError, text};
 
 /// For a file whose address never has another content.
 pub(crate) const IMMUTABLE: &str = "public, max-age=31536000, immutable";
@@ -23,8 +24,9 @@ pub(crate) fn named(media_type: &str, disposition: &str, name: &str, body: impl 
     response.header(header::CONTENT_DISPOSITION, format!("{disposition}; filename=\"{name}\"")).body(body)
 }
 
-pub(crate) fn export_file(export: &Export) -> Response {
-    named("application/json", "attachment", "personal-data.json", export.to_json_file())
+pub(crate) fn export_file(locale: Locale, export: &Export) -> Response {
+    let name = format!("{}.json", text!(locale, "personal-data-file"));
+    named("application/json", "attachment", &name, export.to_json_file())
 }
 
 /// The name and the content of a file.

@@ -52,7 +52,10 @@ impl<'a> FromRequest<'a> for Fields {
             request.params::<Vec<(String, String)>>().map_err(|_| PageError::BadRequest)
         };
         // Browsers send line breaks as CR LF.
-        Ok(Self(form?.into_iter().map(|(name, value)| (name, value.replace("\r\n", "\n"))).collect()))
+        let fields =
+            Self(form?.into_iter().map(|(name, value)| (name, value.replace("\r\n", "\n"))).collect());
+        super::kept::Posted::record(request, &fields);
+        Ok(fields)
     }
 }
 

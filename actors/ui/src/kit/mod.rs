@@ -16,6 +16,7 @@ mod fields;
 pub(crate) mod form;
 pub(crate) mod format;
 pub(crate) mod frame;
+pub(crate) mod kept;
 pub(crate) mod operator_texts;
 pub(crate) mod qr;
 pub(crate) mod session;

@@ -4,9 +4,25 @@ use contracts::ALL_HOTELS;
 use contracts::auth::{EndSession, StartBrowserSession, StartSession, refresh_hash};
 use contracts::users::Grants;
 use poem::Response;
+use serde::{Deserialize, Serialize};
 
+use crate::kit::kept::KeptForm;
 use crate::kit::session::SignedIn;
-use crate::kit::{PageContext, PageError, local_path, text};
+use crate::kit::{PageContext, PageError, local_path, template, text};
+
+/// The address that the sign-in suggests, sealed in its parameter `as`.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Invited {
+    pub invited: String,
+}
+
+#[derive(Serialize)]
+struct ResumePage {
+    action: String,
+    back: String,
+    fields: Vec<(String, String)>,
+}
+template!(ResumePage, "site/resume.html");
 
 /// Starts a session with these grants in this browser. One that it has ends.
 pub(crate) async fn start(
@@ -43,6 +59,10 @@ pub(crate) async fn finish(
     if signed_in.limited {
         context.flash("heed", text!(context.locale, "sign-in-second-step-needed"));
         return Ok(context.redirect("/account/two-step"));
+    }
+    if let Some(KeptForm { action, back, fields, .. }) = KeptForm::open(context, next) {
+        let title = text!(context.locale, "sign-in-resume");
+        return context.show_form(&title, &ResumePage { action, back, fields });
     }
     Ok(context.redirect(local_path(next).unwrap_or(home)))
 }

@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use crate::kit::dependencies::Site;
 use crate::kit::frame::PageFrame;
+use crate::kit::kept::Posted;
 use crate::kit::{Locale, PageContext, PageError, View, escape, template, text};
 use crate::parts::picture::{self, Picture};
 
@@ -30,7 +31,7 @@ pub(super) struct Link<'a> {
 pub(super) const HOME: Link<'_> = Link { href: "/", label: "find-hotel" };
 
 /// The page for a failed handler.
-pub(super) async fn page(mut context: PageContext, error: poem::Error) -> Response {
+pub(super) async fn page(mut context: PageContext, error: poem::Error, posted: &Posted) -> Response {
     let signed_out = matches!(
         error.downcast_ref::<PageError>(),
         Some(PageError::SignInRequired(path)) if path.is_empty()
@@ -54,6 +55,13 @@ pub(super) async fn page(mut context: PageContext, error: poem::Error) -> Respon
         PageError::SignInAgain { with_factor } => {
             let key = if *with_factor { "error-sign-in-with-factor" } else { "error-sign-in-again" };
             context.flash("heed", text!(context.locale, key));
+            // The forms that need a factor have the password, which no page repeats.
+            if !*with_factor
+                && let Some(kept) = posted.seal(&context)
+                && let Ok(page) = super::sign_in::before_form(&mut context, &kept).await
+            {
+                return page;
+            }
             return context.redirect(&format!("/sign-in?again=1&next={}", escape(context.way_back())));
         }
         PageError::OtherRole { path, explained: false } => return context.redirect(path),

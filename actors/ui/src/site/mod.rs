@@ -146,10 +146,11 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/sitemaps/:parts/:part", get(site_map::one_part))
         .nest("/assets", assets);
     let route = add(route).with(AddData::new(Arc::clone(&site)));
-    let with_error_pages = route.around(move |route, request: Request| {
+    let with_error_pages = route.around(move |route, mut request: Request| {
         let site = Arc::clone(&site);
         async move {
             let mut context = PageContext::of(&site, &request);
+            let posted = crate::kit::kept::Posted::watch(&mut request);
             let is_get = request.method() == Method::GET;
             match route.call(request).await.map(IntoResponse::into_response) {
                 // The address of a form's action, from the history or a restored tab: the form is on the page above it.
@@ -158,7 +159,7 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
                     Ok(context.redirect(&above))
                 }
                 Ok(response) => Ok::<_, poem::Error>(response),
-                Err(error) => Ok(error_page::page(context, error).await),
+                Err(error) => Ok(error_page::page(context, error, &posted).await),
             }
         }
     });

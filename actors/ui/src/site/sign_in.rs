@@ -1,7 +1,7 @@
 //! Signing in and out.
 
 use contracts::auth::{EndSession, refresh_hash};
-use contracts::users::{CurrentPassword, GetGrants};
+use contracts::users::{CurrentPassword, GetGrants, GetOwnAccount};
 use domain::UserId;
 use domain::input::Email;
 use input::{Input, Text};
@@ -10,8 +10,9 @@ use serde::Serialize;
 use visitor::sign_in::{PasswordStep, SignInError};
 
 use super::passkeys::{self, Challenge};
+use crate::kit::kept::KeptForm;
 use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, template, text};
-use crate::parts::sign_in::{finish, start};
+use crate::parts::sign_in::{Invited, finish, start};
 
 /// A code of an authenticator app, or a recovery code.
 pub(super) type Code = Text<1, 30>;
@@ -39,6 +40,7 @@ struct SignInPage<'a> {
     form: FormView,
     next: &'a str,
     passkey: Option<Challenge>,
+    keeps_form: bool,
 }
 template!(SignInPage<'_>, "site/sign-in.html");
 
@@ -49,9 +51,12 @@ struct CodePage<'a> {
 }
 template!(CodePage<'_>, "site/sign-in-code.html");
 
-/// The page to continue at. Empty if there is none.
+/// The page to continue at, or a sealed [`KeptForm`]. Empty if there is none.
 pub(super) fn next(fields: &Fields) -> &str {
-    fields.path("next").unwrap_or_default()
+    fields
+        .path("next")
+        .or(Some(fields.sealed("next")).filter(|next| next.starts_with("v4.local.")))
+        .unwrap_or_default()
 }
 
 #[handler]
@@ -76,7 +81,24 @@ pub(super) async fn sign_in(mut context: PageContext, fields: Fields) -> Result<
             Err(error) => form.fail(text!(locale, "sign-in-failed"), explain(locale, error)?),
         }
     }
+    if let Some(Invited { invited }) = context.unseal(&fields, "as") {
+        form.fill("/email", invited);
+    } else if fields.has("again") {
+        form.fill("/email", own_email(&mut context).await.unwrap_or_default());
+    }
     page(&mut context, next, form.view())
+}
+
+/// The answer to a form that needs a new sign-in.
+pub(super) async fn before_form(context: &mut PageContext, kept: &str) -> Result<Response, PageError> {
+    let mut form = Form::<SignIn>::new(context);
+    form.fill("/email", own_email(context).await.unwrap_or_default());
+    page(context, kept, form.view())
+}
+
+async fn own_email(context: &mut PageContext) -> Option<String> {
+    let call = context.as_user().await.ok()??;
+    Some(context.client().call(&call, GetOwnAccount).await.ok()?.email)
 }
 
 /// The second step, for users who have two-step verification.
@@ -151,6 +173,7 @@ pub(super) fn restart(
 }
 
 fn page(context: &mut PageContext, next: &str, form: FormView) -> Result<Response, PageError> {
-    let page = SignInPage { form, next, passkey: passkeys::challenge(context) };
+    let keeps_form = KeptForm::open(context, next).is_some();
+    let page = SignInPage { form, next, keeps_form, passkey: passkeys::challenge(context) };
     context.show_form(&text!(context.locale, "sign-in"), &page)
 }
