@@ -55,7 +55,7 @@ impl ui::Documents for ReservationDocuments {
             let own = Call::bearer(self.credentials.service_token("reservations", None).await?, TIMEOUT);
             let links = &self.booking_links;
             rendered(
-                format!("confirmation-{reservation}.pdf"),
+                reservations::confirmation_name(&found),
                 reservations::confirmation_pdf(&self.client, &own, links, &found, &hotel, &link).await,
             )
         })
@@ -109,7 +109,7 @@ impl ui::Documents for ReservationDocuments {
             let Some((found, hotel)) = self.find(call, reservation).await? else { return Ok(None) };
             let links = &self.booking_links;
             let text = reservations::calendar_file(links, &found, &hotel);
-            Ok(Some(File { name: format!("{reservation}.ics"), bytes: text.into_bytes() }))
+            Ok(Some(File { name: reservations::calendar_name(&found), bytes: text.into_bytes() }))
         })
     }
 }

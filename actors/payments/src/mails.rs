@@ -10,7 +10,7 @@ use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{self, BookingLink, GetGuestContact, GuestContact, GuestDetails};
 use domain::{PaymentId, RefundId, ReservationId};
 use group::{EffectContext, Failure, Outcome};
-use guest_texts::{Locale, MailTemplates, add_details, text, with_details};
+use guest_texts::{GuestFile, Locale, MailTemplates, add_details, text, with_details};
 use mail::{Address, Attachment, Mailer, Message, SendError};
 use serde_json::{Value, json};
 
@@ -102,7 +102,7 @@ impl Mails {
             subject: marked(locale, subject, &data),
             text: parts.render("receipt.txt").map_err(not_rendered)?,
             html: parts.render("receipt.html").map_err(not_rendered)?,
-            attachments: vec![attachment(format!("receipt-{number}.pdf"), document)],
+            attachments: vec![attachment(GuestFile::Receipt.name(locale, &number), document)],
             ..self.message(&contact, format!("{payment}.receipt@{}", self.domain))?
         };
         self.mailer.send(&message).await.map_err(not_sent)
@@ -138,7 +138,7 @@ impl Mails {
                 data["brand"].clone(),
             );
             let document = document(context, pdf::CREDIT_NOTE, data_json).await?;
-            attachments.push(attachment(format!("refund-receipt-{number}.pdf"), document));
+            attachments.push(attachment(GuestFile::RefundReceipt.name(contact.locale(), &number), document));
             credit_note = Some(number);
         }
         let locale = contact.locale();

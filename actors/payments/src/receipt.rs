@@ -99,6 +99,7 @@ pub(crate) fn reason_text(reason: &RefundReason) -> String {
 pub(crate) fn hotel(payable: &Payable) -> Value {
     json!({
         "vat_id": payable.hotel_vat_id.as_deref().unwrap_or_default(),
+        "is_vat_id": payable.hotel_vat_id.as_deref().is_some_and(guest_texts::is_vat_id),
         "name": payable.hotel_name,
         "address": payable.hotel_address,
         "city": payable.hotel_city,

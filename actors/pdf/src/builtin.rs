@@ -40,6 +40,8 @@
 //! time_zone?   UTC if it is missing
 //! test, issued_at
 //! ```
+//! With `is_vat_id: false` beside it, a `vat_id` is labelled as a tax number.
+//!
 //! A receipt is never changed after the payment; refunds have receipts of their own. Neither states tax.
 //!
 //! `credit-note`, the refund receipt:

@@ -270,3 +270,16 @@ fn built_in_templates_are_rendered_only_by_the_services_whose_data_they_show() {
     let letter = RenderDocument { template: "letter".into(), data_json: "{}".into() };
     assert!(bench.call(&scopes(&["documents"]), letter).is_ok());
 }
+
+#[test]
+fn a_tax_number_is_not_called_a_vat_id() {
+    for (name, party) in [("receipt", "hotel"), ("credit-note", "hotel"), ("tax-invoice", "seller")] {
+        let (mut data, number) = (crate::tools::example(name), "139/234/56789");
+        data["language"] = "de".into();
+        data[party]["vat_id"] = number.into();
+        data[party]["is_vat_id"] = guest_texts::is_vat_id(number).into();
+        let source = pdf::builtin::source(name).unwrap();
+        let document = pdf::document(source, &data.to_string(), pdf::Purpose::Document).unwrap();
+        assert!(crate::tools::text(&document).is_none_or(|text| text.contains("Steuernummer")), "{name}");
+    }
+}

@@ -143,7 +143,7 @@ fn part_payments_never_exceed_the_balance() {
     let bench = open_with(spa());
     let booked = unpaid(&bench, 3);
     let first = payable(&bench, &booked, Some(15_000), true).unwrap();
-    assert_eq!((first.amount, first.remaining), (money(15_000), 15_000));
+    assert_eq!((first.amount, first.remaining), (money(15_000), 16_800), "with the tax at the hotel");
     pay_sum(&bench, &booked, 1, money(15_000));
     for wrong in [0, -1, 16_801] {
         let why = NotPayable::WrongAmount { due: money(16_800), in_full: false };

@@ -209,7 +209,8 @@ pub struct PaymentCreate {
     /// that only for the methods of staff. A hold, and a change that waits for its payment, are paid in full.
     pub amount: Option<PartAmount>,
     /// For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that document. Without it,
-    /// a payment settles the guest's part first, unless it is a bank transfer of exactly an invoice's open amount.
+    /// a payment settles the invoices without days to pay and then the rest of the guest's part, unless it is a bank transfer of exactly
+    /// an invoice's open amount.
     #[oai(validator(max_length = 40))]
     pub invoice_id: Option<String>,
     /// The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without it and without

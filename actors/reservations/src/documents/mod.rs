@@ -13,6 +13,7 @@ use contracts::reservations::{
 };
 use domain::{Hotel, HotelId, ReservationId};
 use group::{Call, Client, Failure, Unavailable};
+use guest_texts::GuestFile;
 use protocol::Timestamp;
 use serde_json::{Value, json};
 
@@ -49,6 +50,20 @@ pub async fn link_for(
 pub async fn hotel_time(client: &Client, call: &Call, links: &BookingLinks, hotel: HotelId) -> Timestamp {
     let now = Timestamp::wall_clock();
     if links.sandbox { client.call(call, GetHotelTime { hotel }).await.unwrap_or(now) } else { now }
+}
+
+/// The name of the confirmation's file, in the guest's language.
+pub fn confirmation_name(reservation: &Reservation) -> String {
+    file_name(GuestFile::Confirmation, reservation)
+}
+
+/// The name of the calendar file, in the guest's language.
+pub fn calendar_name(reservation: &Reservation) -> String {
+    file_name(GuestFile::Calendar, reservation)
+}
+
+fn file_name(file: GuestFile, reservation: &Reservation) -> String {
+    file.name(guest_texts::locale(&reservation.details.language), BookingNumber::from(reservation.id))
 }
 
 /// Renders the confirmation as PDF. `call` is in the name of `reservations`; the caller has verified that the recipient may

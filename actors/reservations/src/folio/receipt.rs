@@ -134,7 +134,7 @@ pub(crate) fn of_imported(reservation: &Reservation, payment: &ReceivedPayment, 
 /// A payment for charges on the folio. The receipt of a guest has the name and the room of that guest.
 fn of_folio(reservation: &Reservation, amount: i64, payer: Option<Payer>, hotel: &Hotel) -> Payable {
     let payer = payer.unwrap_or_default();
-    let remaining = (reservation.totals_of(payer).due_for_stay - amount).max(0);
+    let remaining = (reservation.totals_of(payer).due - amount).max(0);
     let payable = Payable { remaining, ..of_amount(reservation, amount, hotel) };
     let Some(stay) = reservation.stay_of_payer(payer) else { return payable };
     Payable {
@@ -153,10 +153,10 @@ fn of_change(reservation: &Reservation, change: &StayChange, hotel: &Hotel) -> P
     let mut changed = reservation.clone();
     let posting = Posting::on(reservation.updated_at, reservation.dates().check_in());
     posting.change(&mut changed, change);
-    if change.payable != change.difference() {
+    if change.payable != change.difference() || change.due_at_hotel > 0 {
         return of_folio(&changed, change.payable, None, hotel);
     }
-    Payable { remaining: change.due_at_hotel, ..of_amount(&changed, change.payable, hotel) }
+    of_amount(&changed, change.payable, hotel)
 }
 
 /// A payment by the booker, after which nothing is due.

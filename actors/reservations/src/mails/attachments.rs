@@ -47,7 +47,7 @@ impl Mails {
                 }
                 failure => MailError::Transient(failure.to_string()),
             })?;
-            let name = format!("{}.pdf", reservation.id);
+            let name = documents::confirmation_name(reservation);
             attachments.push(Attachment { name, content_type: "application/pdf".into(), bytes });
         }
         let mut shown = reservation.clone();
@@ -56,7 +56,7 @@ impl Mails {
         }
         let bytes = ics::calendar_file(&self.links, &shown, hotel).into_bytes();
         let content_type = "text/calendar; charset=utf-8; method=PUBLISH".into();
-        attachments.push(Attachment { name: format!("{}.ics", reservation.id), content_type, bytes });
+        attachments.push(Attachment { name: documents::calendar_name(reservation), content_type, bytes });
         Ok(attachments)
     }
 }

@@ -1,7 +1,7 @@
 //! The mail with an invoice or a credit note. Only its payer gets it, unless staff sends it.
 
 use contracts::reservations::{
-    BookingLink, GuestMessage, InvoiceDocument, InvoiceForm, InvoiceSubject, Payer, Reservation, Source,
+    BookingLink, GuestMessage, InvoiceDocument, InvoiceForm, InvoiceSubject, Payer, Reservation,
 };
 use domain::{Hotel, InvoiceId};
 use group::{EffectContext, Failure, View};
@@ -10,6 +10,7 @@ use mail::{Address, Attachment, Message};
 use serde_json::json;
 
 use super::{MailError, Mails, TIMEOUT, hotel_address, own_words};
+use crate::invoices::addressee::email_of;
 use crate::invoices::document::{invoice_file_name, invoice_pdf, title};
 use crate::invoices::queries;
 use crate::state::{COMPANIES, GUESTS, HOTELS, INVOICES, RESERVATIONS};
@@ -36,7 +37,9 @@ impl InvoiceMail {
         let payer = document.status.payer;
         let email = match subject {
             InvoiceSubject::Company(company) => view.get(&COMPANIES, &(hotel, company))?.details.email,
-            InvoiceSubject::Reservation(_) => email_of(view, reservation.as_ref()?, payer, form),
+            InvoiceSubject::Reservation(_) => {
+                email_of(reservation.as_ref()?, payer, form, |guest| view.get(&GUESTS, &(hotel, guest)))
+            }
         };
         let lacks_address = |found: &Reservation| {
             form == InvoiceForm::Simplified
@@ -52,25 +55,6 @@ impl InvoiceMail {
         let link = reservation.filter(lacks_address).map(|found| found.link());
         Some(Self { document, email, hotel: view.get(&HOTELS, &hotel)?.hotel, name, link })
     }
-}
-
-fn email_of(view: &View<'_>, reservation: &Reservation, payer: Payer, form: InvoiceForm) -> Option<String> {
-    // The guest may have paid another price to the portal, and has a receipt for that.
-    let is_paid_to_portal =
-        matches!(reservation.source, Source::Channel { .. }) && reservation.folio.paid_elsewhere() > 0;
-    let is_unproven = form == InvoiceForm::Automatic && !reservation.may_mail_typed_texts();
-    if is_unproven || (is_paid_to_portal && form != InvoiceForm::Written) {
-        return None;
-    }
-    let of_booker = &reservation.guest.email;
-    let email = match reservation.stay_of_payer(payer) {
-        Some(stay) => {
-            let record = view.get(&GUESTS, &(reservation.hotel, stay.guest_id?))?;
-            record.details.email.filter(|email| !email.eq_ignore_ascii_case(of_booker))?
-        }
-        None => of_booker.clone(),
-    };
-    Some(email).filter(|email| !email.is_empty())
 }
 
 impl Mails {

@@ -253,7 +253,7 @@ fn has_amounts(found: &Reservation) -> bool {
     }
     if let Some(portal) = &found.portal {
         amounts.extend(portal.stays.iter().flat_map(|stay| &stay.gross).chain(&portal.cancellation_fee));
-        amounts.push(portal.imported_commission);
+        amounts.extend([portal.imported_commission, portal.fee_collected]);
     }
     amounts.into_iter().map(|amount| i128::from(amount).abs()).sum::<i128>() <= 1_000 * i128::from(AMOUNT_MAX)
 }
@@ -262,6 +262,7 @@ fn has_folio(found: &Reservation) -> bool {
     let (folio, mut invoiced_lines) = (&found.folio, BTreeSet::new());
     let is_invoice = |invoiced: &Invoiced| {
         invoiced.documents().all(|document| is_line(&document.number) && is_date(document.issued_on))
+            && invoiced.mailed_at.into_iter().chain(invoiced.credit_note_mailed_at).all(is_time)
             && invoiced.lines.is_sorted_by(|one, next| one < next)
             && invoiced.lines.iter().all(|number| folio.line(*number).is_some())
     };

@@ -158,7 +158,7 @@ impl PhotosApi {
     /// Add a photo to a property
     ///
     /// It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A property has at
-    /// most 60 photos, with those of its room types. A file that the property has already is not added again.
+    /// most 60 photos, with those of its room types. A file is not added twice for the same place.
     #[oai(path = "/properties/:hotel_id/photos", method = "post", operation_id = "createPropertyPhoto")]
     async fn create(
         &self,

@@ -20,6 +20,7 @@ pub fn add_details(data: &mut Value, details: &GuestDetails) {
         json!({
             "name": invoice.name, "address": address.collect::<Vec<_>>().join(", "),
             "vat_id": invoice.vat_id.as_deref().unwrap_or_default(),
+            "is_vat_id": invoice.vat_id.as_deref().is_some_and(crate::is_vat_id),
         })
     });
 }

@@ -1,6 +1,7 @@
 //! The lines of a folio, worded alike on pages, in documents and in the API.
 
 use contracts::payments::rooms_text;
+use contracts::privacy::ERASED_ITEM;
 use contracts::reservations::{FeeKind, FolioItem};
 use domain::BookedExtra;
 use language::Locale;
@@ -11,6 +12,9 @@ use crate::{message, text};
 pub fn folio_text(locale: Locale, item: &FolioItem, amount: i64) -> String {
     match item {
         FolioItem::RoomNight { room_name } => room_name.clone(),
+        FolioItem::Incidental { name, quantity } if name == ERASED_ITEM => {
+            rooms_text(*quantity, &text!(locale, "erased-item"))
+        }
         FolioItem::Extra { name, quantity } | FolioItem::Incidental { name, quantity } => {
             rooms_text(*quantity, name)
         }

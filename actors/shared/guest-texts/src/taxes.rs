@@ -32,3 +32,8 @@ pub fn tax_data(tax: &TaxAmount) -> Value {
         "percent": tax.rate.map(Percent::to_f64), "taxable_amount": tax.base,
     })
 }
+
+/// Whether a tax number is labelled as a VAT ID, which begins with the two letters of its country.
+pub fn is_vat_id(number: &str) -> bool {
+    number.bytes().take_while(u8::is_ascii_alphabetic).count() >= 2
+}

@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use contracts::privacy::ERASED_NAME;
 use domain::{Hotel, MealPlan};
 use language::{Catalogue, Language, Locale, Value};
 
@@ -42,6 +43,11 @@ pub fn hotel_locale(hotel: &Hotel) -> Locale {
 /// The text of a message. [`text!`](crate::text) is shorter.
 pub fn message(locale: Locale, key: &str, values: &[(&str, Value<'_>)]) -> String {
     MESSAGES.text(locale, key, values)
+}
+
+/// A stored name, or the words for one that was erased.
+pub fn guest_name(locale: Locale, name: &str) -> String {
+    if name == ERASED_NAME { message(locale, "erased-guest", &[]) } else { name.to_owned() }
 }
 
 /// The description of a meal plan.

@@ -86,6 +86,33 @@ fn mails_and_documents_use_existing_messages_with_their_variables() {
 }
 
 #[test]
+fn the_names_of_files_are_ascii_in_all_languages() {
+    use guest_texts::GuestFile::{Calendar, Confirmation, Receipt, RefundReceipt};
+    assert_eq!(Receipt.name(guest_texts::locale("de"), "R-1"), "zahlungsbeleg-R-1.pdf");
+    for language in language::Language::ALL {
+        for file in [Calendar, Confirmation, Receipt, RefundReceipt] {
+            let name = file.name(language.into(), 1);
+            assert!(name.bytes().all(|byte| byte.is_ascii_graphic()), "{name}");
+        }
+    }
+}
+
+#[test]
+fn erased_texts_are_in_the_language_of_the_reader() {
+    use contracts::privacy::{ERASED_ITEM, ERASED_NAME};
+    let item = contracts::reservations::FolioItem::Incidental { name: ERASED_ITEM.to_owned(), quantity: 1 };
+    for (tag, words) in
+        [("en", [ERASED_NAME, ERASED_ITEM]), ("de", ["Anonymisierter Gast", "Sonstige Leistung"])]
+    {
+        let locale = guest_texts::locale(tag);
+        assert_eq!(
+            [guest_texts::guest_name(locale, ERASED_NAME), guest_texts::folio_text(locale, &item, 1)],
+            words
+        );
+    }
+}
+
+#[test]
 fn all_messages_are_used() {
     let code: String = sources().into_iter().map(|(_, source)| source).collect();
     let english = Path::new(env!("CARGO_MANIFEST_DIR")).join("locales/en");

@@ -112,3 +112,23 @@ list-checked_out = Ausgecheckt
 list-expired = Verfallen
 list-cancelled = Storniert
 list-no_show = No-Show
+
+# The names of files: only ASCII letters and hyphens.
+
+file-books = buchhaltung
+file-journal = journal
+file-trial-balance = saldenliste
+file-invoices = rechnungen
+file-cash-book = kassenbuch
+file-empty = leer
+file-bookings = buchungen
+file-register = gaesteverzeichnis
+file-report = bericht
+file-overview = uebersicht
+file-room-types = zimmerkategorien
+file-sources = quellen
+file-taxes = steuern
+file-tourist-taxes = kurtaxe
+file-payments = zahlungen
+file-countries = laender
+file-days = tage

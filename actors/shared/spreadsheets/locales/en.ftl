@@ -112,3 +112,23 @@ list-checked_out = Checked out
 list-expired = Expired
 list-cancelled = Cancelled
 list-no_show = No-show
+
+# The names of files: only ASCII letters and hyphens.
+
+file-books = books
+file-journal = journal
+file-trial-balance = trial-balance
+file-invoices = invoices
+file-cash-book = cash-book
+file-empty = empty
+file-bookings = bookings
+file-register = register
+file-report = report
+file-overview = overview
+file-room-types = room-types
+file-sources = sources
+file-taxes = taxes
+file-tourist-taxes = tourist-taxes
+file-payments = payments
+file-countries = countries
+file-days = days

@@ -81,7 +81,7 @@ pub async fn csv(
         after = page.scanned_to;
         if after.is_none() {
             let dates = filter.from.into_iter().chain(filter.to).map(|date| date.to_string());
-            let parts: Vec<_> = std::iter::once("bookings".to_owned()).chain(dates).collect();
+            let parts: Vec<_> = std::iter::once(dialect.file_word("bookings")).chain(dates).collect();
             return Ok((parts.join("-") + ".csv", text));
         }
     }

@@ -26,6 +26,11 @@ impl Dialect {
         self.0.map_or_else(|| key.to_owned(), |reader| word(reader, &format!("list-{key}")))
     }
 
+    /// The beginning of the file's name.
+    pub fn file_word(self, english: &str) -> String {
+        crate::file_word(self.0.unwrap_or(Locale::DEFAULT), english)
+    }
+
     pub fn amount(self, amount: i64, digits: u32) -> String {
         decimal(amount, digits).replace('.', if self.has_comma() { "," } else { "." })
     }

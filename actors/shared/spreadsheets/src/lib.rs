@@ -30,3 +30,8 @@ pub use values::{DateOrder, DecimalMark};
 pub fn minor_digits(currency: domain::Currency) -> u32 {
     render::minor_digits(currency.code()).unwrap_or(2)
 }
+
+/// A part of a file's name in the reader's language, by its English form.
+pub fn file_word(locale: Locale, english: &str) -> String {
+    report::word(locale, &format!("file-{english}"))
+}

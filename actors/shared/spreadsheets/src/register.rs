@@ -48,7 +48,8 @@ pub async fn csv(
         text.push_str(&dialect.rows(entries.iter().flat_map(|entry| rows(dialect, entry))));
         after = entries.get(REGISTER_PAGE_MAX as usize - 1).map(RegisterEntry::position);
         if after.is_none() {
-            return Ok((format!("register-{}-{}.csv", arrivals.from, arrivals.to), text));
+            let stem = dialect.file_word("register");
+            return Ok((format!("{stem}-{}-{}.csv", arrivals.from, arrivals.to), text));
         }
     }
 }

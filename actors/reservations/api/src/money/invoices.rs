@@ -120,7 +120,7 @@ struct InvoiceLine {
     reservation_id: Option<String>,
     /// The date of the first charge.
     from: edge::Date,
-    /// The date of the last charge.
+    /// The date of the last charge; for nights, the morning after the last.
     to: edge::Date,
     /// The number of nights or items.
     quantity: u32,

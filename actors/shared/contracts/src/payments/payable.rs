@@ -46,8 +46,7 @@ pub struct Payable {
     pub hotel_vat_id: Option<String>,
     /// Whether the bank saves the card for later charges. Only then the amount can be 0.
     pub saves_card: bool,
-    /// The part of the reservation's charges that is still due after this payment, without the taxes that are paid at the hotel, in
-    /// minor units.
+    /// The rest of the payer's bill after this payment, in minor units. It is 0 if the payment is the whole price of a hold or a change.
     pub remaining: i64,
 }
 

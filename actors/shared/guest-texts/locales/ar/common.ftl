@@ -41,6 +41,7 @@ issued = تاريخ الإصدار
 receipt = الإيصال
 refund-receipt = إيصال استرداد
 invoice-to = عنوان الفاتورة
+tax-number = الرقم الضريبي { $number }
 vat-id = الرقم الضريبي { $number }
 arrival = { $date }، من الساعة { $time }
 departure = { $date }، حتى الساعة { $time }
@@ -65,3 +66,11 @@ folio-refund = استرداد
 folio-chargeback = استرجاع المبلغ عبر البنك
 folio-chargeback-reversed = إلغاء استرجاع المبلغ
 folio-refund-failed = تعذّر الاسترداد
+
+erased-guest = ضيف أُخفيت هويته
+erased-item = خدمة أخرى
+
+file-confirmation = confirmation
+file-booking = booking
+file-receipt = receipt
+file-refund-receipt = refund-receipt

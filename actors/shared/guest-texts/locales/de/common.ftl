@@ -32,6 +32,7 @@ issued = Ausgestellt
 receipt = Zahlungsbeleg
 refund-receipt = Erstattungsbeleg
 invoice-to = Rechnungsadresse
+tax-number = Steuernummer { $number }
 vat-id = USt-IdNr. { $number }
 arrival = { $date }, ab { $time } Uhr
 departure = { $date }, bis { $time } Uhr
@@ -56,3 +57,11 @@ folio-refund = Erstattung
 folio-chargeback = Rückbuchung
 folio-chargeback-reversed = Rückbuchung aufgehoben
 folio-refund-failed = Erstattung fehlgeschlagen
+
+erased-guest = Anonymisierter Gast
+erased-item = Sonstige Leistung
+
+file-confirmation = buchungsbestaetigung
+file-booking = buchung
+file-receipt = zahlungsbeleg
+file-refund-receipt = erstattungsbeleg

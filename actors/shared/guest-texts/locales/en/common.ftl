@@ -38,6 +38,7 @@ issued = Issued
 receipt = Receipt
 refund-receipt = Refund receipt
 invoice-to = Invoice to
+tax-number = Tax number { $number }
 vat-id = VAT ID { $number }
 # When guests can arrive, and by when they depart.
 arrival = { $date }, from { $time }
@@ -63,3 +64,12 @@ folio-refund = Refund
 folio-chargeback = Chargeback
 folio-chargeback-reversed = Chargeback reversed
 folio-refund-failed = Refund failed
+
+erased-guest = Anonymised guest
+erased-item = Incidental
+
+# The names of files: only ASCII letters and hyphens.
+file-confirmation = confirmation
+file-booking = booking
+file-receipt = receipt
+file-refund-receipt = refund-receipt

@@ -35,6 +35,7 @@ issued = Emitido
 receipt = Recibo
 refund-receipt = Recibo de devolución
 invoice-to = Datos de facturación
+tax-number = NIF { $number }
 vat-id = NIF/IVA { $number }
 arrival = { $date }, desde las { $time }
 departure = { $date }, hasta las { $time }
@@ -59,3 +60,11 @@ folio-refund = Reembolso
 folio-chargeback = Contracargo
 folio-chargeback-reversed = Contracargo anulado
 folio-refund-failed = Reembolso fallido
+
+erased-guest = Huésped anonimizado
+erased-item = Otro servicio
+
+file-confirmation = confirmacion
+file-booking = reserva
+file-receipt = recibo
+file-refund-receipt = recibo-de-devolucion

@@ -35,6 +35,7 @@ issued = Émis
 receipt = Reçu
 refund-receipt = Reçu de remboursement
 invoice-to = Adresse de facturation
+tax-number = N° fiscal { $number }
 vat-id = N° de TVA { $number }
 arrival = { $date }, à partir de { $time }
 departure = { $date }, jusqu’à { $time }
@@ -59,3 +60,11 @@ folio-refund = Remboursement
 folio-chargeback = Rétrofacturation
 folio-chargeback-reversed = Rétrofacturation annulée
 folio-refund-failed = Échec du remboursement
+
+erased-guest = Client anonymisé
+erased-item = Prestation diverse
+
+file-confirmation = confirmation
+file-booking = reservation
+file-receipt = recu
+file-refund-receipt = recu-de-remboursement

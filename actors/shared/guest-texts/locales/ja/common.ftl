@@ -26,6 +26,7 @@ issued = 発行日時
 receipt = 領収書
 refund-receipt = 返金明細書
 invoice-to = 宛名
+tax-number = 税務登録番号 { $number }
 vat-id = 税務登録番号 { $number }
 arrival = { $date } { $time }から
 departure = { $date } { $time }まで
@@ -50,3 +51,11 @@ folio-refund = 返金
 folio-chargeback = チャージバック
 folio-chargeback-reversed = チャージバック取消
 folio-refund-failed = 返金失敗
+
+erased-guest = 匿名化されたお客様
+erased-item = その他のご利用
+
+file-confirmation = confirmation
+file-booking = booking
+file-receipt = receipt
+file-refund-receipt = refund-receipt

@@ -35,6 +35,7 @@ issued = Emitido
 receipt = Recibo
 refund-receipt = Recibo de reembolso
 invoice-to = Dados de faturamento
+tax-number = CNPJ/NIF { $number }
 vat-id = CNPJ/NIF { $number }
 arrival = { $date }, a partir das { $time }
 departure = { $date }, até as { $time }
@@ -59,3 +60,11 @@ folio-refund = Reembolso
 folio-chargeback = Chargeback
 folio-chargeback-reversed = Chargeback revertido
 folio-refund-failed = Falha no reembolso
+
+erased-guest = Hóspede anonimizado
+erased-item = Outro serviço
+
+file-confirmation = confirmacao
+file-booking = reserva
+file-receipt = recibo
+file-refund-receipt = recibo-de-reembolso

@@ -53,6 +53,7 @@ guess-comma = Beträge haben ein Dezimalkomma.
 note-portal = Das ist ein Export von { $name }. Spätere Änderungen aus diesem Kanal gelten für diese Buchungen.
 note-paid-at-portal = Das Portal zieht den Preis ein, daher gelten die Buchungen als bezahlt.
 note-no-booking = Titel und Summen werden ausgelassen.
+note-completed = Diese Buchungen gibt es hier als Aufenthalte aus dem Kalender eines Portals. Jeder erhält seine Nummer sowie Name, Personen und Preis, soweit die Rezeption sie nicht eingetragen hat.
 note-differs = Diese Buchungen haben hier andere Reisedaten oder sind nur auf einer Seite storniert. Ein Import ändert keine Buchung: Korrigieren Sie sie an der Rezeption.
 note-skipped = Zeilen werden wie gewählt ausgelassen.
 note-only-room-type = Die Datei nennt keine Zimmerkategorie, daher gilt die einzige des Hotels.

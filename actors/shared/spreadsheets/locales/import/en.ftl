@@ -53,6 +53,7 @@ guess-comma = Amounts have a decimal comma.
 note-portal = This is an export of { $name }. Later changes from that channel apply to these bookings.
 note-paid-at-portal = The portal collects the price, so the bookings count as paid.
 note-no-booking = Titles and totals are left out.
+note-completed = These bookings are here as stays from a portal’s calendar. Each stay gets its number, and the name, guests and price unless the desk has entered them.
 note-differs = These bookings are here with other dates, or are cancelled on one side only. An import changes no booking: correct them at the desk.
 note-skipped = Rows are left out as you have chosen.
 note-only-room-type = The file has no room types, so the hotel’s only one is used.

@@ -140,6 +140,10 @@ pub async fn run(
         {
             match outcome {
                 Ok(RecordOutcome::Created) => new.push(row.clone()),
+                Ok(RecordOutcome::Completed) => {
+                    new.push(row.clone());
+                    summary.notes.entry(words(layout.locale, "note-completed", &[])).or_default().push(row.0);
+                }
                 Ok(RecordOutcome::Unchanged) => summary.unchanged += 1,
                 Ok(RecordOutcome::Differs) => {
                     summary.unchanged += 1;

@@ -37,7 +37,9 @@ pub fn account_title(locale: Locale, hotel: &Hotel, account: &str) -> String {
     } else {
         let taxes = hotel.taxes.iter().map(|tax| (TaxKey::new(tax.kind, &tax.id, &tax.name).id, &tax.name));
         let tourist = hotel.tourist_taxes.iter().map(|tax| (tourist_key(tax).id, &tax.name));
-        let extras = hotel.extras.iter().map(|extra| (slug(&extra.name), &extra.name));
+        let articles = hotel.articles.iter().map(|article| &article.name);
+        let extras =
+            hotel.extras.iter().map(|extra| &extra.name).chain(articles).map(|name| (slug(name), name));
         let mut named: Vec<_> =
             if key == "revenue-extras" { extras.collect() } else { taxes.chain(tourist).collect() };
         named.retain(|(id, _)| id == last);

@@ -3,6 +3,7 @@
 mod accounts;
 mod beancount;
 mod datev;
+mod records;
 mod table;
 #[cfg(test)]
 mod tests;
@@ -118,9 +119,15 @@ impl Files {
 
     /// The name of a file, with the days that it has: `journal-2027-06-01-2027-06-30.csv`.
     pub fn name(&self, stem: &str, extension: &str) -> String {
-        let (Nights { from, to }, test) = (self.days, if self.books.is_test { "test-" } else { "" });
+        self.name_for(self.days, stem, extension)
+    }
+
+    /// The name of a file with other days than the journal's.
+    pub fn name_for(&self, Nights { from, to }: Nights, stem: &str, extension: &str) -> String {
+        let (stem, test) =
+            (crate::file_word(self.locale, stem), if self.books.is_test { "test-" } else { "" });
         if to < from {
-            format!("{test}{stem}-empty.{extension}")
+            format!("{test}{stem}-{}.{extension}", crate::file_word(self.locale, "empty"))
         } else {
             format!("{test}{stem}-{from}-{to}.{extension}")
         }

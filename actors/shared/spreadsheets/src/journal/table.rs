@@ -69,13 +69,19 @@ impl Files {
         ]
     }
 
-    fn head(&self, keys: &[&[&str]]) -> Vec<u8> {
+    pub(super) fn head(&self, keys: &[&[&str]]) -> Vec<u8> {
         let mut writer = self.writer();
         let headings = keys.concat().into_iter().map(|key| MESSAGES.text(self.locale, key, &[]));
         writer.write_record(headings).expect(IN_MEMORY);
         // Without this mark, Excel reads the umlauts of the headings in another encoding.
         let mark = if self.has_decimal_comma() { "\u{feff}" } else { "" };
         [mark.into(), writer.into_inner().unwrap_or_default()].concat()
+    }
+
+    pub(super) fn line(&self, cells: &[String]) -> Vec<u8> {
+        let mut writer = self.writer();
+        writer.write_record(cells).expect(IN_MEMORY);
+        writer.into_inner().unwrap_or_default()
     }
 
     fn writer(&self) -> csv::Writer<Vec<u8>> {
@@ -86,11 +92,11 @@ impl Files {
             .from_writer(Vec::new())
     }
 
-    fn amount(&self, amount: i64) -> String {
+    pub(super) fn amount(&self, amount: i64) -> String {
         self.local(decimal(amount, self.digits))
     }
 
-    fn local(&self, number: String) -> String {
+    pub(super) fn local(&self, number: String) -> String {
         if self.has_decimal_comma() { number.replace('.', ",") } else { number }
     }
 

@@ -1,4 +1,4 @@
-//! One ZIP archive for a period: the journal in each format, the trial balance, and the invoices and credit notes.
+//! One ZIP archive for a period: the journal in each format, the trial balance, the cash book, and the invoices and credit notes.
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
@@ -6,7 +6,8 @@ use std::io;
 use std::sync::Arc;
 
 use contracts::reservations::{
-    BooksFilter, GetInvoice, Invoice, InvoiceDocument, InvoiceStatus, ListInvoices, Nights, Refusal,
+    BooksFilter, CASH_PAGE_MAX, GetCashDay, GetInvoice, Invoice, InvoiceDocument, InvoiceStatus,
+    ListInvoices, Nights, Refusal,
 };
 use domain::Date;
 use futures::future::BoxFuture;
@@ -59,7 +60,8 @@ pub async fn archive(
             Ok(()) => write_batches(&mut source, &mut output).await?,
             Err(unfit) => output.file("DATEV.txt", unfit.words(wanted.locale).as_bytes()).await?,
         }
-        write_invoices(&source, &mut output, wanted.days, &*invoices, with_pdfs).await?;
+        write_cash_book(&source, &mut output).await?;
+        write_invoices(&source, &mut output, wanted, &*invoices, with_pdfs).await?;
         output.finish().await
     });
     Ok(Download { name, media_type: "application/zip", body: output::body(receiver, task) })
@@ -101,25 +103,51 @@ async fn write_batches(source: &mut Source, output: &mut Output) -> io::Result<(
     }
 }
 
+async fn write_cash_book(source: &Source, output: &mut Output) -> io::Result<()> {
+    let files = &source.files;
+    output.file(&files.name("cash-book", "csv"), &files.cash_head()).await?;
+    let (mut date, mut after) = (files.days.from, 0);
+    while date <= files.days.to {
+        let request =
+            GetCashDay { hotel: source.hotel, date: Some(date), after, limit: CASH_PAGE_MAX as u32 };
+        let entries = source.client.call(&source.call(), request).await.map_err(failed)?.entries;
+        let rows: Vec<u8> = entries.iter().flat_map(|entry| files.cash_row(entry)).collect();
+        output.write(&rows).await?;
+        after = entries.last().map_or(after, |last| last.number);
+        if entries.len() < CASH_PAGE_MAX {
+            date = date.plus_days(1);
+        }
+    }
+    Ok(())
+}
+
 /// The PDFs come last, after all queries: they can take longer than the user's token lasts.
 async fn write_invoices(
     source: &Source,
     output: &mut Output,
-    days: Nights,
+    Wanted { days, locale, .. }: Wanted,
     files: &dyn InvoiceFiles,
     with_pdfs: bool,
 ) -> io::Result<()> {
+    let folder = spreadsheets::file_word(locale, "invoices");
+    let is_apart = |invoice: &Invoice| invoice.content.is_test && !source.files.books.is_test;
     let path = |invoice: &Invoice, extension: &str| {
-        let is_apart = invoice.content.is_test && !source.files.books.is_test;
-        format!("{}invoices/{}.{extension}", if is_apart { "test-" } else { "" }, files.name(invoice))
+        format!(
+            "{}{folder}/{}.{extension}",
+            if is_apart(invoice) { "test-" } else { "" },
+            files.name(invoice)
+        )
     };
-    let (mut kept, mut letterheads, mut before) = (Vec::new(), BTreeMap::new(), None);
+    let (mut rows, mut kept, mut letterheads, mut before) = (Vec::new(), Vec::new(), BTreeMap::new(), None);
     loop {
         let page = list(source, Some(days.from), days.to, before, PAGE_INVOICES).await.map_err(failed)?;
         let Some(last) = page.last() else { break };
         before = Some(last.invoice.content.sequence);
         for status in &page {
             let invoice = &status.invoice;
+            if !is_apart(invoice) {
+                rows.push(source.files.invoice_row(invoice));
+            }
             if let Some(xml) = files.xml(invoice) {
                 output.file(&path(invoice, "xml"), xml.as_bytes()).await?;
             }
@@ -135,6 +163,9 @@ async fn write_invoices(
             }
         }
     }
+    rows.reverse();
+    output.file(&source.files.name_for(days, "invoices", "csv"), &source.files.invoices_head()).await?;
+    output.write(&rows.concat()).await?;
     while let Some(bytes) = kept.pop() {
         let status: InvoiceStatus = codec::decode(&bytes).map_err(|_| io::ErrorKind::InvalidData)?;
         let letterhead = letterheads.get(&status.invoice.content.letterhead).cloned().unwrap_or_default();

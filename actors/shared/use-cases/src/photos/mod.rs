@@ -3,8 +3,8 @@
 mod jpeg;
 mod prepare;
 
-use contracts::search::{AddPhoto, Photo, PhotoSubject, Refusal};
-use domain::HotelId;
+use contracts::search::{AddPhoto, ListPhotos, Photo, PhotoSubject, Refusal};
+use domain::{HotelId, PhotoId};
 use group::{Call, Client, Failure};
 use tokio::sync::Semaphore;
 use tokio::time::Instant;
@@ -40,8 +40,13 @@ pub async fn add(
         Some(Err(error)) => return Ok(Err(error)),
         None => return Ok(Err(PhotoError::Damaged)),
     };
-    let (id, call) = (photo.id, Call { deadline: call.deadline + start.elapsed(), ..call.clone() });
-    let photos = client.call(&call, AddPhoto { hotel, photo: Photo { subject, ..photo }, files }).await?;
+    let (mut id, call) = (photo.id, Call { deadline: call.deadline + start.elapsed(), ..call.clone() });
+    // A file that is shown elsewhere, such as the bathroom of another room type, becomes a second photo.
+    let known = client.call(&call, ListPhotos { hotel }).await?;
+    while known.iter().any(|other| other.id == id && other.subject != subject) {
+        id = PhotoId::of_file(hotel, &id.0.to_be_bytes());
+    }
+    let photos = client.call(&call, AddPhoto { hotel, photo: Photo { id, subject, ..photo }, files }).await?;
     photos.into_iter().find(|photo| photo.id == id).map(Ok).ok_or(Failure::Refused(Refusal::NoSuchPhoto))
 }
 
