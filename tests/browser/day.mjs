@@ -83,7 +83,7 @@ export async function day() {
   await hanna.page.getByLabel("Email").fill("rico@inn.example");
   await hanna.page.getByLabel("Receptionist").check();
   await hanna.page.getByRole("button", { name: "Send the invitation" }).click();
-  await hanna.notice("We have sent an invitation to rico@inn.example.");
+  await hanna.notice("The email to rico@inn.example was not sent, because no mail server");
   const rico = await person("rico");
   await rico.page.goto(await mailed("rico@inn.example", "/desk/join"));
   await rico.page.getByText("Your role: Receptionist").waitFor();

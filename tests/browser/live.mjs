@@ -109,6 +109,7 @@ export async function setUp() {
   writeFileSync(join(DOWNLOADS, "records.txt"), (await page.locator(".record .copyable").allTextContents()).join("\n"));
   await page.getByLabel("I have stored").check();
   await press(page, "Open the front desk");
+  await page.waitForURL(/\/desk\/htl_/);
 
   await page.goto(`${SERVER_URL}/operate/settings/site`);
   await fill(page, { contact: "https://inn.example/contact", terms: "# Our terms\n\nNo **dogs**.", privacy: "We keep little." });

@@ -69,7 +69,7 @@ async function setUp(page, hotel) {
   await save(page, {
     "extras.0.name": "Breakfast", "extras.0.amount": "12.50", "extras.0.per": "person_night",
     "extras.0.tax.id": "food",
-    "extras.1.name": "Dog", "extras.1.amount": "30", "extras.1.per": "stay",
+    "extras.1.name": "Dog", "extras.1.amount": "30", "extras.1.per": "stay", "extras.1.tax.id": "",
   });
   await notice(page, "Saved.");
   await shoot(page, "desk-extras");

@@ -23,12 +23,16 @@ async function depart(page) {
   await panel.getByText("To pay: €224.50").waitFor();
   assert.deepEqual(await panel.locator(":focus").boundingBox(), place, "the button keeps its place and the focus");
   assert.equal(await panel.getByLabel("New note").inputValue(), "Not saved yet");
+  // The second click comes before the answer to the first.
+  await panel.locator(".articles button").evaluateAll((buttons) => buttons.forEach((button) => button.click()));
+  await panel.getByText("To pay: €231.00").waitFor();
   await shoot(page, "desk-bill");
   await page.keyboard.press("Escape");
   assert(await guest.evaluate((link) => link === document.activeElement));
 
   await act(page, page.getByRole("link", { name: /^Pay and check out/ }));
-  await press(page, "Paid by bank transfer");
+  await page.getByRole("button", { name: "Paid by bank transfer" }).first().evaluate((button) => { button.click(); button.click(); });
+  await page.locator("[aria-busy=true]").first().waitFor({ state: "detached" });
   await press(page, "Invoice and check out");
   await notice(page, "Lena Leaving is checked out.");
   await download(page, /^TEST-INV-/, "#invoices");
@@ -38,7 +42,7 @@ async function depart(page) {
 
 export async function week() {
   const { page } = await browser();
-  const hotel = await manager(page, { articles: [{ name: "Lemonade", amount: 450 }], room_types: [type("Double", 13, 10000), type("Suite", 1, 18000)] });
+  const hotel = await manager(page, { articles: [{ name: "Lemonade", amount: 450 }, { name: "Water", amount: 200 }], room_types: [type("Double", 13, 10000), type("Suite", 1, 18000)] });
   const [api, desk] = [await administrator(page), `${SERVER_URL}/desk/${hotel}`];
   // The days of this journey count from the test clock's noon, whenever it runs.
   const start = Date.parse(inDays(2));
@@ -94,7 +98,7 @@ export async function week() {
   await guests(page, { desk, day, press, advance: (now) => api("POST", `/v1/test-clocks/${hotel}/advance`, { now }) });
 
   await page.goto(`${desk}/reports?from=${day(-7)}&to=${day(7)}`);
-  assert.match(await page.getByRole("row", { name: /^Bank transfer/ }).innerText(), /€624\.50/);
+  assert.match(await page.getByRole("row", { name: /^Bank transfer/ }).innerText(), /€631\.00/);
   await shoot(page, "desk-reports");
   await download(page, "PDF", "main");
 }

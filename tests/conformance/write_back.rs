@@ -179,3 +179,16 @@ async fn every_resource_can_be_written_back() {
     reservation["stays"][0]["adults"] = json!(1);
     admin.patch(&path, &reservation).await.complains_of(400, "invalid-request", "/stays/0/adults");
 }
+
+#[tokio::test]
+async fn a_file_is_added_once_for_each_place() {
+    let state = State::new().await;
+    let image = std::fs::read(test_support::workspace().join("docs/images/change.png")).unwrap();
+    let (path, room) = (state.path("/v1/properties/{hotel_id}/photos"), &state.ids["{room_type_id}"]);
+    let photo =
+        json!({"image": data_encoding::BASE64.encode(&image), "alt_text": "Bath", "room_type_id": room});
+    for _ in 0..2 {
+        assert_eq!(state.admin.post(&path, &photo).await.expect(201).json()["room_type_id"], *room);
+    }
+    assert_eq!(state.admin.get(&path).await.expect(200).json()["items"].as_array().unwrap().len(), 2);
+}

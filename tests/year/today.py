@@ -69,7 +69,7 @@ class TodayPage(Comparison):
                 continue
             for guest in section.having("div", "class", "who"):
                 link = next(guest.find("a"))
-                reference = site.reference(link.attributes["href"].split("/")[-1])
+                reference = site.reference(link.attributes["href"].split("/")[-1].split("?")[0])
                 facts[reference, f"{section.attributes['id']}, {link.text}"] = True
         for row in next(page.having("section", "class", "free")[0].find("tbody")).find("tr"):
             facts[next(row.find("th")).text, "free rooms"] = [cell.text for cell in row.find("td")]

@@ -36,6 +36,7 @@ impl Gallery {
             ("bill of one guest", "?payer=guest-1"),
             ("invoice", "/invoice"),
             ("change of one room", "/change?stay=1"),
+            ("price", "/price"),
             ("move", "/move?stay=1"),
             ("early departure", "/departure?stay=1"),
             ("name of a room's guest", "/rooms/name?stay=1"),

@@ -54,6 +54,11 @@ async fn a_stay_is_in_the_journal_the_ledgers_and_the_files() {
 
     // This browser has one cookie, so that of `?lang=` would replace the session.
     browser.language = "de";
+    let archive = browser.get(&format!("{period}&file=all-without-pdfs")).await;
+    assert!(archive.headers["content-disposition"].to_str().unwrap().contains("buchhaltung-"));
+    for stem in ["saldenliste", "kassenbuch", "rechnungen"] {
+        assert!(archive.has(&format!("{stem}-{eve}-{arrival}.csv")), "{stem}");
+    }
     for (path, parts) in
         [(period, vec!["Alle Dateien herunterladen"]), (books, vec!["Erlöse Logis", "Haben"])]
     {

@@ -68,7 +68,9 @@ async fn an_invitation_opens_no_verified_account_and_takes_an_unverified_one_fro
         let mut browser = site.browser();
         let page = browser.get(&invite(&site, email).await.1).await;
         assert_eq!(page.has("already has an account"), is_verified);
-        assert_eq!(accept(&mut browser, &page, CHOSEN).await.status, StatusCode::SEE_OTHER);
+        let joined = accept(&mut browser, &page, CHOSEN).await;
+        assert_eq!(joined.status, StatusCode::SEE_OTHER);
+        assert_eq!(browser.follow(&joined).await.has(&format!("value=\"{email}\"")), is_verified);
         assert_eq!(browser.get("/account").await.location.starts_with("/sign-in"), is_verified);
         assert_eq!(is_password(&site, email, PASSWORD).await, is_verified);
     }

@@ -116,6 +116,9 @@ async fn staff_writes_to_a_guest_in_their_language_and_mails_an_invoice_to_anoth
     let booking = format!("/desk/{}/bookings/{}", stay.hotel, stay.id);
     sign_in(&mut desk, STAFF_EMAIL, &booking).await;
     let page = open(&mut desk, &booking).await;
+    let number = site.reservation(stay.id).await.invoices.remove(0).invoice.number;
+    assert!(mail(&site, &stay.guest.email, &number).pdf().is_some());
+    check(page.body.split_once("sent-mails").unwrap().1, &[&format!("<li>Invoice {number} <small")], &[]);
     submit(&mut desk, &page.body, "/language", &[("language", "de")]).await;
 
     let page = open(&mut desk, &format!("{booking}/message")).await;
@@ -162,6 +165,9 @@ async fn the_texts_of_a_hotel_are_previewed_and_sent_and_its_own_mails_are_in_it
     let preview = submit(&mut desk, &page.body, "/mails", &typed).await;
     check(&preview.body, &["is confirmed\n\nPark in the yard.", "Before you arrive"], &["3/3"]);
     check(&submit(&mut desk, &page.body, "/mails", &typed[..3]).await.body, &["3/3"], &[]);
+
+    let unknown = [("csrf", &*page.hidden("csrf")), ("to", "xx"), ("on_confirmation", "Lost.")];
+    assert_eq!(desk.post(&format!("{settings}/mails"), &unknown).await.status, 400);
 
     let booked = hotel.unpaid("en").await;
     check(&mail(&site, GUEST, "is confirmed").html, &["Park in the yard."], &["The key"]);

@@ -24,7 +24,7 @@ panel.addEventListener("keydown", (event) => event.key === "Escape" && closePane
 
 /** A step as a line: `reservations/0  n1 → n4`. */
 const step = ({ group, leave, take, leader_only, reason }) =>
-  h("li", {}, h("b", {}, group), h("span", { className: "route" }, leave.join(", ") || "new", h("span", { "aria-label": "to" }, " → "), take.join(", ") || "removed"),
+  h("li", {}, h("b", {}, group), h("span", { className: "route" }, leave.join(", ") || (leader_only ? ofGroup(group)?.leader ?? "no leader" : "new"), h("span", { "aria-label": "to" }, " → "), take.join(", ") || "removed"),
     h("span", { className: "soft" }, leader_only ? "leadership" : "replica", reason ? ` · ${reason}` : ""));
 
 /** Shows a plan. `start` is called with `true` if the operator accepts the risks. */

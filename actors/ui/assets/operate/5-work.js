@@ -17,7 +17,7 @@ function moveEntry(move) {
   const progress = !ended(move) && !move.leader_only && move.bytes_total > 0;
   const label = `Progress of ${move.group}`;
   return h("li", {},
-    h("div", {}, h("b", {}, move.group), " ", h("span", { className: "route" }, `${move.leave.join(", ") || "new"} → ${move.take.join(", ") || "removed"}`), " ", pill(words(move.phase), tone),
+    h("div", {}, h("b", {}, move.group), " ", h("span", { className: "route" }, `${move.leave.join(", ") || (move.leader_only ? "leader" : "new")} → ${move.take.join(", ") || "removed"}`), " ", pill(words(move.phase), tone),
       h("small", { className: "soft" }, `${move.leader_only ? "leadership" : "replica"} · ${move.reason}${move.detail ? ` · ${move.detail}` : ""}`),
       progress && h("progress", { max: move.bytes_total, value: move.bytes_done, ariaLabel: label }),
       progress && h("small", { className: "num" }, `${bytes(move.bytes_done)} of ${bytes(move.bytes_total)}${left}`)),

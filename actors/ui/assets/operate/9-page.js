@@ -12,6 +12,9 @@ let lastState;
 let isDrawn;
 const firstDrawn = new Promise((resolve) => { isDrawn = resolve; });
 
+/** A long list of groups becomes their number: the map shows which they are. */
+const countGroups = (text) => text.replace(/(\w+\/\d+, ){5,}\w+\/\d+/, (list) => count(list.split(",").length, "group"));
+
 function draw() {
   // A browser ends a drag when its element is replaced.
   if (!cluster || dragged) return;
@@ -33,7 +36,7 @@ function draw() {
     cluster.outage ? outage(cluster.outage) : "",
     !mayManage() ? h("div", { className: "notice heed" }, h("p", {}, may("cluster:recover") ? "A node signed you in by itself: you can read and recover groups until the others answer again." : "You can read, but your role does not permit changes."),
       button("Sign in again", () => { stream?.abort(); askToSignIn(); }, "second")) : "",
-    cluster.attention.length ? h("ul", { className: "notice heed" }, cluster.attention.map((text) => h("li", {}, sentence(text)))) : "",
+    cluster.attention.length ? h("ul", { className: "notice heed" }, cluster.attention.map((text) => h("li", {}, sentence(countGroups(text))))) : "",
   ]);
   drawLastBackup();
   drawSubject();
@@ -115,16 +118,18 @@ function askToSignIn(error) {
   const send = doing(async () => { await signInAsClient(id.value.trim(), secret.value.trim()); start(); },
     (message) => { wrong.textContent = message; });
   const forbidden = error?.status === 403;
+  const isOutage = Boolean(error) && !forbidden && error.status !== 401;
   const why = forbidden ? "Your account may not operate the system. An administrator can give it the role, and operators need two-step verification."
-    : !error || error.status === 401 ? "Operators sign in with their account."
-      : "Accounts cannot be checked at the moment. The client in an administrator's file still works.";
-  page.replaceChildren(h("div", { className: "wrap narrow page stack" },
-    h("h1", {}, "Operate"), h("p", {}, why),
-    h("p", {}, h("a", { className: "button full", href: forbidden ? "/account/two-step" : "/sign-in?next=/operate" }, forbidden ? "Two-step verification" : "Sign in")),
+    : isOutage ? "Accounts cannot be checked at the moment. The client in an administrator's file still works." : "Operators sign in with their account.";
+  const style = (isFirst) => (isFirst ? "button full" : "button second full");
+  const ways = [
+    h("p", {}, h("a", { className: style(!isOutage), href: forbidden ? "/account/two-step" : "/sign-in?next=/operate" }, forbidden ? "Two-step verification" : "Sign in")),
     h("form", { className: "card stack", onsubmit: (event) => { event.preventDefault(); send(); } },
       h("h2", { className: "third" }, "With an administrator's file"),
       h("p", { className: "soft small" }, "Every node accepts the client in admin.json by itself, also in an outage."),
-      field("Client id", id), field("Client secret", secret), wrong, h("button", { className: "button second full" }, "Sign in with the client"))));
+      field("Client id", id), field("Client secret", secret), wrong, h("button", { className: style(isOutage) }, "Sign in with the client")),
+  ];
+  page.replaceChildren(h("div", { className: "wrap narrow page stack" }, h("h1", {}, "Operate"), h("p", {}, why), isOutage ? ways.reverse() : ways));
 }
 
 function start() {

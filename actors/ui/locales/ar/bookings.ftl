@@ -1,3 +1,4 @@
+bookings-current = الإقامة الحالية
 bookings-upcoming = القادمة
 bookings-incomplete = يتعذّر عرض بعض الحجوزات الآن. لم تُفقد، فيُرجى المحاولة مرة أخرى بعد بضع دقائق.
 bookings-past = السابقة

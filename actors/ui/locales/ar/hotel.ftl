@@ -36,6 +36,7 @@ distance-kilometres = على بُعد { $distance } كم من وسط { $city }
 policy-check-in = من الساعة { $time }. جميع الأوقات بالتوقيت المحلي للفندق.
 policy-check-out = حتى الساعة { $time }.
 policy-phone = الهاتف
+policy-tax-number = الرقم الضريبي
 policy-vat-id = الرقم الضريبي
 policy-cancellation = الإلغاء
 policy-cancellation-text = يوضح كل عرض حتى متى يمكنك الإلغاء مجانًا، والمبلغ الذي يحتفظ به الفندق بعد ذلك.

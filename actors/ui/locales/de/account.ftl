@@ -85,6 +85,7 @@ account-closed = Ihr Konto ist geschlossen. Die Links in unseren E-Mails öffnen
 
 account-data = Ihre Daten
 account-data-text = Laden Sie eine Kopie von Konto, Buchungen, Zahlungen und Bewertungen herunter, oder lassen Sie sie löschen.
+personal-data-file = persoenliche-daten
 account-export = Meine Daten herunterladen
 erase-title = Meine Daten löschen
 erase-text = Wir schließen Ihr Konto, entfernen Namen und Kontaktdaten aus Ihren Buchungen und Belegen und löschen Ihre Bewertungen. Die Links in unseren E-Mails funktionieren danach nicht mehr. Das lässt sich nicht rückgängig machen. Speichern Sie deshalb vorher die Belege, die Sie brauchen.

@@ -1,3 +1,4 @@
+bookings-current = Aktueller Aufenthalt
 bookings-upcoming = Bevorstehend
 bookings-incomplete = Einige Buchungen können gerade nicht angezeigt werden. Sie sind nicht verloren: Bitte versuchen Sie es in ein paar Minuten erneut.
 bookings-past = Vergangen

@@ -34,6 +34,7 @@ distance-kilometres = { $distance } km vom Zentrum von { $city }
 policy-check-in = Ab { $time } Uhr. Alle Uhrzeiten sind Ortszeit des Hotels.
 policy-check-out = Bis { $time } Uhr.
 policy-phone = Telefon
+policy-tax-number = Steuernummer
 policy-vat-id = USt-IdNr.
 policy-cancellation = Stornierung
 policy-cancellation-text = Bei jeder Rate steht, bis wann Sie kostenlos stornieren können und was das Hotel danach einbehält.

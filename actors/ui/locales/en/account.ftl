@@ -86,6 +86,7 @@ account-closed = Your account is closed. The links in our emails still open your
 
 account-data = Your data
 account-data-text = Download a copy of your account, bookings, payments and reviews, or have them erased.
+personal-data-file = personal-data
 account-export = Download my data
 erase-title = Erase my data
 erase-text = We close your account, remove your name and contact details from your bookings and receipts, and delete your reviews. The links in our emails stop working. This cannot be undone, so save any receipts that you need first.

@@ -1,5 +1,6 @@
 # The list of bookings
 
+bookings-current = Current stay
 bookings-upcoming = Upcoming
 bookings-incomplete = Some bookings cannot be shown just now. They are not lost: please try again in a few minutes.
 bookings-past = Past

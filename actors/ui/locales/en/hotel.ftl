@@ -35,6 +35,7 @@ distance-kilometres = { $distance } km from the centre of { $city }
 policy-check-in = From { $time }. All times are in the hotel’s local time.
 policy-check-out = Until { $time }.
 policy-phone = Phone
+policy-tax-number = Tax number
 policy-vat-id = VAT ID
 policy-cancellation = Cancellation
 policy-cancellation-text = Each rate shows its free cancellation deadline and the fee after that.

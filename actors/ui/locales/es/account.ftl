@@ -85,6 +85,7 @@ account-closed = Su cuenta está cerrada. Los enlaces de nuestros correos siguen
 
 account-data = Sus datos
 account-data-text = Descargue una copia de su cuenta, reservas, pagos y opiniones, o pida que se borren.
+personal-data-file = datos-personales
 account-export = Descargar mis datos
 erase-title = Borrar mis datos
 erase-text = Cerramos su cuenta, quitamos su nombre y sus datos de contacto de sus reservas y recibos, y eliminamos sus opiniones. Los enlaces de nuestros correos dejan de funcionar. No se puede deshacer, así que guarde antes los recibos que necesite.

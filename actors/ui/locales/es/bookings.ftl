@@ -1,3 +1,4 @@
+bookings-current = Estancia actual
 bookings-upcoming = Próximas
 bookings-incomplete = Algunas reservas no se pueden mostrar en este momento. No se han perdido: inténtelo de nuevo en unos minutos.
 bookings-past = Anteriores

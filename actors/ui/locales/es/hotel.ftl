@@ -34,6 +34,7 @@ distance-kilometres = A { $distance } km del centro de { $city }
 policy-check-in = Desde las { $time }. Todas las horas son las locales del hotel.
 policy-check-out = Hasta las { $time }.
 policy-phone = Teléfono
+policy-tax-number = NIF
 policy-vat-id = NIF-IVA
 policy-cancellation = Cancelación
 policy-cancellation-text = Cada tarifa indica hasta cuándo puede cancelar gratis y cuánto retiene el hotel después.

@@ -85,6 +85,7 @@ account-closed = Votre compte est fermé. Les liens de nos e-mails ouvrent toujo
 
 account-data = Vos données
 account-data-text = Téléchargez une copie de votre compte, de vos réservations, de vos paiements et de vos avis, ou faites-les effacer.
+personal-data-file = donnees-personnelles
 account-export = Télécharger mes données
 erase-title = Effacer mes données
 erase-text = Nous fermons votre compte, retirons votre nom et vos coordonnées de vos réservations et de vos reçus, et supprimons vos avis. Les liens de nos e-mails cessent de fonctionner. Cette action est définitive : enregistrez d’abord les reçus dont vous avez besoin.

@@ -1,3 +1,4 @@
+bookings-current = Séjour en cours
 bookings-upcoming = À venir
 bookings-incomplete = Certaines réservations ne peuvent pas être affichées pour le moment. Elles ne sont pas perdues : veuillez réessayer dans quelques minutes.
 bookings-past = Passées

@@ -34,6 +34,7 @@ distance-kilometres = À { $distance } km du centre-ville ({ $city })
 policy-check-in = À partir de { $time }. Les heures sont celles de l’hôtel.
 policy-check-out = Jusqu’à { $time }.
 policy-phone = Téléphone
+policy-tax-number = N° fiscal
 policy-vat-id = N° de TVA
 policy-cancellation = Annulation
 policy-cancellation-text = Chaque tarif indique jusqu’à quand vous pouvez annuler sans frais, et ce que l’hôtel retient ensuite.

@@ -79,6 +79,7 @@ account-closed = アカウントを削除しました。ご予約は、メール
 
 account-data = お客様のデータ
 account-data-text = アカウント、予約、お支払い、クチコミのコピーをダウンロードしたり、消去したりできます。
+personal-data-file = personal-data
 account-export = データをダウンロード
 erase-title = データを消去
 erase-text = アカウントを閉鎖し、予約と領収書からお名前と連絡先を取り除き、クチコミを削除します。メール内のリンクは使えなくなります。この操作は元に戻せません。必要な領収書は先に保存してください。

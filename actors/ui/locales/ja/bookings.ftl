@@ -1,3 +1,4 @@
+bookings-current = ご滞在中
 bookings-upcoming = これからのご予約
 bookings-incomplete = 現在、一部のご予約を表示できません。ご予約は失われていません。数分後にもう一度お試しください。
 bookings-past = 過去のご予約

@@ -31,6 +31,7 @@ distance-kilometres = { $city }の中心部から{ $distance } km
 policy-check-in = { $time }から。時刻はすべてホテルの現地時間です。
 policy-check-out = { $time }まで。
 policy-phone = 電話
+policy-tax-number = 税務番号
 policy-vat-id = 税務番号
 policy-cancellation = キャンセル
 policy-cancellation-text = 無料でキャンセルできる期限と、その後のキャンセル料をプランごとに表示しています。

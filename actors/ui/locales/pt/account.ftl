@@ -85,6 +85,7 @@ account-closed = Sua conta foi encerrada. Os links dos nossos e-mails continuam 
 
 account-data = Seus dados
 account-data-text = Baixe uma cópia da sua conta, reservas, pagamentos e avaliações, ou peça que sejam apagados.
+personal-data-file = dados-pessoais
 account-export = Baixar meus dados
 erase-title = Apagar meus dados
 erase-text = Encerramos sua conta, removemos seu nome e seus contatos das suas reservas e recibos e excluímos suas avaliações. Os links dos nossos e-mails deixam de funcionar. Não é possível desfazer, por isso salve antes os recibos de que precisar.

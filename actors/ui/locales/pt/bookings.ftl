@@ -1,3 +1,4 @@
+bookings-current = Estadia atual
 bookings-upcoming = Próximas
 bookings-incomplete = Algumas reservas não podem ser mostradas neste momento. Elas não foram perdidas: tente novamente em alguns minutos.
 bookings-past = Anteriores

@@ -34,6 +34,7 @@ distance-kilometres = A { $distance } km do centro ({ $city })
 policy-check-in = A partir das { $time }. Todos os horários são os locais do hotel.
 policy-check-out = Até as { $time }.
 policy-phone = Telefone
+policy-tax-number = Identificação fiscal
 policy-vat-id = Identificação fiscal
 policy-cancellation = Cancelamento
 policy-cancellation-text = Cada tarifa mostra até quando você pode cancelar grátis e quanto o hotel retém depois.

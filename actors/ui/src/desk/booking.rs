@@ -16,6 +16,7 @@ mod money;
 pub(super) mod moves;
 pub(super) mod next;
 pub(super) mod postings;
+pub(super) mod price;
 pub(super) mod registration;
 pub(super) mod rooms;
 pub(super) mod stay;
@@ -50,10 +51,12 @@ struct BookingPage<'a> {
     /// The name and the page of its block.
     of_block: Option<(String, String)>,
     next: next::NextActions,
+    invoice_notes: final_invoice::InvoiceNotes,
     rooms: Vec<rooms::RoomRow>,
     requests: Option<&'a str>,
-    /// Who collects the price and the tourist tax, if that is not the guest at the desk.
+    /// Who collects the price and the tourist tax, if that is not the guest at the desk, and a cancellation that the portal lacks.
     portal_notes: Vec<String>,
+    missing: Option<super::closures::MissingDetails>,
     details: Details<'a>,
     history: history::History,
     mails: mails::Mails,
@@ -76,6 +79,7 @@ struct Head {
     is_settled: bool,
     can_change: bool,
     can_change_stay: bool,
+    can_change_price: bool,
     can_add: bool,
     can_leave_early: bool,
     can_cancel: bool,
@@ -104,15 +108,18 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         company::view(&context, desk, reservation),
     );
     let doors = doors?;
+    let invoice_notes = final_invoice::notes(&context, &opened).await?;
     let actions = next::Actions { context: &context, opened: &opened, doors: &doors };
     let page = BookingPage {
         href: opened.href(),
         head: head(&context, &opened),
         of_block: super::blocks::link(&context, desk, reservation).await?,
         next: actions.of_booking(fields.has("done").then_some(opened.link(&context, &fields)?.stay)),
+        invoice_notes,
         rooms: rooms::rows(&actions),
         requests: reservation.requests.as_deref(),
         portal_notes: portal_notes(context.locale, reservation),
+        missing: super::closures::missing(reservation).filter(|_| opened.can_change()),
         details: details(&context, &opened),
         history: history::view(&context, &opened, &doors, &history.0),
         mails: mails::view(&context, &opened, &history),
@@ -121,7 +128,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         guest: guest?,
         company: company?,
     };
-    desk.show(&mut context, Section::Other, &reservation.guest.name, &page)
+    let title = guest_texts::guest_name(context.locale, &reservation.guest.name);
+    desk.show(&mut context, Section::Other, &title, &page)
 }
 
 fn head(context: &PageContext, opened: &Opened) -> Head {
@@ -150,6 +158,7 @@ fn head(context: &PageContext, opened: &Opened) -> Head {
         is_settled: balance == 0,
         can_change: opened.can_change(),
         can_change_stay,
+        can_change_price: can_change_stay && desk.today < reservation.departure(),
         can_add: can_change_stay && status != Status::Held,
         can_leave_early: departure::is_early(context, reservation, None),
         can_cancel: status == Status::Held
@@ -191,7 +200,9 @@ fn details<'a>(context: &PageContext, Opened { desk, reservation }: &'a Opened) 
 
 fn portal_notes(locale: Locale, reservation: &Reservation) -> Vec<String> {
     let Some(portal) = &reservation.portal else { return Vec::new() };
+    let is_still_sold = |stay: &Stay| portal.stays.iter().any(|sold| sold.number == stay.number);
     let notes = [
+        (reservation.cancelled_portal_stays().any(is_still_sold), "desk-cancel-at-portal-too"),
         (portal.payment == ChannelPayment::VirtualCard, "desk-virtual-card"),
         (portal.tourist_tax == ChannelTouristTax::RemittedByChannel, "desk-tourist-tax-remitted"),
     ];
@@ -265,6 +276,17 @@ impl Opened {
             Err(failure) => return Err(failure.into()),
         }
         Ok(context.redirect(&format!("{}{section}", self.href())))
+    }
+
+    /// The same for an action that mails the guest.
+    fn show_mailed<R: wording::Coded + std::fmt::Debug>(
+        &self,
+        mut context: PageContext,
+        result: Result<String, Failure<R>>,
+    ) -> Result<Response, PageError> {
+        let Ok(sent) = result else { return self.show_result(context, result, "") };
+        let (tone, text) = super::words::mailed(&context, &self.reservation.guest.email, sent);
+        Ok(context.redirect_with(&self.href(), tone, text))
     }
 
     pub fn href(&self) -> String {

@@ -29,6 +29,8 @@ pub(super) struct StayRow {
     /// Whether it is below the row of its booking.
     is_member: bool,
     href: String,
+    /// Its stay in a booking of several, which then gets the charges that are posted.
+    stay: Option<u16>,
     name: String,
     /// Only if that is not the guest of the room.
     booker: Option<String>,
@@ -145,7 +147,8 @@ impl Lists<'_> {
             format!("{sum} · {}", super::disputes::describe(self.context, state, zone))
         });
         StayRow {
-            booker: (row.name != booking.guest_name).then(|| booking.guest_name.clone()),
+            booker: Some(guest_texts::guest_name(locale, &booking.guest_name))
+                .filter(|name| *name != row.name),
             requests: booking.requests.clone(),
             until,
             due: self.money(stay, due),
@@ -162,10 +165,11 @@ impl Lists<'_> {
             label: text!(locale, key),
             opens_panel: true,
         };
+        let check_out = actions::name(DeskAction::CheckOut);
+        let all_leave =
+            matches!(&row.buttons[..], [only] if only.stay.is_none() && only.href.ends_with(check_out));
         let link = match task {
-            None if booking.stays == 1 && booking.due > 0 && self.next(stay) == [DeskAction::CheckOut] => {
-                in_panel("#bill", "desk-task-pay-and-check-out")
-            }
+            None if all_leave && booking.due > 0 => in_panel("#bill", "desk-task-pay-and-check-out"),
             None | Some(AuditTask::OverdueArrival | AuditTask::OverdueDeparture) => return row,
             Some(AuditTask::OutdatedInvoice) => {
                 let (href, label) =
@@ -196,7 +200,7 @@ impl Lists<'_> {
     /// The row above several rooms. Its buttons act on all rooms of the booking that they can.
     fn booking(&self, own: &[&ListedStay], lists_rooms: bool) -> StayRow {
         let (locale, first) = (self.context.locale, own[0]);
-        let (href, name) = (self.href(first), &first.booking.guest_name);
+        let (href, name) = (self.href(first), &guest_texts::guest_name(locale, &first.booking.guest_name));
         let for_all = |action: DeskAction| {
             let due: Vec<_> = own.iter().filter(|stay| self.next(stay).contains(&action)).collect();
             let wanted =
@@ -251,7 +255,8 @@ impl Lists<'_> {
         });
         StayRow {
             href,
-            name: occupant.guest_name.clone(),
+            name: guest_texts::guest_name(locale, &occupant.guest_name),
+            stay: number,
             door: occupant.room_number.clone(),
             room: stay.room_name.clone(),
             people: text!(locale, "guests", guests = stay.guests),

@@ -26,6 +26,7 @@ mod housekeeping;
 mod import;
 mod invoices;
 mod join;
+mod named_bookings;
 mod new;
 mod outcome;
 mod overview;
@@ -175,6 +176,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
             "/desk/:hotel/bookings/:reservation/rooms/add",
             get(booking::stay::add_room).post(booking::stay::add_room),
         )
+        .at("/desk/:hotel/bookings/:reservation/price", get(booking::price::show).post(booking::price::show))
         .at("/desk/:hotel/bookings/:reservation/payment-link", post(booking::send_link))
         .at("/desk/:hotel/bookings/:reservation/charge", post(booking::charge_again))
         .at("/desk/:hotel/bookings/:reservation/option", post(booking::change_deadline))

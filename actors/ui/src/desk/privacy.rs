@@ -82,7 +82,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         if let Some(records) = form.outcome_beside("/email", data.find(&desk.call, person).await)? {
             let mut erased = None;
             match action {
-                Some(Action::Export) => return Ok(export_file(&data.export(&desk.call, records).await?)),
+                Some(Action::Export) => {
+                    return Ok(export_file(context.locale, &data.export(&desk.call, records).await?));
+                }
                 Some(Action::Erase) if confirmed => erased = data.erase(&desk.call, &records).await?.ok(),
                 Some(Action::Erase) => form.reject("/confirmed", text!(locale, "desk-erasure-unconfirmed")),
                 None => {}

@@ -105,10 +105,11 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         let nights = Nights { from, to };
         let found = context.client().call(&desk.call, GetReport { hotel: desk.hotel.id, nights }).await;
         if let Some(comparison) = form.outcome(found)? {
-            let (name, file) = (format!("report-{from}-{to}"), file.unwrap_or_default());
+            let word = |english: &str| spreadsheets::file_word(locale, english);
+            let (name, file) = (format!("{}-{from}-{to}", word("report")), file.unwrap_or_default());
             if let Some(subject) = Subject::ALL.into_iter().find(|subject| subject.as_str() == file) {
                 let bytes = report::csv(Some(locale), &comparison, subject).into();
-                let csv = Csv { name: format!("{name}-{file}.csv"), bytes };
+                let csv = Csv { name: format!("{name}-{}.csv", word(&file)), bytes };
                 return Ok(context.with_session(csv.into_response()));
             }
             if file == "pdf" {

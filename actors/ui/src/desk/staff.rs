@@ -70,7 +70,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         let request = InviteStaff { hotel, email: email.clone(), role };
         let sent = context.client().call(&form.keyed(&context, &desk.call), request).await;
         if form.outcome_beside("/email", sent)?.is_some() {
-            context.flash("", text!(locale, "desk-invitation-sent", email = &email));
+            let sent = text!(locale, "desk-invitation-sent", email = &email);
+            let (tone, sent) = super::words::mailed(&context, &email, sent);
+            context.flash(tone, sent);
             return Ok(context.redirect(&desk.href("/staff")));
         }
     }

@@ -46,9 +46,9 @@ pub(super) fn stay_status(locale: Locale, of_stay: StayStatus) -> (String, &'sta
     status(locale, like)
 }
 
-/// The rooms of a reservation: `Double room`, `Double room, 2 × Twin room`.
+/// The rooms of a reservation, without those that have not come: `Double room`, `Double room, 2 × Twin room`.
 pub(super) fn rooms(reservation: &Reservation) -> String {
-    reservation.as_quote().rooms_text()
+    reservation.standing_quote().rooms_text()
 }
 
 /// The numbered rooms of some stays, in the order of their nights: `12`, `12 → 14, 15`. Empty if they have none.
@@ -71,7 +71,7 @@ pub(super) fn room_name(
     stay: &Stay,
     rooms: &[RoomStatus],
 ) -> String {
-    let guest = stay.guest_name.as_ref().unwrap_or(&reservation.guest.name);
+    let guest = &guest_texts::guest_name(locale, stay.guest_name.as_ref().unwrap_or(&reservation.guest.name));
     // The door of a room that was cancelled may be that of another one now.
     match room_numbers(reservation.stay(stay.number), rooms) {
         doors if doors.is_empty() => {
@@ -89,7 +89,10 @@ pub(super) fn subject(
     rooms: &[RoomStatus],
 ) -> String {
     let stay = stay.and_then(|number| reservation.stay(number)).filter(|_| reservation.stays.len() > 1);
-    stay.map_or_else(|| reservation.guest.name.clone(), |stay| room_name(locale, reservation, stay, rooms))
+    stay.map_or_else(
+        || guest_texts::guest_name(locale, &reservation.guest.name),
+        |stay| room_name(locale, reservation, stay, rooms),
+    )
 }
 
 /// `3 Jun`, `3 Jun to 5 Jun`
@@ -141,4 +144,19 @@ pub(super) fn payment_terms(locale: Locale, payment: contracts::reservations::Pa
         Guarantee => text!(locale, "desk-card-guarantee"),
         AtHotel => text!(locale, "desk-payment-at-hotel"),
     }
+}
+
+/// The tone and the text of the notice after a mail: `sent`, unless it cannot leave this server.
+pub(super) fn mailed(context: &PageContext, email: &str, sent: String) -> (&'static str, String) {
+    if context.site.has_mail_server() {
+        return ("", sent);
+    }
+    ("heed", text!(context.locale, "desk-mail-only-stored", email = email))
+}
+
+/// The usual spelling of a well-known portal, which senders write in several ways.
+pub(super) fn portal(channel: &str) -> &str {
+    let key = |name: &str| contracts::channels::booking_key(name, "");
+    let known = ["Booking.com", "Airbnb", "Expedia", "Vrbo", "Agoda"];
+    known.into_iter().find(|name| key(name) == key(channel)).unwrap_or(channel)
 }

@@ -65,7 +65,7 @@ pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result
     }
     let hotels = hotels(&context, found.values().map(|reservation| reservation.hotel)).await;
     let today = today_in(context.now, "UTC");
-    let mut groups = ["bookings-upcoming", "bookings-past", "bookings-cancelled"]
+    let mut groups = ["bookings-current", "bookings-upcoming", "bookings-past", "bookings-cancelled"]
         .map(|title| BookingGroup { title, bookings: Vec::new() });
     let mut sorted: Vec<_> = found.into_values().collect();
     sorted.sort_by_key(|one| (one.dates().check_in(), one.id));
@@ -76,7 +76,7 @@ pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result
     for (group, row) in join_all(rows).await {
         groups[group].bookings.push(row);
     }
-    groups[1..].iter_mut().for_each(|group| group.bookings.reverse());
+    groups[2..].iter_mut().for_each(|group| group.bookings.reverse());
     let view = BookingsPage {
         groups: groups.into(),
         incomplete: !missing.groups().is_empty(),
@@ -88,10 +88,11 @@ pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result
 
 fn group(status: Status, leaves: Date, today: Date) -> usize {
     match status {
-        Status::Held | Status::CheckedIn => 0,
-        Status::Confirmed => usize::from(leaves < today),
-        Status::CheckedOut => 1,
-        Status::Expired | Status::Cancelled | Status::NoShow => 2,
+        Status::CheckedIn => 0,
+        Status::Held => 1,
+        Status::Confirmed => 1 + usize::from(leaves < today),
+        Status::CheckedOut => 2,
+        Status::Expired | Status::Cancelled | Status::NoShow => 3,
     }
 }
 

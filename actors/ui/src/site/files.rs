@@ -3,6 +3,7 @@
 use contracts::payments::{GetCreditNote, GetReceipt, ListReservationPayments, Payment};
 use contracts::pdf;
 use contracts::reservations::GetReservationByLink;
+use guest_texts::GuestFile;
 use poem::{Response, handler};
 
 use super::lookup::{self, OpenedBooking};
@@ -41,7 +42,7 @@ pub(super) async fn receipt(mut context: PageContext, fields: Fields) -> Result<
     let payment = payment.ok_or(PageError::NotFound)?;
     let receipt = context.find(&opened.call, GetReceipt { payment }).await?;
     let bytes = rendered(&context, &opened, pdf::RECEIPT, &receipt.data_json).await?;
-    Ok(inline_pdf(File { name: format!("receipt-{}.pdf", receipt.number), bytes }))
+    Ok(inline_pdf(File { name: GuestFile::Receipt.name(context.locale, &receipt.number), bytes }))
 }
 
 /// A refund receipt of one of the booking's payments.
@@ -57,7 +58,7 @@ pub(super) async fn credit_note(mut context: PageContext, fields: Fields) -> Res
     let request = GetCreditNote { payment, number: number.clone() };
     let note = client.call(&opened.call, request).await?;
     let bytes = rendered(&context, &opened, pdf::CREDIT_NOTE, &note.data_json).await?;
-    Ok(inline_pdf(File { name: format!("refund-receipt-{number}.pdf"), bytes }))
+    Ok(inline_pdf(File { name: GuestFile::RefundReceipt.name(context.locale, &number), bytes }))
 }
 
 /// An invoice of the booking, or the credit note that cancels one.

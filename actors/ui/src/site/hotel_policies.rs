@@ -73,7 +73,8 @@ pub(super) fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timesta
         policies.push(Policy { dial: Some(format::dialled(phone)), ..policy("policy-phone", phone.clone()) });
     }
     if let Some(vat_id) = &hotel.profile.vat_id {
-        policies.push(policy("policy-vat-id", vat_id.clone()));
+        let name = if guest_texts::is_vat_id(vat_id) { "policy-vat-id" } else { "policy-tax-number" };
+        policies.push(policy(name, vat_id.clone()));
     }
     policies
 }

@@ -37,7 +37,10 @@ struct KeptInvoice {
 pub(super) async fn export(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let call = signed_in(&mut context).await?;
-    Ok(export_file(&use_cases::accounts::export(&context.personal_data(), &call, Person::Caller).await?))
+    Ok(export_file(
+        context.locale,
+        &use_cases::accounts::export(&context.personal_data(), &call, Person::Caller).await?,
+    ))
 }
 
 #[handler]

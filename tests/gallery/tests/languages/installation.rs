@@ -54,6 +54,10 @@ impl<F: Fn(&str) -> Option<Arc<Principal>> + Send + Sync> Installation for Uncon
         Ok(Vec::new())
     }
 
+    fn is_paused(&self) -> bool {
+        true
+    }
+
     fn has_inbox(&self) -> bool {
         true
     }

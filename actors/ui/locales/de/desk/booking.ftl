@@ -1,6 +1,8 @@
 # The pages of a booking.
 
-desk-action-anyway = Trotzdem: { $action }
+desk-check-in-anyway = Trotzdem einchecken
+desk-check-in-early-anyway = Trotzdem früher einchecken
+desk-check-out-anyway = Trotzdem auschecken
 desk-add-room = Zimmer hinzufügen
 desk-add-room-submit = Zur Buchung hinzufügen
 desk-assign-room = Zuweisen
@@ -27,7 +29,7 @@ desk-amount-to-pay = { $amount } zu zahlen
 desk-amount-unpaid = { $amount } sind offen.
 desk-app-or-partner = App oder Partner
 desk-arrival-time = Ankunft gegen { $time }
-desk-as-booked = wie gebucht
+desk-as-booked = gebuchte Rate
 desk-assign-automatically = Automatisch zuweisen
 desk-back = Zurück
 desk-balance = Saldo
@@ -130,7 +132,24 @@ desk-invoice-issued = Rechnung { $number } wurde ausgestellt.
 desk-invoice-recipient = Rechnung an { $invoice_text }
 desk-stay-unassigned = Noch ist kein Zimmer zugewiesen.
 desk-keep-another-amount = Anderen Betrag einbehalten
-desk-keep-booked-price = Stattdessen den gebuchten Preis beibehalten
+desk-keep-booked-price = Bisherigen Gesamtpreis beibehalten
+desk-keep-booked-price-hint = Zusätzliche Nächte sind dann kostenlos. Ein vereinbarter Preis hat Vorrang.
+desk-change-price = Preis ändern
+desk-price-change-done = Der Preis wurde geändert.
+desk-price-hint = Extras und vor Ort zu zahlende Abgaben kommen hinzu.
+desk-price-nights-over = Vergangene Nächte behalten ihren Preis. Er wird auf einen Preis für den ganzen Aufenthalt angerechnet.
+desk-price-too-low = Dieser Preis ist nicht möglich. Er muss vergangene Nächte und enthaltene Abgaben decken, und eine Nacht muss noch offen sein.
+desk-price-unchanged = Die Buchung hat diesen Preis bereits.
+desk-night-prices = Nächte: { $prices }
+desk-night-prices-before-taxes = Nächte: { $prices }, zuzüglich Steuern
+desk-nights-without-price = { $nights ->
+    [one] Die Nacht vom { $date } ist kostenlos.
+   *[other] { $nights } Nächte ab { $date } sind kostenlos.
+}
+desk-moved-to-type = verlegt in { $name }
+desk-too-small-group = { $name } (zu klein)
+desk-room-too-small = { $name } ist für { $guests } Gäste zu klein: Platz ist für { $sleeps }.
+desk-room-assigned-from = { $name } hat ab { $date } Zimmer { $number }.
 desk-keep-cancellation-fee = Stornogebühr von { $fee } einbehalten
 desk-line-reversed = Der Posten wurde storniert.
 desk-move = Umziehen
@@ -273,5 +292,14 @@ desk-guest-part = Anteil des Gastes
 desk-revision-not-applied = Im Portal storniert oder geändert; hier nicht übernommen
 desk-yourself = Sie
 desk-room-free = frei
+desk-paid-at-portal = Bei { $name } bezahlt
+desk-paid-by-virtual-card = Zahlung mit virtueller Karte von { $name }
+desk-portal-paid-at-hotel = Über { $name } gebucht · Zahlung im Hotel
+desk-cancel-at-portal-too = Das Portal kennt Ihre Stornierung nicht. Stornieren Sie auch in seinem Extranet.
+desk-correct-portal-fee = Stornogebühr korrigieren
+desk-portal-fee = Gebühr für alle stornierten Zimmer
+desk-submit-portal-fee = Gebühr speichern
+desk-portal-fee-hint = Geben Sie die Gebühr aus dem Extranet des Portals ein, oder 0. Hat der Gast beim Portal bezahlt, schuldet das Portal sie Ihnen. Es wird nichts abgebucht oder erstattet.
 desk-virtual-card = Belasten Sie mit dem Portalpreis die virtuelle Kreditkarte des Portals, nicht den Gast. Sie finden die Karte im Extranet.
 desk-tourist-tax-remitted = Das Portal zieht die Kurtaxe ein und führt sie ab.
+desk-articles-not-posted = Nicht gebucht:

@@ -61,6 +61,7 @@ desk-company-refund-reversed = Die Erstattung ist storniert.
 desk-company-reverse-payment = Als Irrtum stornieren
 desk-company-room-nights = Zimmernächte
 desk-company-saved = Die Firma ist gespeichert.
+desk-company-chosen = Die Firma ist angelegt und unten ausgewählt. Speichern Sie, um sie dieser Buchung zuzuordnen.
 desk-company-set = Die Firma dieser Buchung ist gespeichert.
 desk-company-set-with-invoice = Die Firma dieser Buchung ist gespeichert. Leistungen, die auf einer Rechnung stehen, behalten ihren Zahler. Um auch sie umzubuchen, heben Sie zuerst diese Rechnung auf.
 desk-company-settles-hint = Wählen Sie bis zu 200. Ohne Auswahl werden die ältesten Rechnungen zuerst ausgeglichen. Der Rest bleibt als Guthaben.

@@ -128,3 +128,7 @@ desk-difference-restrictions = Restriktionen, eine Sperre oder ein Multiplikator
 desk-difference-missed = Die Buchung { $id } von { $channel } oder eine Änderung daran fehlte hier. Sie ist jetzt eingegangen.
 desk-difference-gone = Beds24 führt die Buchung { $id } von { $channel } nicht mehr. Prüfen Sie sie beim Portal: Die Reservierung bleibt, bis Sie sie stornieren.
 desk-difference-unreadable = Die Buchung { $id } von { $channel } hat keine gültigen Reisedaten. Sehen Sie in Beds24 nach und erfassen Sie sie von Hand.
+desk-connection-paused = Angehalten
+desk-connection-paused-text = Dies ist nicht der aktive Server: Er ist eine wiederhergestellte Kopie, oder ein anderer hat übernommen. Er sendet nichts und liest keine Buchungen, während die Portale weiter verkaufen. Nutzen Sie den aktiven Server oder bitten Sie den Betreiber, diesen übernehmen zu lassen.
+desk-connection-feeds = Dieses Hotel liest auch Kalender von Portalen. Entfernen Sie die der Portale, die Beds24 bedient, denn sie würden Ihre geschlossenen Nächte wiederholen.
+desk-connection-see-feeds = Kalender ansehen

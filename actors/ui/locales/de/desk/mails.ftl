@@ -17,3 +17,5 @@ desk-mail-change-language = Sprache ändern
 desk-mail-language-changed = Die Sprache des Gastes wurde geändert.
 desk-mail-preview = Vorschau
 desk-mail-not-sent = Ohne Text wird diese E-Mail nicht gesendet.
+desk-mail-no-server = Es ist kein Mailserver eingerichtet, daher kommen E-Mails nicht an. Ein Administrator kann einen einrichten und sie im Postfach des Servers lesen.
+desk-mail-only-stored = Die E-Mail an { $email } wurde nicht gesendet, weil kein Mailserver eingerichtet ist. Ein Administrator kann sie im Postfach des Servers lesen.

@@ -1,6 +1,8 @@
 # The pages of a booking.
 
-desk-action-anyway = { $action } anyway
+desk-check-in-anyway = Check in anyway
+desk-check-in-early-anyway = Check in early anyway
+desk-check-out-anyway = Check out anyway
 desk-add-room = Add a room
 desk-add-room-submit = Add to the booking
 desk-assign-room = Assign
@@ -27,7 +29,7 @@ desk-amount-to-pay = { $amount } to pay
 desk-amount-unpaid = { $amount } is unpaid.
 desk-app-or-partner = an app or a partner
 desk-arrival-time = Arrives at about { $time }
-desk-as-booked = as booked
+desk-as-booked = booked rate
 desk-assign-automatically = Assign automatically
 desk-back = Back
 desk-balance = Balance
@@ -126,7 +128,24 @@ desk-invoice-issued = Invoice { $number } has been issued.
 desk-invoice-recipient = Invoice to { $invoice_text }
 desk-stay-unassigned = It has no room yet.
 desk-keep-another-amount = Keep another amount
-desk-keep-booked-price = Keep the booked price instead
+desk-keep-booked-price = Keep the booked total
+desk-keep-booked-price-hint = Additional nights are then free. An agreed price takes precedence.
+desk-change-price = Change the price
+desk-price-change-done = The price has been changed.
+desk-price-hint = Extras and taxes that are paid at the hotel come on top.
+desk-price-nights-over = Nights that are over keep their price, which counts towards a price for the whole stay.
+desk-price-too-low = This price is not possible. It must cover the nights that are over and any tourist tax in the price, and a night must be left.
+desk-price-unchanged = The booking already has this price.
+desk-night-prices = Nights: { $prices }
+desk-night-prices-before-taxes = Nights: { $prices }, plus taxes
+desk-nights-without-price = { $nights ->
+    [one] The night of { $date } is free of charge.
+   *[other] { $nights } nights from { $date } are free of charge.
+}
+desk-moved-to-type = moved to { $name }
+desk-too-small-group = { $name } (too small)
+desk-room-too-small = { $name } is too small for { $guests } guests: it sleeps { $sleeps }.
+desk-room-assigned-from = From { $date }, { $name } has room { $number }.
 desk-keep-cancellation-fee = Keep the cancellation fee of { $fee }
 desk-line-reversed = The line has been reversed.
 desk-move = Move
@@ -269,5 +288,14 @@ desk-guest-part = The guest’s part
 desk-revision-not-applied = Cancelled or changed at the portal; not applied here
 desk-yourself = you
 desk-room-free = free
+desk-paid-at-portal = Paid at { $name }
+desk-paid-by-virtual-card = Payment by a virtual card of { $name }
+desk-portal-paid-at-hotel = Booked through { $name } · Payment at the hotel
+desk-cancel-at-portal-too = The portal does not know of your cancellation. Cancel in its extranet too.
+desk-correct-portal-fee = Correct the cancellation fee
+desk-portal-fee = Fee for all cancelled rooms
+desk-submit-portal-fee = Save the fee
+desk-portal-fee-hint = Enter the fee from the portal’s extranet, or 0. If the guest has paid the portal, the portal owes it to you. No money is charged or refunded.
 desk-virtual-card = Charge the portal’s price to its virtual card, not to the guest. The card is in the portal’s extranet.
 desk-tourist-tax-remitted = The portal collects the tourist tax and pays it to the authority.
+desk-articles-not-posted = Not posted:

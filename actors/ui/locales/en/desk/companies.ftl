@@ -61,6 +61,7 @@ desk-company-refund-reversed = The refund is reversed.
 desk-company-reverse-payment = Reverse: it was a mistake
 desk-company-room-nights = Room nights
 desk-company-saved = The company is saved.
+desk-company-chosen = The company is added and chosen below. Save to give it to this booking.
 desk-company-set = The company of this booking is saved.
 desk-company-set-with-invoice = The company of this booking is saved. Charges that are on an invoice keep their payer. To move them too, cancel that invoice, and then move them on the bill.
 desk-company-settles-hint = Choose up to 200. Without a choice, the oldest invoices are settled first. The rest stays as credit.

@@ -128,3 +128,7 @@ desk-difference-restrictions = The restrictions, a blackout or a multiplier diff
 desk-difference-missed = Booking { $id } of { $channel }, or a change to it, was missing here. It has now been received.
 desk-difference-gone = Beds24 no longer lists booking { $id } of { $channel }. Check it at the portal: the reservation stays until you cancel it.
 desk-difference-unreadable = Booking { $id } of { $channel } has no valid dates. Look it up in Beds24, and enter it by hand.
+desk-connection-paused = Paused
+desk-connection-paused-text = This is not the live server: it is a restored copy, or another server has taken over. It sends nothing and reads no bookings, while the portals keep selling. Use the live server, or ask the operator to let this one take over.
+desk-connection-feeds = This hotel also has calendar feeds. Remove those of the portals that Beds24 serves, because they would repeat your closed nights.
+desk-connection-see-feeds = See the feeds

@@ -17,3 +17,5 @@ desk-mail-change-language = Change language
 desk-mail-language-changed = The guest’s language was changed.
 desk-mail-preview = Preview
 desk-mail-not-sent = Without a text, this email is not sent.
+desk-mail-no-server = No mail server is set up, so emails reach nobody. An administrator can set one up, and read them in the server’s inbox.
+desk-mail-only-stored = The email to { $email } was not sent, because no mail server is set up. An administrator can read it in the server’s inbox.

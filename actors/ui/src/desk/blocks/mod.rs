@@ -155,7 +155,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         };
         BookingRow {
             href: desk.href(&format!("/bookings/{}", one.id)),
-            name: one.guest.name.clone(),
+            name: guest_texts::guest_name(locale, &one.guest.name),
             rooms: words::rooms(one),
             doors: words::room_numbers(&one.stays, &doors),
             dates: dates(locale, one.dates()),

@@ -98,5 +98,5 @@ pub(in crate::desk) async fn send_mail(
     let sent = context.client().call(&opened.desk.call, command).await;
     let text = |sent: Reservation| text!(context.locale, "desk-confirmation-sent", email = &sent.guest.email);
     let result = sent.map(text);
-    opened.show_result(context, result, "")
+    opened.show_mailed(context, result)
 }

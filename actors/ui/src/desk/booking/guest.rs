@@ -45,7 +45,7 @@ pub(super) async fn view(
         }
     }
     Ok(GuestView {
-        name: reservation.guest.name.clone(),
+        name: guest_texts::guest_name(context.locale, &reservation.guest.name),
         phone: reservation.guest.phone.clone(),
         email: reservation.guest.email.clone(),
         record: record(context, desk, reservation).await?,

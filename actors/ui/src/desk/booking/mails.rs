@@ -26,6 +26,7 @@ pub(super) struct Mails {
     /// The newest first.
     sent: Vec<Sent>,
     can_write: bool,
+    has_server: bool,
     has_email: bool,
     /// The address of the PDF.
     confirmation: Option<String>,
@@ -61,7 +62,8 @@ pub(super) fn view(
         let written = Written { by: names.get(&by).cloned(), to, text, invoice, status: status.as_str() };
         (at, title.unwrap_or_else(|| text!(locale, "desk-mail-text")), Some(written))
     });
-    let others = automatic(context, reservation, payments).into_iter().map(|(at, title)| (at, title, None));
+    let others = automatic(context, reservation, payments).into_iter().chain(documents(context, reservation));
+    let others = others.map(|(at, title)| (at, title, None));
     let mut all: Vec<_> = others.chain(written).collect();
     all.sort_by_key(|(at, ..)| *at);
     let sent = all.into_iter().rev().map(|(at, title, written)| Sent {
@@ -76,10 +78,25 @@ pub(super) fn view(
     Mails {
         sent: sent.collect(),
         can_write,
+        has_server: context.site.has_mail_server(),
         has_email: !reservation.guest.email.is_empty(),
         confirmation: was_confirmed.then(|| format!("/bookings/{}/confirmation.pdf", reservation.id)),
         language: (can_write && (was_confirmed || opened.can_change())).then(|| form.view_for("mails")),
     }
+}
+
+/// The invoices and credit notes that their payers got when they were issued.
+fn documents(context: &PageContext, reservation: &Reservation) -> Vec<(Timestamp, String)> {
+    let (locale, mut mails) = (context.locale, Vec::new());
+    for one in &reservation.invoices {
+        if let Some(at) = one.mailed_at {
+            mails.push((at, text!(locale, "desk-company-entry-invoice", number = &one.invoice.number)));
+        }
+        if let (Some(at), Some(note)) = (one.credit_note_mailed_at, &one.credit_note) {
+            mails.push((at, text!(locale, "desk-company-entry-credit-note", number = &note.number)));
+        }
+    }
+    mails
 }
 
 /// The automatic emails to the guest. Each follows from an event.
@@ -168,6 +185,7 @@ struct MessagePage {
     attached: Option<String>,
     language: &'static str,
     reply_to: Option<String>,
+    has_server: bool,
 }
 
 template!(MessagePage, "desk/booking/message.html");
@@ -197,20 +215,22 @@ pub(in crate::desk) async fn write_message(
     if let Some(NewMessage { email, subject, text, invoice }) = form.submitted(&context, &fields)? {
         let to = domain::email::readable(&email);
         let done = text!(context.locale, "desk-mail-on-its-way", email = &to);
+        let (tone, done) = words::mailed(&context, &to, done);
         let command =
             SendMessage { reservation: reservation.id, to: Some(to), subject, text, invoice, expect: None };
         if form.send(&context, &desk.call, command).await?.is_some() {
-            return Ok(context.redirect_with(&format!("{}#mails", opened.href()), "", done));
+            return Ok(context.redirect_with(&format!("{}#mails", opened.href()), tone, done));
         }
     }
     let action = if attached.is_some() { "desk-mail-send-invoice" } else { "desk-mail-write" };
     let title = opened.title(&context, action, None).await?;
     let (language, reply_to) = (words::language(context.locale, of_guest.language), desk.hotel.email.clone());
+    let has_server = context.site.has_mail_server();
     desk.show(
         &mut context,
         Section::Other,
         &title,
-        &MessagePage { link, form: form.view(), attached, language, reply_to },
+        &MessagePage { link, form: form.view(), attached, language, reply_to, has_server },
     )
 }
 

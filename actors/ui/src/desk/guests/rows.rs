@@ -52,7 +52,7 @@ impl BookingRow {
         Self {
             href: desk.href(&format!("/bookings/{}", found.id)),
             number: BookingNumber::from(found.id).to_string(),
-            name: found.guest.name.clone(),
+            name: guest_texts::guest_name(locale, &found.guest.name),
             room: words::rooms(found),
             arrival: format::day(locale, check_in),
             nights: found.last_day().0 - check_in.0,

@@ -28,6 +28,10 @@ template!(MailsPage, "desk/mail-texts.html");
 pub(super) async fn edit(settings: Settings) -> Result<Response, PageError> {
     let (context, hotel) = (&settings.context, &settings.stored.hotel);
     let asked = settings.fields.one::<domain::input::Language, String>("to");
+    // Saving in the default language instead would overwrite its texts.
+    if context.is_posted() && asked.as_deref().and_then(Language::of_tag).is_none() {
+        return Err(PageError::BadRequest);
+    }
     let language = asked.as_deref().or(hotel.language.as_deref()).and_then(Language::of_tag);
     let language = language.unwrap_or(context.locale.language);
     let to = language.code();
