@@ -526,6 +526,8 @@ const (
 	CalendarFeedTaskKindReopening             CalendarFeedTaskKind = "reopening"
 	CalendarFeedTaskKindReopened              CalendarFeedTaskKind = "reopened"
 	CalendarFeedTaskKindStayDropped           CalendarFeedTaskKind = "stay_dropped"
+	CalendarFeedTaskKindArriving              CalendarFeedTaskKind = "arriving"
+	CalendarFeedTaskKindPossibleDuplicate     CalendarFeedTaskKind = "possible_duplicate"
 )
 
 // A night of a room type.
@@ -1210,8 +1212,8 @@ type ChannelRateMapping struct {
 
 // A reservation as a portal has it.
 type ChannelReservation struct {
-	// The fee of a cancellation. Without it, the hotel keeps the money that it has received, as far as the rate
-	// plan's policy allows.
+	// The fee for all rooms that are cancelled or dropped so far. Without it, the hotel keeps the money that it or
+	// the portal has received, as far as the rate plan's policy allows.
 	CancellationFee *Money `json:"cancellation_fee,omitempty"`
 	// The portal's commission, for reports.
 	Commission *Money `json:"commission,omitempty"`
@@ -3721,7 +3723,7 @@ type InvoiceLine struct {
 	TaxName string `json:"tax_name,omitempty"`
 	// With `tax_name`: its rate. Absent for a tax with an amount for each person and night.
 	TaxPercent *float64 `json:"tax_percent,omitempty"`
-	// The date of the last charge.
+	// The date of the last charge; for nights, the morning after the last.
 	To string `json:"to"`
 }
 
@@ -4596,8 +4598,8 @@ type PaymentCreate struct {
 	// full.
 	Amount *Money `json:"amount,omitempty"`
 	// For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that
-	// document. Without it, a payment settles the guest's part first, unless it is a bank transfer of exactly an
-	// invoice's open amount.
+	// document. Without it, a payment settles the invoices without days to pay and then the rest of the guest's
+	// part, unless it is a bank transfer of exactly an invoice's open amount.
 	InvoiceID string `json:"invoice_id,omitempty"`
 	// The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without
 	// it and without `invoice_id`, it is the booker's, and pays for the other guests as far as it exceeds the

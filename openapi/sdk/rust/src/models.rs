@@ -720,6 +720,8 @@ crate::values::open_enum! {
         Reopening = "reopening",
         Reopened = "reopened",
         StayDropped = "stay_dropped",
+        Arriving = "arriving",
+        PossibleDuplicate = "possible_duplicate",
     }
 }
 
@@ -1670,8 +1672,8 @@ pub struct ChannelRateMapping {
 /// A reservation as a portal has it.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelReservation {
-    /// The fee of a cancellation. Without it, the hotel keeps the money that it has received, as far as the rate
-    /// plan's policy allows.
+    /// The fee for all rooms that are cancelled or dropped so far. Without it, the hotel keeps the money that it or
+    /// the portal has received, as far as the rate plan's policy allows.
     #[serde(rename = "cancellation_fee", skip_serializing_if = "Option::is_none")]
     pub cancellation_fee: Option<models::Money>,
     /// The portal's commission, for reports.
@@ -5413,7 +5415,7 @@ pub struct InvoiceLine {
     /// With `tax_name`: its rate. Absent for a tax with an amount for each person and night.
     #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
     pub tax_percent: Option<f64>,
-    /// The date of the last charge.
+    /// The date of the last charge; for nights, the morning after the last.
     #[serde(rename = "to")]
     pub to: String,
 }
@@ -7600,8 +7602,8 @@ pub struct PaymentCreate {
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<models::Money>,
     /// For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that
-    /// document. Without it, a payment settles the guest's part first, unless it is a bank transfer of exactly an
-    /// invoice's open amount.
+    /// document. Without it, a payment settles the invoices without days to pay and then the rest of the guest's
+    /// part, unless it is a bank transfer of exactly an invoice's open amount.
     #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
     pub invoice_id: Option<String>,
     /// The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without

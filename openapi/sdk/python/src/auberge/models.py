@@ -2017,7 +2017,7 @@ class InvoiceLine(Model):
     """
     to: date_aliased
     """
-    The date of the last charge.
+    The date of the last charge; for nights, the morning after the last.
     """
 
 
@@ -5739,7 +5739,17 @@ class CalendarFeedTask(Model):
     The first affected night. Absent if the task is about the whole feed.
     """
     kind: (
-        Literal["stale", "unreadable_events", "possible_double_booking", "reopening", "reopened", "stay_dropped"] | str
+        Literal[
+            "stale",
+            "unreadable_events",
+            "possible_double_booking",
+            "reopening",
+            "reopened",
+            "stay_dropped",
+            "arriving",
+            "possible_duplicate",
+        ]
+        | str
     )
     """
     Why a calendar feed needs attention.
@@ -8459,7 +8469,8 @@ class PaymentCreate(Model):
     invoice_id: str | None = None
     """
     For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that document. Without it,
-    a payment settles the guest's part first, unless it is a bank transfer of exactly an invoice's open amount.
+    a payment settles the invoices without days to pay and then the rest of the guest's part, unless it is a bank transfer of exactly
+    an invoice's open amount.
     """
     payer: Payer | None = None
     payment_method: str
@@ -10029,7 +10040,8 @@ class ChannelReservation(Model):
     """
     A reservation as a portal has it.
 
-    - `cancellation_fee`: The fee of a cancellation. Without it, the hotel keeps the money that it has received, as far as the rate plan's policy allows.
+    - `cancellation_fee`: The fee for all rooms that are cancelled or dropped so far. Without it, the hotel keeps the money that it or the portal has received,
+    as far as the rate plan's policy allows.
     - `commission`: The portal's commission, for reports.
     - `guest`: The guest. No mail is sent.
     - `status`: Its status there.

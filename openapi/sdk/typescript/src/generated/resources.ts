@@ -1215,9 +1215,9 @@ export class PropertiesResource extends Resource {
   /**
    * Get the books of a period as an archive.
    *
-   * A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the trial balance, and
-   * the invoices and credit notes that were issued in the period, at most 20,000. It is sent while it is written; after a failure,
-   * the connection ends early.
+   * A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the trial balance, the
+   * cash book, and the invoices and credit notes that were issued in the period, at most 20,000, with their list. It is sent while
+   * it is written; after a failure, the connection ends early.
    *
    * Scope: `books:read` or `hotel:manage`.
    */
@@ -1796,7 +1796,8 @@ export class PropertiesResource extends Resource {
   /**
    * Dismiss the tasks of a calendar feed.
    *
-   * They leave `feed_tasks` of the night audit, except for `stale` and `reopening`, which end with their cause. No closure changes.
+   * They leave `feed_tasks` of the night audit, except for `stale`, `reopening`, `arriving` and `possible_duplicate`, which end with
+   * their cause. No closure changes.
    *
    * Scope: `desk:write` or `hotel:manage`.
    */
@@ -2072,7 +2073,7 @@ export class PropertiesResource extends Resource {
    * Add a photo to a property.
    *
    * It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A property has at
-   * most 60 photos, with those of its room types. A file that the property has already is not added again.
+   * most 60 photos, with those of its room types. A file is not added twice for the same place.
    *
    * Scope: `hotel:write` or `hotel:manage`.
    */

@@ -881,7 +881,7 @@ export type CalendarFeedTask = {
 /**
  * Why a calendar feed needs attention.
  */
-export type CalendarFeedTaskKind = 'stale' | 'unreadable_events' | 'possible_double_booking' | 'reopening' | 'reopened' | 'stay_dropped' | (string & {});
+export type CalendarFeedTaskKind = 'stale' | 'unreadable_events' | 'possible_double_booking' | 'reopening' | 'reopened' | 'stay_dropped' | 'arriving' | 'possible_duplicate' | (string & {});
 
 /**
  * A night of a room type.
@@ -1952,7 +1952,8 @@ export type ChannelRateMapping = {
 /**
  * A reservation as a portal has it.
  *
- * - `cancellation_fee`: The fee of a cancellation. Without it, the hotel keeps the money that it has received, as far as the rate plan's policy allows.
+ * - `cancellation_fee`: The fee for all rooms that are cancelled or dropped so far. Without it, the hotel keeps the money that it or the portal has received,
+ * as far as the rate plan's policy allows.
  * - `commission`: The portal's commission, for reports.
  * - `guest`: The guest. No mail is sent.
  * - `status`: Its status there.
@@ -6075,7 +6076,7 @@ export type InvoiceLine = {
      */
     tax_percent?: number;
     /**
-     * The date of the last charge.
+     * The date of the last charge; for nights, the morning after the last.
      */
     to: string;
 };
@@ -7445,7 +7446,8 @@ export type PaymentCreate = {
     amount?: Money;
     /**
      * For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that document. Without it,
-     * a payment settles the guest's part first, unless it is a bank transfer of exactly an invoice's open amount.
+     * a payment settles the invoices without days to pay and then the rest of the guest's part, unless it is a bank transfer of exactly
+     * an invoice's open amount.
      */
     invoice_id?: string;
     payer?: Payer;

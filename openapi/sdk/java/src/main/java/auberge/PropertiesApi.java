@@ -303,8 +303,7 @@ public final class PropertiesApi {
      * Add a photo to a property.
      *
      * It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A
-     * property has at most 60 photos, with those of its room types. A file that the property has already is not
-     * added again.
+     * property has at most 60 photos, with those of its room types. A file is not added twice for the same place.
      *
      * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
@@ -550,8 +549,8 @@ public final class PropertiesApi {
     /**
      * Dismiss the tasks of a calendar feed.
      *
-     * They leave {@code feed_tasks} of the night audit, except for {@code stale} and {@code reopening}, which end with their cause. No
-     * closure changes.
+     * They leave {@code feed_tasks} of the night audit, except for {@code stale}, {@code reopening}, {@code arriving} and
+     * {@code possible_duplicate}, which end with their cause. No closure changes.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */
@@ -771,8 +770,8 @@ public final class PropertiesApi {
      * Get the books of a period as an archive.
      *
      * A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the
-     * trial balance, and the invoices and credit notes that were issued in the period, at most 20,000. It is sent
-     * while it is written; after a failure, the connection ends early.
+     * trial balance, the cash book, and the invoices and credit notes that were issued in the period, at most
+     * 20,000, with their list. It is sent while it is written; after a failure, the connection ends early.
      *
      * Scope: {@code books:read} or {@code hotel:manage}.
      */

@@ -14,6 +14,8 @@ public enum CalendarFeedTaskKind {
     REOPENING("reopening"),
     REOPENED("reopened"),
     STAY_DROPPED("stay_dropped"),
+    ARRIVING("arriving"),
+    POSSIBLE_DUPLICATE("possible_duplicate"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -29,8 +29,8 @@ public final class ChannelReservation {
     @JsonProperty("virtual_card") private Boolean virtualCard;
 
     /**
-     * The fee of a cancellation. Without it, the hotel keeps the money that it has received, as far as the rate
-     * plan's policy allows.
+     * The fee for all rooms that are cancelled or dropped so far. Without it, the hotel keeps the money that it or
+     * the portal has received, as far as the rate plan's policy allows.
      */
     public Money cancellationFee() {
         return cancellationFee;

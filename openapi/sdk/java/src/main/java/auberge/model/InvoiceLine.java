@@ -146,7 +146,7 @@ public final class InvoiceLine {
     }
 
     /**
-     * The date of the last charge.
+     * The date of the last charge; for nights, the morning after the last.
      */
     public LocalDate to() {
         return to;

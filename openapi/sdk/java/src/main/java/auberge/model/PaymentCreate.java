@@ -36,8 +36,8 @@ public final class PaymentCreate {
 
     /**
      * For the methods of staff: the invoice that it settles. {@code amount} is then by default the amount due on that
-     * document. Without it, a payment settles the guest's part first, unless it is a bank transfer of exactly an
-     * invoice's open amount.
+     * document. Without it, a payment settles the invoices without days to pay and then the rest of the guest's
+     * part, unless it is a bank transfer of exactly an invoice's open amount.
      */
     public String invoiceId() {
         return invoiceId;
