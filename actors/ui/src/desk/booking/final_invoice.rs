@@ -24,7 +24,7 @@ const SIMPLIFIED_LIMITS: [(&str, &str, i64); 10] = [
     ("PT", "EUR", 10_000),
 ];
 
-/// What staff should know before a check-out issues invoices.
+/// The warnings for staff before a check-out issues invoices.
 #[derive(Serialize)]
 pub(super) struct InvoiceNotes {
     lacks_tax_number: bool,
