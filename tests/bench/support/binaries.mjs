@@ -1,0 +1,38 @@
+// Finds or builds the programs that are measured.
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { options, OUTPUT, ROOT, TARGET, WORK } from "./options.mjs";
+import { run } from "./processes.mjs";
+
+export const BEFORE = "bd4d5d95";
+
+const cargo = (cwd, ...words) => execFileSync("cargo", words, { cwd, stdio: "inherit" });
+
+// The code of `cargo build --release`, with the symbols that a profile needs.
+function release(source, target) {
+  cargo(source, "rustc", "--locked", "--release", "--bin", "auberge", "--target-dir", target, "--", "-C", "strip=none");
+  return join(target, "release/auberge");
+}
+
+async function buildBefore() {
+  const [source, target] = [join(WORK, BEFORE), join(OUTPUT, BEFORE)], program = join(target, "release/auberge");
+  if (existsSync(program)) return program;
+  mkdirSync(source);
+  await run("git", ["archive", "-o", `${source}.tar`, BEFORE]);
+  await run("tar", ["-xf", `${source}.tar`, "-C", source]);
+  return release(source, target);
+}
+
+// This build, followed by the earlier one unless --alone is set.
+export async function binaries() {
+  const now = { name: "now", program: resolve(process.env.AUBERGE_BIN ?? release(ROOT, TARGET)) };
+  return options.alone ? [now] : [now, { name: "before", program: resolve(process.env.BEFORE_BIN ?? await buildBefore()) }];
+}
+
+// The stand-in for Beds24.
+export function standIn() {
+  if (process.env.STAND_IN_BIN) return resolve(process.env.STAND_IN_BIN);
+  cargo(ROOT, "build", "--locked", "-p", "beds24-stand-in");
+  return join(TARGET, "debug/beds24-stand-in");
+}

@@ -1,0 +1,73 @@
+// HTTP clients. They share the cores with the server, so they use node:http, which costs less than fetch, and wrk for full load.
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { writeFileSync } from "node:fs";
+import { Agent, request } from "node:http";
+import { join } from "node:path";
+import { ROOT, WORK } from "./options.mjs";
+import { run } from "./processes.mjs";
+
+const newAgent = (localAddress) => new Agent({ keepAlive: true, timeout: 30_000, localAddress });
+const sharedAgent = newAgent();
+
+// Returns the status, the headers and the bytes of a response.
+export function send(method, url, body, headers = {}, agent = sharedAgent) {
+  const isForm = body instanceof URLSearchParams;
+  if (body) headers = { "Content-Type": isForm ? "application/x-www-form-urlencoded" : "application/json", ...headers };
+  return new Promise((resolve, reject) => {
+    const sent = request(url, { method, headers, agent, timeout: 120_000 }, (response) => {
+      const chunks = [];
+      response.on("data", (chunk) => chunks.push(chunk)).on("error", reject);
+      response.on("end", () => resolve({ url, status: response.statusCode, headers: response.headers, body: Buffer.concat(chunks) }));
+    });
+    sent.on("error", reject).on("timeout", () => sent.destroy(new Error(`no response from ${url}`)));
+    sent.end(isForm ? String(body) : JSON.stringify(body));
+  });
+}
+
+// Returns the response if it is a success or a redirect, and its body or its target contains `expected`.
+export function ok(response, expected = "") {
+  const { url, status, headers, body } = response;
+  if (status < 400 && (headers.location ?? body).includes(expected)) return response;
+  const text = headers.location ?? String(body).replace(/^.*<main/s, "<").replace(/(<[^>]*>|\s)+/g, " ");
+  assert.fail(`${url.slice(0, 200)}: ${status}${expected && `, without ${expected}`}: ${text.slice(0, 600)}`);
+}
+
+export const json = (response) => ok(response).body.length ? JSON.parse(response.body) : null;
+
+// The value of a hidden field of a page.
+export const hidden = ({ body }, name) => String(body).match(`name="${name}" value="([^"]*)"`)?.[1] ?? "";
+
+let visitors = 0;
+
+// A browser with its own cookies and address. Loopback has no rate limits, except for forwarded requests, which `isRemote` sends.
+export class Visitor {
+  cookies = new Map();
+
+  constructor(url, { isRemote = false } = {}) {
+    const number = visitors++, address = `127.1.${Math.floor(number / 250)}.${1 + number % 250}`;
+    Object.assign(this, { url, agent: newAgent(address), headers: isRemote ? { "X-Forwarded-For": address } : {} });
+  }
+
+  async #send(method, path, body) {
+    const cookies = this.cookies.size ? { Cookie: [...this.cookies].map((cookie) => cookie.join("=")).join("; ") } : {};
+    const response = await send(method, this.url + path, body, { ...this.headers, ...cookies }, this.agent);
+    for (const cookie of response.headers["set-cookie"] ?? []) this.cookies.set(...cookie.match(/^([^=]+)=([^;]*)/).slice(1));
+    return response;
+  }
+
+  get = (path) => this.#send("GET", path);
+  post = (path, fields) => this.#send("POST", path, new URLSearchParams(fields));
+  leave = () => this.agent.destroy();
+}
+
+// Sends `requests` in turn over 64 connections, as fast as they are answered. Each is a path, and for a POST also an Authorization header and a body.
+export async function saturate(url, requests, seconds) {
+  const file = join(WORK, "requests.tsv");
+  writeFileSync(file, requests.map(([path, authorization, body]) => [path, authorization, JSON.stringify(body)].join("\t")).join("\n"));
+  const script = join(ROOT, "tests/bench/support/requests.lua");
+  const output = await run("wrk", ["-t1", "-c64", `-d${seconds}`, "--timeout", 30, "-s", script, url, "--", file, randomUUID()]);
+  const { count, failed, micros } = JSON.parse(output.split("\n").at(-1));
+  assert(count > failed, `most requests failed: ${output}`);
+  return { count, failed, rate: count * 1e6 / micros };
+}

@@ -1,0 +1,59 @@
+// Child processes, and their use of CPU and memory.
+import assert from "node:assert/strict";
+import { execFile, spawn } from "node:child_process";
+import { closeSync, openSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { OUTPUT, ROOT, WORK } from "./options.mjs";
+import { sum, until } from "./timing.mjs";
+
+// A server would read AUBERGE_BIN, and any other such variable, as a setting.
+const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("AUBERGE_")));
+const running = new Set();
+const remove = (path) => rmSync(path, { recursive: true, force: true, maxRetries: 5 });
+
+// Runs a program to its end, and returns its output.
+export const run = async (program, words, more) =>
+  (await promisify(execFile)(program, words.map(String), { cwd: ROOT, env, timeout: 900_000, ...more })).stdout.trim();
+
+// Starts a program that lives until the end of the part at the latest. Its output goes to NAME.log.
+export function start(name, program, words, more) {
+  const log = join(OUTPUT, `${name}.log`), output = openSync(log, "w");
+  const child = spawn(program, words.map(String), { cwd: WORK, env, stdio: ["ignore", output, output], ...more });
+  closeSync(output);
+  const ended = new Promise((resolve) => child.on("exit", resolve).on("error", resolve)).then(() => running.delete(handle));
+  const handle = {
+    pid: child.pid,
+    printed: (pattern) => until(`${pattern} in ${log}`, () => {
+      const text = readFileSync(log, "utf8");
+      assert(running.has(handle), `${program} has ended: ${text.slice(-1000)}`);
+      return text.match(pattern);
+    }, 10),
+    async stop(signal = "SIGTERM") {
+      child.kill(signal);
+      const timer = setTimeout(() => child.kill("SIGKILL"), 60_000);
+      await ended;
+      clearTimeout(timer);
+    },
+  };
+  running.add(handle);
+  return handle;
+}
+
+// Stops all processes, and deletes their stores.
+export async function cleanUp() {
+  await Promise.all([...running].map((child) => child.stop()));
+  for (const name of readdirSync(WORK)) remove(join(WORK, name));
+}
+
+process.on("exit", () => {
+  for (const child of running) child.stop();
+  remove(WORK);
+});
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => cleanUp().finally(() => process.exit(1)));
+
+// User and system time: fields 14 and 15 in proc(5), in ticks of 10 ms.
+export const cpuMs = (pid) => 10 * sum(readFileSync(`/proc/${pid}/stat`, "utf8").split(") ").at(-1).split(" ").slice(11, 13).map(Number));
+
+// VmRSS is the resident memory, and VmHWM its peak.
+export const memoryMB = (pid, field = "VmRSS") => readFileSync(`/proc/${pid}/status`, "utf8").match(`${field}:\\s*(\\d+)`)[1] * 1024 / 1e6;
