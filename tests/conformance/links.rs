@@ -51,10 +51,14 @@ fn anchors_follow_the_rules_of_github() {
 }
 
 #[test]
-fn the_readme_and_the_architecture_stay_short() {
-    for (name, bytes_max) in [("README.md", 8_000), ("ARCHITECTURE.md", 15_000)] {
+fn the_overviews_stay_short() {
+    let pages = [("README.md", 8_000), ("ARCHITECTURE.md", 15_000), ("docs/performance.md", 10_000)];
+    for (name, bytes_max) in pages {
         let bytes = read(&workspace().join(name)).len();
-        assert!(bytes <= bytes_max, "{name} has {bytes} bytes, more than {bytes_max}: move details to docs/");
+        assert!(
+            bytes <= bytes_max,
+            "{name} has {bytes} bytes, more than {bytes_max}: move details elsewhere"
+        );
     }
 }
 

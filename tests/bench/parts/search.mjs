@@ -1,0 +1,63 @@
+// Search among the demo hotels, on one machine.
+import assert from "node:assert/strict";
+import { figure, inTurns, prepare } from "../support/figures.mjs";
+import { random, stay } from "../support/hotels.mjs";
+import { json, ok, saturate, send, Visitor } from "../support/http.mjs";
+import { size } from "../support/options.mjs";
+import { memoryMB } from "../support/processes.mjs";
+import { profiled } from "../support/profile.mjs";
+import { serve } from "../support/server.mjs";
+import { cycle, list, medianMs, pacedDuring, sleep } from "../support/timing.mjs";
+
+const CITIES = ["Amsterdam", "Barcelona", "Berlin", "Lisbon", "London", "Madrid", "Munich", "Paris", "Prague", "Rome", "Tokyo", "Vienna"];
+const PARTIES = ["guests=1", "guests=2", "guests=2", "guests=3", "guests=4&rooms=2"];
+// Just within an address's limit of requests.
+const EXPENSIVE_PER_SECOND = 40;
+
+async function setUp(build) {
+  const server = await serve(build, { demo: true }), cities = [], below = random();
+  await server.untilIdle();
+  for (const name of CITIES) {
+    const { city, items } = json(await send("GET", `${server.url}/v1/hotels?city=${name}&${stay(30, 2)}`));
+    assert(items.length, `no hotels in ${name}`);
+    cities.push(city.id);
+  }
+  const queries = list(50_000, (index) => `city=${cycle(cities, index)}&${stay(7 + below(300), 1 + below(7))}&${PARTIES[below(PARTIES.length)]}`);
+  return { server, queries };
+}
+
+async function underAttack({ server, queries }) {
+  const [attacker, ...guests] = list(21, () => new Visitor(server.url, { isRemote: true }));
+  const expensive = async (index) => {
+    const response = await attacker.get(`/v1/hotels?near=48.14,11.58&radius_km=500&${stay(7 + index % 300, 60)}&rooms=4&guests=10&sort=price&limit=100&count=true`);
+    if (response.status < 500 && ![408, 429].includes(response.status)) ok(response);
+  };
+  // The attack begins with a burst, and ignores Retry-After.
+  const time = sleep(size(8000, 1000));
+  const [ordinary] = await Promise.all([
+    pacedDuring(time, size(50, 10), async (index) => ok(await cycle(guests, index).get(`/v1/hotels?${queries[index]}`))),
+    pacedDuring(time, size(EXPENSIVE_PER_SECOND, 2), expensive),
+    ...list(size(EXPENSIVE_PER_SECOND, 2), expensive),
+  ]);
+  return ordinary;
+}
+
+export default async function search(builds) {
+  const subjects = await prepare(builds, setUp);
+  const { memory } = await inTurns("memory", 1, subjects, ({ server }) => ({ memory: memoryMB(server.pid()) }));
+  const { rate, pageMs } = await inTurns("searches", size(5, 1), subjects, async ({ server, queries }) => ({
+    ...await profiled("search", server, () => saturate(server.url, queries.map((query) => [`/v1/hotels?${query}&limit=20`]), 3)),
+    pageMs: await medianMs(size(51, 3), (index) => send("GET", `${server.url}/search?${queries[index]}`), (page) => ok(page, "<main")),
+  }));
+  figure("The results page", "ms", pageMs);
+  figure("API searches per second", "", rate, { ratioMin: 1, headline: "Searches per second" });
+  const { p99, failed } = await inTurns("expensive searches", 1, subjects, async (subject) => {
+    const sample = await profiled("expensive-searches", subject.server, () => underAttack(subject));
+    // It may have minutes of work queued.
+    await subject.server.process.stop("SIGKILL");
+    return sample;
+  });
+  figure("A search during the attack, p99", "ms", p99, { max: 100 });
+  figure("Failed searches during the attack", "", failed, { max: 0 });
+  figure("Idle memory after the first start", "MB", memory);
+}
