@@ -94,6 +94,9 @@ pub struct NodeMetadata {
     /// Where the edge has listened since the last start, for commands on this machine.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub address: Option<SocketAddr>,
+    /// The directory of the cluster's node that has replaced this single machine.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub converted_to: Option<PathBuf>,
 }
 
 /// The format of directories that this program reads and writes.
@@ -127,6 +130,12 @@ impl DataDir {
                 path.display(),
                 node.name,
                 node.cluster
+            ),
+            Some(NodeMetadata { converted_to: Some(node), .. }) => bail!(
+                "{} was converted to a cluster, whose first node is {}. To go back, and lose every change since then, stop the \
+                 cluster and use `auberge serve --take-over`",
+                path.display(),
+                node.display()
             ),
             Some(metadata) => {
                 check_settings(&metadata, settings)?;
@@ -253,6 +262,7 @@ impl NodeMetadata {
             node: None,
             rollbacks: BTreeMap::new(),
             address: None,
+            converted_to: None,
         }
     }
 
@@ -337,9 +347,7 @@ fn same_node<'a>(
         if metadata.restored {
             return Ok(node);
         }
-        bail!(
-            "{place} was created by `auberge serve`: create a backup of it, and restore that into the directory of a new node"
-        );
+        bail!("{place} was created by `auberge serve`: turn it into a node with `auberge cluster convert`");
     };
     if before.cluster != node.cluster {
         bail!("{place} belongs to the cluster {}, not to {}", before.cluster, node.cluster);

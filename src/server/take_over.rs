@@ -38,7 +38,7 @@ pub fn warning(data: &Path) -> &'static str {
 /// When the directory cannot be written.
 pub(crate) fn hold_if_moved(data: &DataDir) -> anyhow::Result<()> {
     let here = location(&data.path).context("examining the data directory")?;
-    let has_moved = data.metadata().location.is_some_and(|before| before != here);
+    let has_moved = has_moved(&data.metadata(), &data.path)?;
     if has_moved {
         tracing::warn!("this store is a copy, or was moved: emails and payments are paused");
         change_stores(&data.path, group::engine::hold_effects)?;
@@ -48,6 +48,12 @@ pub(crate) fn hold_if_moved(data: &DataDir) -> anyhow::Result<()> {
         metadata.instance.begins_generation |= has_moved;
         metadata.location = Some(here);
     })
+}
+
+/// Whether the store in `data` last ran in another place.
+pub(crate) fn has_moved(metadata: &NodeMetadata, data: &Path) -> std::io::Result<bool> {
+    let here = location(data)?;
+    Ok(metadata.location.as_ref().is_some_and(|before| *before != here))
 }
 
 /// Notes that a cluster's node last ran in another place. Its stores can only change through their logs, so the node itself pauses
@@ -96,8 +102,13 @@ pub fn take_over(data: &Path) -> anyhow::Result<()> {
     }
     change_stores(data, group::engine::release_effects)?;
     let instance = InstanceMetadata { takes_over: true, begins_generation: true, ..metadata.instance };
-    let metadata =
-        NodeMetadata { effects_held: false, location: Some(location(data)?), instance, ..metadata };
+    let metadata = NodeMetadata {
+        effects_held: false,
+        location: Some(location(data)?),
+        instance,
+        converted_to: None,
+        ..metadata
+    };
     write_private(&data.join(data_dir::NODE_FILE), &serde_json::to_vec_pretty(&metadata)?)
 }
 

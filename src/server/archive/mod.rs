@@ -13,6 +13,7 @@ use std::fs::File;
 use std::io::{BufReader, Read, Write};
 use std::ops::Bound;
 use std::path::PathBuf;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, bail};
@@ -137,6 +138,24 @@ pub fn write(
             let due = Duration::from_secs_f64(at as f64 / BYTES_PER_SECOND);
             std::thread::sleep(due.saturating_sub(begun.elapsed()));
         }
+    }
+    sealer.finish()
+}
+
+/// Writes an archive of a store that is not running. Blocks.
+pub(crate) fn write_stopped(
+    key: &ClusterKey,
+    metadata: &NodeMetadata,
+    state_of: impl Fn(&str) -> anyhow::Result<Arc<store::Disk>>,
+    to: &mut dyn Write,
+) -> anyhow::Result<()> {
+    let mut sealer = Sealer::begin(key, to)?;
+    let groups = groups_of(&metadata.shards);
+    let head =
+        Head { metadata: metadata.clone(), groups, log_indexes: BTreeMap::new(), behind: Behind::new() };
+    write_head(&mut sealer, &head)?;
+    for group in &head.groups {
+        store::export(&*state_of(group)?, consensus::REPLICATED_FROM, &mut sealer).context(group.clone())?;
     }
     sealer.finish()
 }

@@ -23,6 +23,9 @@ pub const DEFAULT_SHARDS: &str = "# default shards\n";
 /// Longer than the default: unoptimised nodes that share a busy machine stall for long enough to be voted out.
 const HEARTBEAT: &str = "500ms";
 const HEARTBEAT_VARIABLE: &str = "AUBERGE_CLUSTER__HEARTBEAT";
+/// Longer than any test: otherwise the placement of groups would depend on the machine's speed.
+const BALANCE_AFTER: &str = "1h";
+const BALANCE_AFTER_VARIABLE: &str = "AUBERGE_CLUSTER__BALANCE_AFTER";
 
 /// Options of one node.
 #[derive(Debug, Clone, Default)]
@@ -50,6 +53,8 @@ pub struct TestClusterPlan {
     hotels: Vec<Value>,
     network: Option<Network>,
     archive: Option<Archive>,
+    /// The data directory and the port of a single machine that becomes the first node.
+    single: Option<(PathBuf, u16)>,
 }
 
 /// The backup archive that a cluster is restored from, with its key and administrator file.
@@ -89,6 +94,15 @@ impl TestClusterPlan {
         self
     }
 
+    /// Sets `balance_after` of every node so far.
+    #[must_use]
+    pub fn balance_after(mut self, duration: &str) -> Self {
+        for node in self.nodes.values_mut() {
+            node.variables.push((BALANCE_AFTER_VARIABLE.to_owned(), duration.to_owned()));
+        }
+        self
+    }
+
     /// Sets the hotels to import.
     #[must_use]
     pub fn hotels(self, hotels: Vec<Value>) -> Self {
@@ -108,6 +122,12 @@ impl TestClusterPlan {
         Self { archive: Some(Archive { file, key, admin }), hotels: Vec::new(), ..self }
     }
 
+    /// Converts a stopped server into the node `n1`, which takes its address and its bank.
+    #[must_use]
+    pub fn converted(self, server: &crate::TestServer) -> Self {
+        Self { single: Some((server.data.clone(), server.port)), hotels: Vec::new(), ..self }
+    }
+
     /// Starts the nodes, initialises the cluster and imports the hotels.
     pub async fn open(self) -> Cluster {
         let directory =
@@ -122,7 +142,8 @@ impl TestClusterPlan {
         };
         let mut nodes = BTreeMap::new();
         for (at, (name, plan)) in self.nodes.into_iter().enumerate() {
-            let (edge, link, http_port, link_port) = place(at, free_port());
+            let port = self.single.as_ref().filter(|_| at == 0).map_or_else(free_port, |(_, port)| *port);
+            let (edge, link, http_port, link_port) = place(at, port);
             let data = plan.data.clone().unwrap_or_else(|| directory.path().join(&name));
             let node = Node {
                 host: u8::try_from(at).expect("at most 255 nodes"),
@@ -136,6 +157,10 @@ impl TestClusterPlan {
             nodes.insert(name, node);
         }
         let mut cluster = Cluster { nodes, bank: None, admin: PathBuf::new(), directory, network };
+        if let Some((single, _)) = &self.single {
+            cluster.convert(single, &self.settings, self.request_secs).await;
+            return cluster;
+        }
         cluster.certify();
         if let Some(archive) = &self.archive {
             for name in cluster.nodes.keys() {
@@ -144,6 +169,7 @@ impl TestClusterPlan {
             }
         }
         cluster.configure(&self.settings, self.request_secs).await;
+        cluster.auberge(&["config", "check", &cluster.config().to_string_lossy()]).done();
         let names: Vec<String> = cluster.nodes.keys().cloned().collect();
         let begin: Vec<_> =
             names.iter().filter(|name| !cluster.nodes[*name].plan.later).map(String::as_str).collect();
@@ -205,6 +231,7 @@ impl Cluster {
             hotels,
             network: None,
             archive: None,
+            single: None,
         }
     }
 
@@ -246,6 +273,18 @@ impl Cluster {
     /// The names of all nodes but one.
     pub fn others(&self, name: &str) -> Vec<String> {
         self.nodes.keys().filter(|other| *other != name).cloned().collect()
+    }
+
+    async fn convert(&mut self, single: &Path, settings: &str, request_secs: u32) {
+        std::os::unix::fs::symlink(single, self.path().join("bank")).expect("cannot link the bank");
+        self.configure(settings, request_secs).await;
+        let (single, config) = (single.display().to_string(), self.config().display().to_string());
+        self.auberge(&["cluster", "convert", &single, "--config", &config, "--name", "n1"]).done();
+        for name in self.names() {
+            self.start(&name).await;
+        }
+        self.admin = self.data("n1").join("admin.json");
+        self.wait_until_healthy().await;
     }
 
     fn certify(&self) {
@@ -302,7 +341,6 @@ impl Cluster {
             );
         }
         std::fs::write(self.config(), settings).expect("cannot write the settings file");
-        self.auberge(&["config", "check", &self.config().to_string_lossy()]).done();
     }
 
     /// Starts the sandbox bank that all nodes share, and returns the `[payments]` table for the settings.
@@ -370,7 +408,7 @@ impl Cluster {
             Some(network) => self.clean(network.command(node.host, &program)),
             None => self.command(&program),
         };
-        command.env(HEARTBEAT_VARIABLE, HEARTBEAT);
+        command.env(HEARTBEAT_VARIABLE, HEARTBEAT).env(BALANCE_AFTER_VARIABLE, BALANCE_AFTER);
         command.envs(node.plan.variables.iter().map(|(name, value)| (name, value)));
         command.arg("node").arg("--config").arg(self.config()).args(["--name", name]);
         let log = self.path().join(format!("{name}-{}.log", node.starts + 1));

@@ -112,7 +112,7 @@ pub struct TestServer {
     pub data: PathBuf,
     /// The base URL, without a trailing slash.
     pub url: String,
-    port: u16,
+    pub(crate) port: u16,
     /// Whether the next start is without `--no-demo`.
     pub demo: bool,
     arguments: Vec<String>,

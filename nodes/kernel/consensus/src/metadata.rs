@@ -17,7 +17,7 @@ pub(crate) const APPLIED: &[u8] = b"\0applied";
 /// Row that contains the membership as of the last applied entry.
 pub(crate) const MEMBERSHIP: &[u8] = b"\0membership";
 /// Keys that begin with byte 0 are local to a replica and not part of snapshots. Replicated rows begin after them.
-pub(crate) const REPLICATED_FROM: Bound<&[u8]> = Bound::Included(&[1]);
+pub const REPLICATED_FROM: Bound<&[u8]> = Bound::Included(&[1]);
 
 /// Raft id of the replica that owns this state. `None` for a new state.
 ///

@@ -1,0 +1,115 @@
+//! Turns the store of a stopped single machine into the first node of a cluster. The rows go through an archive, because a restore
+//! can divide them among more shards. Unlike a restore, it loses no period, and ends no session.
+
+use std::fs::{self, File};
+use std::io::{BufWriter, Write};
+use std::path::Path;
+use std::sync::Arc;
+
+use anyhow::{Context, anyhow, bail, ensure};
+use group::engine::LogEntry;
+use indicatif::ProgressBar;
+use local_files::{AdminFile, copy_private, write_private};
+use store::{Disk, NodeLog, State};
+
+use crate::data_dir::{self, DataDir};
+use crate::restore::{self, Shards};
+use crate::settings::Settings;
+use crate::{archive, take_over};
+
+/// Locks the store of a single machine for its conversion.
+///
+/// # Errors
+/// When there is none, it is in use, or it is not the instance that acts on the bank.
+pub fn open(path: &Path) -> anyhow::Result<DataDir> {
+    let place = path.display();
+    let metadata =
+        data_dir::read(path)?.with_context(|| format!("{place} has no store of a single machine"))?;
+    let instance = metadata.instance;
+    if metadata.restored
+        || metadata.effects_held
+        || instance.newest_epoch > instance.epoch
+        || take_over::has_moved(&metadata, path)?
+    {
+        bail!(
+            "{place} is a copy, or was restored or replaced: if it has your current data, start it once with `auberge serve --take-over`"
+        );
+    }
+    drop(store::lock(path).map_err(|fault| anyhow!("{fault}: stop the server first"))?);
+    ensure!(path.join("log").is_dir(), "{place}/log is missing: {}", replica::RESTORE_ADVICE);
+    DataDir::open(path, &Settings::default())
+}
+
+/// Fills the empty directory `node` from `single`, which then refuses to start. The cluster initialises itself when the node starts.
+/// Returns the numbers of shards. Blocks.
+///
+/// # Errors
+/// When a store is damaged or a file cannot be written. `single` can still be started then.
+pub fn convert(
+    single: &DataDir,
+    node: &Path,
+    settings: &Settings,
+    progress: &ProgressBar,
+) -> anyhow::Result<Shards> {
+    let scratch = restore::scratch_in(&single.path)?;
+    let file = scratch.path().join("archive");
+    write_archive(single, &file)?;
+
+    let (before, shards) = (single.metadata().shards, settings.cluster_shards());
+    let mut changed = shards.clone();
+    changed.retain(|service, count| before.get(service) != Some(count));
+    restore::restore(&file.into(), &single.path.join("cluster.key"), node, &changed, progress)?;
+    copy_local_files(&single.path, node, settings)?;
+    let mut metadata = data_dir::read(node)?.context("the new store has no metadata")?;
+    // Without its file, the administrator's client is created again, as after a restore.
+    metadata.sessions_to_end = !node.join("admin.json").exists();
+    write_private(&node.join(data_dir::NODE_FILE), &serde_json::to_vec_pretty(&metadata)?)?;
+
+    // In this order, a crash never leaves two stores that both act.
+    let successor = std::path::absolute(node)?;
+    single.update_metadata(|metadata| metadata.converted_to = Some(successor))?;
+    take_over::take_over(node)?;
+    Ok(shards)
+}
+
+fn write_archive(single: &DataDir, file: &Path) -> anyhow::Result<()> {
+    let log = crate::open_log(&single.path, false).map_err(|fault| crate::log_error(&single.path, &fault))?;
+    let mut to = BufWriter::new(File::create(file)?);
+    let state_of = |group: &str| {
+        current_state(single, &log, group).with_context(|| {
+            format!("{group} cannot be read: start the server, and see `auberge cluster status`")
+        })
+    };
+    let written = archive::write_stopped(&single.key, &single.metadata(), state_of, &mut to);
+    log.close();
+    written.and_then(|()| Ok(to.flush()?))
+}
+
+/// A state is flushed lazily, so after a crash the latest bookings are only in the log.
+fn current_state(single: &DataDir, log: &NodeLog, group: &str) -> anyhow::Result<Arc<Disk>> {
+    ensure!(restore::store_of(&single.path, group).is_dir(), "its store is missing");
+    let state = Arc::new(restore::open_store(&single.path, group)?);
+    let service = services::stored_with_key(restore::service_of(group), &single.key);
+    let service = service.context("this program was built without its service")?;
+    let engine =
+        service.open(state.clone(), single.metadata().shard_of(group)).map_err(|halt| anyhow!("{halt}"))?;
+    engine.skip_turns(replica::skipped_turns(&single.path, group)?);
+    consensus::replay_as_sole_voter(group, log, &*state, |index, payloads, metadata| {
+        let entries: Vec<_> =
+            payloads.into_iter().map(|payload| LogEntry { index, payload, awaited: false }).collect();
+        engine.apply(&entries, metadata).map(drop).map_err(|halt| anyhow!("{halt}"))
+    })?;
+    state.flush()?;
+    Ok(state)
+}
+
+/// Copies the files that no archive has.
+fn copy_local_files(single: &Path, node: &Path, settings: &Settings) -> anyhow::Result<()> {
+    for name in ["operators", "site.pem"].into_iter().filter(|name| single.join(name).exists()) {
+        copy_private(&single.join(name), &node.join(name))?;
+    }
+    let Ok(text) = fs::read(single.join("admin.json")) else { return Ok(()) };
+    let admin: AdminFile = serde_json::from_slice(&text).context("reading admin.json")?;
+    let admin = AdminFile { url: settings.public_url(), edges: settings.edges(), ..admin };
+    write_private(&node.join("admin.json"), &serde_json::to_vec_pretty(&admin)?)
+}
