@@ -10,6 +10,9 @@ use crate::parts::schedule::Schedule;
 use crate::parts::terms;
 use crate::parts::view::HotelView;
 
+/// An offer, and the difference in price that the guest was shown, in minor units.
+pub(super) const SEALED: token::Packed<(ChangeOffer, i64)> = token::Packed::named("guest-change");
+
 #[derive(Serialize)]
 pub(super) struct OfferCard {
     room: String,
@@ -86,7 +89,7 @@ pub(super) async fn view(
         ChangeOffer { change_of: reservation.id, new_stay: quote.clone() },
         &context.site.dependencies.offers,
     );
-    let sealed = expected.map(|difference| offers.seal(&(offer, difference), Some(quote.expires_at)));
+    let sealed = expected.map(|difference| offers.pack(&SEALED, &(offer, difference)));
     let quote = hotel.translated(&agreed);
     let room = quote.changed_parts().next().filter(|_| quote.changed_room.is_some()).unwrap_or(&quote);
     let name = if room.combined.is_empty() { room.room_name.clone() } else { room.rooms_text() };

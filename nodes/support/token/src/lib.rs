@@ -50,6 +50,6 @@ pub use passkey::{PasskeyPublicKey, PasskeyResponse, RelyingParty};
 pub use random::{random_bytes, random_secret};
 pub use revocations::Revocations;
 pub use rotation::{KeyState, RotationError};
-pub use seal::{Seal, SealError};
+pub use seal::{Packed, Seal, SealError};
 pub use totp::TotpSecret;
 pub use verifier::{LEEWAY_SECS, Rejected, TOKEN_BYTES_MAX, Verifier};

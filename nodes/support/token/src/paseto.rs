@@ -1,14 +1,14 @@
-//! Thin layer over pasetors: JSON payloads, purposes as implicit assertions.
+//! Thin layer over pasetors: text payloads, purposes as implicit assertions.
 
 use pasetors::keys::SymmetricKey;
 use pasetors::token::{Local, UntrustedToken};
 use pasetors::version4::{LocalToken, V4};
 use protocol::Timestamp;
 
-/// Encrypts JSON for a purpose.
-pub(crate) fn encrypt(key: &SymmetricKey<V4>, purpose: &str, json: &[u8]) -> String {
-    LocalToken::encrypt(key, json, None, Some(purpose.as_bytes()))
-        .expect("JSON is never empty, and there is randomness")
+/// Encrypts UTF-8 text for a purpose.
+pub(crate) fn encrypt(key: &SymmetricKey<V4>, purpose: &str, text: &[u8]) -> String {
+    LocalToken::encrypt(key, text, None, Some(purpose.as_bytes()))
+        .expect("the text is never empty, and there is randomness")
 }
 
 /// Decrypts what [`encrypt`] produced for the same purpose. `None` for anything else.

@@ -1,10 +1,12 @@
 //! Sealed values: opaque values that a client returns unchanged (offers, cursors, forms).
 
+use std::marker::PhantomData;
 use std::sync::Arc;
 
+use data_encoding::BASE64URL_NOPAD;
 use pasetors::keys::SymmetricKey;
 use pasetors::version4::V4;
-use protocol::Timestamp;
+use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use crate::paseto;
@@ -15,6 +17,18 @@ pub struct Seal {
     /// The first one seals, and any of them opens.
     keys: Arc<[SymmetricKey<V4>]>,
     purpose: Arc<str>,
+}
+
+/// A kind of value for [`Seal::pack`]. The binary encoding has no field names, so only the kind's name keeps a value from being read
+/// as another type.
+#[derive(Debug)]
+pub struct Packed<T>(&'static str, PhantomData<fn(T) -> T>);
+
+impl<T> Packed<T> {
+    /// `name` must be unique among the kinds of one seal.
+    pub const fn named(name: &'static str) -> Self {
+        Self(name, PhantomData)
+    }
 }
 
 /// Why a sealed value was not accepted.
@@ -79,6 +93,24 @@ impl Seal {
             Some(_) | None => Ok(opened.val),
         }
     }
+
+    /// Seals `value` without expiry, in the encoding of [`codec`], which is several times shorter than JSON.
+    pub fn pack<T: Serialize>(&self, kind: &Packed<T>, value: &T) -> String {
+        // The payload of a PASETO is text.
+        let text = BASE64URL_NOPAD.encode(&codec::encode(value));
+        paseto::encrypt(&self.keys[0], &self.purpose_of(kind.0), text.as_bytes())
+    }
+
+    /// Opens what [`Seal::pack`] sealed as this kind. `None` for anything else.
+    pub fn unpack<T: DeserializeOwned>(&self, kind: &Packed<T>, sealed: &str) -> Option<T> {
+        let purpose = self.purpose_of(kind.0);
+        let text = self.keys.iter().find_map(|key| paseto::decrypt(key, &purpose, sealed))?;
+        codec::decode(&BASE64URL_NOPAD.decode(text.as_bytes()).ok()?).ok()
+    }
+
+    fn purpose_of(&self, kind: &str) -> String {
+        [&self.purpose, "/", kind].concat()
+    }
 }
 
 impl std::fmt::Debug for Seal {
@@ -139,6 +171,18 @@ mod tests {
         for (what, sealed) in table {
             assert_eq!(seal.open::<Offer>(&sealed, Timestamp(0)), Err(SealError::Invalid), "{what}");
         }
+    }
+
+    #[test]
+    fn a_packed_value_opens_only_as_its_own_kind() {
+        let (cluster, kind) = (ClusterKey::random(), Packed::named("offer"));
+        let seal = cluster.seal("offers");
+        let packed = seal.pack(&kind, &offer());
+        assert_eq!(seal.unpack(&kind, &packed), Some(offer()));
+        assert_eq!(seal.unpack(&Packed::<Offer>::named("change"), &packed), None);
+        assert_eq!(cluster.seal("cursors").unpack(&kind, &packed), None);
+        assert_eq!(seal.unpack(&kind, &seal.seal(&offer(), None)), None);
+        assert_eq!(seal.open::<Offer>(&packed, Timestamp(0)), Err(SealError::Invalid));
     }
 
     #[test]

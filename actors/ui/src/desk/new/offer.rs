@@ -7,6 +7,9 @@ use crate::desk::words;
 use crate::kit::format::{self, amount};
 use crate::kit::{PageContext, text};
 
+/// An offer and its request.
+pub(super) const SEALED: token::Packed<(Quote, GetOffers)> = token::Packed::named("desk-offer");
+
 #[derive(Serialize)]
 pub(super) struct OfferRow<'a> {
     id: String,
@@ -39,7 +42,7 @@ pub(super) fn row<'a>(
     let free_until = quote.policy.free_until.filter(|until| *until > context.hotel_now);
     OfferRow {
         id: plans(quote),
-        sealed: context.site.dependencies.offers.seal(&(quote, request), None),
+        sealed: context.site.dependencies.offers.pack(&SEALED, &(quote.clone(), request.clone())),
         is_chosen: chosen == Some(quote),
         room: quote.rooms_text(),
         parts: quote.combined.iter().map(|part| (part.rooms_text(), part.guests)).collect(),
