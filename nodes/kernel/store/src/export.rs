@@ -18,7 +18,7 @@ const CHUNK_BYTES: usize = 256 << 10;
 /// A single row can make a chunk longer, but a longer one than this is corrupt.
 const CHUNK_BYTES_MAX: usize = 256 << 20;
 const SCAN_ROWS: usize = 512;
-/// Rows read from a pin at a time. Commits wait meanwhile.
+/// Rows read from a pin at a time.
 const PINNED_ROWS: usize = 128;
 
 /// Writes the rows from `from` on to `to`, in key order. Returns their number. The caller ensures that nothing is

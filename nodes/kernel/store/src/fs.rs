@@ -36,6 +36,15 @@ pub(crate) fn sync_dir(dir: &Path) -> io::Result<()> {
     File::open(dir)?.sync_all()
 }
 
+/// Calls [`sync_dir`] for `path` and all directories below it. Does nothing for a file.
+pub(crate) fn sync_dirs(path: &Path) -> io::Result<()> {
+    if path.is_dir() {
+        path.read_dir()?.try_for_each(|entry| sync_dirs(&entry?.path()))?;
+        sync_dir(path)?;
+    }
+    Ok(())
+}
+
 /// Writes a part of a file over itself, and syncs it. After a failed sync, Linux keeps the pages readable but marks them as clean:
 /// data that was read from the page cache is on disk only after it was written again.
 pub(crate) fn rewrite(file: &dyn VolumeFile, part: Range<u64>) -> io::Result<()> {

@@ -18,6 +18,7 @@ mod disk;
 mod export;
 mod fault;
 mod fs;
+mod layers;
 mod lock;
 mod log;
 mod memory;

@@ -93,7 +93,7 @@ impl State for Memory {
     }
 
     fn pinned(&self, pin: &Pin, limit: usize) -> Result<Option<Vec<Row>>, Fault> {
-        self.pins.lock().read(pin, self, limit)
+        pin.read(self, limit)
     }
 
     fn stage(&self) -> Result<Box<dyn Staged>, Fault> {

@@ -68,7 +68,9 @@ impl Pins {
             bytes_max: PRESERVED_BYTES_MAX,
             ended: None,
         }));
-        self.lock().0.push(Arc::downgrade(&progress));
+        let mut pins = self.lock();
+        pins.0.retain(|pin| pin.strong_count() > 0);
+        pins.0.push(Arc::downgrade(&progress));
         Pin { progress }
     }
 
@@ -85,13 +87,14 @@ impl PinsGuard<'_> {
         get: impl Fn(&[u8]) -> Result<Option<Vec<u8>>, Fault>,
     ) -> Result<(), Fault> {
         self.0.retain(|pin| pin.strong_count() > 0);
-        for progress in self.0.iter().filter_map(Weak::upgrade) {
-            let mut progress = lock(&progress);
-            for (key, _) in &batch.rows {
-                if progress.ended.is_none() && progress.is_unread(key) && !progress.previous.contains_key(key)
-                {
-                    progress.preserve(key.clone(), get(key)?);
-                }
+        let pins: Vec<_> = self.0.iter().filter_map(Weak::upgrade).collect();
+        for (key, _) in &batch.rows {
+            if !pins.iter().any(|progress| lock(progress).needs(key)) {
+                continue;
+            }
+            let value = get(key)?;
+            for mut progress in pins.iter().map(|progress| lock(progress)).filter(|pin| pin.needs(key)) {
+                progress.preserve(key.clone(), value.clone());
             }
         }
         Ok(())
@@ -103,19 +106,16 @@ impl PinsGuard<'_> {
             lock(&progress).ended = Some(End::Replaced);
         }
     }
+}
 
-    /// The next rows of `pin`. `None` at the end.
-    pub(crate) fn read(
-        &mut self,
-        pin: &Pin,
-        state: &dyn State,
-        limit: usize,
-    ) -> Result<Option<Vec<Row>>, Fault> {
-        let mut progress = pin.readable()?;
-        let Some(next) = progress.next.take() else { return Ok(None) };
+impl Pin {
+    /// The next rows, for one reader at a time. `None` at the end. Commits continue during the scan, and preserve its rows.
+    pub(crate) fn read(&self, state: &dyn State, limit: usize) -> Result<Option<Vec<Row>>, Fault> {
+        let Some(next) = self.readable()?.next.clone() else { return Ok(None) };
         let present = state.scan(next.as_ref().map(Vec::as_slice), Bound::Unbounded, limit, false)?;
         let last = present.get(limit - 1).map(|(key, _)| key.clone());
         let mut rows: BTreeMap<Vec<u8>, Vec<u8>> = present.into_iter().collect();
+        let mut progress = self.readable()?;
         // Split instead of iterated: there may be many more preserved rows than rows to read, and commits wait
         // meanwhile.
         let mut later = last.as_ref().map(|last| progress.previous.split_off(last)).unwrap_or_default();
@@ -131,9 +131,7 @@ impl PinsGuard<'_> {
         progress.next = last.map(Bound::Excluded);
         Ok(Some(rows.into_iter().collect()))
     }
-}
 
-impl Pin {
     /// Sets the memory that previous values may take, in bytes.
     #[must_use]
     pub fn limit(self, bytes_max: usize) -> Self {
@@ -147,6 +145,10 @@ impl Pin {
         for (key, value) in rows {
             progress.preserve(key, value);
         }
+    }
+
+    pub(crate) fn is_replaced(&self) -> bool {
+        matches!(lock(&self.progress).ended, Some(End::Replaced))
     }
 
     pub(crate) fn memory_used_percent(&self) -> usize {
@@ -199,12 +201,20 @@ impl Pin {
 impl Drop for Pin {
     fn drop(&mut self) {
         // Freed here and not by a commit that is using the pin at this moment: that would delay the commit.
-        let preserved = std::mem::take(&mut lock(&self.progress).previous);
+        let mut progress = lock(&self.progress);
+        progress.next = None;
+        let preserved = std::mem::take(&mut progress.previous);
+        drop(progress);
         drop(preserved);
     }
 }
 
 impl Progress {
+    /// Whether the value of a row must be preserved before it changes.
+    fn needs(&self, key: &[u8]) -> bool {
+        self.ended.is_none() && self.is_unread(key) && !self.previous.contains_key(key)
+    }
+
     fn is_unread(&self, key: &[u8]) -> bool {
         match &self.next {
             None => false,

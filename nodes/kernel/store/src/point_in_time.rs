@@ -4,17 +4,17 @@
 //! becomes visible. A reader reads the current rows first and the preserved ones second: a row that is not preserved by
 //! then had not changed when it was read.
 
-use std::collections::BTreeMap;
 use std::ops::Bound;
 use std::sync::Arc;
 
 use crate::batch::{Batch, Row};
 use crate::fault::Fault;
+use crate::layers::merge;
 use crate::pin::{Pin, PreservedRow};
 use crate::state::State;
 
-/// Rows that are read from the state at a time. A commit may wait for as many.
-const SCAN_ROWS: usize = 128;
+/// Rows that are read from the state at a time.
+const SCAN_ROWS: usize = 256;
 
 /// A [`State`] as of one point in time. It cannot be changed. Reads fail once the state was replaced, or more rows have
 /// changed than fit into the view's memory.
@@ -55,6 +55,11 @@ impl PointInTime {
         Ok(view)
     }
 
+    /// Whether the state was replaced or reopened since.
+    pub fn is_replaced(&self) -> bool {
+        self.pin.is_replaced()
+    }
+
     /// How much of the memory for changed rows is in use, in percent.
     pub fn memory_used_percent(&self) -> usize {
         self.pin.memory_used_percent()
@@ -82,11 +87,12 @@ impl State for PointInTime {
             let current = self.state.scan(range.0, range.1, rows_max, reverse)?;
             let changed = self.pin.changed(range, rows_max, reverse)?;
             let end = end_of_both(current.get(rows_max - 1).map(|(key, _)| key), &changed, rows_max, reverse);
-            let rows = merge(current, changed, end.as_deref(), reverse);
-            if reverse {
-                found.extend(rows.into_iter().rev());
-            } else {
-                found.extend(rows);
+            let within =
+                |key: &Vec<u8>| end.as_ref().is_none_or(|end| if reverse { key >= end } else { key <= end });
+            let current = current.into_iter().map(|(key, value)| Ok((key, Some(value))));
+            for row in merge(changed.into_iter().map(Ok), current, reverse) {
+                let (key, value) = row?;
+                found.extend(value.filter(|_| within(&key)).map(|value| (key, value)));
             }
             match end {
                 None => break,
@@ -125,22 +131,4 @@ fn end_of_both(
     let changed = changed.last().filter(|_| changed.len() == rows_max).map(|(key, _)| key);
     let ends = current_end.into_iter().chain(changed);
     if reverse { ends.max().cloned() } else { ends.min().cloned() }
-}
-
-/// The rows up to `end`, with their previous values where they have changed.
-fn merge(
-    current: Vec<Row>,
-    changed: Vec<PreservedRow>,
-    end: Option<&[u8]>,
-    reverse: bool,
-) -> BTreeMap<Vec<u8>, Vec<u8>> {
-    let within = |key: &[u8]| end.is_none_or(|end| if reverse { key >= end } else { key <= end });
-    let mut rows: BTreeMap<_, _> = current.into_iter().filter(|(key, _)| within(key)).collect();
-    for (key, previous) in changed.into_iter().filter(|(key, _)| within(key)) {
-        match previous {
-            Some(value) => rows.insert(key, value),
-            None => rows.remove(&key),
-        };
-    }
-    rows
 }

@@ -1,7 +1,9 @@
 //! Live and finished rows read as one map, whatever happens to them.
 
 use std::collections::BTreeMap;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::ops::Bound::{Excluded, Included, Unbounded};
+use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::Path;
 
 use proptest::prelude::*;
@@ -102,4 +104,70 @@ fn the_loss_of_finished_rows_is_noticed() {
         let opened = open(dir.path());
         assert!(matches!(&opened, Err(Fault::Corrupt(text)) if text.contains("missing")), "{opened:?}");
     }
+}
+
+/// Bytes that cannot be compressed, of a finished row.
+fn noise(length: usize) -> Vec<u8> {
+    let word = |n: usize| BuildHasherDefault::<DefaultHasher>::default().hash_one(n).to_be_bytes();
+    std::iter::once(1).chain((0..length / 8).flat_map(word)).collect()
+}
+
+/// Writes zeroes over a part of a file.
+fn clear(file: &Path, at: u64, length: usize) {
+    std::fs::File::options().write(true).open(file).unwrap().write_all_at(&vec![0; length], at).unwrap();
+}
+
+#[test]
+fn a_flush_of_which_fjall_lacks_a_sector_is_repeated_and_other_holes_are_damage() {
+    // Each flush has about 3,500 bytes in fjall's journal.
+    for (hole, is_interrupted, opens) in [(4096, true, true), (4096, false, false), (512, true, false)] {
+        let dir = tempfile::tempdir().unwrap();
+        let file = |name: &str| dir.path().join(name);
+        let disk = open(dir.path()).unwrap();
+        set(&disk, 1, Some(noise(3000)));
+        disk.flush().unwrap();
+        let sled_before = std::fs::read(file("tree/db")).unwrap();
+        set(&disk, 2, Some(noise(3000)));
+        disk.flush().unwrap();
+        drop(disk);
+        if is_interrupted {
+            std::fs::write(file("tree/db"), sled_before).unwrap();
+            // The mark of a completed flush.
+            clear(&file("journal"), 4096, 12);
+        }
+        clear(&file("finished/0.jnl"), hole, 512);
+        match open(dir.path()) {
+            Ok(disk) if opens => {
+                assert!([1, 2].iter().all(|key| disk.get(&[*key]).unwrap() == Some(noise(3000))));
+            }
+            Err(Fault::Corrupt(_)) if !opens => {}
+            other => panic!("hole at {hole}, interrupted: {is_interrupted}: {:?}", other.err()),
+        }
+    }
+}
+
+fn bytes_below(path: &Path) -> u64 {
+    match path.read_dir() {
+        Ok(entries) => entries.flatten().map(|entry| bytes_below(&entry.path())).sum(),
+        Err(_) => path.metadata().map_or(0, |file| file.blocks() * 512),
+    }
+}
+
+#[test]
+fn large_finished_rows_stay_out_of_sled_and_their_space_is_reclaimed() {
+    const KEPT: u16 = 4;
+    let dir = tempfile::tempdir().unwrap();
+    let (disk, value) = (open(dir.path()).unwrap(), noise(1 << 20));
+    let megabytes = |name: &str| bytes_below(&dir.path().join(name)) >> 20;
+    // Each new row replaces an old one with another key, as photos and the undo history do.
+    for number in KEPT..300 {
+        let [new, old] = [number, number - KEPT].map(|number| number.to_be_bytes().to_vec());
+        disk.commit(Batch { rows: vec![(new, Some(value.clone())), (old, None)] }).unwrap();
+        disk.flush().unwrap();
+    }
+    assert!(megabytes("tree") < 3, "{} MB", megabytes("tree"));
+    assert!(megabytes("finished/keyspaces") < 150, "{} MB", megabytes("finished/keyspaces"));
+    while disk.vacuum(false).unwrap() {}
+    assert!(megabytes("") < 8, "{} MB", megabytes(""));
+    assert_eq!(disk.scan(Unbounded, Unbounded, usize::MAX, false).unwrap().len(), usize::from(KEPT));
 }

@@ -1,16 +1,19 @@
 //! The finished rows of a state, in a fjall database.
 
+use std::fs::File;
 use std::ops::Bound;
+use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
 use fjall::config::{BlockSizePolicy, CompressionPolicy, PartitioningPolicy, PinningPolicy};
 use fjall::{CompressionType, Keyspace, KeyspaceCreateOptions, OwnedWriteBatch, PersistMode};
 
 use super::database::{DIRTY_FILE, mark_dirty};
-use super::layers::{Found, directed};
 use crate::batch::KEY_BYTES_MAX;
 use crate::fault::Fault;
-use crate::fs::{io_fault, rewrite_all};
+use crate::fs::{io_fault, rewrite_all, sync_dirs};
+use crate::layers::{Found, directed};
+use crate::volume::{LocalVolume, Volume};
 
 /// Its value is the number of the last flush that has changed this database. No row has a key of this length.
 const LAST_FLUSH: [u8; KEY_BYTES_MAX + 1] = [0; _];
@@ -48,6 +51,36 @@ impl Finished {
                 .and_then(|()| std::fs::remove_file(dirty))
                 .map_err(|error| io_fault(path, &error))?;
         }
+        // A killed process or a failed sync may have left a rename unsynced, and fjall now removes the files that it made obsolete.
+        sync_dirs(path).map_err(|error| io_fault(path, &error))?;
+        let opened = match Self::open_database(path) {
+            Err(error @ fjall::Error::JournalRecovery(_)) => Self::open_without_last_batch(path, error),
+            opened => opened,
+        };
+        opened.map_err(|error| fault(path, &error))
+    }
+
+    /// A power cut can leave the end of the last batch in fjall's journal without some sectors before it. fjall takes that for
+    /// damage, and discards only a batch whose end is missing. So this clears the last byte of the end marker. The interrupted flush
+    /// is then repeated from the state's own journal; if it was complete, the generation reports its loss.
+    fn open_without_last_batch(path: &Path, error: fjall::Error) -> fjall::Result<Self> {
+        let number = |path: &PathBuf| path.file_name()?.to_str()?.strip_suffix(".jnl")?.parse::<u64>().ok();
+        let Some(newest) = LocalVolume.list(path)?.iter().filter_map(number).max() else { return Err(error) };
+        let journal = path.join(format!("{newest}.jnl"));
+        let bytes = std::fs::read(&journal)?;
+        // Zeroes follow where the file was allocated in advance.
+        let Some(last) = bytes.iter().rposition(|byte| *byte != 0) else { return Err(error) };
+        let file = File::options().write(true).open(journal)?;
+        file.write_all_at(&[0], last as u64)?;
+        let opened = Self::open_database(path);
+        if matches!(opened, Err(fjall::Error::JournalRecovery(_))) {
+            // An earlier batch is damaged. The file stays as it was found.
+            file.write_all_at(&bytes[last..=last], last as u64)?;
+        }
+        opened
+    }
+
+    fn open_database(path: &Path) -> fjall::Result<Self> {
         let options = || {
             let leveled = fjall::compaction::Leveled::default().with_table_target_size(TABLE_BYTES);
             KeyspaceCreateOptions::default()
@@ -61,9 +94,8 @@ impl Finished {
                 .index_block_pinning_policy(PinningPolicy::all(true))
         };
         let builder = fjall::Database::builder(path).cache_size(CACHE_BYTES).max_journaling_size(64 << 20);
-        let opened = builder.worker_threads(1).open().and_then(|db| Ok((db.keyspace("rows", options)?, db)));
-        let (rows, db) = opened.map_err(|error| fault(path, &error))?;
-        Ok(Self { rows, db, path: path.to_owned() })
+        let db = builder.worker_threads(1).open()?;
+        Ok(Self { rows: db.keyspace("rows", options)?, db, path: path.to_owned() })
     }
 
     pub fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, Fault> {

@@ -16,7 +16,7 @@ use super::overlay::Changes;
 use super::replace::{self, Vacuum};
 use super::{Disk, IsFinished, lock};
 use crate::fault::Fault;
-use crate::fs::private_dir;
+use crate::fs::{io_fault, private_dir, sync_dir};
 
 /// The part of a state that only one thread at a time may use.
 #[derive(Debug)]
@@ -39,6 +39,8 @@ impl Disk {
         let Some(changes) = self.write_overlay().begin_flush() else { return Ok(()) };
         let (number, begun) = (writer.last + 1, Instant::now());
         let written = writer.journal.write(number, &changes).and_then(|()| {
+            // Earlier reads may expect these rows unchanged in the generation.
+            self.readers.wait_for_earlier();
             current.apply(number, borrowed(&changes), false)?;
             writer.journal.complete(number)
         });
@@ -65,6 +67,8 @@ pub(super) fn open(
     is_finished: IsFinished,
 ) -> Result<(Generation, Writer), Fault> {
     private_dir(path)?;
+    // A killed process may have made a generation current without syncing its name.
+    sync_dir(path).map_err(|error| io_fault(path, &error))?;
     let (number, numbers) = (replace::current_number(path)?, Generation::numbers(path)?);
     let open = if number == 0 && numbers.is_empty() { Generation::create } else { Generation::open };
     let current = open(path, number, cache_bytes, is_finished)?;

@@ -6,14 +6,15 @@
 use std::ops::Bound;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use super::IsFinished;
 use super::database::Database;
 use super::finished::Finished;
 use super::large::{Rows, Stored, checksum, decode};
-use super::layers::{Found, directed, merge};
 use crate::fault::Fault;
 use crate::fs::{io_fault, private_dir, remove_dir, rewrite_all, sync_dir};
+use crate::layers::{Found, directed, merge};
 
 const LIVE: &str = "tree";
 const FINISHED: &str = "finished";
@@ -28,6 +29,7 @@ pub(super) struct Generation {
     is_finished: IsFinished,
     finished: OnceLock<Finished>,
     live: Rows,
+    flushed_size: AtomicU64,
     /// Last, so that it is dropped after its trees.
     pub database: Database,
 }
@@ -54,7 +56,11 @@ impl Generation {
             database.run(|db| Ok(Rows { rows: db.open_tree("rows")?, parts: db.open_tree("parts")? }))?;
         let path = path_of(dir, FINISHED, number);
         let finished = if path.exists() { Finished::open(&path)?.into() } else { OnceLock::new() };
-        Ok(Self { number, dir: dir.to_owned(), is_finished, finished, live, database })
+        let flushed_size = AtomicU64::default();
+        let opened =
+            Self { number, dir: dir.to_owned(), is_finished, finished, live, flushed_size, database };
+        opened.flushed_size.store(opened.size(), Ordering::Relaxed);
+        Ok(opened)
     }
 
     /// The numbers of the generations that have a directory.
@@ -106,7 +112,9 @@ impl Generation {
             flushes.finished = number;
         }
         self.record(Flushes { completed: number, ..flushes })?;
-        self.database.sync()
+        self.database.sync()?;
+        self.flushed_size.store(self.size(), Ordering::Relaxed);
+        Ok(())
     }
 
     /// The value of a row. The caller ensures that no flush writes this row meanwhile.
@@ -140,6 +148,11 @@ impl Generation {
     pub fn size(&self) -> u64 {
         self.database.run(sled::Db::size_on_disk).unwrap_or_default()
             + self.finished.get().map_or(0, Finished::size)
+    }
+
+    /// [`Generation::size`] as of the last flush, without a call of the file system.
+    pub fn flushed_size(&self) -> u64 {
+        self.flushed_size.load(Ordering::Relaxed)
     }
 
     fn get_finished(&self, key: &[u8]) -> Result<Option<Vec<u8>>, Fault> {

@@ -8,9 +8,11 @@ mod flush;
 mod generation;
 mod journal;
 mod large;
-mod layers;
 mod overlay;
+mod readers;
 mod replace;
+#[cfg(test)]
+mod tests;
 
 use std::ops::Bound;
 use std::path::{Path, PathBuf};
@@ -19,8 +21,10 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock, RwLockReadGuard, Rw
 use self::flush::Writer;
 use self::generation::Generation;
 use self::overlay::Overlay;
+use self::readers::Readers;
 use crate::batch::{Batch, Row, check_keys};
 use crate::fault::Fault;
+use crate::layers;
 use crate::memory::is_empty;
 use crate::pin::{PRESERVED_BYTES_MAX, Pin, Pins};
 use crate::state::{Staged, State, own_stage};
@@ -43,6 +47,7 @@ pub struct Disk {
     pins: Pins,
     overlay: RwLock<Overlay>,
     current: RwLock<Current>,
+    readers: Readers,
     /// The first damage that was found before the state was reopened.
     damage: Mutex<Option<Fault>>,
 }
@@ -71,6 +76,7 @@ impl Disk {
             pins: Pins::default(),
             overlay: RwLock::default(),
             current: RwLock::new(Ok(Arc::new(current))),
+            readers: Readers::new(),
             damage: Mutex::default(),
         })
     }
@@ -91,9 +97,25 @@ impl Disk {
         call(current)
     }
 
-    /// For use while `writer` is locked, so that reopening finds no copies.
+    /// For use while `writer` is locked or a read is registered, so that reopening finds no copies.
     fn current(&self) -> Current {
         self.with_current(|current| Ok(Arc::clone(current)))
+    }
+
+    /// Passes the first `limit` rows of a range that is not empty to `read`, as they are now. No lock is held meanwhile.
+    fn with_rows<T>(
+        &self,
+        range: (Bound<&[u8]>, Bound<&[u8]>),
+        limit: usize,
+        reverse: bool,
+        read: impl FnOnce(&mut dyn Iterator<Item = Result<Row, Fault>>) -> Result<T, Fault>,
+    ) -> Result<T, Fault> {
+        let _reading = self.readers.enter();
+        let overlay = self.read_overlay().excerpt(range, limit, reverse);
+        let current = self.current()?;
+        let stored = current.range(range, reverse, |key| overlay.find(key).is_some());
+        let rows = layers::merge(overlay.range(range, reverse), stored, reverse);
+        read(&mut rows.filter_map(|row| row.map(|(key, value)| Some((key, value?))).transpose()).take(limit))
     }
 
     fn read_overlay(&self) -> RwLockReadGuard<'_, Overlay> {
@@ -111,12 +133,12 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 impl State for Disk {
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, Fault> {
-        // While the overlay is locked, no flush begins. A row that it lacks is not part of the current one either.
-        let overlay = self.read_overlay();
-        match overlay.find(key) {
-            Some(known) => Ok(known.clone()),
-            None => self.with_current(|current| current.get(key)),
+        // A row that the overlay lacks is not part of the flush in progress, and the next flush waits for this read.
+        let _reading = self.readers.enter();
+        if let Some(known) = self.read_overlay().find(key) {
+            return Ok(known.clone());
         }
+        self.current()?.get(key)
     }
 
     fn scan(
@@ -129,15 +151,7 @@ impl State for Disk {
         if is_empty(from, to) {
             return Ok(Vec::new());
         }
-        // The lock is held until the end, so that a flush does not remove rows from the overlay in between.
-        let overlay = self.read_overlay();
-        self.with_current(|current| {
-            let stored = current.range((from, to), reverse, |key| overlay.find(key).is_some());
-            let rows = layers::merge(overlay.range((from, to), reverse), stored, reverse);
-            rows.filter_map(|row| row.map(|(key, value)| Some((key, value?))).transpose())
-                .take(limit)
-                .collect()
-        })
+        self.with_rows((from, to), limit, reverse, |rows| rows.collect())
     }
 
     fn commit(&self, batch: Batch) -> Result<(), Fault> {
@@ -179,6 +193,7 @@ impl State for Disk {
         *lock(&self.damage) = found;
         // Dropped, because sled opens its file once only.
         *self.write_current() = Err(fault);
+        self.readers.wait_for_earlier();
         (writer.vacuum, writer.staged) = (None, None);
         let opened = flush::open(&self.path, self.cache_bytes, self.is_finished).map(|(current, opened)| {
             *writer = Writer { generations: writer.generations.max(opened.generations), ..opened };
@@ -201,12 +216,13 @@ impl State for Disk {
 
     fn pin(&self, from: Bound<&[u8]>) -> Option<Pin> {
         // A large state takes long to read, and more of it changes meanwhile: a fixed limit would end every attempt.
-        let size = usize::try_from(self.size()).unwrap_or(usize::MAX);
+        let size = self.with_current(|current| Ok(current.flushed_size())).unwrap_or_default();
+        let size = usize::try_from(size).unwrap_or(usize::MAX);
         Some(self.pins.pin(from).limit(PRESERVED_BYTES_MAX.max(size)))
     }
 
     fn pinned(&self, pin: &Pin, limit: usize) -> Result<Option<Vec<Row>>, Fault> {
-        self.pins.lock().read(pin, self, limit)
+        pin.read(self, limit)
     }
 
     fn stage(&self) -> Result<Box<dyn Staged>, Fault> {

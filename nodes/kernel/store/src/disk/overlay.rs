@@ -8,8 +8,8 @@ use std::collections::btree_map::Entry;
 use std::ops::Bound;
 use std::sync::Arc;
 
-use super::layers::{Found, directed, merge};
 use crate::batch::Batch;
+use crate::layers::{Found, directed, merge};
 
 /// Key, and the value, or `None` if the row is removed.
 pub(crate) type Changes = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
@@ -68,6 +68,18 @@ impl Overlay {
         self.flushing = Arc::default();
     }
 
+    /// A copy with the changes that can affect the first `limit` rows of a range. Those that are being flushed are shared.
+    pub(super) fn excerpt(&self, range: (Bound<&[u8]>, Bound<&[u8]>), limit: usize, reverse: bool) -> Self {
+        let mut rows = 0;
+        let needed = directed(self.active.range::<[u8], _>(range), reverse).take_while(|(_, value)| {
+            let is_needed = rows < limit;
+            rows += usize::from(value.is_some());
+            is_needed
+        });
+        let active = needed.map(|(key, value)| (key.clone(), value.clone())).collect();
+        Self { active, flushing: Arc::clone(&self.flushing), bytes: 0 }
+    }
+
     /// The changes between two keys, in ascending order, or descending if `reverse`.
     pub(super) fn range(
         &self,
@@ -94,6 +106,8 @@ mod tests {
         let (from, to) = ([from], [to]);
         let bounds: (Bound<&[u8]>, Bound<&[u8]>) = (Bound::Included(&from), Bound::Excluded(&to));
         let rows = tree.range::<[u8], _>(bounds).map(|(key, value)| Ok((key.clone(), Some(value.clone()))));
+        let overlay = overlay.excerpt(bounds, limit, reverse);
+        assert!(overlay.active.values().flatten().count() <= limit);
         let found =
             merge(overlay.range(bounds, reverse), directed(rows, reverse), reverse).map(Result::unwrap);
         let found = found.filter_map(|(key, value)| Some([key[0], value?[0]]));

@@ -84,9 +84,12 @@ impl Disk {
             return Err(discarded());
         }
         writer.vacuum = None;
+        // First, so that no pin returns a row of the new generation.
+        let mut pins = self.pins.lock();
+        pins.invalidate();
         let old = self.switch(&mut writer, next)?;
-        self.pins.lock().invalidate();
         *self.write_overlay() = Overlay::default();
+        drop(pins);
         Generation::remove(&self.path, old)
     }
 
@@ -127,7 +130,7 @@ impl Disk {
         Ok(Next { generation: Some(generation), dir: Arc::downgrade(&self.path) })
     }
 
-    /// Makes a generation current, on disk and for readers. Returns the number of the previous one.
+    /// Makes a generation current, on disk and for readers. Returns the number of the previous one, which is closed.
     fn switch(&self, writer: &mut Writer, mut next: Next) -> Result<u64, Fault> {
         let old = self.current()?;
         // A number that the journal does not contain, so that the journal is not applied again.
@@ -143,6 +146,7 @@ impl Disk {
         named.inspect_err(|fault| old.database.poison(fault))?;
         writer.last += 1;
         *self.write_current() = Ok(Arc::new(new));
+        self.readers.wait_for_earlier();
         Ok(old.number)
     }
 }

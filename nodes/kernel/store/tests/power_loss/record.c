@@ -51,6 +51,9 @@ __attribute__((constructor)) static void start(void) {
     unsetenv("LD_PRELOAD");
 }
 
+/* Background threads run until the process is gone. None of them may be in the middle of a record then. */
+__attribute__((destructor)) static void stop(void) { pthread_mutex_lock(&mutex); }
+
 static int below(const char *path) { return out >= 0 && strncmp(path, root, strlen(root)) == 0; }
 
 /* The path of a file, if it is recorded. */

@@ -56,6 +56,8 @@ enum Survival {
     Everything,
     SomeWrites,
     SomeSectors,
+    /// A record then often has its beginning and its end, and a hole between them.
+    NearlyAllSectors,
 }
 
 impl<'a> SimulatedDisk<'a> {
@@ -175,10 +177,11 @@ impl<'a> SimulatedDisk<'a> {
 
 /// The content of a file after a power cut.
 fn left(synced: &Content, unsynced: &[Change<'_>], random: &mut Random) -> Content {
-    let survival = match random.below(5) {
+    let survival = match random.below(6) {
         0 => Survival::Nothing,
         1 => Survival::Everything,
         2 => Survival::SomeWrites,
+        3 => Survival::NearlyAllSectors,
         _ => Survival::SomeSectors,
     };
     let odds = 1 + random.below(9);
@@ -194,6 +197,7 @@ fn left(synced: &Content, unsynced: &[Change<'_>], random: &mut Random) -> Conte
             Survival::Everything => true,
             Survival::SomeWrites => whole,
             Survival::SomeSectors => random.below(10) < odds,
+            Survival::NearlyAllSectors => random.below(20 * odds) > 0,
         });
     }
     // The length of a file can reach the disk without its data.

@@ -5,10 +5,10 @@ use std::cmp::Ordering;
 use crate::fault::Fault;
 
 /// A key and its value, or `None` if the row is removed.
-pub(super) type Found = Result<(Vec<u8>, Option<Vec<u8>>), Fault>;
+pub(crate) type Found = Result<(Vec<u8>, Option<Vec<u8>>), Fault>;
 
 /// Merges two layers that are sorted by key, descending if `reverse`. A fault comes first.
-pub(super) fn merge(
+pub(crate) fn merge(
     upper: impl Iterator<Item = Found>,
     lower: impl Iterator<Item = Found>,
     reverse: bool,
@@ -29,6 +29,6 @@ pub(super) fn merge(
 }
 
 /// The items in their order, or from the last to the first.
-pub(super) fn directed<I: DoubleEndedIterator>(mut items: I, reverse: bool) -> impl Iterator<Item = I::Item> {
+pub(crate) fn directed<I: DoubleEndedIterator>(mut items: I, reverse: bool) -> impl Iterator<Item = I::Item> {
     std::iter::from_fn(move || if reverse { items.next_back() } else { items.next() })
 }
