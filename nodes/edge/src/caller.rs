@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use group::work::Meter;
 use group::{Call, Replayed, TraceContext};
 use poem::http::{HeaderMap, header};
 use poem::{Request, RequestBody};
@@ -34,6 +35,8 @@ pub(crate) struct RequestContext {
     pub version: ApiVersion,
     /// Present if the request has an idempotency key.
     pub replayed: Option<Replayed>,
+    /// Present if the caller has a budget of work.
+    pub meter: Option<Meter>,
 }
 
 /// A caller with or without an access token. A malformed `Authorization` header is answered with 401, like an invalid
@@ -46,6 +49,7 @@ pub struct Caller {
     trace: Option<TraceContext>,
     key: Option<RequestKey>,
     replayed: Option<Replayed>,
+    meter: Option<Meter>,
     version: ApiVersion,
 }
 
@@ -78,8 +82,8 @@ impl Caller {
             None => None,
             Some(value) => Some(bearer(value.as_bytes())?.into()),
         };
-        let RequestContext { trace, version, replayed } = context;
-        Some(Self { token, request_id, deadline, trace: Some(trace), key: None, replayed, version })
+        let RequestContext { trace, version, replayed, meter } = context;
+        Some(Self { token, request_id, deadline, trace: Some(trace), key: None, replayed, meter, version })
     }
 
     fn without_token(request: &Request) -> Self {
@@ -94,6 +98,7 @@ impl Caller {
             trace: context.map(|context| context.trace.clone()),
             key: request.data().cloned(),
             replayed: context.and_then(|context| context.replayed.clone()),
+            meter: context.and_then(|context| context.meter.clone()),
             version: context.map_or(ApiVersion::LATEST, |context| context.version),
         }
     }
@@ -139,6 +144,7 @@ impl Caller {
             request_id: Arc::clone(&self.request_id),
             trace: self.trace.clone(),
             replayed: self.replayed.clone(),
+            meter: self.meter.clone(),
         }
     }
 }

@@ -95,6 +95,13 @@ impl ApiError {
         Problem::new(&problem_types::RATE_LIMITED).retry_after(retry_after_secs).into()
     }
 
+    /// 429: the caller's requests are too expensive.
+    pub(crate) fn too_much_work(retry_after_secs: u32) -> Self {
+        let detail =
+            "Your requests take too much processing time. Send fewer at once, or ask for less in each.";
+        Problem::new(&problem_types::RATE_LIMITED).detail(detail).retry_after(retry_after_secs).into()
+    }
+
     /// 503: temporarily unavailable.
     pub fn unavailable(retry_after_secs: u32) -> Self {
         Problem::new(&problem_types::UNAVAILABLE).retry_after(retry_after_secs).into()
@@ -135,6 +142,7 @@ pub fn api_error<R>(failure: Failure<R>, refused: impl FnOnce(R) -> Problem) -> 
                 Why::Upgrading => {
                     "The server is being upgraded and does not support this request yet. It was not processed. Retry it later."
                 }
+                Why::TooMuchWork => return ApiError::too_much_work(unavailable.retry_after_secs),
                 Why::TooManyKeys => "Too many idempotency keys of this caller are stored at present.",
                 Why::Replaced => "The request was not processed: another server has replaced this one.",
                 Why::ClockUncertain => {

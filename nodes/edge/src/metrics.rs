@@ -89,6 +89,10 @@ pub fn recorded() -> String {
 }
 
 fn describe() {
+    metrics::describe_counter!(
+        "auberge_work_refused_total",
+        "Requests of callers that were over their budget of work"
+    );
     metrics::describe_counter!("auberge_http_requests_total", "Completed requests");
     metrics::describe_histogram!(
         "auberge_http_request_seconds",

@@ -2,12 +2,14 @@
 
 use std::collections::BTreeMap;
 use std::panic::AssertUnwindSafe;
+use std::pin::pin;
 use std::sync::Arc;
 use std::task::Poll;
 use std::time::Instant;
 
 use data_encoding::BASE32_NOPAD;
 use futures::FutureExt;
+use group::work::Lane;
 use group::{OpenSpan, Replayed, SpanKind, TraceContext};
 use poem::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Version, header};
 use poem::{Endpoint, IntoResponse, PathPattern, Request, Response};
@@ -15,12 +17,13 @@ use tracing::{Instrument, Span};
 
 use super::cors::Cors;
 use super::fast_path::{self, FastRoute};
+use super::handler_work::HandlerWork;
 use super::head;
 use super::headers;
 use super::negotiation::{self, Coding, Negotiation};
 use super::oauth_error;
 use super::overload::{self, Overload};
-use super::request_limits::{Quota, RequestLimits};
+use super::request_limits::RequestLimits;
 use super::routes::{Answered, is_api};
 use super::{ErrorPage, Settings, ShutdownSignal, body, error_response};
 use crate::caller::{Caller, Deadline, RequestContext, RequestId};
@@ -61,6 +64,7 @@ pub(crate) struct Middleware<E> {
     error_page: Option<ErrorPage>,
     requests: Arc<RequestLimits>,
     bodies: Arc<body::Budget>,
+    work: HandlerWork,
     in_flight: InFlight,
     shutdown: ShutdownSignal,
 }
@@ -83,6 +87,7 @@ impl<E: Endpoint<Output = Response>> Middleware<E> {
             settings,
             error_page,
             requests,
+            work: HandlerWork::default(),
             in_flight: InFlight::new(),
             shutdown,
         }
@@ -92,10 +97,10 @@ impl<E: Endpoint<Output = Response>> Middleware<E> {
     fn fast_answer<'a>(
         &'a self,
         request: &mut Request,
-        (address, coding): (ClientAddress, Coding),
+        coding: Coding,
         request_id: &Arc<str>,
         context: &RequestContext,
-    ) -> Option<impl Future<Output = (Response, Quota)> + use<'a, E>> {
+    ) -> Option<impl Future<Output = Response> + use<'a, E>> {
         let route = self.special.fast_routes.iter().find(|route| route.serves(request))?;
         if !coding.is_possible() || head::check(request, self.settings.head_limits()).is_err() {
             return None;
@@ -103,55 +108,44 @@ impl<E: Endpoint<Output = Response>> Middleware<E> {
         let deadline = tokio::time::Instant::now() + self.settings.deadline;
         let caller = Caller::of_plain(request.headers(), Arc::clone(request_id), deadline, context.clone())?;
         let answer = route.answer(request, caller)?;
-        let quota = self.requests.take(request, address);
         Some(async move {
-            let quota = match quota {
-                Ok(quota) => quota,
-                Err((limited, quota)) => return (limited.into_response(), quota),
-            };
             let timely = tokio::time::timeout(self.settings.deadline + Settings::GRACE, answer);
             let mut response = match AssertUnwindSafe(timely).catch_unwind().await {
                 Ok(Ok(Ok(json))) => fast_path::response(json),
                 Ok(Ok(Err(error))) => error.into_response(),
-                Ok(Err(_)) => return (ApiError::unavailable(1).into_response(), quota),
-                Err(_) => return (ApiError::new(&problem_types::INTERNAL).into_response(), quota),
+                Ok(Err(_)) => return ApiError::unavailable(1).into_response(),
+                Err(_) => return ApiError::new(&problem_types::INTERNAL).into_response(),
             };
             response.set_data(Answered(Arc::clone(&route.route)));
-            (response, quota)
+            response
         })
     }
 
     /// Waits for a response, until the server stops.
-    async fn unless_stopped(
-        &self,
-        handling: impl Future<Output = (Response, Quota)>,
-    ) -> (Response, Option<Quota>) {
+    async fn unless_stopped(&self, handling: impl Future<Output = Response>) -> Response {
         tokio::pin!(handling);
         // Most requests are complete at the first poll: then nothing waits for the shutdown.
-        if let Poll::Ready((response, quota)) = futures::poll!(handling.as_mut()) {
-            return (response, Some(quota));
+        if let Poll::Ready(response) = futures::poll!(handling.as_mut()) {
+            return response;
         }
         tokio::select! {
             biased;
-            (response, quota) = handling => (response, Some(quota)),
-            () = self.shutdown.clone().wait_for(self.settings.shutdown.mul_f64(SHUTDOWN_PART)) => (stopping(), None),
+            response = handling => response,
+            () = self.shutdown.clone().wait_for(self.settings.shutdown.mul_f64(SHUTDOWN_PART)) => stopping(),
         }
     }
 
-    /// Applies the limits and calls the route.
-    async fn handle(&self, request: Request, address: ClientAddress, coding: Coding) -> (Response, Quota) {
-        match self.requests.take(&request, address) {
-            Err((limited, quota)) => (limited.into_response(), quota),
-            Ok(quota) if self.special.overload.iter().any(|rule| rule.refuses(&request)) => {
-                (overload::busy().await.into_response(), quota)
-            }
-            Ok(quota) if !coding.is_possible() => {
-                let detail = "Some of these content codings must be acceptable: zstd, br, gzip, identity.";
-                let problem = Problem::new(&problem_types::NOT_ACCEPTABLE).detail(detail);
-                (ApiError::from(problem).into_response(), quota)
-            }
-            Ok(quota) => (self.route(request).await, quota),
+    /// Calls the route, unless the server is overloaded or cannot encode a response.
+    async fn handle(&self, request: Request, coding: Coding) -> Response {
+        if self.special.overload.iter().any(|rule| rule.refuses(&request)) {
+            return overload::busy().await.into_response();
         }
+        if !coding.is_possible() {
+            let detail = "Some of these content codings must be acceptable: zstd, br, gzip, identity.";
+            return ApiError::from(Problem::new(&problem_types::NOT_ACCEPTABLE).detail(detail))
+                .into_response();
+        }
+        self.route(request).await
     }
 
     async fn route(&self, mut request: Request) -> Response {
@@ -265,27 +259,41 @@ impl<E: Endpoint<Output = Response>> Endpoint for Middleware<E> {
         let replayed = request.headers().contains_key(crate::idempotency::HEADER).then(Replayed::default);
         let version = if versioned { ApiVersion::of(request.headers()) } else { Ok(ApiVersion::LATEST) };
 
-        let (response, quota) = match (self.cors.preflight(&request, origin.as_ref()), &version) {
-            (Some(response), _) => (response, None),
-            (None, Err(unknown)) => (ApiError::from(unknown.clone()).into_response(), None),
-            (None, Ok(version)) => {
-                let context =
-                    RequestContext { trace: trace.clone(), version: *version, replayed: replayed.clone() };
-                let span = span_of(&conditions.method, &request_id, &trace);
-                let facts = (address, conditions.coding);
-                let fast = self.fast_answer(&mut request, facts, &request_id, &context);
-                match fast {
-                    Some(answer) => self.unless_stopped(answer.instrument(span)).await,
-                    None => {
-                        request.set_data(RequestId(Arc::clone(&request_id)));
-                        request.set_data(address);
-                        request.set_data(context);
-                        // Boxed: it contains the request several times, and the future of every request would be copied with it.
-                        let handling = Box::pin(self.handle(request, address, conditions.coding));
-                        self.unless_stopped(handling.instrument(span)).await
-                    }
-                }
+        let key = Lane::key((request.method(), path));
+        let (mut meter, mut quota) = (None, None);
+        let response = 'response: {
+            if let Some(response) = self.cors.preflight(&request, origin.as_ref()) {
+                break 'response response;
             }
+            let version = match &version {
+                Ok(version) => *version,
+                Err(unknown) => break 'response ApiError::from(unknown.clone()).into_response(),
+            };
+            let (admitted, left) = self.requests.admit(&request, address);
+            quota = Some(left);
+            meter = match admitted {
+                Ok(meter) => meter,
+                Err(limited) => break 'response limited.into_response(),
+            };
+            let context = RequestContext {
+                trace: trace.clone(),
+                version,
+                replayed: replayed.clone(),
+                meter: meter.clone(),
+            };
+            let span = span_of(&conditions.method, &request_id, &trace);
+            let fast = self.fast_answer(&mut request, conditions.coding, &request_id, &context);
+            let handling = pin!(match fast {
+                Some(answer) => answer.left_future(),
+                None => {
+                    request.set_data(RequestId(Arc::clone(&request_id)));
+                    request.set_data(address);
+                    request.set_data(context);
+                    // Boxed: it contains the request several times, and the future of every request would be copied with it.
+                    Box::pin(self.handle(request, conditions.coding)).right_future()
+                }
+            });
+            self.unless_stopped(self.work.run(key, meter.as_ref(), handling).instrument(span)).await
         };
         let route = route_of(&response);
         let mut response = self.error_body(response, &request_id, error_format);
@@ -311,7 +319,9 @@ impl<E: Endpoint<Output = Response>> Endpoint for Middleware<E> {
         if let Ok(value) = HeaderValue::try_from(trace.parent()) {
             response.headers_mut().insert(TRACE_RESPONSE, value);
         }
-        let response = negotiation::encode(response, &conditions).await;
+        let encoding = pin!(negotiation::encode(response, &conditions));
+        // Compression has an average of its own, under the complement of the key.
+        let response = self.work.run(!key, meter.as_ref(), encoding).await;
         drop(in_flight);
         log(&conditions.method, &route, &response, (&request_id, &trace), began);
         if let Some(span) = recorded {

@@ -7,6 +7,7 @@ mod connections;
 mod cors;
 mod error_response;
 mod fast_path;
+mod handler_work;
 mod head;
 mod headers;
 mod in_process;
@@ -24,6 +25,7 @@ mod socket;
 mod tls;
 mod unsent;
 mod weights;
+mod work_budgets;
 mod write_back;
 
 pub use bind::{BindError, BoundServer};
@@ -57,7 +59,7 @@ use crate::problem::{Problem, ProblemType, problem_types};
 use crate::rate_limit::Rate;
 use crate::versions::{Deprecation, Deprecations};
 use fast_path::FastRoute;
-use request_limits::RequestLimits;
+use request_limits::{RequestLimits, SessionUser};
 
 /// The settings of a server.
 #[derive(Debug, Clone)]
@@ -90,6 +92,8 @@ pub struct Settings {
     pub requests: Rate,
     /// The requests of an OAuth client with a token of its own, from all addresses.
     pub client_requests: Rate,
+    /// The work for a client address, in milliseconds per second. A user or an OAuth client gets four times as much.
+    pub work_ms_per_second: u32,
     /// The maximum time that a shutdown waits for requests in progress. Requests that take longer than three quarters of it get a
     /// 503 with `Retry-After`.
     pub shutdown: Duration,
@@ -121,6 +125,7 @@ impl Default for Settings {
             deadline: Duration::from_secs(10),
             requests: Rate { per_second: 50, burst: 200 },
             client_requests: Rate { per_second: 500, burst: 2000 },
+            work_ms_per_second: 250,
             shutdown: Duration::from_secs(20),
         }
     }
@@ -161,6 +166,7 @@ pub struct Server {
     problems: Vec<&'static ProblemType>,
     pages: Option<BoxEndpoint<'static>>,
     error_page: Option<ErrorPage>,
+    session_user: SessionUser,
     ready: Ready,
     notice: Notice,
     authorize_metrics: AuthorizeMetrics,
@@ -196,12 +202,24 @@ impl Server {
             problems: problem_types::ALL.to_vec(),
             pages: None,
             error_page: None,
+            session_user: Arc::new(|_| None),
             ready: Arc::new(|| Box::pin(async { Ok(()) })),
             notice: Arc::new(|| None),
             authorize_metrics: Arc::new(|_| Box::pin(async { false })),
             snapshots: Vec::new(),
             redirect: None,
         }
+    }
+
+    /// Sets the function that finds the signed-in user of a page. Users have their own budgets of work, so that staff do not share
+    /// one with the guests on the hotel's network.
+    #[must_use]
+    pub fn session_user(
+        mut self,
+        find: impl Fn(&poem::Request) -> Option<String> + Send + Sync + 'static,
+    ) -> Self {
+        self.session_user = Arc::new(find);
+        self
     }
 
     /// Adds the API of a service, and its document at `/openapi/NAME.json`.
@@ -366,7 +384,7 @@ impl Server {
     }
 
     fn request_limits(&self) -> RequestLimits {
-        RequestLimits::new(self.settings.requests, self.settings.client_requests, self.verifier.clone())
+        RequestLimits::new(&self.settings, self.verifier.clone(), Arc::clone(&self.session_user))
     }
 
     fn endpoint_with(

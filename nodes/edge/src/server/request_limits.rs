@@ -6,15 +6,19 @@
 use std::hash::{BuildHasher, Hash, RandomState};
 use std::net::IpAddr;
 use std::sync::Arc;
+use std::time::Instant;
 
 use governor::clock::{Clock, DefaultClock};
 use governor::middleware::StateInformationMiddleware;
 use governor::{DefaultKeyedRateLimiter, RateLimiter};
+use group::work::Meter;
 use poem::http::{HeaderName, HeaderValue};
 use poem::{Request, Response};
 use protocol::{Principal, Timestamp};
 use token::Verifier;
 
+use super::Settings;
+use super::work_budgets::WorkBudgets;
 use crate::caller::bearer_of;
 use crate::client_address::ClientAddress;
 use crate::error::ApiError;
@@ -24,6 +28,12 @@ const POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");
 const LIMIT: HeaderName = HeaderName::from_static("ratelimit");
 /// The limit of all requests of this machine together.
 const LOCAL: Rate = Rate { per_second: 1_000_000, burst: 1_000_000 };
+/// How many budgets of work of an address a user or client gets. By default that is one processor, which a series of requests such as an
+/// import does not exceed.
+const ACCOUNT_FACTOR: u32 = 4;
+
+/// Finds the id of the user whose session a request belongs to.
+pub(crate) type SessionUser = Arc<dyn Fn(&Request) -> Option<String> + Send + Sync>;
 
 /// The limits of a server.
 pub(crate) struct RequestLimits {
@@ -31,6 +41,9 @@ pub(crate) struct RequestLimits {
     users: Buckets<u64>,
     clients: Buckets<u64>,
     local: Buckets<()>,
+    work_of_addresses: WorkBudgets,
+    work_of_accounts: WorkBudgets,
+    session_user: SessionUser,
     /// Hashes clients and users to keys.
     keys: RandomState,
     verifier: Option<Arc<Verifier>>,
@@ -46,24 +59,55 @@ pub(crate) struct Quota {
 }
 
 impl RequestLimits {
-    /// `of_visitor` is the limit of an address and of a user, `of_client` that of an OAuth client. Without a verifier, all
-    /// requests count for their address.
-    pub fn new(of_visitor: Rate, of_client: Rate, verifier: Option<Arc<Verifier>>) -> Self {
+    /// Without a verifier, requests with a token count for their address.
+    pub fn new(settings: &Settings, verifier: Option<Arc<Verifier>>, session_user: SessionUser) -> Self {
         Self {
-            addresses: Buckets::new("address", of_visitor),
-            users: Buckets::new("user", of_visitor),
-            clients: Buckets::new("client", of_client),
+            addresses: Buckets::new("address", settings.requests),
+            users: Buckets::new("user", settings.requests),
+            clients: Buckets::new("client", settings.client_requests),
             local: Buckets::new("local", LOCAL),
+            work_of_addresses: WorkBudgets::new(settings.work_ms_per_second),
+            work_of_accounts: WorkBudgets::new(settings.work_ms_per_second.saturating_mul(ACCOUNT_FACTOR)),
+            session_user,
             keys: RandomState::new(),
             verifier,
         }
     }
 
-    /// Counts a request.
+    /// Counts a request, and checks its caller's budget of work. Returns the caller's meter, unless it has no budget.
     ///
     /// # Errors
     /// 429 with the seconds to wait.
-    pub fn take(&self, request: &Request, address: ClientAddress) -> Result<Quota, (ApiError, Quota)> {
+    pub fn admit(
+        &self,
+        request: &Request,
+        address: ClientAddress,
+    ) -> (Result<Option<Meter>, ApiError>, Quota) {
+        match self.take(request, address) {
+            Ok(quota) => (self.meter(request, address), quota),
+            Err((limited, quota)) => (Err(limited), quota),
+        }
+    }
+
+    /// Follows [`Self::take`], which has verified the token.
+    fn meter(&self, request: &Request, address: ClientAddress) -> Result<Option<Meter>, ApiError> {
+        // The page of a refusal needs its stylesheet.
+        let is_exempt = address.local || request.uri().path().starts_with("/assets/");
+        let Some(ip) = address.ip.filter(|_| !is_exempt) else { return Ok(None) };
+        let principal = bearer_of(request)
+            .and_then(|token| self.verifier.as_ref()?.known(token, Timestamp::wall_clock()));
+        let account = principal.map(|principal| principal.effective_subject().to_owned());
+        let (kind, budgets, name) = match account.or_else(|| (self.session_user)(request)) {
+            Some(account) => ("account", &self.work_of_accounts, account),
+            None => ("address", &self.work_of_addresses, network(ip).to_string()),
+        };
+        budgets.admit(name.as_bytes(), Instant::now()).map(Some).map_err(|wait_secs| {
+            metrics::counter!("auberge_work_refused_total", "caller" => kind).increment(1);
+            ApiError::too_much_work(wait_secs)
+        })
+    }
+
+    fn take(&self, request: &Request, address: ClientAddress) -> Result<Quota, (ApiError, Quota)> {
         let Some(ip) = address.ip.filter(|_| !address.local) else { return self.local.take(&()) };
         let token = bearer_of(request);
         let Some((token, verifier)) = token.zip(self.verifier.as_deref()) else {
@@ -95,6 +139,8 @@ impl RequestLimits {
         self.addresses.forget_idle();
         self.users.forget_idle();
         self.clients.forget_idle();
+        self.work_of_addresses.forget_idle(Instant::now());
+        self.work_of_accounts.forget_idle(Instant::now());
     }
 }
 
@@ -192,7 +238,8 @@ mod tests {
         let verifier = Verifier::new(ISSUER, &ClusterKey::random());
         verifier.replace_keys([key.public().clone()].into_iter().collect());
         let (few, many) = (Rate { per_second: 1, burst: 4 }, Rate { per_second: 1, burst: 40 });
-        let limits = RequestLimits::new(few, many, Some(Arc::new(verifier)));
+        let settings = Settings { requests: few, client_requests: many, ..Settings::default() };
+        let limits = RequestLimits::new(&settings, Some(Arc::new(verifier)), Arc::new(|_| None));
         let at = |ip: &str| ClientAddress { ip: ip.parse().ok(), local: false };
         let taken = |token: &str, ip: &str| {
             let mut response = Response::default();

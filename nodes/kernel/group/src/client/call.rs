@@ -9,6 +9,7 @@ use tokio::time::Instant;
 
 use super::TraceContext;
 use super::command::EncodedCommand;
+use crate::work::Meter;
 
 /// The caller, the deadline and the idempotency key of a call.
 #[derive(Debug, Clone)]
@@ -27,6 +28,8 @@ pub struct Call {
     pub trace: Option<TraceContext>,
     /// Tells the caller whether it got the stored reply of an earlier call; `None` if it does not ask.
     pub replayed: Option<Replayed>,
+    /// Is charged for the work of the call. `None` for callers without a budget: services, and programs on this machine.
+    pub meter: Option<Meter>,
 }
 
 /// A client's request under an idempotency key. Each of its commands gets a key of its own, by its name, its slot and its position
@@ -75,6 +78,7 @@ impl Call {
             request_id: "-".into(),
             trace: None,
             replayed: None,
+            meter: None,
         }
     }
 

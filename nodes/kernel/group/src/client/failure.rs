@@ -90,6 +90,9 @@ pub enum Why {
     /// Another instance of the store has taken over. Nothing was applied.
     #[error("another instance of the store has taken over")]
     Replaced,
+    /// The caller has too many expensive queries in progress. This one was not answered.
+    #[error("too many expensive queries of this caller")]
+    TooMuchWork,
 }
 
 impl Unavailable {

@@ -39,6 +39,8 @@ pub struct Delivery {
     /// Row numbers and encoded commands, in order.
     #[serde(with = "crate::row_bytes")]
     pub rows: Vec<(u64, Vec<u8>)>,
+    /// The traces of the commands that caused the rows, by row number, as far as the sender knows them. They are not logged.
+    pub traces: Vec<(u64, super::TraceContext)>,
 }
 
 /// The inbox of a group with a replica on this node, independent of its contract.

@@ -199,7 +199,7 @@ impl<'a> RetryPolicy<'a> {
             Failure::Unavailable(unavailable) => &unavailable.why,
         };
         match why {
-            Why::Deadline | Why::NoService(_) | Why::Upgrading => Decision::Fail,
+            Why::Deadline | Why::NoService(_) | Why::Upgrading | Why::TooMuchWork => Decision::Fail,
             Why::NoLeader => Decision::Retry(None),
             Why::Elsewhere(node) => Decision::Retry(Some(node.clone())),
             Why::Unknown => {
@@ -244,6 +244,7 @@ impl<'a> RetryPolicy<'a> {
             | Why::Store(_)
             | Why::NoService(_)
             | Why::TooManyKeys
+            | Why::TooMuchWork
             | Why::Upgrading
             | Why::ClockUncertain
             | Why::Replaced) => why,

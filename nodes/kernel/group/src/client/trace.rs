@@ -13,7 +13,7 @@ const SAMPLED: u8 = 0b01;
 const RANDOM: u8 = 0b10;
 
 /// The place of an operation in a trace.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct TraceContext {
     trace_id: u128,
     span_id: u64,

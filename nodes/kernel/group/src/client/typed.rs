@@ -1,7 +1,9 @@
 //! Calls by typed request.
 
+use std::collections::BTreeSet;
+
 use futures::future::Either;
-use protocol::{Contract, ReplyMessage, RequestMessage, Variant};
+use protocol::{Contract, ReplyMessage, RequestMessage, Route, Slot, Variant};
 
 use super::{Call, Client, Failure, Unavailable, Why};
 
@@ -19,7 +21,7 @@ pub struct Partial<T> {
 
 /// The groups that were missing in any of several [`Partial`] replies.
 #[derive(Debug, Default)]
-pub struct Missing(std::sync::Mutex<std::collections::BTreeSet<String>>);
+pub struct Missing(std::sync::Mutex<BTreeSet<String>>);
 
 impl Missing {
     /// Notes what is missing, and returns the replies.
@@ -35,7 +37,7 @@ impl Missing {
 }
 
 impl Client {
-    /// Sends a query to every shard of its service, for a list that is of use without some of them.
+    /// Sends a query to the shards of its route, for a list that is of use without some of them.
     ///
     /// # Errors
     /// See [`Failure`]. Unavailability is an error only if no shard replies.
@@ -44,15 +46,34 @@ impl Client {
         call: &Call,
         request: M,
     ) -> Result<Partial<M::Reply>, Failure<RefusalOf<M>>> {
+        let slots = match request.route() {
+            Route::Slot(slot) => vec![slot],
+            Route::AllShards => Slot::of_each_shard(self.shards::<M::Contract>()?).collect(),
+        };
+        self.call_shards_of(call, &slots, request).await
+    }
+
+    /// As [`Self::call_available_shards`], if only the shards of these slots can have a part of the list.
+    ///
+    /// # Errors
+    /// See [`Failure`]. Unavailability is an error only if no shard replies.
+    pub async fn call_shards_of<M: Variant>(
+        &self,
+        call: &Call,
+        slots: &[Slot],
+        request: M,
+    ) -> Result<Partial<M::Reply>, Failure<RefusalOf<M>>> {
         let RequestMessage::Query(query) = request.into_message() else {
             panic!("a command is for one shard");
         };
-        let asked = (0..self.shards::<M::Contract>()?)
-            .map(|shard| self.query_shard::<M::Contract>(call, shard, &query));
+        let count = self.shards::<M::Contract>()?;
+        let shards: BTreeSet<u16> = slots.iter().map(|slot| slot.shard(count)).collect();
+        let asked: Vec<_> =
+            shards.iter().map(|shard| self.query_shard::<M::Contract>(call, *shard, &query)).collect();
         let answers = futures::future::join_all(asked).await;
         let has_any = answers.iter().any(Result::is_ok);
         let mut partial = Partial { replies: Vec::new(), missing: Vec::new() };
-        for (shard, answer) in answers.into_iter().enumerate() {
+        for (shard, answer) in shards.into_iter().zip(answers) {
             match answer {
                 Err(Failure::Unavailable(_)) if has_any => {
                     partial.missing.push(format!("{}/{shard}", M::Contract::SERVICE));

@@ -4,6 +4,7 @@
 //! Nodes of different versions call each other: enums and structs are only extended at their ends.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use protocol::Contract;
 use protocol::codec::{self, Codec, DecodeError};
@@ -14,6 +15,7 @@ use super::call::{Attempt, Call, KeyedRequest, Replayed};
 use super::command::EncodedCommand;
 use super::failure::Failure;
 use super::trace::TraceContext;
+use crate::work::Meter;
 
 /// The kind of a call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -42,6 +44,9 @@ struct Header<T> {
     /// [`KeyedRequest::digest`].
     #[serde(default)]
     digest: Option<u64>,
+    /// [`Meter::caller`].
+    #[serde(default)]
+    caller: Option<u64>,
 }
 
 /// A call from another node.
@@ -60,7 +65,9 @@ pub fn encode(call: &Call, kind: CallKind, payload: &[u8]) -> Vec<u8> {
     let parent = call.trace.as_ref().map(TraceContext::parent);
     let trace = parent.as_deref().zip(call.trace.as_ref().map(TraceContext::state));
     let digest = call.keyed.as_ref().map(|keyed| keyed.digest);
-    let header = Header { token: call.token.as_deref(), request_id: &*call.request_id, kind, trace, digest };
+    let caller = call.meter.as_ref().map(Meter::caller);
+    let header =
+        Header { token: call.token.as_deref(), request_id: &*call.request_id, kind, trace, digest, caller };
     let mut bytes = codec::encode(&header);
     // The call has a format version of its own.
     bytes.extend_from_slice(payload.get(1..).unwrap_or_default());
@@ -77,7 +84,7 @@ pub fn decode(bytes: Vec<u8>, deadline: Instant) -> Result<Request, DecodeError>
         Some((&codec::FORMAT, rest)) => rest,
         Some((&version, _)) => return Err(DecodeError::NewerVersion(version)),
     };
-    let (Header { token, request_id, kind, trace, digest }, length) =
+    let (Header { token, request_id, kind, trace, digest, caller }, length) =
         codec::decode_prefix::<Header<Arc<str>>>(rest)?;
     let key = match kind {
         CallKind::Command { key, .. } => key,
@@ -85,15 +92,24 @@ pub fn decode(bytes: Vec<u8>, deadline: Instant) -> Result<Request, DecodeError>
     };
     let trace = trace.and_then(|(parent, state)| TraceContext::parse(&parent, state.as_deref()));
     let replayed = key.map(|_| Replayed::default());
-    let call =
-        Call { token, deadline, key, keyed: digest.map(KeyedRequest::new), request_id, trace, replayed };
+    let call = Call {
+        token,
+        deadline,
+        key,
+        keyed: digest.map(KeyedRequest::new),
+        request_id,
+        trace,
+        replayed,
+        meter: caller.map(Meter::new),
+    };
     Ok(Request { call, kind, payload_at: length + 1, bytes })
 }
 
 /// The codecs of a call's reply or answer, and of its refusal.
 pub type ResultCodecs<T, R> = (&'static Codec<T>, &'static Codec<R>);
 
-/// The response to a call: the bytes of `result`. An additional byte marks a result that was stored before.
+/// The response to a call: the bytes of `result`. An additional byte marks a result that was stored before. For a call
+/// with a meter, that byte is always present, and the nanoseconds of work follow.
 pub fn encode_result<T, R>(
     result: Result<T, Failure<R>>,
     codecs: ResultCodecs<T, R>,
@@ -113,13 +129,17 @@ pub fn encode_result<T, R>(
             }
             Err(Err(failure)) => head(Err(failure)),
         }
-        if call.replayed.as_ref().is_some_and(Replayed::get) {
-            bytes.push(1);
+        let replayed = call.replayed.as_ref().is_some_and(Replayed::get);
+        if replayed || call.meter.is_some() {
+            bytes.push(replayed.into());
+        }
+        if let Some(meter) = &call.meter {
+            bytes.extend((meter.take().as_nanos() as u64).to_be_bytes());
         }
     })
 }
 
-/// Reads a response, and marks the call if the result was stored before.
+/// Reads a response, charges its work, and marks the call if the result was stored before.
 ///
 /// # Errors
 /// When the bytes are of a newer version, or malformed.
@@ -137,6 +157,11 @@ pub fn decode_result<T, R>(
     };
     if rest.get(length) == Some(&1) {
         call.mark_replayed();
+    }
+    if let Some(meter) = &call.meter
+        && let Some(nanos) = rest.get(length + 1..).and_then(<[u8]>::first_chunk)
+    {
+        meter.charge(Duration::from_nanos(u64::from_be_bytes(*nanos)));
     }
     Ok(result)
 }
@@ -186,8 +211,6 @@ impl Request {
 
 #[cfg(test)]
 mod tests {
-    use std::time::Duration;
-
     use super::*;
     use crate::{Delivery, Failure, Unavailable, Why};
 
@@ -221,11 +244,27 @@ mod tests {
         let request = decode(encode(&call(), CallKind::Query, &codec::encode(&7_u64)), deadline).unwrap();
         assert_eq!((request.kind, request.call.key), (CallKind::Query, None), "a query has no key");
         let rows = vec![(3, vec![1, 2, 3]), (9, Vec::new())];
-        let delivery = Delivery { source: "1/till/0".into(), floor: 3, rows: rows.clone() };
+        let delivery =
+            Delivery { source: "1/till/0".into(), floor: 3, rows: rows.clone(), traces: Vec::new() };
         let request =
             decode(encode(&call(), CallKind::Deliver, &codec::encode(&delivery)), deadline).unwrap();
         let delivery = request.payload::<Delivery>().unwrap();
         assert_eq!((delivery.source.as_str(), delivery.floor, delivery.rows), ("1/till/0", 3, rows));
+    }
+
+    #[test]
+    fn work_on_another_node_is_charged_to_the_caller() {
+        let (meter, work) = (Meter::new(7), Duration::from_millis(260));
+        let call = Call { meter: Some(meter.clone()), ..call() };
+        let codecs: ResultCodecs<u8, u8> = (&Codec::NEW, &Codec::NEW);
+        for result in [Ok(1), Err(Failure::Refused(2)), Err(Unavailable::new(Why::Deadline).into())] {
+            let received = decode(encode(&call, CallKind::Query, &[]), call.deadline).unwrap().call;
+            let remote = received.meter.as_ref().unwrap();
+            remote.charge(work);
+            let response = encode_result(result.clone(), codecs, &received);
+            assert_eq!(decode_result(&response, codecs, &call), Ok(result));
+            assert_eq!((remote.caller(), meter.take()), (7, work));
+        }
     }
 
     #[test]

@@ -10,7 +10,11 @@ use protocol::{Timestamp, codec};
 use store::{Fault, Row};
 
 use super::reads::SlowReads;
+use crate::cpu::CpuMeter;
 use crate::traces::Traces;
+
+/// A larger command, such as a year's rates or a photo, takes milliseconds to apply, and leaves the runtime's worker free meanwhile.
+const LARGE_BYTES: usize = 32 << 10;
 
 /// The engine and the consensus of an open replica, shared by its actors.
 pub(crate) struct Core {
@@ -21,6 +25,7 @@ pub(crate) struct Core {
     pub engine: Arc<dyn AnyEngine>,
     pub consensus: consensus::Replica,
     pub gate: Arc<Gate>,
+    pub cpu: CpuMeter,
     pub traces: Traces,
     pub slow_reads: SlowReads,
 }
@@ -35,6 +40,7 @@ impl Core {
         engine: Arc<dyn AnyEngine>,
         consensus: consensus::Replica,
         gate: Arc<Gate>,
+        cpu: CpuMeter,
     ) -> Self {
         Self {
             name,
@@ -42,6 +48,7 @@ impl Core {
             engine,
             consensus,
             gate,
+            cpu,
             traces: Traces::default(),
             slow_reads: SlowReads::default(),
         }
@@ -121,6 +128,7 @@ pub(crate) fn unavailable(error: ProposeError) -> Unavailable {
 pub(crate) struct EngineStateMachine {
     pub engine: Arc<dyn AnyEngine>,
     pub poison: Arc<LastPoison>,
+    pub cpu: CpuMeter,
 }
 
 /// The last entry of a replica with a turn that panicked. Kept while the replica is opened again.
@@ -136,7 +144,9 @@ impl StateMachine for EngineStateMachine {
             .iter()
             .map(|entry| LogEntry { index: entry.index, payload: &entry.payload, awaited: entry.awaited })
             .collect();
-        let applied = self.engine.apply(&entries, metadata);
+        let is_large = entries.iter().any(|entry| entry.payload.len() > LARGE_BYTES);
+        let apply = || self.cpu.run(|| self.engine.apply(&entries, metadata));
+        let applied = if is_large { consensus::blocking::in_place(apply) } else { apply() };
         if let Err(Halt::Poison { index, turn: Some(turn), .. }) = applied {
             *self.poison.lock().unwrap_or_else(PoisonError::into_inner) = Some(PoisonEntry { index, turn });
         }

@@ -4,10 +4,12 @@ use std::marker::PhantomData;
 use std::ops::Deref;
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard};
+use std::time::{Duration, Instant};
 
 use consensus::ApplyResult;
 use futures::future::BoxFuture;
 use group::engine::{Applied, Entry, EntryResult, KernelResult, poll};
+use group::work::{FairQueue, Lane, Permit};
 use group::{
     Answer, Attempt, Call, Delivery, EncodedCommand, Failure, GroupHandle, Inbox, Query, Refusal, Reply,
     Service, TraceContext, Unavailable, Why, check_access,
@@ -20,10 +22,14 @@ use super::core::{Core, Gate, LastPoison, downcast, unavailable};
 use super::key_counts::KeyCounts;
 use super::measure;
 use super::proposer::Proposals;
-use super::query::answer;
+use super::query::{answer, slot_of};
 use crate::change_notifier::ChangeNotifier;
+use crate::cpu::CpuMeter;
 use crate::delivery_pause::DeliveryPause;
 use crate::limits::Limits;
+
+/// A heavy command is charged the time until it is applied, up to this. Any more is due to an outage.
+const COMMAND_CHARGE_MAX: Duration = Duration::from_secs(1);
 
 /// The failure of a request that is not accepted before an upgrade is complete.
 pub(super) fn upgrading() -> Unavailable {
@@ -34,8 +40,8 @@ pub(super) fn upgrading() -> Unavailable {
 pub(crate) struct OpenReplica {
     pub core: Arc<Core>,
     pub proposals: Proposals,
-    /// Bounds the heavy queries of the node.
-    pub heavy: Arc<Semaphore>,
+    /// The expensive work of the whole node.
+    pub heavy: Arc<FairQueue>,
 }
 
 /// Receives the calls to a replica on this node. Callers keep it while the replica is closed and opened again.
@@ -49,6 +55,7 @@ pub(crate) struct ReplicaEndpoint {
     /// See [`Gate`].
     pub gate: Arc<Gate>,
     pub poison: Arc<LastPoison>,
+    pub cpu: CpuMeter,
     /// The node's, which has the closed services.
     pub pause: Arc<DeliveryPause>,
     /// Calls since this was created.
@@ -89,6 +96,7 @@ impl ReplicaEndpoint {
             changes,
             gate: Arc::default(),
             poison: Arc::default(),
+            cpu: CpuMeter::default(),
             pause: Arc::default(),
             calls: AtomicU64::new(0),
             restarts: AtomicU32::new(0),
@@ -206,13 +214,18 @@ impl ReplicaEndpoint {
         call: &Call,
         open: &OpenReplica,
         entry: Vec<u8>,
+        heavy: Option<Permit>,
     ) -> Result<ApplyResult, Unavailable> {
         let permit = self.enter()?;
         let (sender, receiver) = oneshot::channel();
+        let charged = heavy.as_ref().and(call.meter.as_ref()).map(|meter| (meter.clone(), Instant::now()));
         let done = move |result| {
+            if let Some((meter, begun)) = charged {
+                meter.charge(begun.elapsed().min(COMMAND_CHARGE_MAX));
+            }
             // The receiver is gone when the caller has stopped waiting.
             let _ = sender.send(result);
-            drop(permit);
+            drop((permit, heavy));
         };
         open.proposals.push(consensus::Proposal { payload: entry, done: Box::new(done) })?;
         let waiting = async {
@@ -296,9 +309,17 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
                 // The id was generated for this command, and no other caller can use it.
                 None => (attempt.scoped_id(caller.effective_subject()), 0),
             };
+            let heavy = if S::is_heavy(command.command()) {
+                let slot = slot_of(S::Contract::route_command(command.command()));
+                let entering = open.heavy.enter_lane(Lane::Serial(Lane::key((open.core.service, slot))));
+                let timely = Box::pin(tokio::time::timeout_at(call.deadline, entering)).await;
+                Some(timely.map_err(|_| Unavailable::new(Why::Deadline))?)
+            } else {
+                None
+            };
             open.core.traces.proposed(id, trace.as_ref());
             let entry = Entry::command(id, digest, &caller, open.core.stamp(), command.bytes());
-            match downcast::<Applied<S>>(self.propose(call, &open, entry).await?)? {
+            match downcast::<Applied<S>>(self.propose(call, &open, entry, heavy).await?)? {
                 EntryResult::Reply(reply) => Ok(reply),
                 EntryResult::Refused(refusal) => Err(Failure::Refused(refusal)),
                 EntryResult::Repeated(result) => {
@@ -329,7 +350,7 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
             let open = self.open_replica()?;
             ReplicaEndpoint::check_version(&open, S::Contract::query_since(&query))?;
             let _permit = self.enter()?;
-            let answer = |query| answer::<S>(&open, &caller, query);
+            let answer = |query| answer::<S>(&open, call, &caller, query);
             let answering = poll(open.core.engine::<S>()?, query, call.deadline, answer);
             let timely = tokio::time::timeout_at(call.deadline, answering).await;
             timely.unwrap_or_else(|_| Err(Unavailable::new(Why::Deadline).into()))
@@ -354,7 +375,7 @@ impl Inbox for ReplicaEndpoint {
                 return Err(Failure::Forbidden(Vec::new()));
             }
             let open = self.open_replica()?;
-            let Delivery { source, floor, rows } = delivery;
+            let Delivery { source, floor, rows, traces } = delivery;
             if !open.core.engine.has_time_zones() {
                 return Err(Unavailable::new(Why::NoLeader).into());
             }
@@ -363,8 +384,12 @@ impl Inbox for ReplicaEndpoint {
             if accepted.is_empty() {
                 return Ok(Vec::new());
             }
-            let entry = Entry::deliver(source, *floor, &rows[..accepted.len()], &caller, open.core.stamp());
-            match downcast(self.propose(call, &open, entry).await?)? {
+            let stamp = open.core.stamp();
+            for (row, trace) in traces {
+                open.core.traces.proposed(stamp.nth(*row).entropy, Some(trace));
+            }
+            let entry = Entry::deliver(source, *floor, &rows[..accepted.len()], &caller, stamp);
+            match downcast(self.propose(call, &open, entry, None).await?)? {
                 KernelResult::Delivered(results) => {
                     measure::delivered(self.service, &accepted, &results);
                     Ok(results)

@@ -101,6 +101,7 @@ fn name_of<T, R>(result: &Result<T, Failure<R>>) -> &'static str {
         Err(Failure::Unauthenticated(_) | Failure::Forbidden(_) | Failure::StaleSignIn) => "denied",
         Err(Failure::Unavailable(Unavailable { why, .. })) => match why {
             Why::Overloaded | Why::Busy | Why::TooManyKeys => "overloaded",
+            Why::TooMuchWork => "limited",
             // The caller sends it to another node.
             Why::Elsewhere(_) => "redirected",
             Why::NoLeader

@@ -5,8 +5,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use group::engine::{Engine, Halt};
-use group::{Answer, Cost, Failure, Query, Refusal, Service, Unavailable, Why};
-use protocol::{Contract, Principal, ReadConsistency, Timestamp};
+use group::work::{Lane, Meter};
+use group::{Answer, Call, Cost, Failure, Query, Refusal, Service, Unavailable, Why};
+use protocol::{Contract, Principal, ReadConsistency, Route, Slot, Timestamp};
 
 use super::core::{Core, unavailable};
 use super::endpoint::OpenReplica;
@@ -19,40 +20,60 @@ const NEARBY_LAG_MAX: u64 = 10_000;
 /// Answers a query once, on the thread that suits its cost.
 pub(super) async fn answer<S: Service>(
     open: &OpenReplica,
+    call: &Call,
     caller: &Arc<Principal>,
     query: Query<S>,
 ) -> Result<Answer<S>, Failure<Refusal<S>>> {
     let core = &open.core;
     wait_until_recent::<S>(core, &query).await?;
-    match S::cost(&query) {
-        Cost::Memory => run::<S>(core, caller, query, Engine::query),
-        Cost::Disk => {
-            let kind = S::Contract::query_name(&query);
-            core.slow_reads.run(kind, || run::<S>(core, caller, query, Engine::query))
+    let (cost, slot) = (S::cost(&query), slot_of(S::Contract::route_query(&query)));
+    let kind = (S::Contract::query_name(&query), slot);
+    // A burst of wide searches would occupy the workers with its attempts alone.
+    if cost == Cost::Memory && !call.meter.as_ref().is_some_and(|meter| open.heavy.has_jobs_of(meter)) {
+        let tried = run::<S, _>(core, |engine, now| {
+            engine.read(now, |view| engine.service().try_query(view, caller, &query))
+        });
+        if let Some(answer) = tried? {
+            return answer.map_err(Failure::Refused);
         }
-        Cost::Heavy => {
-            // A caller that stops waiting drops this future, and no work is done for it.
-            let permit = Arc::clone(&open.heavy).acquire_owned().await;
-            let (core, caller) = (Arc::clone(core), Arc::clone(caller));
-            let running = blocking::spawn(move || {
-                let _permit = permit;
-                run::<S>(&core, &caller, query, Engine::query_slowly)
-            });
-            running.await.map_err(|_| Unavailable::new(Why::Quarantined))?
-        }
+    }
+    let answer = move |core: &Core, caller: &Principal| {
+        let read = || run::<S, _>(core, |engine, now| engine.query(caller, now, query));
+        let answer = if cost == Cost::Disk { core.slow_reads.time(kind, read) } else { read() };
+        answer?.map_err(Failure::Refused)
+    };
+    if cost == Cost::Disk && !core.slow_reads.is_slow(kind) {
+        return answer(core, caller);
+    }
+    // Short reads have their own lane, so that a hotel's guests do not wait for its reports.
+    let key = Lane::key((core.service, slot, cost == Cost::Disk));
+    let lane = if slot.is_some() { Lane::Own(key) } else { Lane::Common(key) };
+    // A caller that stops waiting drops this future, and no work is done for it.
+    let permit = Box::pin(open.heavy.enter_by(call.meter.as_ref(), lane, call.deadline)).await;
+    let permit = permit.ok_or_else(|| Unavailable::new(Why::TooMuchWork))?;
+    let (core, caller, meter) = (Arc::clone(core), Arc::clone(caller), call.meter.clone());
+    let running = blocking::spawn(move || {
+        let _permit = permit;
+        Meter::time(meter.as_ref(), || answer(&core, &caller))
+    });
+    running.await.map_err(|_| Unavailable::new(Why::Quarantined))?
+}
+
+/// The slot that a request is about, which stands for its hotel. `None` if it is about the whole service.
+pub(super) fn slot_of(route: Route) -> Option<Slot> {
+    match route {
+        Route::Slot(slot) => (route != Route::SINGLE).then_some(slot),
+        Route::AllShards => None,
     }
 }
 
-type Answered<S> = Result<Result<Answer<S>, Refusal<S>>, Halt>;
-
-fn run<S: Service>(
+fn run<S: Service, T>(
     core: &Core,
-    caller: &Principal,
-    query: Query<S>,
-    answer: fn(&Engine<S>, &Principal, Timestamp, Query<S>) -> Answered<S>,
-) -> Result<Answer<S>, Failure<Refusal<S>>> {
-    let answer = answer(core.engine::<S>()?, caller, Timestamp::wall_clock(), query);
-    answer.map_err(|halt| core.read_failure(&halt))?.map_err(Failure::Refused)
+    read: impl FnOnce(&Engine<S>, Timestamp) -> Result<T, Halt>,
+) -> Result<T, Unavailable> {
+    let engine = core.engine::<S>()?;
+    let answer = core.cpu.run(|| read(engine, Timestamp::wall_clock()));
+    answer.map_err(|halt| core.read_failure(&halt))
 }
 
 /// Waits until the state is as recent as the consistency of the query requires.

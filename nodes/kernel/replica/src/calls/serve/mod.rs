@@ -1,8 +1,9 @@
 //! Calls from other nodes: decoded with the types of the contract, handled like calls of this node, and encoded again. A
 //! replica that does not lead names the leader, and the caller's node goes there.
 
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, poll_fn};
 use group::wire::{self, CallKind};
+use group::work::Meter;
 use group::{Failure, GroupHandle, Inbox, Service};
 use protocol::Contract;
 use protocol::codec::{self, DecodeError};
@@ -21,7 +22,7 @@ pub(crate) trait Serve: Send + Sync {
 
 impl<S: Service> Serve for TypedEndpoint<S> {
     fn serve(&self, bytes: Vec<u8>, deadline: Instant) -> BoxFuture<'_, Result<Vec<u8>, DecodeError>> {
-        Box::pin(async move {
+        Box::pin(self.cpu.clone().track(async move {
             let request = wire::decode(bytes, deadline)?;
             let (call, codecs) = (&request.call, S::Contract::codecs());
             // The caller's node may run a newer program, whose requests this one does not know.
@@ -36,16 +37,19 @@ impl<S: Service> Serve for TypedEndpoint<S> {
                     Err(_) => unknown(),
                 },
                 CallKind::Query => match request.query::<S::Contract>() {
-                    Ok(query) => wire::encode_result(
-                        self.query(call, query).await,
-                        (&codecs.answer, &codecs.refusal),
-                        call,
-                    ),
+                    Ok(query) => {
+                        // The edge measures only the queries that run in its own tasks.
+                        let mut answering = self.query(call, query);
+                        let metered = poll_fn(|context| {
+                            Meter::time(call.meter.as_ref(), || answering.as_mut().poll(context))
+                        });
+                        wire::encode_result(metered.await, (&codecs.answer, &codecs.refusal), call)
+                    }
                     Err(_) => unknown(),
                 },
                 CallKind::Deliver => codec::encode(&self.deliver(call, &request.payload()?).await),
             })
-        })
+        }))
     }
 }
 

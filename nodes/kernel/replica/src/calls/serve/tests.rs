@@ -14,13 +14,14 @@ use group::{
 };
 use tempfile::TempDir;
 use token::Verifier;
-use tokio::sync::{Semaphore, watch};
+use tokio::sync::watch;
 
 use super::*;
 use crate::calls::core::{Core, EngineStateMachine};
 use crate::calls::endpoint::{OpenReplica, ReplicaEndpoint, ReplicaState, TypedEndpoint};
 use crate::calls::proposer::Proposals;
 use crate::change_notifier::ChangeNotifier;
+use crate::cpu::CpuMeter;
 use crate::keys::Keys;
 use crate::limits::Limits;
 
@@ -56,13 +57,23 @@ async fn open(
     let state: Arc<dyn store::State> = Arc::new(store::Memory::new());
     let engine = Arc::new(Engine::open(Sum, Arc::clone(&state), Box::new(|_| {})).unwrap());
     let options = Options::new("adder/0", id);
-    let machine =
-        Arc::new(EngineStateMachine { engine: Arc::<Engine<Sum>>::clone(&engine), poison: Arc::default() });
+    let machine = Arc::new(EngineStateMachine {
+        engine: Arc::<Engine<Sum>>::clone(&engine),
+        poison: Arc::default(),
+        cpu: CpuMeter::default(),
+    });
     let consensus =
         consensus::Replica::start(options, log, state, machine, network.endpoint(id)).await.unwrap();
     network.join("adder/0", id, consensus.clone());
-    let core = Arc::new(Core::new("adder/0".into(), "adder", engine, consensus, Arc::default()));
-    let heavy = Arc::new(Semaphore::new(2));
+    let core = Arc::new(Core::new(
+        "adder/0".into(),
+        "adder",
+        engine,
+        consensus,
+        Arc::default(),
+        CpuMeter::default(),
+    ));
+    let heavy = Arc::default();
     let proposals = Proposals::start_unsupervised(Arc::clone(&core)).await.unwrap();
     let changes = Arc::new(ChangeNotifier::default());
     let endpoint = Arc::new(ReplicaEndpoint::new("adder", Arc::clone(verifier), limits, changes));
@@ -238,6 +249,10 @@ async fn calls_from_other_nodes_are_verified_and_applied_once() {
     assert_eq!(client.command::<Adder>(&guest, 5).await, Ok(5));
     assert_eq!(client.command::<Adder>(&guest, 0).await, Err(Failure::Refused(Zero)));
     assert_eq!(client.query::<Adder>(&guest, Query::Total).await, Ok(5));
+    let meter = Meter::new(1);
+    let metered = Call { meter: Some(meter.clone()), ..guest.clone() };
+    assert_eq!(client.query::<Adder>(&metered, Query::Total).await, Ok(5));
+    assert!(!meter.take().is_zero(), "the work of the other node is charged");
     // The receiving node verifies the token.
     let nobody = Call::anonymous(LONG);
     let result = client.command::<Adder>(&nobody, 5).await;
@@ -274,7 +289,7 @@ async fn calls_from_other_nodes_are_verified_and_applied_once() {
     // The same rows of an outbox are delivered twice.
     let delivery = || {
         let rows = vec![(4, codec::encode(&1_u64)), (6, codec::encode(&0_u64)), (7, codec::encode(&1_u64))];
-        Delivery { source: "1/till/0".into(), floor: 4, rows }
+        Delivery { source: "1/till/0".into(), floor: 4, rows, traces: Vec::new() }
     };
     for _ in 0..2 {
         let till = group.call("svc:till", "");
