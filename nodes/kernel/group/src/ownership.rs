@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::distribution::Distribution;
+use crate::scan::Rows;
+use crate::source::{Source, sound};
 use crate::turn::Overlay;
-use crate::view::{Rows, sound};
 
 /// One of the shards of a service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -37,7 +38,10 @@ impl Ownership {
 
     /// One line for each tree that has rows of other shards.
     pub fn violations(&self, state: &dyn store::State) -> Vec<String> {
-        let rows = self.distribution.prefixes().flat_map(|prefix| Rows::after(state, vec![prefix], None));
+        let rows = self
+            .distribution
+            .prefixes()
+            .flat_map(|prefix| Rows::new(Source::uncounted(state), vec![prefix], None, false));
         let mut counts = BTreeMap::<&str, u64>::new();
         for tree in rows.filter_map(|(key, _)| self.foreign(&key)) {
             *counts.entry(tree).or_default() += 1;

@@ -9,10 +9,13 @@ use protocol::{Contract, Principal, RequestMessage, Slot, Timestamp, Variant, co
 use serde::{Deserialize, Serialize};
 use store::State;
 
-use crate::engine::{SERVICES, TIME_ZONES, TimeZoneCache, VACUUM};
+use crate::engine::{
+    Content, RECENT_REPLIES, REPLIES, Reference, SERVICES, StoredReply, TIME_ZONES, TimeZoneCache, VACUUM,
+};
+use crate::scan::Rows;
 use crate::service::Service;
+use crate::source::{RowsRead, Source};
 use crate::tree::{Key, Tree, Value};
-use crate::view::{Rows, sound};
 
 /// Written keys and their new values; `None` removes the key.
 pub(crate) type Overlay = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
@@ -37,6 +40,23 @@ pub enum Outgoing {
 }
 
 impl Outgoing {
+    /// A command to the service of `C`.
+    ///
+    /// # Panics
+    /// When it is routed to all shards.
+    pub fn event<C: Contract>(key: u128, command: &C::Command) -> Self {
+        let slot = match C::route_command(command) {
+            protocol::Route::Slot(slot) => slot.number(),
+            protocol::Route::AllShards => panic!("a command goes to one shard"),
+        };
+        Self::Event {
+            service: C::SERVICE.to_owned(),
+            slot,
+            key,
+            command: C::codecs().command.encode(command),
+        }
+    }
+
     /// The key by which rows are ordered.
     pub fn key(&self) -> u128 {
         match self {
@@ -73,6 +93,7 @@ pub(crate) struct TurnOutput<S: Service> {
     pub created: Vec<u128>,
     /// See [`Turn::audit`].
     pub is_sensitive: bool,
+    pub reference: Option<Reference>,
 }
 
 impl<S: Service> Default for TurnOutput<S> {
@@ -83,6 +104,7 @@ impl<S: Service> Default for TurnOutput<S> {
             notes: Vec::new(),
             created: Vec::new(),
             is_sensitive: false,
+            reference: None,
         }
     }
 }
@@ -96,6 +118,7 @@ pub(crate) struct TurnContext<'a> {
     pub version: u32,
     pub generation: u32,
     pub time_zones: Option<&'a TimeZoneCache>,
+    pub rows_read: Option<&'a RowsRead>,
 }
 
 /// The application of one command, timer or event.
@@ -106,12 +129,21 @@ pub struct Turn<'a, S: Service> {
     pub(crate) output: TurnOutput<S>,
     context: TurnContext<'a>,
     generated: u64,
+    pub(crate) command: Option<u128>,
 }
 
 impl<'a, S: Service> Turn<'a, S> {
     /// `earlier`: the writes of earlier turns of the same batch, which are not in `state` yet.
     pub(crate) fn new(state: &'a dyn State, earlier: &'a Overlay, context: TurnContext<'a>) -> Self {
-        Self { state, earlier, writes: Overlay::new(), output: TurnOutput::default(), context, generated: 0 }
+        Self {
+            state,
+            earlier,
+            writes: Overlay::new(),
+            output: TurnOutput::default(),
+            context,
+            generated: 0,
+            command: None,
+        }
     }
 
     /// The verified sender of the command, which the contract allows to send it. The service checks ownership.
@@ -175,12 +207,12 @@ impl<'a, S: Service> Turn<'a, S> {
 
     /// The value under `key`, including this turn's writes.
     pub fn get<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> Option<V> {
-        self.bytes(&tree.key(key)).map(|bytes| tree.read_value(&bytes))
+        self.bytes(self.source(tree), &tree.key(key)).map(|bytes| tree.read_value(&bytes))
     }
 
     /// Whether there is a value under `key`.
     pub fn has<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> bool {
-        self.bytes(&tree.key(key)).is_some()
+        self.bytes(self.source(tree), &tree.key(key)).is_some()
     }
 
     /// Sets the value under `key`.
@@ -200,7 +232,7 @@ impl<'a, S: Service> Turn<'a, S> {
         part: &P,
         limit: usize,
     ) -> Vec<(K, V)> {
-        self.merged(tree.prefixed(part), None, limit, |key, value| {
+        self.merged(self.source(tree), tree.prefixed(part), None, limit, |key, value| {
             Some((tree.read_key(key), tree.read_value(value)))
         })
     }
@@ -213,21 +245,21 @@ impl<'a, S: Service> Turn<'a, S> {
         after: &K,
         limit: usize,
     ) -> Vec<(K, V)> {
-        self.merged(tree.prefixed(part), Some(tree.key(after)), limit, |key, value| {
+        self.merged(self.source(tree), tree.prefixed(part), Some(tree.key(after)), limit, |key, value| {
             Some((tree.read_key(key), tree.read_value(value)))
         })
     }
 
     /// At most `limit` first rows of a tree, in key order, including this turn's writes.
     pub fn first<K: Key, V: Value>(&self, tree: &Tree<K, V>, limit: usize) -> Vec<(K, V)> {
-        self.merged(tree.whole(), None, limit, |key, value| {
+        self.merged(self.source(tree), tree.whole(), None, limit, |key, value| {
             Some((tree.read_key(key), tree.read_value(value)))
         })
     }
 
     /// The keys of at most `limit` first rows of a tree, in order, including this turn's writes.
     pub(crate) fn first_keys<K: Key, V: Value>(&self, tree: &Tree<K, V>, limit: usize) -> Vec<K> {
-        self.merged(tree.whole(), None, limit, |key, _| Some(tree.read_key(key)))
+        self.merged(self.source(tree), tree.whole(), None, limit, |key, _| Some(tree.read_key(key)))
     }
 
     /// At most `limit` rows of a tree after a key, with their values as they are stored.
@@ -237,9 +269,13 @@ impl<'a, S: Service> Turn<'a, S> {
         after: Option<&K>,
         limit: usize,
     ) -> Vec<(K, Vec<u8>)> {
-        self.merged(tree.whole(), after.map(|after| tree.key(after)), limit, |key, value| {
-            Some((tree.read_key(key), value.to_vec()))
-        })
+        self.merged(
+            self.source(tree),
+            tree.whole(),
+            after.map(|after| tree.key(after)),
+            limit,
+            |key, value| Some((tree.read_key(key), value.to_vec())),
+        )
     }
 
     /// The rows of a tree that `matches` accepts, in key order, including this turn's writes. Others are not kept in memory.
@@ -248,7 +284,7 @@ impl<'a, S: Service> Turn<'a, S> {
         tree: &Tree<K, V>,
         matches: impl Fn(&K, &V) -> bool,
     ) -> Vec<(K, V)> {
-        self.merged(tree.whole(), None, usize::MAX, |key, value| {
+        self.merged(self.source(tree), tree.whole(), None, usize::MAX, |key, value| {
             Some((tree.read_key(key), tree.read_value(value))).filter(|(key, value)| matches(key, value))
         })
     }
@@ -256,12 +292,7 @@ impl<'a, S: Service> Turn<'a, S> {
     /// Sends a command to another service after this turn is committed. Commands with one `key` to one service arrive in
     /// order; each is applied once.
     pub fn send<C: Contract>(&mut self, key: u128, command: &C::Command) {
-        let slot = match C::route_command(command) {
-            protocol::Route::Slot(slot) => slot.number(),
-            protocol::Route::AllShards => panic!("a command goes to one shard"),
-        };
-        let command = C::codecs().command.encode(command);
-        self.output.outgoing.push(Outgoing::Event { service: C::SERVICE.to_owned(), slot, key, command });
+        self.output.outgoing.push(Outgoing::event::<C>(key, command));
     }
 
     /// Sends a command to another service, once this turn is committed. Commands under one `key` to one service are
@@ -297,20 +328,52 @@ impl<'a, S: Service> Turn<'a, S> {
         self.put(&VACUUM, &0, &vacuum);
     }
 
-    /// Passes a note to [`Service::committed`] once this turn is committed.
+    /// The id under which this turn's reply is stored. Timers and events have none.
+    pub fn command_id(&self) -> Option<u128> {
+        self.command
+    }
+
+    /// Stores `reference` instead of the reply, for a reply that a record in `slot` has. [`Service::resolve`] must return the same reply
+    /// from it: call [`Turn::copy_reply`] before a write after which it could not. A reference has no personal data.
+    pub fn store_reply_as(&mut self, slot: Slot, reference: &impl Value) {
+        self.output.reference = Some(Reference { slot, bytes: codec::encode(reference) });
+    }
+
+    /// If the reply to an earlier command is still stored as a reference, replaces that by the reply.
+    pub fn copy_reply(&mut self, command: u128) {
+        if self.command == Some(command) {
+            return;
+        }
+        for tree in [&RECENT_REPLIES, &REPLIES] {
+            let key = tree.key(&command);
+            let Some(bytes) = self.bytes(self.source(tree), &key) else { continue };
+            let StoredReply::<S::Contract> { digest, content } = StoredReply::read(&bytes);
+            if let Content::Reference(reference) = content {
+                let reply = Ok(S::resolve(self, &reference.bytes));
+                self.writes.insert(key, Some(StoredReply::<S::Contract>::encode(digest, &reply, None)));
+            }
+        }
+    }
+
+    /// Passes a note to [`Service::summarise`], and to [`Service::committed`] once this turn is committed.
     pub fn note(&mut self, note: S::Note) {
         self.output.notes.push(note);
     }
 
-    fn bytes(&self, key: &[u8]) -> Option<Vec<u8>> {
+    fn source<K: Key, V: Value>(&self, tree: &Tree<K, V>) -> Source<'a> {
+        Source::new(self.state, self.context.rows_read, tree)
+    }
+
+    fn bytes(&self, source: Source<'_>, key: &[u8]) -> Option<Vec<u8>> {
         match self.writes.get(key).or_else(|| self.earlier.get(key)) {
             Some(written) => written.clone(),
-            None => sound(self.state.get(key)),
+            None => source.get(key),
         }
     }
 
     fn merged<T>(
         &self,
+        source: Source<'_>,
         prefix: Vec<u8>,
         after: Option<Vec<u8>>,
         limit: usize,
@@ -326,19 +389,20 @@ impl<'a, S: Service> Turn<'a, S> {
                 recent.insert(key, value.as_deref());
             }
         }
-        let mut stored = Rows::after(self.state, prefix, after).peekable();
+        let mut stored = Rows::new(source, prefix, after, false);
         let mut recent = recent.into_iter().peekable();
         let mut found = Vec::new();
         while found.len() < limit {
+            stored.expect(limit - found.len());
             let written_first = match (stored.peek(), recent.peek()) {
                 (None, None) => break,
-                (Some((stored, _)), Some((written, _))) => *written <= stored.as_slice(),
+                (Some(stored), Some((written, _))) => *written <= stored,
                 (None, Some(_)) => true,
                 (Some(_), None) => false,
             };
             if written_first {
                 let (key, value) = recent.next().expect("peeked");
-                if stored.peek().is_some_and(|(stored, _)| stored.as_slice() == key) {
+                if stored.peek() == Some(key) {
                     stored.next();
                 }
                 if let Some(value) = value {

@@ -126,7 +126,7 @@ fn a_slow_query_reads_one_state_and_delays_no_commit() {
     };
     apply(1, 5);
     std::thread::scope(|scope| {
-        let query = || engine.query_slowly(&Principal::default(), Timestamp(0), AdderQuery::Total).unwrap();
+        let query = || engine.query(&Principal::default(), Timestamp(0), AdderQuery::Total).unwrap();
         let answer = scope.spawn(query);
         begins.recv().unwrap();
         apply(2, 6);

@@ -234,7 +234,7 @@ async fn a_delivery_is_applied_once_wherever_the_leader_is() {
     for leader in ["n1", "n2"] {
         let world = World::new(leader, &[LoseReply, LoseCall, Unsent]);
         let rows = vec![(7, codec::encode(&3_u64)), (9, codec::encode(&0_u64)), (10, codec::encode(&4_u64))];
-        let delivery = Delivery { source: "1/till/0".into(), floor: 7, rows };
+        let delivery = Delivery { source: "1/till/0".into(), floor: 7, rows, traces: Vec::new() };
         let call = Call::bearer("svc:till", TIMEOUT);
         let answers = Client::new(world.clone()).deliver(&call, "adder", 0, delivery).await;
         assert_eq!(answers, Ok(vec![None, Some("nothing to add".to_owned())]), "{leader}");
@@ -242,7 +242,7 @@ async fn a_delivery_is_applied_once_wherever_the_leader_is() {
     }
     // There are no retries at an overloaded replica: the outbox retries after its own backoff.
     let world = World::new("n2", &[Overloaded]);
-    let delivery = Delivery { source: "1/till/0".into(), floor: 7, rows: Vec::new() };
+    let delivery = Delivery { source: "1/till/0".into(), floor: 7, rows: Vec::new(), traces: Vec::new() };
     let answers = Client::new(world.clone()).deliver(&call(), "adder", 0, delivery).await;
     assert_eq!(answers, Err(Unavailable::new(Why::Overloaded).into()));
     assert_eq!(world.seen().len(), 1);

@@ -8,4 +8,5 @@ mod growing_records;
 mod long_poll;
 mod ownership;
 mod replies;
+mod scans;
 mod world;

@@ -257,7 +257,7 @@ impl World {
 
     fn deliver(&self, node: &str, delivery: &Delivery) -> Result<Vec<Option<String>>, Failure<()>> {
         let fault = self.arrive(node, Attempt { id: 0, repeat: false }, false)?;
-        let Delivery { source, floor, rows } = delivery;
+        let Delivery { source, floor, rows, .. } = delivery;
         let caller = Principal::service("till");
         let answer = match self.apply(&Entry::deliver(source, *floor, rows, &caller, STAMP)) {
             EntryResult::Delivered(answers) => Ok(answers),
