@@ -19,13 +19,16 @@ pub mod engine;
 mod ownership;
 mod replica;
 mod row_bytes;
+mod scan;
 mod service;
+mod source;
 mod store_limit;
 #[cfg(feature = "testing")]
 pub mod testing;
 mod tree;
 mod turn;
 mod view;
+pub mod work;
 
 pub use client::{
     Attempt, Call, Client, Credentials, Delivery, EffectContext, EncodedCommand, Failure, GroupHandle, Inbox,
@@ -36,6 +39,7 @@ pub use description::{EffectDescription, EffectKind};
 pub use distribution::Distribution;
 pub use ownership::Shard;
 pub use replica::{LastCheck, PoisonEntry, RaftRole, ReplicaStatus, StartMode};
+pub use scan::Scan;
 pub use service::{
     Answer, Command, Cost, Effects, IsFinal, NoEffects, Outcome, Query, Refusal, Reply, Service,
 };

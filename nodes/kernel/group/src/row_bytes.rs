@@ -24,9 +24,12 @@ mod tests {
     #[test]
     fn the_bytes_are_those_of_lists_of_numbers() {
         let rows = vec![(7, (0..=255).collect::<Vec<u8>>()), (u64::MAX, Vec::new())];
-        // A struct of three fields.
+        // A struct of three fields: an empty one at the end is left out.
         let as_lists = codec::encode(&(3_u8, "source", 3_u64, &rows));
         assert_eq!(codec::decode::<Delivery>(&as_lists).unwrap().rows, rows);
-        assert_eq!(codec::encode(&Delivery { source: "source".into(), floor: 3, rows }), as_lists);
+        assert_eq!(
+            codec::encode(&Delivery { source: "source".into(), floor: 3, rows, traces: Vec::new() }),
+            as_lists
+        );
     }
 }

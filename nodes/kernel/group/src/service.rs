@@ -5,7 +5,7 @@ use std::future::Future;
 use protocol::{Contract, Message, Principal};
 use store::IsFinished;
 
-use crate::{Distribution, EffectContext, EffectDescription, EffectKind, RowKey, Turn, View};
+use crate::{Distribution, EffectContext, EffectDescription, EffectKind, Outgoing, RowKey, Turn, View};
 
 /// The commands of a service's contract.
 pub type Command<S> = <<S as Service>::Contract as Contract>::Command;
@@ -33,7 +33,7 @@ pub trait Service: Send + Sync + Sized + 'static {
     type Effect: Message;
     /// The payload of a timer.
     type Timer: Message;
-    /// A change that a turn reports to the replica's memory (an index, a cache) once the turn is committed.
+    /// A change that a turn reports to the replica's memory (an index, a cache) once the turn is committed, or to [`Service::summarise`].
     type Note: Send + 'static;
 
     /// The newest version of the state machine in this program. Raise it with each change after which the same commands would
@@ -62,6 +62,11 @@ pub trait Service: Send + Sync + Sized + 'static {
     /// The refusal. It is stored under the command's idempotency key, like a reply.
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command<Self>) -> Result<Reply<Self>, Refusal<Self>>;
 
+    /// Whether the refusal asks the caller to send the same request later. It is not stored under a client's idempotency key.
+    fn is_temporary(_refusal: &Refusal<Self>) -> bool {
+        false
+    }
+
     /// Handles a timer that is due. The timer may be obsolete: check the state first.
     fn fire(&self, turn: &mut Turn<'_, Self>, timer: Self::Timer);
 
@@ -70,6 +75,17 @@ pub trait Service: Send + Sync + Sized + 'static {
     /// is no longest time, and the timer stays as it is.
     fn timer_secs_max(&self, _turn: &Turn<'_, Self>, _timer: &Self::Timer) -> Option<i64> {
         None
+    }
+
+    /// The reply that a turn has stored as a reference: see [`Turn::store_reply_as`].
+    fn resolve(_turn: &Turn<'_, Self>, _reference: &[u8]) -> Reply<Self> {
+        unreachable!("this service stores no references")
+    }
+
+    /// Events that report the notes of all turns of one log entry. They follow those of the turns, and commit with them. Commands and
+    /// timers share entries under load, and so share these rows of the outbox. Keep each event small: it cannot be refused.
+    fn summarise(_notes: &[Self::Note]) -> Vec<Outgoing> {
+        Vec::new()
     }
 
     /// During a vacuum: removes from a stored reply the data that has been erased since.
@@ -96,6 +112,23 @@ pub trait Service: Send + Sync + Sized + 'static {
         Cost::Disk
     }
 
+    /// Answers a query of [`Cost::Memory`] as [`Service::query`] does. `None` if that would take more than a few milliseconds: the
+    /// query is then treated as [`Cost::Heavy`].
+    fn try_query(
+        &self,
+        view: &View<'_>,
+        caller: &Principal,
+        query: &Query<Self>,
+    ) -> Option<Result<Answer<Self>, Refusal<Self>>> {
+        Some(self.query(view, caller, query.clone()))
+    }
+
+    /// Whether the turn of `command` may take milliseconds. A slot has one such command in progress at a time, so the commands of other
+    /// slots never wait behind a series of them.
+    fn is_heavy(_command: &Command<Self>) -> bool {
+        false
+    }
+
     /// Makes `query` a long poll. The replica answers it again after batches that may change the answer ([`Service::polled_row`]), until the returned function says
     /// that the answer is final or the call's deadline is near; then the caller gets the last answer. A refusal is always
     /// final. `None`: the first answer is final.
@@ -112,7 +145,8 @@ pub trait Service: Send + Sync + Sized + 'static {
     /// The replica was opened, or its state was replaced by a snapshot: rebuild the in-memory data.
     fn opened(&self, _view: &View<'_>) {}
 
-    /// Turns were committed; these are their notes, in order. No query runs meanwhile.
+    /// Turns were committed; these are their notes, in order. Queries that began earlier continue meanwhile: the in-memory
+    /// data may be newer than a query's view, but never older.
     fn committed(&self, _notes: Vec<Self::Note>) {}
 
     /// Checks the service's invariants; returns one line for each violation. Called by tests, by the simulation and by
@@ -139,13 +173,12 @@ pub trait Service: Send + Sync + Sized + 'static {
 /// The cost of a query, which decides where it runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Cost {
-    /// Reads memory, within microseconds: runs in the caller's task.
+    /// Reads memory, within microseconds: runs in the caller's task. See [`Service::try_query`].
     Memory,
-    /// Reads up to some hundred rows of the store: runs in place, on a thread that may block. Commits wait meanwhile.
+    /// Reads up to some hundred rows of the store: runs in the caller's task. For a slot where it proves slow, it is queued like a heavy one.
     Disk,
-    /// Reads many rows (a long list), or computes for milliseconds (a password hash, a document): runs on a thread of its
-    /// own, with at most as many at the same time as the machine has cores. Turns are committed meanwhile, and not
-    /// visible in the query's view: the query must not use what [`Service::committed`] changes in memory.
+    /// Reads many rows (a long list), or computes for milliseconds (a password hash, a document): waits in the node's
+    /// [`FairQueue`](crate::work::FairQueue), and runs on a thread of its own.
     Heavy,
 }
 

@@ -49,6 +49,11 @@ pub trait AnyEngine: Any + Send + Sync {
     /// # Errors
     /// When the state cannot be read.
     fn read(&self, now: Timestamp, read: &mut dyn FnMut(&View<'_>)) -> Result<(), Halt>;
+    /// As [`Engine::between_commits`].
+    ///
+    /// # Errors
+    /// When the state cannot be read.
+    fn between_commits(&self, read: &mut dyn FnMut(&View<'_>)) -> Result<(), Halt>;
     /// As [`Engine::violations`].
     ///
     /// # Errors
@@ -191,6 +196,10 @@ impl<S: Service> AnyEngine for Engine<S> {
 
     fn read(&self, now: Timestamp, read: &mut dyn FnMut(&View<'_>)) -> Result<(), Halt> {
         Self::read(self, now, read)
+    }
+
+    fn between_commits(&self, read: &mut dyn FnMut(&View<'_>)) -> Result<(), Halt> {
+        Self::between_commits(self, read)
     }
 
     fn violations(&self) -> Result<Vec<String>, Halt> {

@@ -8,7 +8,9 @@ use store::{Batch, Row};
 
 use super::batch::PendingBatch;
 use super::recent::{is_recent, may_be_recent};
-use super::rows::{EFFECTS_HELD, LAST_CHECK, META, ParkReason, RECENT_REPLIES, REPLIES, StoredReply, TIMERS};
+use super::rows::{
+    Content, EFFECTS_HELD, LAST_CHECK, META, ParkReason, RECENT_REPLIES, REPLIES, StoredReply, TIMERS,
+};
 use super::skip::Turns;
 use super::{
     CommandHead, Dropped, Engine, Entry, EntryResult, Halt, LogEntry, ReportHead, Stamp, check_supported,
@@ -34,13 +36,20 @@ impl<S: Service> Engine<S> {
         let mut meta = lock(&self.meta);
         let mut batch = PendingBatch::new(*meta);
         let mut results = Vec::with_capacity(entries.len());
-        for entry in entries {
-            batch.turns = Turns::of(entry, self.skipped());
-            let mut applied = guarded(entry.index, || self.apply_one(&mut batch, entry));
-            if let Err(Halt::Poison { turn, .. }) = &mut applied {
-                *turn = batch.turns.interrupted(entry);
+        // The payloads of one index are never divided between batches, so every replica gets the same summaries.
+        for payloads in entries.chunk_by(|one, next| one.index == next.index) {
+            let earlier_notes = batch.notes.len();
+            for entry in payloads {
+                batch.turns = Turns::of(entry, self.skipped());
+                let mut applied = guarded(entry.index, || self.apply_one(&mut batch, entry));
+                if let Err(Halt::Poison { turn, .. }) = &mut applied {
+                    *turn = batch.turns.interrupted(entry);
+                }
+                results.push(applied??);
             }
-            results.push(applied??);
+            for summary in S::summarise(&batch.notes[earlier_notes..]) {
+                batch.enqueue(summary);
+            }
         }
         let PendingBatch { mut overlay, meta: changed, notes, committed, .. } = batch;
         if changed != *meta {
@@ -75,7 +84,7 @@ impl<S: Service> Engine<S> {
                 return Ok(self.apply_command(batch, head, command()?, entry.awaited));
             }
             Entry::Deliver { source, floor, rows, caller, stamp } => {
-                let received = self.receive(batch, &source, floor, rows, &caller, stamp);
+                let received = self.receive(batch, &source, floor, rows, (&caller, stamp), entry.awaited);
                 EntryResult::Delivered(received.map_err(unsupported)?)
             }
             Entry::Fire { stamp } => EntryResult::More(self.fire(batch, stamp)),
@@ -158,12 +167,13 @@ impl<S: Service> Engine<S> {
         let known = recent.as_ref().and_then(|key| batch.bytes(state, key));
         if let Some(bytes) = known.or_else(|| batch.bytes(state, &REPLIES.key(&id))) {
             return awaited.then(|| {
-                let stored = StoredReply::<S::Contract>::decode(&bytes)
-                    .unwrap_or_else(|error| panic!("a stored reply is damaged: {error}"));
-                if stored.digest == digest {
-                    EntryResult::Repeated(stored.result)
-                } else {
-                    EntryResult::KeyReused
+                let stored = StoredReply::<S::Contract>::read(&bytes);
+                match stored.content {
+                    _ if stored.digest != digest => EntryResult::KeyReused,
+                    Content::Result(result) => EntryResult::Repeated(result),
+                    Content::Reference(reference) => {
+                        EntryResult::Repeated(Ok(S::resolve(&batch.reader(state), &reference.bytes)))
+                    }
                 }
             });
         }
@@ -172,8 +182,11 @@ impl<S: Service> Engine<S> {
         let needs_audit = self.checks_audits.load(Ordering::Relaxed)
             && caller.as_service().is_none()
             && S::Contract::command_access(&command).is_sensitive;
+        let mut reference = None;
         let result = self.turn(batch, caller, stamp, |turn, service| {
+            turn.command = Some(id);
             let result = service.apply(turn, command);
+            reference = turn.output.reference.take();
             if needs_audit && result.is_ok() && !turn.output.is_sensitive {
                 let is_idle = turn.writes.is_empty() && turn.output.outgoing.is_empty();
                 assert!(is_idle, "a sensitive command changed something without `Turn::audit`");
@@ -182,11 +195,13 @@ impl<S: Service> Engine<S> {
         });
         batch.cause = None;
         let result = match result {
+            Ok(Err(refusal)) if recent.is_none() && S::is_temporary(&refusal) => {
+                return awaited.then_some(EntryResult::Refused(refusal));
+            }
             Ok(result) => result,
             Err(dropped) => return awaited.then_some(EntryResult::Dropped(dropped)),
         };
-        let stored = StoredReply::<S::Contract> { digest, result };
-        let bytes = Some(stored.encode());
+        let bytes = Some(StoredReply::<S::Contract>::encode(digest, &result, reference));
         match recent.filter(|_| is_recent(id, digest, sent_at)) {
             Some(key) => drop(batch.overlay.insert(key, bytes)),
             None => {
@@ -194,7 +209,7 @@ impl<S: Service> Engine<S> {
                 batch.remember(state, u32::try_from(sent_at.seconds() / 3600).unwrap_or_default(), id);
             }
         }
-        awaited.then(|| match stored.result {
+        awaited.then(|| match result {
             Ok(reply) => EntryResult::Reply(reply),
             Err(refusal) => EntryResult::Refused(refusal),
         })
@@ -243,7 +258,15 @@ impl<S: Service> Engine<S> {
         entropy: u128,
     ) -> TurnContext<'_> {
         let (version, generation) = (batch.meta.version.service, batch.meta.generation);
-        TurnContext { caller, now, entropy, version, generation, time_zones: Some(&self.time_zones) }
+        TurnContext {
+            caller,
+            now,
+            entropy,
+            version,
+            generation,
+            time_zones: Some(&self.time_zones),
+            rows_read: Some(&self.rows_read),
+        }
     }
 
     /// Fires one timer.
@@ -268,12 +291,7 @@ impl<S: Service> Engine<S> {
     /// Fires the timers that are due. Returns whether there are more.
     fn fire(&self, batch: &mut PendingBatch<S>, stamp: Stamp) -> bool {
         let now = batch.meta.clock.max(stamp.now);
-        let due: Vec<_> = batch
-            .reader(&**self.state())
-            .first(&TIMERS, FIRED_MAX + 1)
-            .into_iter()
-            .take_while(|((at, _), _)| *at <= now)
-            .collect();
+        let due = batch.due_timers(&**self.state(), now, FIRED_MAX + 1);
         let more = due.len() > FIRED_MAX;
         for (nth, (key, timer)) in due.into_iter().take(FIRED_MAX).enumerate() {
             self.fire_one(batch, key, decode_timer::<S>(&timer), stamp.nth(nth as u64));

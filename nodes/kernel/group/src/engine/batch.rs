@@ -41,7 +41,7 @@ impl<S: Service> PendingBatch<S> {
     pub fn bytes(&self, state: &dyn State, key: &[u8]) -> Option<Vec<u8>> {
         match self.overlay.get(key) {
             Some(written) => written.clone(),
-            None => crate::view::sound(state.get(key)),
+            None => crate::source::sound(state.get(key)),
         }
     }
 
@@ -55,7 +55,9 @@ impl<S: Service> PendingBatch<S> {
         self.overlay.extend(writes);
         self.notes.extend(output.notes);
         if let Some(id) = self.cause {
-            let keys = output.created.iter().copied().chain(output.outgoing.iter().map(Outgoing::key));
+            let effects =
+                output.outgoing.iter().filter(|outgoing| matches!(outgoing, Outgoing::Effect { .. }));
+            let keys = output.created.iter().copied().chain(effects.map(Outgoing::key));
             self.committed.causes.extend(keys.map(|key| (id, key)));
         }
         for outgoing in output.outgoing {
@@ -69,8 +71,31 @@ impl<S: Service> PendingBatch<S> {
         }
     }
 
-    fn enqueue(&mut self, outgoing: Outgoing) {
+    /// At most `limit` timers that are due, the earliest first. Few of the later ones are read.
+    pub fn due_timers(
+        &self,
+        state: &dyn State,
+        now: Timestamp,
+        limit: usize,
+    ) -> Vec<((Timestamp, u64), Vec<u8>)> {
+        let reader = self.reader(state);
+        let mut timers = reader.first(&TIMERS, 2);
+        while let Some((last, _)) = timers.last().filter(|((at, _), _)| *at <= now && timers.len() < limit) {
+            let next = reader.scan_after(&TIMERS, &(), last, timers.len().min(limit - timers.len()));
+            if next.is_empty() {
+                break;
+            }
+            timers.extend(next);
+        }
+        timers.retain(|((at, _), _)| *at <= now);
+        timers
+    }
+
+    pub fn enqueue(&mut self, outgoing: Outgoing) {
         let row = self.meta.next_row();
+        if let (Some(id), Outgoing::Event { .. }) = (self.cause, &outgoing) {
+            self.committed.causes.push((id, row.into()));
+        }
         self.overlay.insert(OUTBOX.key(&row), Some(codec::encode(&outgoing)));
         self.committed.outgoing.push((row, outgoing));
     }
@@ -161,6 +186,7 @@ impl<S: Service> PendingBatch<S> {
             version: self.meta.version.service,
             generation: self.meta.generation,
             time_zones: None,
+            rows_read: None,
         };
         Turn::new(state, &self.overlay, context)
     }

@@ -1,21 +1,18 @@
-//! Reading a state for longer than a commit may wait: checks of a whole state, and slow queries.
+//! Checks of a whole state, while later entries are applied.
 
 use std::sync::Arc;
 
-use protocol::{Principal, Timestamp, codec};
+use protocol::{Timestamp, codec};
 use store::{PointInTime, State};
 
 use super::batch::PendingBatch;
 use super::rows::{LAST_CHECK, META};
 use super::{Engine, Halt, guarded};
 use crate::replica::LastCheck;
-use crate::service::{Answer, Query, Refusal, Service};
-use crate::view::View;
+use crate::service::Service;
 
 /// The memory for rows that change while a state is checked, in bytes. The check is repeated if more change.
 const CHECK_BYTES_MAX: usize = 256 << 20;
-/// The memory for rows that change during a query, in bytes. The query fails if more change.
-const QUERY_BYTES_MAX: usize = 64 << 20;
 
 /// The state as of one entry of the log, to be checked while later entries are applied.
 #[derive(Debug)]
@@ -48,23 +45,6 @@ impl<S: Service> Engine<S> {
         Some(Checkpoint { id, entry, invariants_on, clock: batch.meta.clock, state })
     }
 
-    /// Answers a query as [`Engine::query`] does. Commits continue meanwhile.
-    ///
-    /// # Errors
-    /// When the state cannot be read, or too much of it changes meanwhile.
-    pub fn query_slowly(
-        &self,
-        caller: &Principal,
-        now: Timestamp,
-        query: Query<S>,
-    ) -> Result<Result<Answer<S>, Refusal<S>>, Halt> {
-        let (state, now) = {
-            let _commits = self.between_commits()?;
-            (PointInTime::new(Arc::clone(&self.state), QUERY_BYTES_MAX)?, self.time_of_read(now))
-        };
-        guarded(0, || self.service.query(&View::new(&state, now), caller, query))
-    }
-
     /// Checks the service's invariants on `state`, which may be an earlier version of this engine's state.
     ///
     /// # Errors
@@ -78,7 +58,7 @@ impl<S: Service> Engine<S> {
     /// # Errors
     /// When the state cannot be read.
     pub fn memory_violations(&self, part: usize) -> Result<Option<Vec<String>>, Halt> {
-        self.read(Timestamp::default(), |view| self.service.memory_violations(view, part))
+        self.between_commits(|view| self.service.memory_violations(view, part))
     }
 
     /// The result of the last check.

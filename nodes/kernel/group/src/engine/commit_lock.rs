@@ -1,8 +1,7 @@
-//! The lock between commits and reads.
+//! The lock between a commit and the start of a read, by which a service's in-memory data is never older than a view.
 //!
-//! Both usually run on workers of the async runtime and take microseconds. A slow read moves to another thread, but it still
-//! holds this lock: the next commit waits for it, and later reads wait for that commit. They must not occupy workers meanwhile,
-//! or one slow read would stall all groups of the node.
+//! Both usually run on workers of the async runtime and take microseconds. A large commit, or a check of the in-memory data, holds
+//! the lock for longer. Its waiters must not occupy workers meanwhile, or one group would stall all groups of the node.
 
 use std::time::Duration;
 

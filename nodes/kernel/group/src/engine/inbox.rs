@@ -79,8 +79,8 @@ impl<S: Service> Engine<S> {
         source: &String,
         floor: u64,
         rows: Vec<(u64, Vec<u8>)>,
-        caller: &Principal,
-        stamp: Stamp,
+        (caller, stamp): (&Principal, Stamp),
+        awaited: bool,
     ) -> Result<Vec<Option<String>>, DecodeError> {
         let key = INBOX.key(source);
         let before =
@@ -90,7 +90,7 @@ impl<S: Service> Engine<S> {
         let mut results = Vec::with_capacity(rows.len());
         for (row, command) in rows {
             if !seen.has(row) {
-                let refused = self.receive_one(batch, &command, caller, stamp.nth(row))?.err();
+                let refused = self.receive_one(batch, &command, caller, stamp.nth(row), awaited)?.err();
                 // A refusal is final as well: if an operator releases the row, it is sent under a new number.
                 seen.above.push(row);
                 seen.refused.extend(refused.map(|why| (row, why)));
@@ -114,13 +114,16 @@ impl<S: Service> Engine<S> {
         command: &[u8],
         caller: &Principal,
         stamp: Stamp,
+        awaited: bool,
     ) -> Result<Result<(), RowRefusal>, DecodeError> {
         let command = S::Contract::codecs().command.decode(command)?;
         // Checked here, where the command is decoded anyway. The sender's token was verified before the proposal.
         if !S::Contract::command_access(&command).allows(caller) {
             return Ok(Err(RowRefusal::Forbidden));
         }
+        batch.cause = awaited.then_some(stamp.entropy);
         let applied = self.turn(batch, caller.clone(), stamp, |turn, service| service.apply(turn, command));
+        batch.cause = None;
         Ok(match applied {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(refusal)) => Err(RowRefusal::Refused(S::Contract::codecs().refusal.encode(&refusal))),

@@ -26,7 +26,7 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use parking_lot::RwLockReadGuard;
 use protocol::{Principal, Timestamp};
-use store::{Batch, Fault, State};
+use store::{Batch, Fault, PointInTime, State};
 use tokio::sync::watch;
 
 pub use any::{AnyEngine, KernelResult};
@@ -37,7 +37,9 @@ pub use divided::{Contents, Division};
 pub use entry::{CommandHead, Dropped, Entry, EntryResult, ReportHead, Stamp};
 pub use poll::poll;
 pub use restored::{begin_epoch, hold_effects, release_effects};
-pub(crate) use rows::{META, SERVICES, StoredReply, TIME_ZONES, VACUUM};
+pub(crate) use rows::{
+    Content, META, RECENT_REPLIES, REPLIES, Reference, SERVICES, StoredReply, TIME_ZONES, VACUUM,
+};
 pub use rows::{Meta, Parked};
 pub(crate) use time_zones::TimeZoneCache;
 pub use vacuum::Vacuum;
@@ -45,12 +47,16 @@ pub use version::Version;
 
 use crate::ownership::{Ownership, Shard};
 use crate::service::{Answer, Query, Refusal, Service};
+use crate::source::RowsRead;
 use crate::turn::Outgoing;
 use crate::view::View;
 use changes::AwaitedRows;
 use commit_lock::CommitLock;
 use inbox::refusal_text;
 use rows::{BUCKETS, EFFECTS_HELD, OUTBOX, PARKED, ParkReason, TIME_ZONE_RELEASE, TIMERS};
+
+/// The memory for rows that change during a read, in bytes. The read fails if more change.
+const READ_BYTES_MAX: usize = 64 << 20;
 
 /// An entry of the log that is to be applied.
 #[derive(Debug, Clone, Copy)]
@@ -114,7 +120,7 @@ pub enum Halt {
 pub struct Engine<S: Service> {
     service: S,
     state: Arc<dyn State>,
-    /// Locked for writing while a batch is committed, for reading by queries.
+    /// Locked for writing while a batch is committed, for reading while a read pins the state.
     commits: CommitLock,
     /// `commits` is locked for longer than a commit takes: readers do not wait for it.
     replacing: AtomicBool,
@@ -128,6 +134,8 @@ pub struct Engine<S: Service> {
     /// The number of batches applied.
     batches: watch::Sender<u64>,
     awaited_rows: AwaitedRows,
+    /// By queries and turns.
+    rows_read: RowsRead,
     listener: Listener,
     /// See [`Engine::skip_turns`].
     skipped: OnceLock<Vec<u64>>,
@@ -154,6 +162,7 @@ impl<S: Service> Engine<S> {
             time_zones: TimeZoneCache::default(),
             batches: watch::Sender::new(0),
             awaited_rows: AwaitedRows::default(),
+            rows_read: RowsRead::new(service_name::<S>()),
             listener,
             skipped: OnceLock::new(),
             ownership: OnceLock::new(),
@@ -204,7 +213,7 @@ impl<S: Service> Engine<S> {
         Ok(())
     }
 
-    /// Commits a batch and passes the notes of its turns to the service, while nothing is read.
+    /// Commits a batch and passes the notes of its turns to the service. No read begins in between.
     fn commit(&self, batch: Batch, notes: Vec<S::Note>, meta: Meta) -> Result<(), Halt> {
         let waiting = self.awaited_rows.changed_by(&batch);
         let commits = self.commits.write();
@@ -220,7 +229,7 @@ impl<S: Service> Engine<S> {
     }
 
     /// Waits for a commit, but not for the replacement of the state.
-    fn between_commits(&self) -> Result<RwLockReadGuard<'_, ()>, Halt> {
+    fn exclude_commits(&self) -> Result<RwLockReadGuard<'_, ()>, Halt> {
         match self.commits.try_read() {
             Some(commits) => Ok(commits),
             None if self.replacing.load(Ordering::Acquire) => Err(Halt::Replacing),
@@ -276,7 +285,7 @@ impl<S: Service> Engine<S> {
         now: Timestamp,
         query: Query<S>,
     ) -> Result<Result<Answer<S>, Refusal<S>>, Halt> {
-        self.read(now, |view| self.service.query(view, caller, query))
+        self.read(now, |view| self.service.query(&view.counted(&self.rows_read), caller, query))
     }
 
     /// Checks the service's invariants and in-memory data: one line for each violation. Commits wait
@@ -285,7 +294,7 @@ impl<S: Service> Engine<S> {
     /// # Errors
     /// When the state cannot be read.
     pub fn violations(&self) -> Result<Vec<String>, Halt> {
-        self.read(Timestamp::default(), |view| {
+        self.between_commits(|view| {
             let in_memory = (0..).map_while(|part| self.service.memory_violations(view, part)).flatten();
             self.stored_violations(&*self.state, view.now()).into_iter().chain(in_memory).collect()
         })
@@ -299,13 +308,29 @@ impl<S: Service> Engine<S> {
         self.read(Timestamp::default(), |view| self.service.attention(view))
     }
 
-    /// Reads one consistent version of the state.
+    /// Reads one consistent version of the state. Commits continue meanwhile.
+    ///
+    /// # Errors
+    /// When the state cannot be read, is replaced, or too much of it changes meanwhile.
+    pub fn read<T>(&self, now: Timestamp, read: impl FnOnce(&View<'_>) -> T) -> Result<T, Halt> {
+        let (state, now) = self.pin(now)?;
+        let result = guarded(0, || read(&View::new(&state, now)));
+        if state.is_replaced() { Err(Halt::Replacing) } else { result }
+    }
+
+    /// The present state, and the time of a reader of it.
+    fn pin(&self, now: Timestamp) -> Result<(PointInTime, Timestamp), Halt> {
+        let _commits = self.exclude_commits()?;
+        Ok((PointInTime::new(Arc::clone(&self.state), READ_BYTES_MAX)?, self.time_of_read(now)))
+    }
+
+    /// Reads the state while commits wait: to compare it with the service's in-memory data, or to pin it at a known entry.
     ///
     /// # Errors
     /// When the state cannot be read.
-    pub fn read<T>(&self, now: Timestamp, read: impl FnOnce(&View<'_>) -> T) -> Result<T, Halt> {
-        let _commits = self.between_commits()?;
-        let now = self.time_of_read(now);
+    pub fn between_commits<T>(&self, read: impl FnOnce(&View<'_>) -> T) -> Result<T, Halt> {
+        let _commits = self.exclude_commits()?;
+        let now = self.clock();
         guarded(0, || read(&View::new(&*self.state, now)))
     }
 
@@ -385,7 +410,7 @@ impl<S: Service> Engine<S> {
 
 /// Whether a row of a service's state is finished: see [`Service::IS_FINISHED`].
 pub fn is_finished<S: Service>(key: &[u8], value: &[u8]) -> bool {
-    S::IS_FINISHED.is_some_and(|is_finished| rows::REPLIES.contains(key) || is_finished(key, value))
+    S::IS_FINISHED.is_some_and(|is_finished| REPLIES.contains(key) || is_finished(key, value))
 }
 
 /// The name of a service, from its contract.

@@ -4,11 +4,11 @@
 //! stored replies and drop the effects about that data. The last one sets [`Vacuum::latest`], and each replica that sees a new value
 //! there rewrites its files.
 
-use protocol::{Contract, Timestamp, codec};
+use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
 use super::batch::PendingBatch;
-use super::rows::{OUTBOX, PARKED, RECENT_REPLIES, REPLIES, StoredReply, VACUUM};
+use super::rows::{Content, OUTBOX, PARKED, RECENT_REPLIES, REPLIES, StoredReply, VACUUM};
 use super::{Engine, Stamp};
 use crate::service::Service;
 use crate::turn::Outgoing;
@@ -83,9 +83,10 @@ impl<S: Service> Engine<S> {
         let reader = batch.reader(&**self.state());
         let rows = reader.encoded_after(tree, position.after.as_ref(), REPLIES_PER_ENTRY);
         let redacted = rows.iter().filter_map(|(id, bytes)| {
-            let mut stored = decode::<S::Contract>(bytes);
-            self.service().redact(&reader, stored.result.as_mut().ok()?);
-            Some((tree.key(id), Some(stored.encode())))
+            let StoredReply::<S::Contract> { digest, content } = StoredReply::read(bytes);
+            let Content::Result(Ok(mut reply)) = content else { return None };
+            self.service().redact(&reader, &mut reply);
+            Some((tree.key(id), Some(StoredReply::<S::Contract>::encode(digest, &Ok(reply), None))))
                 .filter(|(_, redacted)| redacted.as_ref() != Some(bytes))
         });
         let redacted: Vec<_> = redacted.collect();
@@ -112,8 +113,4 @@ impl<S: Service> Engine<S> {
             batch.release(state, row, false);
         }
     }
-}
-
-fn decode<C: Contract>(bytes: &[u8]) -> StoredReply<C> {
-    StoredReply::decode(bytes).unwrap_or_else(|error| panic!("a stored reply is damaged: {error}"))
 }

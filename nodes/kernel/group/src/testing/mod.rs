@@ -6,10 +6,12 @@
 
 mod adder;
 mod bench;
+mod recording;
 mod services;
 
 pub use adder::{Adder, AdderQuery, Sum, Zero};
 pub use bench::Bench;
+pub use recording::{Handled, RequestKind};
 pub use services::TestServices;
 
 use protocol::codec;

@@ -9,6 +9,7 @@ use futures::future::BoxFuture;
 use protocol::{Access, Contract, Principal, Timestamp, codec};
 use store::Memory;
 
+use super::{Handled, RequestKind};
 use crate::client::{
     Attempt, Call, Client, Credentials, EffectContext, EncodedCommand, Failure, GroupHandle, Inbox,
     Placement, StateReader, TraceContext, Unavailable, Why,
@@ -36,6 +37,8 @@ pub struct TestServices {
 struct Inner {
     groups: Mutex<BTreeMap<String, TestGroup>>,
     clock: Mutex<Clock>,
+    /// During [`TestServices::record`]: the number of shards, and the requests so far.
+    recording: Mutex<Option<(u16, Vec<Handled>)>>,
 }
 
 struct Clock {
@@ -45,7 +48,11 @@ struct Clock {
 
 impl Default for Inner {
     fn default() -> Self {
-        Self { groups: Mutex::default(), clock: Mutex::new(Clock { now: NOON, entries: 0 }) }
+        Self {
+            groups: Mutex::default(),
+            recording: Mutex::default(),
+            clock: Mutex::new(Clock { now: NOON, entries: 0 }),
+        }
     }
 }
 
@@ -55,6 +62,7 @@ struct TestGroup {
     /// An `Arc<dyn GroupHandle<C>>`.
     handle: Arc<dyn Any + Send + Sync>,
     processing: Arc<dyn Processing>,
+    is_sharded: bool,
 }
 
 /// The operations of [`TestServices`] on a group, whatever its service.
@@ -64,6 +72,7 @@ trait Processing: Send + Sync {
     fn deliver(&self, source: &str, row: u64, command: Vec<u8>) -> Option<String>;
     fn perform(&self, row: u64, effect: Vec<u8>) -> BoxFuture<'_, ()>;
     fn fire(&self);
+    fn reopen(&self);
     fn violations(&self) -> Vec<String>;
 }
 
@@ -84,12 +93,24 @@ impl TestServices {
     /// # Panics
     /// When the service cannot be opened.
     pub fn add<S: Service, E: Effects<S>>(&self, service: S, effects: E) {
-        let engine = Engine::open(service, Arc::new(Memory::new()), Box::new(|_: Committed| {}));
+        self.add_on(Arc::new(Memory::new()), service, effects);
+    }
+
+    /// As [`TestServices::add`], on an empty state of the caller.
+    ///
+    /// # Panics
+    /// When the service cannot be opened.
+    pub fn add_on<S: Service, E: Effects<S>>(&self, state: Arc<dyn store::State>, service: S, effects: E) {
+        let engine = Engine::open(service, state, Box::new(|_: Committed| {}));
         let engine = Arc::new(engine.unwrap_or_else(|halt| panic!("{halt}")));
         super::activate(&engine);
         let group = Arc::new(Group { engine, effects, services: self.clone() });
         let handle: Arc<dyn GroupHandle<S::Contract>> = Arc::<Group<S, E>>::clone(&group);
-        let group = TestGroup { handle: Arc::new(handle), processing: group };
+        let group = TestGroup {
+            handle: Arc::new(handle),
+            processing: group,
+            is_sharded: S::distribution().is_some(),
+        };
         self.groups().insert(service_name::<S>().to_owned(), group);
     }
 
@@ -121,6 +142,15 @@ impl TestServices {
         for group in self.snapshot().values() {
             group.processing.fire();
         }
+    }
+
+    /// Reads all states again after the caller has set them back to the time `now`.
+    ///
+    /// # Panics
+    /// When a state cannot be read.
+    pub fn reopen_at(&self, now: Timestamp) {
+        self.clock().now = now;
+        self.snapshot().values().for_each(|group| group.processing.reopen());
     }
 
     /// Delivers messages and performs effects until all outboxes are empty.
@@ -161,6 +191,24 @@ impl TestServices {
         self.snapshot().values().flat_map(|group| group.processing.violations()).collect()
     }
 
+    /// Returns the result of `work` and the requests that were handled during it. Meanwhile, callers see `shards` shards of each sharded
+    /// service. Its one group stands for all of them, so it handles a request to every shard that many times.
+    pub async fn record<T>(&self, shards: u16, work: impl Future<Output = T>) -> (T, Vec<Handled>) {
+        *self.recording() = Some((shards, Vec::new()));
+        let result = work.await;
+        (result, self.recording().take().unwrap_or_default().1)
+    }
+
+    fn note(&self, request: impl FnOnce() -> Handled) {
+        if let Some((_, handled)) = &mut *self.recording() {
+            handled.push(request());
+        }
+    }
+
+    fn recording(&self) -> MutexGuard<'_, Option<(u16, Vec<Handled>)>> {
+        self.inner.recording.lock().expect("no panic while locked")
+    }
+
     fn groups(&self) -> MutexGuard<'_, BTreeMap<String, TestGroup>> {
         self.inner.groups.lock().expect("no panic while locked")
     }
@@ -182,7 +230,8 @@ impl TestServices {
 
 impl Placement for TestServices {
     fn shards(&self, service: &str) -> Option<u16> {
-        self.groups().contains_key(service).then_some(1)
+        let is_sharded = self.groups().get(service)?.is_sharded;
+        Some(self.recording().as_ref().filter(|_| is_sharded).map_or(1, |(shards, _)| *shards))
     }
 
     fn local(&self, service: &str, _shard: u16) -> Result<Arc<dyn Any + Send + Sync>, Unavailable> {
@@ -254,6 +303,7 @@ impl<S: Service, E: Effects<S>> GroupHandle<S::Contract> for Group<S, E> {
         command: &'a EncodedCommand<S::Contract>,
     ) -> BoxFuture<'a, Result<Reply<S>, Failure<Refusal<S>>>> {
         Box::pin(async move {
+            self.services.note(|| Handled::command::<S>(RequestKind::Command, command.command()));
             let caller = authenticate(call, <S::Contract as Contract>::command_access(command.command()))?;
             let stamp = self.services.stamp();
             // From the entropy of these services, not of the attempt: a test has the same ids in each run.
@@ -282,6 +332,7 @@ impl<S: Service, E: Effects<S>> GroupHandle<S::Contract> for Group<S, E> {
         query: Query<S>,
     ) -> BoxFuture<'a, Result<Answer<S>, Failure<Refusal<S>>>> {
         Box::pin(async move {
+            self.services.note(|| Handled::query::<S>(&query));
             let caller = authenticate(call, <S::Contract as Contract>::query_access(&query))?;
             let answer = |query| {
                 let now = self.services.now();
@@ -322,6 +373,7 @@ impl<S: Service, E: Effects<S>> Processing for Group<S, E> {
     fn deliver(&self, source: &str, row: u64, command: Vec<u8>) -> Option<String> {
         let caller = Principal::service(source);
         let decoded = codec::decode::<Command<S>>(&command).expect("a command of the receiver's contract");
+        self.services.note(|| Handled::command::<S>(RequestKind::Event, &decoded));
         let access = <S::Contract as Contract>::command_access(&decoded);
         assert!(access.allows(&caller), "{source} may not send {decoded:?}");
         let stamp = self.services.stamp();
@@ -352,6 +404,7 @@ impl<S: Service, E: Effects<S>> Processing for Group<S, E> {
                 match self.effects.perform(&context, effect).await {
                     Outcome::Done => return self.settle(vec![row], Vec::new()),
                     Outcome::Report(command) => {
+                        self.services.note(|| Handled::command::<S>(RequestKind::Report, &command));
                         self.apply_entry(&Entry::Report(
                             ReportHead { row, stamp: self.services.stamp() },
                             command,
@@ -364,6 +417,10 @@ impl<S: Service, E: Effects<S>> Processing for Group<S, E> {
             }
             panic!("an effect of {service} failed {ATTEMPTS_MAX} times");
         })
+    }
+
+    fn reopen(&self) {
+        self.engine.reopen().unwrap_or_else(|halt| panic!("{halt}"));
     }
 
     fn fire(&self) {
