@@ -19,7 +19,7 @@ pub(crate) type Snapshot = SnapshotOf<Types, SnapshotData>;
 
 /// A part ends with the rows that exceed this size.
 const PART_BYTES: usize = 200 << 10;
-/// Rows that are read from a pin at a time. Commits wait meanwhile.
+/// Rows that are read from a pin at a time. Few, because each may be a photo.
 const PINNED_ROWS: usize = 16;
 
 /// Flushes the state, so that the log may be purged up to it.

@@ -32,6 +32,7 @@ mod checks;
 mod clock_report;
 mod cluster;
 mod cluster_snapshot;
+mod cpu;
 mod delivery_pause;
 mod group_checks;
 mod health;
@@ -60,7 +61,7 @@ pub use health::{BackupReport, FailingChecks, HealthCheck, RESTORE_ADVICE};
 pub use limits::Limits;
 pub use node::{
     HostError, Launcher, Node, NodeOptions, NodeVacuums, ReplicaVacuum, active_groups, give_up_log,
-    give_up_replica,
+    give_up_replica, skipped_turns,
 };
 pub use node_requests::Respond;
 pub use outbox::{OutboxList, OutboxRow, RowKind, RowPlace};

@@ -27,7 +27,7 @@ impl Traces {
         }
     }
 
-    /// The command `id` has created the object `key`, or added outbox rows with this key. All later rows with the key belong to the
+    /// The command `id` has created the object `key`, added effects with this key, or the event in this row. Later effects with the key belong to the
     /// same trace, until another command adds one: work on a payment belongs to the request that began it. A trace that is
     /// recorded stays, so that it does not end where the bank reports the payment with a request of its own.
     pub fn caused(&self, id: u128, key: u128) {
@@ -35,6 +35,11 @@ impl Traces {
         if trace.is_sampled() || !self.rows.get(&key).is_some_and(|known| known.is_sampled()) {
             self.rows.insert(key, trace);
         }
+    }
+
+    /// The trace of the command that added the event in this row of the outbox.
+    pub fn of_event(&self, row: u64) -> Option<TraceContext> {
+        self.rows.get(&u128::from(row))
     }
 
     /// The context of work for an outbox row with this key: within the trace of the latest command that added one, or a new

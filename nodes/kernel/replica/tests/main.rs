@@ -5,6 +5,7 @@ mod checks;
 mod cluster;
 mod cluster_snapshot;
 mod disk_faults;
+mod fairness;
 mod fenced_replicas;
 mod hibernation;
 mod one_node;

@@ -106,6 +106,7 @@ async fn a_call_from_the_same_node_needs_a_token() {
             source: "1/till/0".into(),
             floor: 0,
             rows: vec![(1, protocol::codec::encode(&1u64))],
+            traces: Vec::new(),
         };
         let delivered = node.client.deliver(&call, "ledger", 0, delivery).await;
         assert!(
@@ -115,7 +116,8 @@ async fn a_call_from_the_same_node_needs_a_token() {
     }
     // A service may deliver only rows of its own outbox.
     let till = keys.call("svc:till", "", LONG);
-    let delivery = group::Delivery { source: "1/payments/0".into(), floor: 0, rows: Vec::new() };
+    let delivery =
+        group::Delivery { source: "1/payments/0".into(), floor: 0, rows: Vec::new(), traces: Vec::new() };
     assert!(matches!(node.client.deliver(&till, "ledger", 0, delivery).await, Err(Failure::Forbidden(_))));
     assert_eq!(node.lines().await, Vec::<u64>::new());
     node.close().await;

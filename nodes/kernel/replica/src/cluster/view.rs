@@ -49,6 +49,8 @@ pub struct NodeStatus {
     pub info: NodeInfo,
     /// Free space on the node's disk, in bytes.
     pub disk_free_bytes: u64,
+    /// Recent CPU time of the node's process, in microseconds per second.
+    pub cpu_micros: u32,
     /// Whether the node is about to stop. Nothing should be moved to it.
     pub leaving: bool,
     /// The problem with the clock of the node's machine and its remedy, in one sentence.
@@ -76,7 +78,14 @@ impl NodeStatus {
         if is_close(expected.disk_free_bytes, self.disk_free_bytes) {
             expected.disk_free_bytes = self.disk_free_bytes;
         }
+        // An idle process varies by up to a hundredth of a core, and an idle replica by a thousandth.
+        if is_close((expected.cpu_micros / 2_000).into(), (self.cpu_micros / 2_000).into()) {
+            expected.cpu_micros = self.cpu_micros;
+        }
         for (expected, now) in expected.replicas.iter_mut().zip(&self.replicas) {
+            if is_close((expected.cpu_micros / 200).into(), (now.cpu_micros / 200).into()) {
+                expected.cpu_micros = now.cpu_micros;
+            }
             if is_close(expected.bytes, now.bytes) {
                 expected.bytes = now.bytes;
             }

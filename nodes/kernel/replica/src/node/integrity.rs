@@ -61,6 +61,15 @@ pub fn active_groups(data: &Path) -> std::io::Result<Vec<String>> {
     Ok(all.filter(|(_, stored)| stored.lifecycle == Lifecycle::Active).map(|(group, _)| group).collect())
 }
 
+/// The ids of a group's turns that operators have skipped, in the data directory of a stopped node.
+///
+/// # Errors
+/// When its list of replicas cannot be read.
+pub fn skipped_turns(data: &Path, group: &str) -> std::io::Result<Vec<u64>> {
+    let mut all = StoredReplicas::new(Arc::new(LocalVolume), data).skipped()?;
+    Ok(all.remove(group).into_iter().flatten().collect())
+}
+
 impl Node {
     /// Starts verifying this node's stored data, unless that is already running.
     pub(super) fn start_verifying(self: &Arc<Self>) {

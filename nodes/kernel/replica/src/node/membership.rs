@@ -19,6 +19,7 @@ use crate::cluster::Cluster;
 use crate::cluster::status_delta::StatusDelta;
 use crate::cluster::transport::{self, NODE_STATUS, NODE_STATUS_DELTA};
 use crate::cluster::view::{ClusterView, NodeInfo, NodeStatus};
+use crate::cpu::{Rate, process_time};
 
 /// How often a node checks whether it has something to announce without a notification.
 const TICK: Duration = Duration::from_millis(100);
@@ -83,6 +84,7 @@ async fn announce(node: Arc<Node>) {
     let mut interval = tokio::time::interval(TICK);
     interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let (mut sequence, mut ticks, mut disk_free_bytes) = (0, 0, 0);
+    let mut cpu_micros = Rate::default();
     let mut announced: Option<(Instant, Arc<NodeStatus>)> = None;
     loop {
         let due = tokio::select! {
@@ -99,6 +101,7 @@ async fn announce(node: Arc<Node>) {
                 let due = ticks % TICKS_PER_STATUS == 1;
                 if due {
                     disk_free_bytes = measure(&node).await.unwrap_or(disk_free_bytes);
+                    cpu_micros.update(process_time().as_micros());
                 }
                 due
             }
@@ -123,6 +126,7 @@ async fn announce(node: Arc<Node>) {
             sequence: sequence + 1,
             info: cluster.info.clone(),
             disk_free_bytes,
+            cpu_micros: cpu_micros.per_second,
             leaving: cluster.is_leaving(),
             clock_problem: crate::clock_problem(),
             replicas,

@@ -45,7 +45,7 @@ use crate::outbox::CrashFiles;
 use crate::pins::Pins;
 use crate::supervision::ReplicaHandle;
 use crate::supervision::activation::ActiveServices;
-pub use integrity::{active_groups, give_up_log, give_up_replica};
+pub use integrity::{active_groups, give_up_log, give_up_replica, skipped_turns};
 use launch::LaunchOptions;
 pub use launch::Launcher;
 use stored::StoredReplicas;
@@ -81,7 +81,7 @@ pub struct NodeOptions {
 pub struct Node {
     pub(crate) options: NodeOptions,
     epoch: AtomicU64,
-    heavy: Arc<Semaphore>,
+    heavy: Arc<group::work::FairQueue>,
     groups: RwLock<BTreeMap<String, ReplicaHandle>>,
     services: Mutex<BTreeMap<String, Registered>>,
     credentials: OnceLock<Arc<dyn Credentials>>,
@@ -170,14 +170,13 @@ pub enum HostError {
 impl Node {
     /// Creates a node without groups.
     pub fn new(options: NodeOptions) -> Arc<Self> {
-        let cores = std::thread::available_parallelism().map_or(2, std::num::NonZero::get);
         let stored = Arc::new(StoredReplicas::new(Arc::clone(&options.volume), &options.data));
         Arc::new(Self {
             epoch: AtomicU64::new(options.epoch),
             log_opened_at: options.log.position(),
             crash_files: options.counts_crashes.then(|| CrashFiles::new(&options.data.join("effects"))),
             options,
-            heavy: Arc::new(Semaphore::new(cores)),
+            heavy: Arc::default(),
             groups: RwLock::default(),
             services: Mutex::default(),
             credentials: OnceLock::new(),

@@ -49,7 +49,7 @@ pub(crate) enum OutboxMessage {
     Delivered { to: StreamName, term: u64, done: Vec<u64>, parked: Vec<u64> },
     /// A delivery failed, or the entry that removes its rows.
     DeliveryFailed { to: StreamName, term: u64 },
-    /// The backoff of a stream has ended.
+    /// The backoff of a stream has ended, or its wait for further rows.
     RetryDelivery { to: StreamName, term: u64 },
     /// An effect has ended; its row was removed or parked.
     EffectEnded { row: u64, key: u128, term: u64, parked: bool },
@@ -343,9 +343,13 @@ impl OutboxState {
     fn work(&mut self, myself: &ActorRef<OutboxMessage>) {
         let delivery_pause = &self.context.delivery_pause;
         for (name, stream) in &mut self.streams {
+            if let Some(pause) = stream.linger(|| work::linger(&self.context, name)) {
+                let (to, term) = (name.clone(), self.term);
+                myself.send_after(pause, move || OutboxMessage::RetryDelivery { to, term });
+            }
             let Some(in_flight) = delivery_pause.begin(Work::Delivery) else { return };
             if let Some((floor, rows)) = stream.next(self.context.limits.delivery_rows_max) {
-                tokio::spawn(work::deliver(
+                tokio::spawn(self.context.core.cpu.clone().track(work::deliver(
                     in_flight,
                     Arc::clone(&self.context),
                     myself.clone(),
@@ -353,7 +357,7 @@ impl OutboxState {
                     name.clone(),
                     floor,
                     rows,
-                ));
+                )));
             }
         }
         if self.effects_held || delivery_pause.pauses_effects_of(self.context.core.service) {
@@ -362,7 +366,8 @@ impl OutboxState {
         loop {
             let Some(in_flight) = delivery_pause.begin(Work::Effect) else { return };
             let Some(due) = self.effects.next() else { return };
-            tokio::spawn(work::perform(in_flight, Arc::clone(&self.context), myself.clone(), self.term, due));
+            let effect = work::perform(in_flight, Arc::clone(&self.context), myself.clone(), self.term, due);
+            tokio::spawn(self.context.core.cpu.clone().track(effect));
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
 use std::sync::Arc;
+use std::time::Duration;
 
 use super::window::{Waiting, Window, kept};
 
@@ -20,12 +21,21 @@ pub(super) struct Stream {
     /// Keys with a parked row. Later rows of these keys stay in the store: an operator's release gives them new numbers.
     blocked: HashSet<u128>,
     busy: bool,
+    /// No row was left after the last delivery.
+    idle: bool,
     failures: u32,
 }
 
 impl Stream {
     pub fn new(window: Window) -> Self {
-        Self { window, waiting: BTreeMap::new(), blocked: HashSet::new(), busy: false, failures: 0 }
+        Self {
+            window,
+            waiting: BTreeMap::new(),
+            blocked: HashSet::new(),
+            busy: false,
+            idle: true,
+            failures: 0,
+        }
     }
 
     pub fn len(&self) -> usize {
@@ -43,6 +53,17 @@ impl Stream {
 
     pub fn block(&mut self, key: u128) {
         self.blocked.insert(key);
+    }
+
+    /// If an idle stream has got rows, begins a pause for further ones. No delivery starts before [`Stream::end_backoff`].
+    pub fn linger(&mut self, pause: impl FnOnce() -> Duration) -> Option<Duration> {
+        if self.busy {
+            return None;
+        }
+        let was_idle = std::mem::replace(&mut self.idle, self.waiting.is_empty());
+        let pause = (was_idle && !self.idle).then(pause).filter(|pause| !pause.is_zero());
+        self.busy = pause.is_some();
+        pause
     }
 
     /// The floor and the rows of the next delivery, unless one is in progress.
@@ -305,6 +326,26 @@ mod tests {
         assert_eq!(rows(stream.next(3)), Some((4, vec![4])));
         stream.delivered(&[4], &[]);
         assert_eq!(rows(stream.next(3)), None);
+    }
+
+    #[test]
+    fn only_the_first_row_of_an_idle_stream_waits_for_others() {
+        let (mut stream, pause) = (Stream::new(Window::default()), || Duration::from_millis(8));
+        stream.push(1, 7, None);
+        assert_eq!((stream.linger(pause), rows(stream.next(2))), (Some(pause()), None));
+        stream.push(2, 7, None);
+        stream.push(3, 7, None);
+        stream.end_backoff();
+        for expected in [vec![1, 2], vec![3]] {
+            assert_eq!(
+                (stream.linger(pause), rows(stream.next(2))),
+                (None, Some((expected[0], expected.clone())))
+            );
+            stream.delivered(&expected, &[]);
+        }
+        assert_eq!(stream.linger(pause), None);
+        stream.push(4, 7, None);
+        assert_eq!(stream.linger(pause), Some(pause()));
     }
 
     #[test]

@@ -106,6 +106,12 @@ fn interval(context: &OutboxContext, to: &StreamName, rows: usize) -> Duration {
     (INTERVAL_PER_SHARD * shards(context.core.service).into()).min(INTERVAL_MAX)
 }
 
+/// How long the first row of an idle stream waits for others, so that the events of one checkout share a delivery. This is the part
+/// of the [`interval`] that is due to the other shards: a service with one shard delivers at once.
+pub(super) fn linger(context: &OutboxContext, to: &StreamName) -> Duration {
+    interval(context, to, 1).saturating_sub(INTERVAL_PER_SHARD)
+}
+
 /// The next delivery does not wait for this: the receiver recognises rows that it gets again.
 async fn remove_delivered(context: Arc<OutboxContext>, rows: Vec<u64>) {
     while remove(&context, &rows, REMOVAL_DELAY).await.is_err() && context.core.consensus.is_leader() {}
@@ -167,7 +173,10 @@ async fn send(
 ) -> Result<Vec<Option<String>>, Failure<()>> {
     let token = context.credentials.service_token(context.core.service, None).await?;
     let call = Call::bearer(token, context.limits.delivery_timeout);
-    let delivery = Delivery { source: format!("{}/{}", context.epoch, context.core.name), floor, rows };
+    let traces =
+        rows.iter().filter_map(|(row, _)| Some((*row, context.core.traces.of_event(*row)?))).collect();
+    let delivery =
+        Delivery { source: format!("{}/{}", context.epoch, context.core.name), floor, rows, traces };
     context.client.deliver(&call, &to.service, to.shard, delivery).await
 }
 

@@ -21,6 +21,8 @@ const EXPIRE_EVERY: Duration = Duration::from_secs(60);
 const EXPIRE_QUIET_EVERY: Duration = Duration::from_secs(6 * 60 * 60);
 /// While a timer is set, the wall clock is read at least this often: it may be adjusted, or the machine may sleep.
 const CHECK_EVERY: Duration = Duration::from_secs(30);
+/// A timer fires up to this many milliseconds late, so that those which are due at about the same time share a log entry.
+const TICK_MILLIS: i64 = 100;
 /// The pause after a proposal failed.
 const RETRY: Duration = Duration::from_millis(200);
 
@@ -67,10 +69,14 @@ impl ClockState {
         if self.next.is_none_or(|next| next > Timestamp::wall_clock()) {
             return self.set(myself, self.next);
         }
-        match self.core.propose(&Entry::Fire { stamp: self.core.stamp() }).await {
+        let stamp = self.core.stamp();
+        // A timer that was set for the time of its own turn continues a job, and does not wait.
+        let next_tick = Timestamp(stamp.now.millis() + TICK_MILLIS);
+        let delayed = |at: Timestamp| if at > stamp.now { at.max(next_tick) } else { at };
+        match self.core.propose(&Entry::Fire { stamp }).await {
             Ok(KernelResult::More(true)) => self.set(myself, Some(Timestamp::default())),
             Ok(_) => match self.core.engine.next_timer() {
-                Ok(next) => self.set(myself, next),
+                Ok(next) => self.set(myself, next.map(delayed)),
                 Err(halt) => tracing::error!(group = %self.core.name, %halt, "reading the timers failed"),
             },
             Err(why) => {

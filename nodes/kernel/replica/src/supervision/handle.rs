@@ -17,14 +17,13 @@ use crate::calls::core::{Core, Gate};
 use crate::calls::endpoint::{ReplicaEndpoint, TypedEndpoint};
 use crate::calls::serve::Serve;
 use crate::checks::{ReplicaCheckProgress, ReplicaChecks};
+use crate::cpu::Rate;
 use crate::outbox::{OpenOutbox, OutboxContext};
 
 /// Outbox rows are counted up to this number. Counting reads them, each second while entries are applied.
 const OUTBOX_COUNTED_MAX: usize = 10_000;
 /// How many parked rows a status lists.
 const PARKED_LISTED_MAX: usize = 100;
-/// The rate of calls is measured over at least this time.
-const RATE_WINDOW_SECS: f64 = 0.5;
 /// The size of a state that does not change is measured this often: flushing and compacting it change its size later.
 const SIZE_EVERY: Duration = Duration::from_secs(10);
 /// Keys below are the bookkeeping of consensus, which concerns this cluster only.
@@ -156,9 +155,8 @@ struct Measured {
     last_check: Option<LastCheck>,
     attention: Vec<String>,
     stalled: BTreeSet<u64>,
-    calls_per_second: u32,
-    /// When calls were counted last, and how many there had been.
-    counted: Option<(Instant, u64)>,
+    calls: Rate,
+    cpu_micros: Rate,
 }
 
 impl Operations {
@@ -194,7 +192,8 @@ impl Operations {
             found.effects_held = measured.effects_held;
             found.last_check.clone_from(&measured.last_check);
             found.attention.clone_from(&measured.attention);
-            found.calls_per_second = measured.calls_per_second;
+            found.calls_per_second = measured.calls.per_second;
+            found.cpu_micros = measured.cpu_micros.per_second;
             found.stalled.clone_from(&measured.stalled);
         }
         let Ok(open) = self.endpoint.open_replica() else { return found };
@@ -232,17 +231,8 @@ impl Operations {
         let (calls, _) = self.endpoint.counts();
         {
             let mut measured = self.measured();
-            let now = Instant::now();
-            match measured.counted {
-                Some((at, before)) => {
-                    let secs = now.duration_since(at).as_secs_f64();
-                    if secs >= RATE_WINDOW_SECS {
-                        measured.calls_per_second = ((calls - before) as f64 / secs).round() as u32;
-                        measured.counted = Some((now, calls));
-                    }
-                }
-                None => measured.counted = Some((now, calls)),
-            }
+            measured.calls.update(calls.into());
+            measured.cpu_micros.update(self.endpoint.cpu.total().as_micros());
         }
         let Ok(core) = self.core() else { return };
         let engine = &core.engine;
@@ -381,7 +371,7 @@ impl Operations {
         let state = Arc::clone(core.engine.state());
         // Both under the engine's lock, so that no entry is applied between them.
         let mut pinned = Err("the state was not read".to_owned());
-        let read = core.engine.read(Timestamp::default(), &mut |_| {
+        let read = core.engine.between_commits(&mut |_| {
             let applied = consensus::applied_index(&*state).map_err(|fault| fault.to_string());
             pinned = applied.and_then(|applied| {
                 let pin = state.pin(Bound::Included(KERNEL_ROWS)).ok_or("the store does not support pins")?;

@@ -47,7 +47,7 @@ pub(crate) struct Plan {
     pub network: Arc<dyn consensus::Network>,
     pub client: Client,
     pub credentials: Arc<dyn Credentials>,
-    pub heavy: Arc<Semaphore>,
+    pub heavy: Arc<group::work::FairQueue>,
     /// Limits how many states are opened at the same time.
     pub opening: Arc<Semaphore>,
     pub endpoint: Arc<ReplicaEndpoint>,
@@ -214,7 +214,11 @@ impl SupervisorState {
             None => None,
         };
         let poison = Arc::clone(&plan.endpoint.poison);
-        let machine = Arc::new(EngineStateMachine { engine: Arc::clone(&engine), poison });
+        let machine = Arc::new(EngineStateMachine {
+            engine: Arc::clone(&engine),
+            poison,
+            cpu: plan.endpoint.cpu.clone(),
+        });
         let checking =
             check_queued(checkpoints, Arc::clone(&engine), plan.options.id, Arc::clone(&plan.checks));
         let elect_at_once = self.failures.back().is_none_or(|failure| failure.elapsed() > FAILURE_WINDOW);
@@ -232,6 +236,7 @@ impl SupervisorState {
             engine,
             consensus,
             Arc::clone(&plan.endpoint.gate),
+            plan.endpoint.cpu.clone(),
         ));
         let me = myself.get_cell();
         let limits = plan.endpoint.limits.clone();
