@@ -416,8 +416,7 @@ fn a_node_takes_only_the_groups_that_its_program_can_run() {
     let there = name(if here == "n1" { "n2" } else { "n1" });
     let old = Version::default();
     let active = Version { service: 2, ..old };
-    let measured =
-        MeasuredGroup { group: name("s/0"), leader: here, bytes: 1, calls_per_second: 0, version: active };
+    let measured = MeasuredGroup { group: name("s/0"), leader: here, bytes: 1, version: active };
     tell(&bench, RecordMeasurements { groups: vec![measured], ..RecordMeasurements::default() }).unwrap();
     let up = |change: &dyn Fn(&mut NodeProfile)| {
         let mut profile = profile(&there);

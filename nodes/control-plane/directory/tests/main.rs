@@ -1,5 +1,6 @@
 //! Integration tests of `directory`.
 
+mod balancing;
 mod bench;
 mod commands;
 mod nodes;

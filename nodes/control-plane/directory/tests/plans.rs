@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use directory::plan::{self, Projection, majority};
 use directory::{
-    Cluster, GroupRecord, Lifecycle, NodeProfile, NodeRecord, Plan, PlannedMove, Refusal, ReplicaLocation,
-    ReplicaRecord, ServiceSettings, Settings, State,
+    Cluster, GroupCost, GroupRecord, Lifecycle, Load, NodeProfile, NodeRecord, Pins, Plan, PlannedMove,
+    Refusal, ReplicaLocation, ReplicaRecord, ServiceSettings, Settings, State,
 };
 use group::engine::Version;
 use proptest::prelude::*;
@@ -92,16 +92,30 @@ fn initial_state(shape: &Shape) -> Option<State> {
                 leader: None,
                 bytes: 1000,
                 version: Version::default(),
-                calls_per_second: 0,
-                leader_pinned_until: None,
+                pins: Pins::default(),
+                cooldowns: BTreeMap::new(),
             };
             groups.insert(group, record);
         }
     }
     let settings = Settings { replace_after_secs: 300, services };
-    let cluster = Cluster { name: "inn".to_owned(), epoch: 1, settings, created_at: NOW, denied: Vec::new() };
-    let mut state =
-        State { revision: 0, now: NOW, cluster, nodes: nodes.collect(), groups, moves: Vec::new() };
+    let cluster = Cluster {
+        name: "inn".to_owned(),
+        epoch: 1,
+        settings,
+        created_at: NOW,
+        denied: Vec::new(),
+        balancing: true,
+    };
+    let mut state = State {
+        revision: 0,
+        now: NOW,
+        cluster,
+        nodes: nodes.collect(),
+        groups,
+        moves: Vec::new(),
+        load: Load::default(),
+    };
     let founders = plan::bootstrap_nodes(&state).ok()?;
     for (number, (group, node)) in founders.into_iter().enumerate() {
         let group = state.groups.get_mut(&group).unwrap();
@@ -163,7 +177,7 @@ fn apply_move(state: &mut State, planned: &PlannedMove) {
         );
         group.replicas.retain(|replica| replica.location != *location);
         if group.leader.as_ref() == Some(&location.node) {
-            group.leader = None;
+            group.leader = planned.to.first().cloned();
         }
     }
     holds(&group, "after");
@@ -347,14 +361,14 @@ proptest! {
             apply_plan(&mut state, &plan);
             check(&state);
         }
-        prop_assert_eq!(plan::rebalance(&state), Plan::default());
+        prop_assert_eq!(plan::rebalance(&state).moves, Vec::new());
         let projection = Projection::new(&state);
         let loads: Vec<usize> = state.nodes.keys().map(|node| projection.load(node)).collect();
         prop_assert!(loads.iter().max().unwrap() - loads.iter().min().unwrap() <= 1, "{:?}", loads);
     }
 
     #[test]
-    fn leaders_leave_a_drained_node_and_are_balanced(shape in shapes(false), drained in 0..8usize, on in any::<u64>()) {
+    fn leaders_leave_a_drained_node(shape in shapes(false), drained in 0..8usize, on in any::<u64>()) {
         let Some(mut state) = initial_state(&shape) else { panic!("without rules every group has a node") };
         settle(&mut state);
         let names: Vec<String> = state.nodes.keys().cloned().collect();
@@ -374,12 +388,7 @@ proptest! {
             prop_assert!(group.is_on(&handover.to));
             group.leader = Some(handover.to);
         }
-        for _ in 0..20 {
-            for handover in plan::leaders(&state) {
-                state.groups.get_mut(&handover.group).unwrap().leader = Some(handover.to);
-            }
-        }
-        prop_assert_eq!(plan::leaders(&state), Vec::new(), "balancing converges");
+        prop_assert_eq!(plan::leaders(&state), Vec::new());
         if let Some(name) = names.get(drained) {
             for group in state.groups.values().filter(|group| group.leader.as_ref() == Some(name)) {
                 prop_assert_eq!(group.voters().count(), 1, "it leads only groups without another replica");
@@ -396,7 +405,8 @@ fn with_two_busy_groups(nodes_of: fn(usize) -> Vec<usize>) -> State {
         group.replicas =
             nodes_of(number).into_iter().map(|node| voter(format!("n{node}"), node as u64)).collect();
         group.leader = Some(format!("n{}", number % 4));
-        group.calls_per_second = if number % 4 == 0 { 2_000 } else { 10 };
+        let leader = if number % 4 == 0 { 400 } else { 2 };
+        state.load.groups.insert(group.group.clone(), GroupCost { leader, follower: leader / 4 });
     }
     state
 }
@@ -414,11 +424,10 @@ fn busy_groups_are_parted_although_the_counts_are_even() {
 fn busy_leaders_are_parted_and_stay_so_when_the_load_wavers() {
     let mut state = with_two_busy_groups(|number| (0..3).map(|next| (number + next) % 4).collect());
     for _ in 0..3 {
-        for handover in plan::leaders(&state) {
-            state.groups.get_mut(&handover.group).unwrap().leader = Some(handover.to);
-        }
+        let plan = plan::rebalance(&state);
+        apply_plan(&mut state, &plan);
     }
     assert_ne!(state.groups["s0/0"].leader, state.groups["s0/4"].leader);
-    state.groups.get_mut("s0/0").unwrap().calls_per_second = 2_400;
-    assert_eq!(plan::leaders(&state), []);
+    state.load.groups.get_mut("s0/0").unwrap().leader = 480;
+    assert_eq!(plan::rebalance(&state).moves, []);
 }

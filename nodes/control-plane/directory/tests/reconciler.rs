@@ -296,7 +296,7 @@ async fn a_lost_node_is_replaced_and_its_old_replicas_are_dropped_when_it_return
 
 #[tokio::test]
 async fn a_node_that_returns_in_time_keeps_its_replicas_and_gets_leaders_back() {
-    let cluster = Cluster::new(3, &[("s", service(5, 3))]).await;
+    let cluster = Cluster::new(3, &[("s", service(5, 3))]).await.balancing_at_once();
     assert_eq!(cluster.leaders()["n1"], 2);
     cluster.world.stop("n1");
     cluster.until("down", |state| !state.nodes["n1"].up && !cluster.leaders().contains_key("n1")).await;
@@ -306,21 +306,8 @@ async fn a_node_that_returns_in_time_keeps_its_replicas_and_gets_leaders_back() 
 }
 
 #[tokio::test]
-async fn balancing_does_not_undo_an_operators_move_of_a_leader() {
-    let cluster = Cluster::new(3, &[("s", service(5, 3))]).await;
-    // The first group by name, which balancing would pick first.
-    let from = leader_of(&cluster, GROUP);
-    let to = cluster.nodes_of(GROUP).into_iter().find(|node| *node != from).unwrap();
-    let id = cluster.start(GROUP, None, &to, true);
-    cluster.until("moved", |_| cluster.move_record(id).phase == MovePhase::Done).await;
-    // Another group makes up for it.
-    cluster.until("even", |_| cluster.leaders().values().all(|led| *led == 2)).await;
-    assert_eq!(leader_of(&cluster, GROUP), to);
-}
-
-#[tokio::test]
 async fn a_drained_node_has_no_leaders_and_only_one_node_is_drained_at_a_time() {
-    let cluster = Cluster::new(3, &[("s", service(3, 3))]).await;
+    let cluster = Cluster::new(3, &[("s", service(3, 3))]).await.balancing_at_once();
     let Ok(Reply::Started(StartedMoves { plan, moves })) =
         cluster.act(DrainNode { node: "n1".to_owned(), force: false })
     else {

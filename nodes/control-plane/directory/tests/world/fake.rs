@@ -12,6 +12,9 @@ use group::{ReplicaStatus, StartMode};
 /// Log entries that a learner gets between two polls.
 const CATCHES_UP: u64 = 400;
 
+/// The load of a process without replicas, in microseconds per second.
+const IDLE_CPU_MICROS: u32 = 10_000;
+
 #[derive(Default)]
 struct Inner {
     nodes: BTreeMap<String, Node>,
@@ -19,6 +22,8 @@ struct Inner {
     /// Every replica id that was opened.
     ids: u64,
     damaged: BTreeSet<u64>,
+    /// By group, the millicores of its leader and of each follower.
+    costs: BTreeMap<String, (u32, u32)>,
 }
 
 struct Node {
@@ -164,6 +169,15 @@ impl World {
 
     pub fn activate(&self, group: &str, version: Version) {
         self.inner().rafts.get_mut(group).unwrap().version = version;
+    }
+
+    /// Sets the load of a group's leader and of each follower, in millicores. Half of it is metered.
+    pub fn set_cost(&self, group: &str, leader: u32, follower: u32) {
+        self.inner().costs.insert(group.to_owned(), (leader, follower));
+    }
+
+    pub fn set_version(&self, node: &str, version: &str) {
+        self.inner().nodes.get_mut(node).unwrap().profile.version = version.to_owned();
     }
 
     pub fn set_unapplied(&self, group: &str, entries: u64) {
@@ -372,13 +386,23 @@ impl NodeClient for World {
                     applied: raft.matched.get(id).map_or(0, |matched| matched.saturating_sub(raft.unapplied)),
                     matched: if leader { matched.collect() } else { BTreeMap::new() },
                     damaged,
+                    cpu_micros: inner.costs.get(group).map_or(0, |cost| if leader { cost.0 } else { cost.1 })
+                        * 500,
                     version: raft.version,
                     bytes: raft.matched.get(id).copied().unwrap_or(0) * 100,
                     ..ReplicaStatus::default()
                 }
             });
-            let replicas = replicas.collect();
-            let seen = ObservedNode { profile: node.profile.clone(), live: node.live, replicas };
+            let replicas: Vec<_> = replicas.collect();
+            let cpu_micros =
+                IDLE_CPU_MICROS + replicas.iter().map(|replica| 2 * replica.cpu_micros).sum::<u32>();
+            let seen = ObservedNode {
+                profile: node.profile.clone(),
+                live: node.live,
+                cpu_micros,
+                has_clock_problem: false,
+                replicas,
+            };
             observed.nodes.insert(name.clone(), seen);
         }
         observed

@@ -44,7 +44,6 @@ pub fn options() -> ReconcilerOptions {
         lost_after: Duration::from_millis(25),
         fail_after: Duration::from_millis(60),
         report_waiting_after: Duration::from_millis(10),
-        rebalance_after: Duration::ZERO,
         report_every: Duration::from_millis(2),
         ..ReconcilerOptions::default()
     }
@@ -66,6 +65,7 @@ pub struct Cluster {
     pub bench: Arc<Bench<Directory>>,
     pub world: Arc<World>,
     pub changes: ChangeNotifier,
+    pub options: ReconcilerOptions,
 }
 
 impl Cluster {
@@ -95,14 +95,20 @@ impl Cluster {
         };
         let command = InitCluster { cluster: Box::new(cluster_init) };
         assert_eq!(bench.command(&reconciler(), command.into()), Ok(Reply::Done(())));
-        Self { bench, world, changes }
+        Self { bench, world, changes, options: options() }
+    }
+
+    /// With automatic balancing that does not wait.
+    pub fn balancing_at_once(mut self) -> Self {
+        self.options.balance_after = Duration::from_millis(12);
+        self
     }
 
     /// A reconciler with an action limit.
     pub fn reconciler(&self, limit: &Arc<ActionLimit>) -> Reconciler {
         let limited =
             Arc::new(LimitedClient::new(Arc::clone(&self.world), Arc::clone(&self.bench), Arc::clone(limit)));
-        Reconciler::new(limited.clone(), limited, self.changes.clone(), options())
+        Reconciler::new(limited.clone(), limited, self.changes.clone(), self.options.clone())
     }
 
     /// Runs a reconciler without a limit until `then`, for some seconds at most.
