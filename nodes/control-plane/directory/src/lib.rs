@@ -25,13 +25,13 @@ mod service;
 mod state;
 
 pub use crate::contract::{
-    AdvanceMove, Answer, AuditPage, CancelMove, CheckSafeToStop, Command, ConfigureCluster, CreateMove,
-    DecommissionNode, Directory as Contract, DrainNode, GROUP, GetCluster, GetGroup, GetMove, GetNode,
-    GetPlan, GetRevision, GetState, InitCluster, Intent, ListAudit, ListGroups, ListMoves, ListNodes,
-    MeasuredGroup, MovePage, Query, RebalanceCluster, RecordClockReset, RecordGroupBootstrapped,
+    AdvanceMove, Answer, AuditPage, Balance, CancelMove, CheckSafeToStop, Command, ConfigureCluster,
+    CreateMove, DecommissionNode, Directory as Contract, DrainNode, GROUP, GetCluster, GetGroup, GetMove,
+    GetNode, GetPlan, GetRevision, GetState, InitCluster, Intent, ListAudit, ListGroups, ListMoves,
+    ListNodes, MeasuredGroup, MovePage, Query, RebalanceCluster, RecordClockReset, RecordGroupBootstrapped,
     RecordMeasurements, RecordNodeDown, RecordNodeDrained, RecordNodeUp, RecordOperation, RecordProgress,
-    RecordRecovery, RecordReplicaLost, RecordReplicaReturned, Refusal, Repair, Reply, SERVICE, StartedMoves,
-    Step, UncordonNode,
+    RecordRecovery, RecordReplicaLost, RecordReplicaReturned, Refusal, Repair, Reply, SERVICE, SetBalancing,
+    StartedMoves, Step, UncordonNode, UnpinGroup,
 };
 pub use node_client::{NodeClient, NodeError, Observed, ObservedNode};
 pub use reconciler::{ClientRecords, Reconciler, ReconcilerOptions, Records};

@@ -24,6 +24,10 @@ pub struct ObservedNode {
     pub profile: NodeProfile,
     /// Whether it can be reached now.
     pub live: bool,
+    /// Recent CPU time of its process, in microseconds per second.
+    pub cpu_micros: u32,
+    /// Whether its clock is wrong. It then gives up leadership.
+    pub has_clock_problem: bool,
     /// All replicas on its disk that are open, or opening.
     pub replicas: Vec<ReplicaStatus>,
 }

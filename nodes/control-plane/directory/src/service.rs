@@ -64,6 +64,9 @@ impl Service for Directory {
                 apply::decommission::decommission(turn, &request).map(Reply::from)
             }
             Command::RebalanceCluster(request) => apply::rebalance::rebalance(turn, request).map(Reply::from),
+            Command::SetBalancing(request) => apply::balancing::set(turn, request).map(Reply::from),
+            Command::UnpinGroup(request) => apply::balancing::unpin(turn, &request).map(Reply::from),
+            Command::Balance(request) => apply::balancing::balance(turn, &request).map(Reply::from),
             Command::RecordRecovery(request) => apply::recovered::recovered(turn, request).map(Reply::from),
             Command::RecordNodeUp(request) => apply::node_up::node_up(turn, request).map(Reply::from),
             Command::RecordNodeDown(request) => apply::node_down::node_down(turn, &request).map(Reply::from),

@@ -4,7 +4,9 @@ use group::{Tree, Turn, View};
 use protocol::Timestamp;
 
 use crate::contract::Refusal;
-use crate::records::{AuditAction, AuditRecord, Cluster, GroupRecord, MoveId, MoveRecord, NodeRecord, State};
+use crate::records::{
+    AuditAction, AuditRecord, Cluster, GroupRecord, Load, MoveId, MoveRecord, NodeRecord, State,
+};
 use crate::service::Directory;
 
 /// Under 0: the cluster, once it is initialized.
@@ -27,6 +29,9 @@ pub(crate) const COUNTERS: Tree<u8, u64> = Tree::new(37, "counters");
 
 /// Under 0: the digest of the init, so that the same again is known.
 pub(crate) const INIT_DIGEST: Tree<u8, u128> = Tree::new(38, "foundation");
+
+/// Under 0: the recent CPU load.
+pub(crate) const LOAD: Tree<u8, Load> = Tree::new(39, "load");
 
 /// The keys of [`COUNTERS`].
 pub(crate) mod counter {
@@ -57,6 +62,7 @@ pub(crate) const GROUPS_MAX: usize = 4_000;
 pub(crate) trait Rows {
     fn now(&self) -> Timestamp;
     fn cluster(&self) -> Option<Cluster>;
+    fn cpu_load(&self) -> Option<Load>;
     fn counter(&self, counter: u8) -> u64;
     fn node(&self, name: &str) -> Option<NodeRecord>;
     fn nodes(&self) -> Vec<NodeRecord>;
@@ -76,6 +82,7 @@ pub(crate) trait Rows {
             nodes: self.nodes().into_iter().map(|node| (node.name().to_owned(), node)).collect(),
             groups: groups.into_iter().map(|group| (group.group.clone(), group)).collect(),
             moves: ids.into_iter().filter_map(|id| self.move_record(id)).collect(),
+            load: self.cpu_load().unwrap_or_default(),
         })
     }
 
@@ -99,6 +106,10 @@ impl Rows for Turn<'_, Directory> {
 
     fn cluster(&self) -> Option<Cluster> {
         self.get(&CLUSTER, &0)
+    }
+
+    fn cpu_load(&self) -> Option<Load> {
+        self.get(&LOAD, &0)
     }
 
     fn counter(&self, counter: u8) -> u64 {
@@ -133,6 +144,10 @@ impl Rows for View<'_> {
 
     fn cluster(&self) -> Option<Cluster> {
         self.get(&CLUSTER, &0)
+    }
+
+    fn cpu_load(&self) -> Option<Load> {
+        self.get(&LOAD, &0)
     }
 
     fn counter(&self, counter: u8) -> u64 {

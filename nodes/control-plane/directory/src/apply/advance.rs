@@ -3,19 +3,17 @@
 use group::Turn;
 use protocol::Timestamp;
 
+use super::balancing::move_ended;
 use super::init::voter;
 use crate::contract::{AdvanceMove, Refusal, Step};
 use crate::records::{
-    Abort, AuditAction, GroupRecord, InvalidField, MoveCause, MovePhase, MoveRecord, ReplicaLocation,
-    ReplicaRecord,
+    Abort, AuditAction, GroupRecord, InvalidField, MovePhase, MoveRecord, ReplicaLocation, ReplicaRecord,
 };
 use crate::service::Directory;
 use crate::state::{Rows, audit, put_group, put_move};
 
 /// After a failed or cancelled move, the reconciler starts no move of the group for this long, in seconds.
 const BACKOFF_SECS: i64 = 30;
-/// How long a leader stays where an operator has put it. Balancing would otherwise undo the move within a second.
-const PIN_SECS: i64 = 60 * 60;
 
 pub(crate) fn advance(
     turn: &mut Turn<'_, Directory>,
@@ -84,6 +82,7 @@ pub(crate) fn advance(
 
     if record.phase.is_final() {
         close(&record, &mut group, now);
+        move_ended(&record, &mut group, now);
         let (group, phase, abort) = (record.group.clone(), record.phase, record.abort.clone());
         audit(turn, &id.to_string(), AuditAction::MoveEnded { group, phase, abort });
     }
@@ -173,10 +172,6 @@ fn close(record: &MoveRecord, group: &mut GroupRecord, now: Timestamp) {
                 group.former.push(replica);
             }
             group.backoff_until = Some(now.plus_secs(BACKOFF_SECS));
-        }
-        MovePhase::Done if record.leader_only => {
-            let by_operator = record.cause == MoveCause::Operator;
-            group.leader_pinned_until = by_operator.then(|| now.plus_secs(PIN_SECS));
         }
         MovePhase::Failed | MovePhase::Cancelled | MovePhase::Done => {}
         MovePhase::Adding | MovePhase::CatchingUp | MovePhase::Switching | MovePhase::Removing => {}

@@ -11,8 +11,8 @@ use super::node_up::{check_profile, is_name};
 use crate::contract::{GROUP, InitCluster, Refusal, SERVICE};
 use crate::plan;
 use crate::records::{
-    AuditAction, Cluster, ClusterInit, GroupRecord, InvalidField, Lifecycle, NodeRecord, ReplicaLocation,
-    ReplicaRecord, ServiceSettings, State,
+    AuditAction, Cluster, ClusterInit, GroupRecord, InvalidField, Lifecycle, Load, NodeRecord, Pins,
+    ReplicaLocation, ReplicaRecord, ServiceSettings, State,
 };
 use crate::service::Directory;
 use crate::state::{CLUSTER, INIT_DIGEST, Rows, audit, put_group, put_node};
@@ -94,8 +94,9 @@ fn initial_state(turn: &Turn<'_, Directory>, init: ClusterInit) -> Result<State,
         group.leader = Some(location.node.clone());
         group.replicas = vec![voter(location)];
     }
-    let cluster = Cluster { name, epoch, settings, created_at: now, denied: Vec::new() };
-    let state = State { revision: 0, now, cluster, nodes: members, groups, moves: Vec::new() };
+    let cluster = Cluster { name, epoch, settings, created_at: now, denied: Vec::new(), balancing: true };
+    let state =
+        State { revision: 0, now, cluster, nodes: members, groups, moves: Vec::new(), load: Load::default() };
     check_groups(&state)?;
     Ok(state)
 }
@@ -119,8 +120,8 @@ fn fresh(service: &str, shard: u16, wanted: u8) -> GroupRecord {
         leader: None,
         bytes: 0,
         version: Version::default(),
-        calls_per_second: 0,
-        leader_pinned_until: None,
+        pins: Pins::default(),
+        cooldowns: BTreeMap::new(),
     }
 }
 

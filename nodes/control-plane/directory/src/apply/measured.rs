@@ -4,7 +4,7 @@ use group::Turn;
 
 use crate::contract::{MeasuredGroup, RecordMeasurements, Refusal};
 use crate::service::Directory;
-use crate::state::{Rows, put_group, put_node};
+use crate::state::{LOAD, Rows, put_group, put_node};
 
 pub(crate) fn measured(turn: &mut Turn<'_, Directory>, measured: &RecordMeasurements) -> Result<(), Refusal> {
     turn.cluster().ok_or(Refusal::NotInitialized)?;
@@ -14,14 +14,16 @@ pub(crate) fn measured(turn: &mut Turn<'_, Directory>, measured: &RecordMeasurem
             put_node(turn, &node);
         }
     }
-    for MeasuredGroup { group, leader, bytes, calls_per_second, version } in &measured.groups {
+    for MeasuredGroup { group, leader, bytes, version } in &measured.groups {
         if let Some(mut group) = turn.group(group) {
             group.leader = Some(leader.clone());
             group.bytes = *bytes;
-            group.calls_per_second = *calls_per_second;
             group.version = *version;
             put_group(turn, &mut group);
         }
+    }
+    if let Some(load) = &measured.load {
+        turn.put(&LOAD, &0, &load.clone().bounded());
     }
     Ok(())
 }

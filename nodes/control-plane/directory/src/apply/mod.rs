@@ -1,6 +1,7 @@
 //! One transition per file.
 
 pub(crate) mod advance;
+pub(crate) mod balancing;
 pub(crate) mod begin;
 pub(crate) mod cancel_move;
 pub(crate) mod clock_reset;

@@ -11,14 +11,14 @@ mod reconciler;
 pub use crate::records::Refusal;
 pub use operator::{
     CancelMove, ConfigureCluster, CreateMove, DecommissionNode, DrainNode, InitCluster, RebalanceCluster,
-    RecordClockReset, RecordOperation, RecordRecovery, StartedMoves, UncordonNode,
+    RecordClockReset, RecordOperation, RecordRecovery, SetBalancing, StartedMoves, UncordonNode, UnpinGroup,
 };
 pub use query::{
     AuditPage, CheckSafeToStop, GetCluster, GetGroup, GetMove, GetNode, GetPlan, GetRevision, GetState,
     Intent, ListAudit, ListGroups, ListMoves, ListNodes, MovePage,
 };
 pub use reconciler::{
-    AdvanceMove, MeasuredGroup, RecordGroupBootstrapped, RecordMeasurements, RecordNodeDown,
+    AdvanceMove, Balance, MeasuredGroup, RecordGroupBootstrapped, RecordMeasurements, RecordNodeDown,
     RecordNodeDrained, RecordNodeUp, RecordProgress, RecordReplicaLost, RecordReplicaReturned, Repair, Step,
 };
 
@@ -64,6 +64,9 @@ protocol::contract! {
         RecordNodeDrained,
         RecordClockReset,
         RecordOperation,
+        SetBalancing,
+        UnpinGroup,
+        Balance,
     }
 
     /// Replies to commands, stored by position.

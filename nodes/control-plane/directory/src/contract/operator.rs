@@ -101,6 +101,20 @@ pub struct DecommissionNode {
 #[request(reply = StartedMoves, route = Route::SINGLE, access = operators())]
 pub struct RebalanceCluster;
 
+/// Turns automatic balancing on or off. A move that has started continues.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = operators())]
+pub struct SetBalancing {
+    pub enabled: bool,
+}
+
+/// Lets automatic balancing change the results of operators' moves of a group.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = operators())]
+pub struct UnpinGroup {
+    pub group: String,
+}
+
 /// A group was recovered from a single replica, after its majority was lost permanently. Entries that only the other
 /// replicas had are lost. Recorded after the node has done it, with the new replica's id.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]

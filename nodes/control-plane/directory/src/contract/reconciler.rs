@@ -5,7 +5,7 @@ use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::StartedMoves;
-use crate::records::{MoveId, MovePhase, MoveRecord, NodeProfile, NodeRecord, Progress};
+use crate::records::{Load, MoveId, MovePhase, MoveRecord, NodeProfile, NodeRecord, PlannedMove, Progress};
 
 /// The reconciler calls with its own token, or with its node's credential while `auth` is not available.
 fn reconciler() -> Access {
@@ -61,6 +61,15 @@ pub struct RecordReplicaReturned {
 #[request(reply = StartedMoves, route = Route::SINGLE, access = reconciler())]
 pub struct Repair;
 
+/// Starts a move of automatic balancing. Does nothing if the records have changed since it was planned.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = reconciler())]
+pub struct Balance {
+    /// The revision from which it was planned.
+    pub revision: u64,
+    pub planned: PlannedMove,
+}
+
 /// A step of a move is done.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = Box<MoveRecord>, route = Route::SINGLE, access = reconciler())]
@@ -111,6 +120,7 @@ pub struct RecordMeasurements {
     /// Free disk space of nodes, in bytes.
     pub disk_free_bytes: Vec<(String, u64)>,
     pub groups: Vec<MeasuredGroup>,
+    pub load: Option<Load>,
 }
 
 /// The report of a group's leader.
@@ -121,8 +131,6 @@ pub struct MeasuredGroup {
     pub leader: String,
     /// Size of its state in bytes.
     pub bytes: u64,
-    /// The calls that the leader answers.
-    pub calls_per_second: u32,
     /// The state-machine version that the group has activated.
     pub version: Version,
 }

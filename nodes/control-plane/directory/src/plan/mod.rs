@@ -5,7 +5,9 @@
 //! - [`relocate`]: an operator's move;
 //! - [`repair`]: automatic moves: replacement, draining, growth, shrinking;
 //! - [`drain`], [`decommission`]: emptying a node, and the replicas that remain on it;
-//! - [`rebalance`], [`leaders`]: balancing groups and leaders;
+//! - [`leaders`]: transferring leadership off a draining node;
+//! - [`rebalance`]: an operator's request to even out the nodes;
+//! - [`next_automatic`], [`pause`]: the same without a request, one move at a time;
 //! - [`placement_violations`]: replicas that violate a placement rule;
 //! - [`without`], [`quorum_status`]: the quorums of groups, now and without a node;
 //! - [`most_reached`]: how many voters reach each other.
@@ -13,6 +15,8 @@
 //! A plan contains a group at most once. Groups that it leaves without a quorum or without a spare replica are listed in
 //! [`Plan::at_risk`](crate::records::Plan::at_risk), and the command is refused unless it is forced ([`check_risk`]).
 
+mod automatic;
+mod balancer;
 mod bootstrap;
 mod connected;
 mod drain;
@@ -23,6 +27,7 @@ mod rebalance;
 mod relocate;
 mod repair;
 
+pub use automatic::{next_automatic, pause};
 pub use bootstrap::bootstrap_nodes;
 pub use connected::most_reached;
 pub use drain::{decommission, drain};

@@ -11,6 +11,9 @@ const DISK_RESERVE_BYTES: u64 = 64 << 20;
 /// A group needs up to this many times its size while it arrives: the snapshot, and the state made from it.
 const DISK_FACTOR: u64 = 2;
 
+/// See [`weight`].
+const MILLICORES_PER_WEIGHT: i64 = 20;
+
 /// The projected placement. Moves are planned one after the other, and each sees the ones before it.
 #[derive(Debug)]
 pub struct Projection<'a> {
@@ -64,9 +67,9 @@ impl<'a> Projection<'a> {
         }
     }
 
-    /// The sum of the [weights](GroupRecord::weight) of the groups on a node.
+    /// The sum of the weights of the replicas on a node.
     pub fn load(&self, node: &str) -> usize {
-        self.groups_on(node).map(|group| self.state.groups.get(group).map_or(1, GroupRecord::weight)).sum()
+        self.groups_on(node).map(|group| weight(self.state, group, false)).sum()
     }
 
     /// The groups on a node.
@@ -81,7 +84,7 @@ impl<'a> Projection<'a> {
 
     /// Nodes that take replicas now.
     pub fn takers(&self) -> impl Iterator<Item = &'a NodeRecord> + use<'a> {
-        self.state.nodes.values().filter(|node| node.up && node.lifecycle == Lifecycle::Active)
+        self.state.nodes.values().filter(|node| node.takes_replicas())
     }
 
     /// Whether a node can take a replica of a group. `instead` are the replicas that the same move removes.
@@ -216,6 +219,12 @@ impl<'a> Projection<'a> {
             .map(str::to_owned)
             .ok_or_else(|| Refusal::NoPlace { group: group.group.clone(), why: whys })
     }
+}
+
+/// A coarse cost by which a node is chosen for a replica or leader that has to move: busy groups spread by their CPU load, and idle ones
+/// by their number.
+pub(super) fn weight(state: &State, group: &str, leads: bool) -> usize {
+    1 + usize::try_from(state.load.cost(group, leads) / MILLICORES_PER_WEIGHT).unwrap_or_default()
 }
 
 /// The service in a group's name.

@@ -1,56 +1,41 @@
-//! Balancing groups and leaders over the nodes.
+//! An operator's rebalance: placement rules first, then zones, then load.
 
 use std::cmp::Reverse;
 
-use super::leaders::balance;
+use super::balancer::Balancer;
 use super::projection::Projection;
-use super::quorum::{is_reachable, quorum_status};
+use super::quorum::is_reachable;
 use super::relocate::after;
-use crate::records::{GroupRecord, MoveCause, Plan, PlannedMove, ReplicaRecord, State};
+use crate::records::{GroupRecord, MoveCause, Plan, PlannedLoad, PlannedMove, ReplicaRecord, State};
 
 /// Largest number of moves in one plan; the next plan has the rest.
 const MOVES_MAX: usize = 256;
 
-/// Corrects placement violations, spreads replicas over zones, and balances replicas over nodes by their measured load; then
-/// balances the leaders of groups that do not move.
+/// Corrects placement violations, spreads replicas over zones, and evens out the nodes by the recorded load. An operator asks for this
+/// plan, so it ignores pins and cooldowns.
 pub fn rebalance(state: &State) -> Plan {
-    let mut projection = Projection::new(state);
-    let mut plan = Plan::default();
-    let groups: Vec<&GroupRecord> = state
-        .groups
-        .values()
-        .filter(|group| group.moving.is_none() && quorum_status(state, group, None).has_quorum())
-        .collect();
-    for group in &groups {
-        if let Some(planned) = correct_placement(state, &projection, group, MoveCause::Rebalance)
-            .or_else(|| spread_over_zones(state, &projection, group))
+    let mut balancer = Balancer::new(state, &state.load);
+    let before = balancer.nodes.clone();
+    let mut moves = Vec::new();
+    for group in balancer.movable.clone() {
+        if let Some(planned) = correct_placement(state, &balancer.projection, group, MoveCause::Rebalance)
+            .or_else(|| spread_over_zones(state, &balancer.projection, group))
         {
-            push(&mut plan, &mut projection, planned);
+            balancer.apply(&planned);
+            moves.push(planned);
         }
     }
-    while plan.moves.len() < MOVES_MAX {
-        let Some(planned) = level_load(state, &projection, &groups, &plan) else { break };
-        push(&mut plan, &mut projection, planned);
+    while moves.len() < MOVES_MAX {
+        let Some(planned) = balancer.best(|_, _| true) else { break };
+        balancer.apply(&planned);
+        moves.push(PlannedMove { cause: MoveCause::Rebalance, ..planned });
     }
-    // An operator asks for this plan, so it overrides their earlier moves.
-    for handover in balance(state, |_| false) {
-        if !plan.moves.iter().any(|planned| planned.group == handover.group) {
-            plan.moves.push(PlannedMove {
-                group: handover.group,
-                to: vec![handover.to],
-                remove: Vec::new(),
-                leader_only: true,
-                cause: MoveCause::Rebalance,
-            });
-        }
-    }
-    plan
-}
-
-fn push(plan: &mut Plan, projection: &mut Projection<'_>, planned: PlannedMove) {
-    projection.arrives(&planned.group, &planned.to[0]);
-    projection.leaves(&planned.group, &planned.remove[0].node);
-    plan.moves.push(planned);
+    let load = |(node, before): (&str, _)| PlannedLoad {
+        node: node.to_owned(),
+        before,
+        after: balancer.nodes[node],
+    };
+    Plan { moves, loads: before.into_iter().map(load).collect(), ..Plan::default() }
 }
 
 /// A move of one replica, if the group keeps its quorum.
@@ -129,56 +114,4 @@ fn spread_over_zones(state: &State, projection: &Projection<'_>, group: &GroupRe
     let (.., replica, to) =
         candidates.min_by_key(|(then, load, replica, _)| (*then, *load, &replica.location))?;
     move_replica(state, group, replica, to, MoveCause::Rebalance)
-}
-
-/// Moves a replica from a node to another one with less load, if that evens them out and the spread over zones does not get worse.
-fn level_load(
-    state: &State,
-    projection: &Projection<'_>,
-    groups: &[&GroupRecord],
-    plan: &Plan,
-) -> Option<PlannedMove> {
-    let mut nodes: Vec<&str> = projection.takers().map(|node| node.name()).collect();
-    nodes.sort_by_key(|node| (projection.load(node), (*node).to_owned()));
-    for from in nodes.iter().rev() {
-        for to in nodes.iter().take_while(|to| projection.load(from) >= projection.load(to) + 2) {
-            let (mut best, loads) = (None, (projection.load(from), projection.load(to)));
-            for group in groups {
-                if !group.evens_out(loads.0, loads.1)
-                    || plan.moves.iter().any(|planned| planned.group == group.group)
-                {
-                    continue;
-                }
-                let mut voters = group.voters();
-                let Some(replica) = voters.find(|replica| replica.location.node == *from) else { continue };
-                if !is_reachable(state, replica) || projection.may_take(group, to, &[]).is_err() {
-                    continue;
-                }
-                let keep = others(group, replica);
-                let now = projection.zone_skew(keep.iter().copied().chain([*from]));
-                if projection.zone_skew(keep.iter().copied().chain([*to])) > now {
-                    continue;
-                }
-                // Moves busy groups first, then spreads the shards of one service, then prefers small groups.
-                let shards = Reverse(projection.shards_on(from, &group.service));
-                let score = (
-                    Reverse(group.weight()),
-                    shards,
-                    projection.shards_on(to, &group.service),
-                    group.bytes,
-                    group.group.clone(),
-                );
-                if best.as_ref().is_none_or(|(least, _): &(_, PlannedMove)| score < *least)
-                    && let Some(planned) =
-                        move_replica(state, group, replica, (*to).to_owned(), MoveCause::Rebalance)
-                {
-                    best = Some((score, planned));
-                }
-            }
-            if let Some((_, planned)) = best {
-                return Some(planned);
-            }
-        }
-    }
-    None
 }

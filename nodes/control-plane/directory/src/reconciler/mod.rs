@@ -16,6 +16,7 @@ mod jobs;
 mod options;
 mod progress;
 mod records;
+mod samples;
 mod term;
 
 pub use options::ReconcilerOptions;

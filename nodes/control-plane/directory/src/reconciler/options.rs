@@ -21,8 +21,8 @@ pub struct ReconcilerOptions {
     pub fail_after: Duration,
     /// The reason why a move is waiting is recorded after this.
     pub report_waiting_after: Duration,
-    /// Leaders are balanced when no node has changed its state for this long.
-    pub rebalance_after: Duration,
+    /// Automatic balancing judges the load over this time, and waits for as long after a pause or a change of the nodes.
+    pub balance_after: Duration,
     /// How often progress and measurements are recorded.
     pub report_every: Duration,
     /// Concurrent moves of replicas.
@@ -31,8 +31,6 @@ pub struct ReconcilerOptions {
     pub small_moves_max: usize,
     /// A move of at most this many bytes is small.
     pub small_bytes_max: u64,
-    /// Concurrent transfers of leadership for balance. Transfers away from draining nodes are not limited.
-    pub handovers_max: usize,
     /// Groups that are bootstrapped concurrently.
     pub bootstraps_max: usize,
     /// A new replica has caught up when it has applied all but this many log entries,
@@ -52,12 +50,11 @@ impl Default for ReconcilerOptions {
             lost_after: Duration::from_secs(15),
             fail_after: Duration::from_secs(60),
             report_waiting_after: Duration::from_secs(2),
-            rebalance_after: Duration::from_secs(10),
+            balance_after: Duration::from_secs(60),
             report_every: Duration::from_secs(1),
             moves_max: 4,
             small_moves_max: 16,
             small_bytes_max: 4 << 20,
-            handovers_max: 2,
             bootstraps_max: 8,
             lag_max: 64,
             round_max: Duration::from_millis(1_500),

@@ -9,8 +9,9 @@ use tokio::time::{Duration, Instant};
 use super::Context;
 use super::jobs::{Job, Jobs, Kind};
 use super::records::{message, state};
+use super::samples::Samples;
 use crate::contract::{
-    Command, MeasuredGroup, RecordMeasurements, RecordNodeDown, RecordNodeDrained, RecordNodeUp,
+    Balance, Command, MeasuredGroup, RecordMeasurements, RecordNodeDown, RecordNodeDrained, RecordNodeUp,
     RecordProgress, RecordReplicaLost, RecordReplicaReturned, Repair,
 };
 use crate::node_client::Observed;
@@ -33,11 +34,13 @@ pub(super) struct Term {
     refused: BTreeMap<String, Instant>,
     reported: Option<Instant>,
     measured: Option<Instant>,
+    samples: Samples,
 }
 
 impl Term {
     pub fn new(context: Context) -> Self {
         Self {
+            samples: Samples::new(context.options.balance_after),
             context,
             started_at: Instant::now(),
             jobs: Jobs::default(),
@@ -89,6 +92,7 @@ impl Term {
         let leading = self.hand_over(&observed, &records);
         self.record_drained(&records, &leading).await?;
         self.deny(&observed, &records);
+        self.balance(&observed, &records).await?;
         self.report(&records).await
     }
 
@@ -179,7 +183,7 @@ impl Term {
         Ok(changed)
     }
 
-    /// Records leaders, sizes, load and free disk space that changed considerably.
+    /// Records leaders, sizes and free disk space that changed considerably.
     async fn measure(&mut self, observed: &Observed, records: &State) -> Result<bool, String> {
         if self.measured.is_some_and(|at| at.elapsed() < self.context.options.report_every) {
             return Ok(false);
@@ -195,14 +199,11 @@ impl Term {
             // Being without a leader for a moment is not recorded.
             let Some((node, leader)) = leader_of(observed, group) else { continue };
             let changed = group.leader.as_deref() != Some(node) || group.version != leader.version;
-            let noise = (group.calls_per_second / 4).max(crate::GroupRecord::CALLS_PER_WEIGHT / 2);
-            let is_load_other = group.calls_per_second.abs_diff(leader.calls_per_second) > noise;
-            if changed || is_load_other || differs(group.bytes, leader.bytes) {
+            if changed || differs(group.bytes, leader.bytes) {
                 measured.groups.push(MeasuredGroup {
                     group: group.group.clone(),
                     leader: node.to_owned(),
                     bytes: leader.bytes,
-                    calls_per_second: leader.calls_per_second,
                     version: leader.version,
                 });
             }
@@ -277,32 +278,42 @@ impl Term {
         }
     }
 
-    /// Transfers leadership away from draining nodes, and balances leaders when the cluster is stable. Returns the draining
-    /// nodes whose leadership can still be transferred.
+    /// Samples the load. After each sample, it starts the next move of automatic balancing, and records the load for plans.
+    async fn balance(&mut self, observed: &Observed, records: &State) -> Result<(), String> {
+        if plan::pause(records).is_some() {
+            self.samples.restart();
+        }
+        if !records.moves.is_empty() {
+            // Copying a replica is no lasting load.
+            self.samples.discard_readings();
+            return Ok(());
+        }
+        if !self.samples.observe(observed) {
+            return Ok(());
+        }
+        let window = self.samples.window().filter(|_| is_settled(observed, records));
+        if let Some(planned) = window.and_then(|samples| plan::next_automatic(records, samples)) {
+            tracing::info!(group = planned.group, to = ?planned.to, "{}", planned.cause);
+            self.send(Balance { revision: records.revision, planned }).await?;
+        }
+        if let Some(load) = self.samples.changed_from(&records.load) {
+            self.send(RecordMeasurements { load: Some(load), ..RecordMeasurements::default() }).await?;
+        }
+        Ok(())
+    }
+
+    /// Transfers leadership away from draining nodes. Returns those whose leadership can still be transferred.
     fn hand_over(&mut self, observed: &Observed, records: &State) -> BTreeSet<String> {
         let mut seen = records.clone();
         for group in seen.groups.values_mut() {
             group.leader = leader_of(observed, group).map(|(node, _)| node.to_owned());
         }
-        let stable_secs = i64::try_from(self.context.options.rebalance_after.as_secs()).unwrap_or(i64::MAX);
-        let stable = self.started_at.elapsed() >= self.context.options.rebalance_after
-            && records.moves.is_empty()
-            && records
-                .nodes
-                .values()
-                .filter(|node| node.up)
-                .all(|node| node.since.max(node.lifecycle_since).plus_secs(stable_secs) <= records.now);
         let mut leading = BTreeSet::new();
         for handover in plan::leaders(&seen) {
-            let must =
-                records.nodes.get(&handover.from).is_some_and(|node| node.lifecycle != Lifecycle::Active);
-            if must {
-                leading.insert(handover.from.clone());
-            }
-            let free = stable && self.jobs.count(Kind::Lead) < self.context.options.handovers_max;
+            leading.insert(handover.from);
             let new_leader =
                 records.groups[&handover.group].voters().find(|voter| voter.location.node == handover.to);
-            if let Some(new_leader) = new_leader.filter(|_| must || free) {
+            if let Some(new_leader) = new_leader {
                 self.jobs.start(&self.context, Job::Lead(handover.group, new_leader.location.replica));
             }
         }
@@ -382,6 +393,19 @@ fn leader_of<'a>(observed: &'a Observed, group: &GroupRecord) -> Option<(&'a str
     live.flat_map(|(node, seen)| seen.replicas.iter().map(move |replica| (node.as_str(), replica)))
         .filter(|(_, replica)| replica.leader && replica.group == group.group && group.has(replica.id))
         .max_by_key(|(_, replica)| replica.term)
+}
+
+/// Whether every group has its recorded leader, and no node reports a fault.
+fn is_settled(observed: &Observed, records: &State) -> bool {
+    let is_led = |group: &GroupRecord| {
+        leader_of(observed, group)
+            .is_some_and(|(node, leader)| group.leader.as_deref() == Some(node) && leader.stalled.is_empty())
+    };
+    let mut nodes = observed.nodes.values().filter(|node| node.live);
+    records.groups.values().all(is_led)
+        && nodes.all(|node| {
+            !node.has_clock_problem && node.replicas.iter().all(|replica| replica.quarantined.is_none())
+        })
 }
 
 /// Whether two profiles are equal except for measured values.

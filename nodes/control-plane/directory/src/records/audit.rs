@@ -97,6 +97,11 @@ pub enum AuditAction {
     },
     /// Done by a node without the directory.
     Operation(Operation),
+    /// Automatic balancing was turned on or off.
+    Balancing {
+        enabled: bool,
+    },
+    Unpin,
 }
 
 /// See [`AuditAction::Operation`]. Stored: variants are only appended.
@@ -130,6 +135,8 @@ impl AuditAction {
             Self::Decommission { .. } => "decommission",
             Self::Decommissioned => "decommissioned",
             Self::Rebalance { .. } => "rebalance",
+            Self::Balancing { .. } => "balancing",
+            Self::Unpin => "unpin",
             Self::Move { .. } => "move",
             Self::CancelMove { .. } => "cancel",
             Self::MoveEnded { phase, .. } => phase.name(),
@@ -162,12 +169,13 @@ impl fmt::Display for AuditAction {
                 if *more > 0 { write!(f, "; and {more} more") } else { Ok(()) }
             }
             Self::NodeJoined { address } | Self::NodeReturned { address } => f.write_str(address),
-            Self::NodeLost | Self::Drained | Self::Uncordon | Self::Decommissioned => Ok(()),
+            Self::NodeLost | Self::Drained | Self::Uncordon | Self::Unpin | Self::Decommissioned => Ok(()),
             Self::Drain { moves, remaining, forced } => {
                 write!(f, "{moves} to move, {remaining} stay{}", at_risk(forced))
             }
             Self::Decommission { moves, forced } => write!(f, "{moves} to move{}", at_risk(forced)),
             Self::Rebalance { moves } => write!(f, "{moves} moves"),
+            Self::Balancing { enabled } => f.write_str(if *enabled { "turned on" } else { "turned off" }),
             Self::Move { group, leader_only, from, to, cause } => {
                 f.write_str(group)?;
                 if *leader_only {

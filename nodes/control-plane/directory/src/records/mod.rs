@@ -1,17 +1,21 @@
 //! The records of the directory, as they are stored and returned. Enums only grow at their end.
 
 mod audit;
+mod balancing;
 mod differences;
 mod invalid;
+mod load;
 mod moves;
 mod plans;
 mod refusal;
 
 pub use audit::{AuditAction, AuditRecord, Operation};
+pub use balancing::{Cooldowns, Imbalance, Pause, Pins};
 pub use differences::{Difference, Setting, SettingValue};
 pub use invalid::{InvalidField, InvalidService};
+pub use load::{GroupCost, Load, NodeLoad};
 pub use moves::{Abort, MoveCause, MoveId, MovePhase, MoveRecord, NewReplica, NotAMoveId, Progress};
-pub use plans::{GroupAtRisk, Plan, PlannedMove, RemainingReplica, StayReason, describe_risks};
+pub use plans::{GroupAtRisk, Plan, PlannedLoad, PlannedMove, RemainingReplica, StayReason, describe_risks};
 pub use refusal::{Counted, PlacementRule, Refusal};
 
 use std::collections::BTreeMap;
@@ -32,6 +36,8 @@ pub struct Cluster {
     pub created_at: Timestamp,
     /// Fingerprints of denied certificates, each with its node's name.
     pub denied: Vec<(String, String)>,
+    /// Whether automatic balancing is turned on.
+    pub balancing: bool,
 }
 
 /// Settings of the cluster.
@@ -201,6 +207,11 @@ impl NodeRecord {
         &self.profile.name
     }
 
+    /// Whether it takes replicas and leaders now.
+    pub fn takes_replicas(&self) -> bool {
+        self.up && self.lifecycle == Lifecycle::Active
+    }
+
     /// Its state as it was recorded.
     pub fn state(&self) -> NodeState {
         self.lifecycle.state(self.up)
@@ -244,12 +255,10 @@ pub struct GroupRecord {
     pub leader: Option<String>,
     /// Size of its state in bytes when it was last measured.
     pub bytes: u64,
-    /// The calls that its leader answered when it was last measured.
-    pub calls_per_second: u32,
     /// The state-machine version that it had activated when it was last measured.
     pub version: Version,
-    /// After an operator has moved the leadership: automatic balancing leaves it alone until then.
-    pub leader_pinned_until: Option<Timestamp>,
+    pub pins: Pins,
+    pub cooldowns: Cooldowns,
 }
 
 /// A replica.
@@ -263,21 +272,6 @@ pub struct ReplicaRecord {
 }
 
 impl GroupRecord {
-    /// The calls per second that weigh as much as a quiet group. Fewer make no difference to a node.
-    pub const CALLS_PER_WEIGHT: u32 = 100;
-
-    /// The group's weight when load is balanced: 1 if it is quiet, and more by its measured calls.
-    pub fn weight(&self) -> usize {
-        1 + (self.calls_per_second / Self::CALLS_PER_WEIGHT) as usize
-    }
-
-    /// Whether moving this group from a node with the load `from` to one with the load `to` is worth it. For a busy group the gain has
-    /// to exceed the noise of the measurements.
-    pub fn evens_out(&self, from: usize, to: usize) -> bool {
-        let noise = if self.weight() > 1 { from / 4 } else { 0 };
-        from > to + self.weight() + noise
-    }
-
     /// Its voters.
     pub fn voters(&self) -> impl Iterator<Item = &ReplicaRecord> {
         self.replicas.iter().filter(|replica| replica.voter)
@@ -309,4 +303,6 @@ pub struct State {
     pub groups: BTreeMap<String, GroupRecord>,
     /// Active moves, oldest first.
     pub moves: Vec<MoveRecord>,
+    /// The CPU load when it was last recorded.
+    pub load: Load,
 }

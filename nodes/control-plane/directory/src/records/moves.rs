@@ -6,7 +6,7 @@ use std::str::FromStr;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::ReplicaLocation;
+use super::{Imbalance, ReplicaLocation};
 
 /// A move's id: `mov_17`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Default)]
@@ -104,10 +104,12 @@ pub enum MoveCause {
     Drain,
     /// The node is being decommissioned.
     Decommission,
-    /// The cluster is being rebalanced.
+    /// An operator requested a rebalance.
     Rebalance,
     /// The settings have changed: the group has too many replicas, or one that violates a placement rule.
     Settings,
+    /// Automatic balancing.
+    Balancing(Imbalance),
 }
 
 impl fmt::Display for MoveCause {
@@ -120,6 +122,7 @@ impl fmt::Display for MoveCause {
             Self::Decommission => "decommission",
             Self::Rebalance => "rebalance",
             Self::Settings => "settings",
+            Self::Balancing(imbalance) => return write!(f, "automatic balancing: {imbalance}"),
         })
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::{MoveCause, Refusal, ReplicaLocation};
+use super::{MoveCause, NodeLoad, Refusal, ReplicaLocation};
 
 /// Planned moves, and what cannot move.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
@@ -15,6 +15,16 @@ pub struct Plan {
     pub remaining: Vec<RemainingReplica>,
     /// Groups that are left without a majority, or without a spare replica. A command with such a plan must be forced.
     pub at_risk: Vec<GroupAtRisk>,
+    /// For a rebalance: the nodes that take part, by name.
+    pub loads: Vec<PlannedLoad>,
+}
+
+/// A node's load before a plan, and the estimate for after it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlannedLoad {
+    pub node: String,
+    pub before: NodeLoad,
+    pub after: NodeLoad,
 }
 
 impl Plan {
