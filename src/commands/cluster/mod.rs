@@ -1,9 +1,11 @@
 //! `auberge cluster`: commands for the operators of a cluster.
 
 mod audit;
+mod balancing;
 mod changes;
 mod configure;
 mod confirm_clock;
+mod convert;
 mod follow;
 mod format;
 pub mod init;
@@ -33,6 +35,7 @@ use admin_client::{OperatorAccess, Page};
 pub enum Arguments {
     /// Initialise a new cluster. Run this once, on one node, after starting the nodes.
     Init(init::Init),
+    Convert(convert::Convert),
     /// Show nodes, groups, moves in progress, and problems that need your attention. Also works without a quorum, and then
     /// explains the outage and how to recover. Exits with 3 if the cluster is degraded, or 4 if it is unavailable.
     Status(ReadArguments),
@@ -58,8 +61,10 @@ pub enum Arguments {
     Decommission(nodes::Drain),
     /// Apply a changed settings file to the cluster: replicas, placement rules and timeouts.
     Configure(configure::Configure),
-    /// Distribute groups and leaders evenly over the nodes.
+    /// Even out the nodes' CPU load, replicas and leaders now. Also moves pinned groups.
     Rebalance(rebalance::Rebalance),
+    Balancing(balancing::Balancing),
+    Unpin(balancing::Unpin),
     /// Recreate a group from one surviving replica, when the majority of its replicas is permanently lost.
     Recover(recover::Recover),
     Outbox(outbox::Outbox),
@@ -82,6 +87,7 @@ pub struct ReadArguments {
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     match arguments {
         Arguments::Init(arguments) => init::run(arguments).await,
+        Arguments::Convert(arguments) => tokio::task::block_in_place(|| convert::run(arguments)),
         Arguments::Status(reading) => {
             let found: ClusterResponse = reading.get("/v1/cluster").await?;
             let options = reading.access.options();
@@ -110,6 +116,8 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Arguments::Decommission(arguments) => nodes::decommission(arguments).await,
         Arguments::Configure(arguments) => configure::run(arguments).await,
         Arguments::Rebalance(arguments) => rebalance::run(arguments).await,
+        Arguments::Balancing(arguments) => balancing::set(arguments).await,
+        Arguments::Unpin(arguments) => balancing::unpin(arguments).await,
         Arguments::Recover(arguments) => recover::run(arguments).await,
         Arguments::Outbox(arguments) => outbox::run(arguments).await,
         Arguments::Release(arguments) => release::run(arguments).await,

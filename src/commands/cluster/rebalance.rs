@@ -10,7 +10,7 @@ use crate::commands::output;
 use admin_client::RetryingClient;
 use admin_client::Target;
 
-/// Distribute groups and leaders evenly over the nodes.
+/// Even out the nodes' CPU load, replicas and leaders now. Also moves pinned groups.
 #[derive(Debug, Args)]
 pub struct Rebalance {
     /// Print the plan without running it.
@@ -31,9 +31,10 @@ pub async fn run(arguments: Rebalance) -> anyhow::Result<()> {
         return output::print_json(&begun);
     }
     if !arguments.waiting.json {
+        println!("{}", tables::loads(&begun.nodes));
         begun.plan.iter().for_each(|step| println!("{}", line(step)));
         match begun.plan.len() {
-            0 => println!("groups and leaders are already balanced"),
+            0 => println!("no move would make the nodes more even"),
             steps if arguments.dry_run => println!("{} would be made", count(steps, "move")),
             _ => {}
         }

@@ -3,8 +3,8 @@
 use std::fmt::Write;
 
 use cluster_model::{
-    ClusterResponse, ClusterState, GroupResponse, GroupState, MoveResponse, NodeResponse, NodeState,
-    ReplicaResponse, ReplicaRole,
+    BalancingResponse, BalancingState, ClusterResponse, ClusterState, GroupResponse, GroupState,
+    MoveResponse, NodeResponse, NodeState, PlannedLoadResponse, ReplicaResponse, ReplicaRole,
 };
 
 use super::format::{bytes, count, duration, entries, rate, time_of_day};
@@ -22,6 +22,7 @@ pub fn cluster(cluster: &ClusterResponse, options: &str) -> String {
     if !cluster.moves.is_empty() {
         let _ = writeln!(text, "Moves in progress\n{}", moves(&cluster.moves));
     }
+    text.extend(cluster.balancing.as_ref().map(balancing));
     if let Some(backup) = &cluster.backup {
         let age = backup
             .age_seconds
@@ -107,6 +108,34 @@ pub fn nodes(nodes: &[NodeResponse]) -> String {
         "edge",
     ];
     output::with_colours(&output::table(&head, nodes.iter().map(row).collect()))
+}
+
+/// The state of automatic balancing, and the pinned groups.
+pub fn balancing(status: &BalancingResponse) -> String {
+    let state = match status.state {
+        BalancingState::On => "on",
+        BalancingState::Paused => "paused",
+        BalancingState::Off => "off",
+    };
+    let why = status.detail.as_ref().map(|why| format!(" ({why})")).unwrap_or_default();
+    let mut text = format!("Automatic balancing: {state}{why}\n");
+    if !status.pinned.is_empty() {
+        let _ = writeln!(text, "Pinned until `auberge cluster unpin`: {}", status.pinned.join(", "));
+    }
+    text
+}
+
+/// Each node's load before and after a plan.
+pub fn loads(nodes: &[PlannedLoadResponse]) -> String {
+    let row = |PlannedLoadResponse { node, before, after }: &PlannedLoadResponse| {
+        vec![
+            node.clone(),
+            format!("{:.2} → {:.2}", before.cpu_cores, after.cpu_cores),
+            format!("{} → {}", before.replicas, after.replicas),
+            format!("{} → {}", before.leaders, after.leaders),
+        ]
+    };
+    output::table(&["node", "CPU cores", "replicas", "leaders"], nodes.iter().map(row).collect())
 }
 
 /// One line for each group.

@@ -73,11 +73,36 @@ function planKill(node) {
   });
 }
 
+/** Each node's load before and after a plan. */
+function loadTable(nodes) {
+  const columns = [["CPU cores", (load) => load.cpu_cores.toFixed(2)], ["Replicas", (load) => load.replicas], ["Leaders", (load) => load.leaders]];
+  return h("div", { className: "table", tabIndex: 0, role: "region", ariaLabel: "Load before and after" }, h("table", {},
+    h("thead", {}, h("tr", {}, ["Node", ...columns.map(([name]) => name)].map((name) => h("th", { scope: "col" }, name)))),
+    h("tbody", {}, nodes.map(({ node, before, after }) => h("tr", {}, h("th", { scope: "row" }, node),
+      columns.map(([, figure]) => h("td", {}, `${figure(before)} → ${figure(after)}`)))))));
+}
+
 async function planRebalance() {
-  const { plan } = await call("POST", "cluster/rebalance?dry_run=true", {});
-  if (!plan.length) return notify("Groups and leaders are balanced: there is nothing to move.");
-  propose("Rebalance", { text: `The load is uneven. ${count(plan.length, "move")} will balance groups and leaders, and all groups stay available.`, steps: plan, verb: "Start" },
+  const { plan, nodes } = await call("POST", "cluster/rebalance?dry_run=true", {});
+  const more = loadTable(nodes);
+  if (!plan.length) return openPanel("Rebalance", h("p", {}, "No move would make the nodes more even."), more);
+  propose("Rebalance", { text: `${count(plan.length, "move")} will change the load as follows. All groups stay available.`, more, steps: plan, verb: "Start" },
     () => call("POST", "cluster/rebalance", {}));
+}
+
+/** The state of automatic balancing, its switch, and the pinned groups. */
+function balancingControls({ state, detail, pinned }) {
+  const change = (text, path, body) => mayManage() && button(text, doing(async () => {
+    const status = await call("POST", path, body);
+    cluster.balancing = status;
+    draw();
+  }), "second");
+  return [
+    h("span", { className: "soft small" }, `Automatic balancing is ${state}${detail ? `: ${detail}` : ""}.`,
+      pinned.length > 0 && ` It keeps operators' moves of ${countGroups(pinned.join(", "))}.`),
+    change(state === "off" ? "Turn balancing on" : "Turn balancing off", "cluster/balancing", { enabled: state === "off" }),
+    ...pinned.map((group) => change(`Unpin ${group}`, `cluster/groups/${group}/unpin`)),
+  ].filter(Boolean);
 }
 
 function planMove(group, from, to, leaderOnly) {

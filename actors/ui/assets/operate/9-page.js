@@ -2,6 +2,7 @@
 
 const live = h("span", { role: "status" });
 const overview = h("div", { className: "overview" });
+const balancing = h("div", { className: "row balancing" });
 const attention = h("div", { className: "attention" });
 
 /** The node of this page does not answer, so the state of the cluster is unknown. */
@@ -38,6 +39,7 @@ function draw() {
       button("Sign in again", () => { stream?.abort(); askToSignIn(); }, "second")) : "",
     cluster.attention.length ? h("ul", { className: "notice heed" }, cluster.attention.map((text) => h("li", {}, sentence(countGroups(text))))) : "",
   ]);
+  fill(balancing, JSON.stringify([cluster.balancing, mayManage()]), () => (cluster.balancing ? balancingControls(cluster.balancing) : []));
   drawLastBackup();
   drawSubject();
   drawMap();
@@ -140,7 +142,7 @@ function start() {
     h("div", { className: "row between" }, h("h1", {}, name ? `${subject.node ? "Node" : "Group"} ${name}` : "Operate"), h("span", { className: "soft small" }, live)),
     overview, attention, notices, lastBackup,
     name ? [subjectFacts, map, moves, parked, subject.node && hours()]
-      : [reviewsToCheck(), map, moves, parked, hours(), backupList(), settings(), mails(), bankCalls(), refunds(), findings(), affectedGuests(), audit(), securityLog(), clients(), accounts()]);
+      : [reviewsToCheck(), map, balancing, moves, parked, hours(), backupList(), settings(), mails(), bankCalls(), refunds(), findings(), affectedGuests(), audit(), securityLog(), clients(), accounts()]);
   page.replaceChildren(parts, panel);
   watch();
   // The age of the backup is in no event.

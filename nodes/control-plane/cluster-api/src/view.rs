@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_model::{
-    ClusterResponse, ClusterState, GroupResponse, GroupState, LastCheckResponse, MoveResponse, NodeResponse,
-    NodeState, ParkedResponse, ReplicaResponse, ReplicaRole,
+    BalancingResponse, BalancingState, ClusterResponse, ClusterState, GroupResponse, GroupState,
+    LastCheckResponse, MoveResponse, NodeResponse, NodeState, ParkedResponse, ReplicaResponse, ReplicaRole,
 };
 use directory::{GroupRecord, Lifecycle, NodeRecord, State};
 use edge::Instant;
@@ -50,6 +50,7 @@ pub fn cluster(identity: &ClusterIdentity, records: Option<&State>, view: &Local
         outage: outage::outage(&groups, |node| view.is_up(node)),
         attention: Vec::new(),
         backup: view.backup_status(),
+        balancing: records.map(|records| balancing(records, view)),
         version: version.unwrap_or_default(),
         answered_by: view.here.clone(),
         can_kill_nodes: identity.has_processes,
@@ -71,6 +72,33 @@ pub fn cluster(identity: &ClusterIdentity, records: Option<&State>, view: &Local
         attention.extend(lines.map(|line| format!("{group}: {line}")));
     }
     ClusterResponse { attention, ..cluster }
+}
+
+/// The status of automatic balancing.
+pub fn balancing(records: &State, view: &LocalView) -> BalancingResponse {
+    let pause = directory::plan::pause(records).map(|pause| pause.to_string());
+    let (state, detail) = match pause.or_else(|| reported_fault(records, view)) {
+        _ if !records.cluster.balancing => (BalancingState::Off, None),
+        Some(why) => (BalancingState::Paused, Some(why)),
+        None => (BalancingState::On, None),
+    };
+    let pinned = records.groups.values().filter(|group| !group.pins.is_empty());
+    BalancingResponse { state, detail, pinned: pinned.map(|group| group.group.clone()).collect() }
+}
+
+/// A fault that is in no record, and during which the reconciler does not balance either.
+fn reported_fault(records: &State, view: &LocalView) -> Option<String> {
+    let of_node = |(name, node): (&String, &ObservedNode)| {
+        let status = node.status.as_ref().filter(|_| node.live)?;
+        let is_faulty = status.clock_problem.is_some()
+            || status.replicas.iter().any(|replica| replica.quarantined.is_some());
+        is_faulty.then(|| format!("{name} has a wrong clock or a quarantined replica"))
+    };
+    let of_group = |name: &String| match view.leader(name) {
+        None => Some(format!("{name} has no leader")),
+        Some((_, leader)) => leader.stalled.first().map(|_| format!("a replica of {name} has stalled")),
+    };
+    view.nodes.iter().find_map(of_node).or_else(|| records.groups.keys().find_map(of_group))
 }
 
 /// All groups, sorted by name.

@@ -8,6 +8,7 @@ use crate::groups::GroupResponse;
 use crate::moves::MoveResponse;
 use crate::nodes::NodeResponse;
 use crate::outage::OutageResponse;
+use crate::rebalance::BalancingResponse;
 
 /// The state of the whole cluster.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
@@ -28,6 +29,9 @@ pub struct ClusterResponse {
     /// The state of scheduled backups; absent if they are turned off, and until a node has reported it
     #[serde(skip_serializing_if = "Option::is_none")]
     pub backup: Option<BackupStatusResponse>,
+    /// The status of automatic balancing; absent on a single node, and while the directory does not answer
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub balancing: Option<BalancingResponse>,
     /// Version of the program on the node that answers
     pub version: String,
     /// The node that answers

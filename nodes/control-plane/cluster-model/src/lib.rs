@@ -41,7 +41,10 @@ pub use nodes::{
 pub use operator::{OperatorSignIn, OperatorToken};
 pub use outage::{LostGroupResponse, OutageResponse};
 pub use outbox::{OutboxRowKind, OutboxRowResponse, OutboxRowState};
-pub use rebalance::RebalanceResponse;
+pub use rebalance::{
+    BalancingResponse, BalancingState, BalancingUpdate, NodeLoadResponse, PlannedLoadResponse,
+    RebalanceResponse,
+};
 pub use settings::{
     ChangeResponse, Configure, ConfigureService, Configured, PlacementViolationResponse, ServiceResponse,
     SettingsResponse,

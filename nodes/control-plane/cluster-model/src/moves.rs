@@ -68,7 +68,7 @@ impl From<&MoveRecord> for MoveResponse {
             take: record.add.iter().map(|target| target.node.clone()).collect(),
             leader_only: record.leader_only,
             phase: record.phase,
-            reason: reason(record.cause).to_owned(),
+            reason: reason(record.cause),
             requested_by: record.by.clone(),
             bytes_done: record.progress.bytes_done,
             bytes_total: record.progress.bytes_total,
@@ -83,8 +83,8 @@ impl From<&MoveRecord> for MoveResponse {
     }
 }
 
-fn reason(cause: MoveCause) -> &'static str {
-    match cause {
+fn reason(cause: MoveCause) -> String {
+    let text = match cause {
         MoveCause::Operator => "asked for",
         MoveCause::Growth => "the group has fewer replicas than it should",
         MoveCause::Repair => "a replica was lost",
@@ -92,7 +92,9 @@ fn reason(cause: MoveCause) -> &'static str {
         MoveCause::Decommission => "its node is decommissioned",
         MoveCause::Rebalance => "rebalance",
         MoveCause::Settings => "the settings have changed",
-    }
+        MoveCause::Balancing(_) => return cause.to_string(),
+    };
+    text.to_owned()
 }
 
 /// A request to move a replica or leadership.

@@ -1,6 +1,7 @@
-//! `POST /v1/cluster/rebalance`.
+//! Balancing: `/v1/cluster/rebalance` and `/v1/cluster/balancing`.
 
-use poem_openapi::Object;
+use directory::{NodeLoad, PlannedLoad};
+use poem_openapi::{Enum, Object};
 use serde::{Deserialize, Serialize};
 
 use crate::moves::MoveResponse;
@@ -16,4 +17,75 @@ pub struct RebalanceResponse {
     pub plan: Vec<StepResponse>,
     /// The moves that were created
     pub moves: Vec<MoveResponse>,
+    /// The load of each node that is up and not drained, sorted by name
+    pub nodes: Vec<PlannedLoadResponse>,
+}
+
+/// The effect of a plan on a node.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[oai(rename = "PlannedNodeLoad")]
+pub struct PlannedLoadResponse {
+    /// The node's name
+    pub node: String,
+    /// The measured load. Moves in progress count as done
+    pub before: NodeLoadResponse,
+    /// The estimated load after the planned moves
+    pub after: NodeLoadResponse,
+}
+
+/// The load of a node.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[oai(rename = "NodeLoad")]
+pub struct NodeLoadResponse {
+    /// CPU use of its process, in cores
+    pub cpu_cores: f64,
+    /// Number of replicas
+    pub replicas: u32,
+    /// Number of groups that it leads
+    pub leaders: u32,
+}
+
+impl From<PlannedLoad> for PlannedLoadResponse {
+    fn from(PlannedLoad { node, before, after }: PlannedLoad) -> Self {
+        let load = |NodeLoad { millicores, replicas, leaders }| NodeLoadResponse {
+            cpu_cores: millicores.max(0) as f64 / 1000.0,
+            replicas,
+            leaders,
+        };
+        Self { node, before: load(before), after: load(after) }
+    }
+}
+
+/// The status of automatic balancing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[oai(rename = "ClusterBalancing", skip_serializing_if_is_none)]
+pub struct BalancingResponse {
+    /// Whether it makes moves
+    pub state: BalancingState,
+    /// The reason for a pause
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub detail: Option<String>,
+    /// Groups that an operator has moved. Those moves are kept until `unpinGroup`
+    pub pinned: Vec<String>,
+}
+
+/// The state of automatic balancing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Enum)]
+#[oai(rename_all = "snake_case")]
+#[serde(rename_all = "snake_case")]
+pub enum BalancingState {
+    /// It fills new nodes and corrects lasting imbalances
+    On,
+    /// It waits for the end of a drain, an upgrade or an outage
+    Paused,
+    /// An operator has turned it off
+    Off,
+}
+
+/// A request to turn automatic balancing on or off.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[oai(deny_unknown_fields, rename = "ClusterBalancingUpdate")]
+pub struct BalancingUpdate {
+    /// Whether the cluster balances itself
+    pub enabled: bool,
 }
