@@ -11,7 +11,7 @@ use replica::{Limits, Node};
 use store::{Row, Volume};
 
 use super::process::state_dir;
-use super::{Cluster, NAMES, NODES, Program};
+use super::{Cluster, NAMES, NODES, Program, RealStores};
 use crate::Violation;
 use crate::rng::Rng;
 
@@ -23,11 +23,12 @@ impl Cluster {
     pub fn create(
         program: Arc<Program>,
         limits: Limits,
+        real_stores: Option<Arc<RealStores>>,
         epoch: u64,
         archive: Archive,
         rng: &mut Rng,
     ) -> Result<Self, Violation> {
-        let mut cluster = Self::new(Arc::clone(&program), limits, epoch, rng);
+        let mut cluster = Self::new(Arc::clone(&program), limits, real_stores, epoch, rng);
         let restored: Vec<_> = archive.keys().cloned().collect();
         for (group, rows) in archive {
             let state = cluster.machines[0].disk.open_state(&state_dir(&group), 0, |_, _| false);
@@ -48,7 +49,14 @@ impl Cluster {
     /// Loses all machines, and creates a cluster from a backup.
     pub fn restore(&mut self, epoch: u64, archive: Archive, rng: &mut Rng) -> Result<(), Violation> {
         (0..NODES).for_each(|node| self.kill(node, true));
-        let mut restored = Self::create(Arc::clone(&self.program), self.limits.clone(), epoch, archive, rng)?;
+        let mut restored = Self::create(
+            Arc::clone(&self.program),
+            self.limits.clone(),
+            self.real_stores.clone(),
+            epoch,
+            archive,
+            rng,
+        )?;
         restored.ran_millis += self.ran_millis;
         *self = restored;
         Ok(())

@@ -1,7 +1,8 @@
 //! A disk in memory, with the page cache before it, as Linux has them. A sync that fails leaves its pages in the cache, clean, and never
 //! writes them. Changes of directories reach the disk in their order.
 //!
-//! States are [`store::Memory`], which a crash resets to its last flush. sled and fjall have a power-loss test of their own.
+//! States are [`store::Memory`], which a crash resets to its last flush. In a run with the [real store](super::real_store), they are
+//! its models.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -12,10 +13,9 @@ use std::sync::{Arc, Mutex, MutexGuard};
 
 use store::{Batch, Fault, IsFinished, Memory, Pin, Row, Staged, State, Volume, VolumeFile};
 
+use super::pages::{PAGE, Pages, ZEROS};
+use super::real_store::{RealState, RealStores};
 use crate::rng::Rng;
-
-const PAGE: usize = 4096;
-const ZEROS: [u8; PAGE] = [0; PAGE];
 
 /// Cheap to clone: clones are the same disk.
 #[derive(Debug, Clone, Default)]
@@ -27,6 +27,9 @@ struct Contents {
     synced_names: BTreeMap<PathBuf, Inode>,
     files: Vec<File>,
     states: Vec<Arc<Memory>>,
+    real_stores: Option<Arc<RealStores>>,
+    /// By the index of their models in `states`.
+    real_states: BTreeMap<usize, RealState>,
     syncs: Syncs,
 }
 
@@ -42,7 +45,7 @@ pub enum Syncs {
     Lie,
 }
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Inode {
     Directory,
     File(usize),
@@ -54,13 +57,6 @@ struct File {
     cached: Pages,
     synced: Pages,
     dirty: BTreeSet<usize>,
-}
-
-/// Absent pages are zeros.
-#[derive(Debug, Clone, Default)]
-struct Pages {
-    length: usize,
-    pages: BTreeMap<usize, Arc<[u8; PAGE]>>,
 }
 
 impl File {
@@ -81,18 +77,40 @@ fn by_page(at: usize, length: usize) -> impl Iterator<Item = (usize, usize, std:
 }
 
 impl Disk {
+    /// An empty disk. Without `real_stores`, its states are in memory.
+    pub fn new(real_stores: Option<Arc<RealStores>>) -> Self {
+        Self(Arc::new(Mutex::new(Contents { real_stores, ..Contents::default() })))
+    }
+
     fn lock(&self) -> MutexGuard<'_, Contents> {
         self.0.lock().expect("no panic inside")
     }
 
     pub fn set_syncs(&self, syncs: Syncs) {
-        self.lock().syncs = syncs;
+        let mut contents = self.lock();
+        contents.syncs = syncs;
+        contents.real_states.values().for_each(|state| state.set_syncs_fail(contents.check_sync().is_err()));
+    }
+
+    /// Whether the process has ended within an operation of a real store.
+    pub fn has_crashed(&self) -> bool {
+        self.lock().real_states.values().any(RealState::has_crashed)
+    }
+
+    /// Closes the real stores of a killed process, which may have leaked their handles.
+    pub fn release(&self) {
+        std::mem::take(&mut self.lock().real_states).values().for_each(RealState::release);
     }
 
     /// Another disk with what a killed process leaves.
     pub fn after_kill(&self) -> Self {
         let mut contents = self.lock().clone();
         contents.states.iter_mut().for_each(|state| *state = Arc::new(state.crash()));
+        let Contents { names, synced_names, states, real_states, .. } = &mut contents;
+        real_states.retain(|at, _| {
+            names.values().chain(synced_names.values()).any(|inode| *inode == Inode::State(*at))
+        });
+        real_states.iter_mut().for_each(|(at, state)| *state = state.after_kill(Arc::clone(&states[*at])));
         Self(Arc::new(Mutex::new(contents)))
     }
 
@@ -110,6 +128,7 @@ impl Disk {
             .files
             .iter_mut()
             .for_each(|file| (file.cached, file.dirty) = (file.synced.clone(), BTreeSet::new()));
+        contents.real_states.values().for_each(|state| state.lose_power(rng));
         drop(contents);
         disk
     }
@@ -214,7 +233,7 @@ impl Volume for Disk {
         Ok(1 << 40)
     }
 
-    fn open_state(&self, dir: &Path, _: u64, _: IsFinished) -> Result<Arc<dyn State>, Fault> {
+    fn open_state(&self, dir: &Path, _: u64, is_finished: IsFinished) -> Result<Arc<dyn State>, Fault> {
         let mut contents = self.lock();
         let state = if let Some(Inode::State(state)) = contents.names.get(dir) {
             *state
@@ -225,6 +244,13 @@ impl Volume for Disk {
             state
         };
         contents.sync_names().map_err(fault)?;
+        if let Some(stores) = contents.real_stores.clone() {
+            let model = Arc::clone(&contents.states[state]);
+            let real =
+                contents.real_states.entry(state).or_insert_with(|| RealState::new(stores, model)).clone();
+            drop(contents);
+            return real.open(is_finished);
+        }
         Ok(Arc::new(OpenState { disk: self.clone(), state, has_failed: AtomicBool::new(false) }))
     }
 }

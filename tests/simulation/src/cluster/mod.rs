@@ -6,8 +6,10 @@ mod disk;
 mod faults;
 mod inspect;
 mod network;
+mod pages;
 mod process;
 mod program;
+mod real_store;
 
 use std::sync::Arc;
 
@@ -27,6 +29,7 @@ pub use inspect::rows_of;
 use network::{Conditions, Network, Presence};
 use process::Process;
 pub use program::{Program, SHARDS};
+pub use real_store::{Operation, RealStores, StoreTally, syscalls};
 
 pub const NODES: usize = 4;
 pub const NAMES: [&str; NODES] = ["n0", "n1", "n2", "n3"];
@@ -52,6 +55,8 @@ pub struct Machine {
 pub struct Cluster {
     pub program: Arc<Program>,
     pub machines: [Machine; NODES],
+    /// `None` if the states are in memory.
+    pub real_stores: Option<Arc<RealStores>>,
     /// 1, and more after each restore.
     pub epoch: u64,
     /// Sabotage.
@@ -85,10 +90,20 @@ impl<T> Spawned<T> {
 }
 
 impl Cluster {
-    fn new(program: Arc<Program>, limits: Limits, epoch: u64, rng: &mut Rng) -> Self {
+    fn new(
+        program: Arc<Program>,
+        limits: Limits,
+        real_stores: Option<Arc<RealStores>>,
+        epoch: u64,
+        rng: &mut Rng,
+    ) -> Self {
         Self {
             program,
-            machines: Default::default(),
+            machines: std::array::from_fn(|_| Machine {
+                disk: Disk::new(real_stores.clone()),
+                ..Machine::default()
+            }),
+            real_stores,
             epoch,
             disks_lie: false,
             limits,
@@ -113,6 +128,7 @@ impl Cluster {
 
     pub fn end_faults(&mut self) -> Result<(), Violation> {
         self.scheduled.clear();
+        self.real_stores.iter().for_each(|stores| stores.end_interruptions());
         self.apply_faults()
     }
 
@@ -206,6 +222,12 @@ impl Cluster {
             }
             process.run(&self.network, millis);
             self.machines[node].is_writing = process.enter(|| process.log.begin_write());
+            if self.machines[node].disk.has_crashed() {
+                let fault = if self.rng.chance(70) { Fault::PowerLoss(node) } else { Fault::Kill(node) };
+                let during = machine::elapsed()..machine::elapsed() + self.rng.between(5, 1_000);
+                self.schedule([Scheduled { fault, during }]);
+                self.apply_faults()?;
+            }
         }
         self.compare_clocks();
         trace::take_panic().map_or(Ok(()), Err)
@@ -296,6 +318,7 @@ impl Cluster {
                 process.enter(|| process.log.finish_write());
             }
         }
+        let old_disk = machine.disk.clone();
         // First, so that the new disk has nothing of what the process does while it is dropped.
         machine.disk = if loses_power {
             machine.disk.after_power_loss(&mut self.rng)
@@ -304,6 +327,7 @@ impl Cluster {
         };
         machine.is_writing = false;
         process.into_iter().for_each(Process::kill);
+        old_disk.release();
         self.network.detach(node);
     }
 

@@ -163,7 +163,7 @@ fn reconciler_options() -> ReconcilerOptions {
         settle_after: Duration::from_secs(2),
         lost_after: Duration::from_secs(4),
         fail_after: Duration::from_secs(8),
-        rebalance_after: Duration::from_secs(3),
+        balance_after: Duration::from_secs(1),
         ..ReconcilerOptions::default()
     }
 }
