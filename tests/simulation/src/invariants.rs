@@ -41,30 +41,24 @@ const NIGHTS: i32 = 26;
 /// The first violation.
 pub fn check_when_idle(world: &mut World) -> Result<(), Violation> {
     what_search_finds_is_what_reservations_offers(world)?;
-    everything_captured_is_folio_and_refunds(world)?;
-    payments_at_hotels_are_folio_and_refunds(world)?;
-    the_hotel_keeps_the_charges(world)?;
+    check_after_recovery(world)?;
     payments_agree_with_changed_stays(world)?;
     companies_owe_their_charges_less_payments(world)?;
-    blocks_and_options_end_in_time(world)?;
-    sold_means_paid(world)?;
     overdue_amounts_are_requested(world)?;
-    no_refund_is_pending_for_ever(world)?;
-    nobody_is_charged_twice(world)?;
     receipts_run_without_a_gap(world)?;
     every_mail_was_sent_under_one_name(world)?;
-    no_event_is_published_twice(world)?;
-    auth_knows_the_epoch_of_every_account(world)?;
-    no_payment_is_open(world)?;
-    no_finding_is_open(world)
+    no_event_is_published_twice(world)
 }
 
-/// Checks the invariants about money after a group was recovered from a replica that lagged. Mails and receipts of lost payments
+/// Checks the invariants that also hold after a group was recovered from a replica that lagged. Mails and receipts of lost payments
 /// were sent, and search is not told of lost reservations.
 ///
 /// # Errors
 /// The first violation.
-pub fn check_money_after_recovery(world: &mut World) -> Result<(), Violation> {
+pub fn check_after_recovery(world: &mut World) -> Result<(), Violation> {
+    blocks_and_options_end_in_time(world)?;
+    sold_means_paid(world)?;
+    auth_knows_the_epoch_of_every_account(world)?;
     everything_captured_is_folio_and_refunds(world)?;
     payments_at_hotels_are_folio_and_refunds(world)?;
     the_hotel_keeps_the_charges(world)?;
@@ -82,7 +76,7 @@ pub fn no_finding_is_open(world: &mut World) -> Result<(), Violation> {
     for (group, replicas) in world.cluster.replicas() {
         let mut lines =
             replicas.iter().filter(|(_, status)| status.leader).flat_map(|(_, status)| &status.attention);
-        if let Some(line) = lines.find(|line| !world.is_for_staff(line)) {
+        if let Some(line) = lines.next() {
             return Err(format!("{group}: {line}"));
         }
     }
@@ -452,11 +446,10 @@ pub fn every_mail_was_sent_under_one_name(world: &mut World) -> Result<(), Viola
 /// The first event that repeats another.
 pub fn no_event_is_published_twice(world: &mut World) -> Result<(), Violation> {
     let (reader, mut after, mut seen) = (Principal::service("events"), EventId::START, BTreeSet::new());
-    // Refused once events are so old that they were removed.
-    while let Ok(feed::Answer::Followed(page)) =
-        world.query::<events::Events>(&reader, FollowFeed { after, limit: 100 }.into())?
-        && let Some(last) = page.events.last()
-    {
+    loop {
+        let page = world.call::<events::Events, _>(&reader, FollowFeed { after, limit: 100 })?;
+        let page = page.map_err(|refused| format!("the feed cannot be read: {refused:?}"))?;
+        let Some(last) = page.events.last() else { return Ok(()) };
         after = last.id;
         for feed::Change { kind, object } in page.events.into_iter().map(|event| event.change) {
             if let EventObject::Reservation(changed) = object
@@ -466,7 +459,6 @@ pub fn no_event_is_published_twice(world: &mut World) -> Result<(), Violation> {
             }
         }
     }
-    Ok(())
 }
 
 /// A new password ends all sessions: a session cannot start with the grants of an earlier epoch.

@@ -6,8 +6,8 @@
 //!
 //! A run depends only on its seed and the number of its steps, if it has a process of the `simulation` binary to itself.
 //!
-//! Deliberately absent: sled and fjall (see the store's power-loss test), TCP and TLS, HTTP, the issuing of tokens, and the content of
-//! documents and mails.
+//! Deliberately absent: TCP and TLS, HTTP, the issuing of tokens, and the content of documents and mails. docs/internals/simulation.md
+//! has the whole list, and must name every check that is relaxed.
 
 mod closed_days;
 mod cluster;
@@ -25,6 +25,7 @@ mod trace;
 mod workload;
 mod world;
 
+pub use cluster::{StoreTally, syscalls};
 pub use extremes::{Findings, run_with_extremes};
 pub use run::{Tally, run};
 pub use world::Sabotage;

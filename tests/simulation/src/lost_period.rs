@@ -1,11 +1,9 @@
 //! Bookings with a saved card whose charge or cancellation falls into the period that a recovery loses. Random steps rarely get there.
 
-use contracts::payments::StartPayment;
 use contracts::reservations::{
-    Admission, AdmissionId, AdmitHold, Cancel, GetOffers, Guest, Hold, ImportHotels, Status, VisitorAddress,
+    Cancel, GetOffers, Guest, Hold, ImportHotels, StartPayment, Status, VisitorAddress,
 };
 use domain::{Cancellation, Hotel, HotelId, PaymentDue, PaymentTerms, RatePlan, ReservationId, StayDates};
-use payments::Payments;
 use reservations::Reservations;
 
 use crate::cluster::SHARDS;
@@ -74,17 +72,13 @@ impl World {
         };
         let offers = self.call::<Reservations, _>(&who, request)?.map_err(refused)?.offers;
         let offer = offers.into_iter().find(|offer| offer.quote.rate_plan == plan.id).ok_or("no offer")?;
-        let admission = AdmissionId::new(self.rng.wide(), who.effective_subject(), hotel, 1);
         let address = VisitorAddress { address: 77, network: None };
-        if self.admit(&who, AdmitHold { admission, hotel, rooms: 1, address })? != Ok(Admission::Counted) {
-            return Err("a hold is not admitted".to_owned());
-        }
         let request = Hold {
             quote: offer.quote,
             guest: Guest { name: "Ann".into(), email: "ann@example.org".into(), phone: None },
             requests: None,
             reference: None,
-            admission: Some(admission),
+            address: Some(address),
             details: Default::default(),
             guest_names: Vec::new(),
             has_verified_account: false,
@@ -94,7 +88,7 @@ impl World {
         let (payment_method, return_url) =
             ("pm_card_visa".to_owned(), "https://auberge.example/back".to_owned());
         let request = StartPayment { reservation, payment_method, return_url, amount: None, payer: None };
-        self.call::<Payments, _>(&who, request)?.map_err(refused)?;
+        self.call::<Reservations, _>(&who, request)?.map_err(refused)?;
         self.perform_until("a confirmation", |world| {
             Ok(world.reservation(reservation)?.status() == Status::Confirmed)
         })?;

@@ -1,8 +1,10 @@
 //! The clocks and the entropy of the simulated machines. The binary answers the C library's `clock_gettime` and `getrandom` from here,
-//! so that the product and its libraries need no seam for them. They belong to the process, which therefore runs one seed.
+//! so that the product and its libraries need no seam for them. They belong to the process, which therefore runs one seed. Other threads,
+//! those of the real store, keep the clocks and the entropy of the host.
 
+use std::cell::Cell;
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, AtomicI64, Ordering::Relaxed};
+use std::sync::atomic::{AtomicI64, Ordering::Relaxed};
 
 use protocol::Timestamp;
 
@@ -11,7 +13,10 @@ use crate::rng::Rng;
 /// A day in November.
 pub const START: Timestamp = Timestamp(1_795_435_200_000);
 
-static IS_SIMULATED: AtomicBool = AtomicBool::new(false);
+thread_local! {
+    static IS_SIMULATED: Cell<bool> = const { Cell::new(false) };
+}
+
 static ELAPSED_MILLIS: AtomicI64 = AtomicI64::new(0);
 /// The error of the wall clock of the machine that runs now.
 static SKEW_MILLIS: AtomicI64 = AtomicI64::new(0);
@@ -20,12 +25,12 @@ static ENTROPY: Mutex<Rng> = Mutex::new(Rng::new(0));
 /// From now on time passes only by [`advance`].
 pub fn begin(seed: u64) {
     *ENTROPY.lock().expect("no panic inside") = Rng::new(!seed);
-    IS_SIMULATED.store(true, Relaxed);
+    IS_SIMULATED.set(true);
 }
 
-/// Whether a run has begun in this process.
+/// Whether a run has begun on this thread.
 pub fn is_simulated() -> bool {
-    IS_SIMULATED.load(Relaxed)
+    IS_SIMULATED.get()
 }
 
 /// Milliseconds since the run began.

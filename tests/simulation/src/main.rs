@@ -2,6 +2,7 @@
 
 mod libc_overrides;
 
+use std::collections::BTreeSet;
 use std::process::{Command, ExitCode};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
@@ -24,10 +25,10 @@ struct Arguments {
     /// Apply the logs again with extreme values, and print the findings as JSON.
     #[arg(long, requires = "seed")]
     extremes: bool,
-    /// The number of seeds.
+    /// Run the seeds below this number.
     #[arg(long, default_value_t = 30)]
     seeds: u64,
-    /// The first seed.
+    /// Skip the seeds before this one, to resume a run.
     #[arg(long, default_value_t = 0)]
     first: u64,
     /// Do not stop at the first seed that fails.
@@ -59,7 +60,11 @@ fn main() -> ExitCode {
 }
 
 fn run_all(arguments: &Arguments) -> Result<serde_json::Value, String> {
-    let (next, end) = (AtomicU64::new(arguments.first), arguments.first.saturating_add(arguments.seeds));
+    let (next, end) = (AtomicU64::new(arguments.first), arguments.seeds);
+    if arguments.first >= end {
+        return Err("--first must be below --seeds".to_owned());
+    }
+    let finished = Mutex::new(BTreeSet::new());
     let (failures, sum) = (Mutex::new(Vec::new()), Mutex::new(Tally::default()));
     let work = || {
         while let seed = next.fetch_add(1, Relaxed)
@@ -69,12 +74,20 @@ fn run_all(arguments: &Arguments) -> Result<serde_json::Value, String> {
             match run_one(seed, arguments) {
                 Ok(tally) => add(&mut sum.lock().expect("no panic inside"), tally),
                 Err(why) => {
-                    eprintln!("seed {seed} has failed");
+                    // At once, because a long run may be stopped before its end.
+                    eprintln!("{}", why.lines().next().unwrap_or_default());
                     failures.lock().expect("no panic inside").push((seed, why));
                 }
             }
-            if (seed + 1 - arguments.first).is_multiple_of(100) {
-                eprintln!("seed {seed}, {} failed", failures.lock().expect("no panic inside").len());
+            let mut finished = finished.lock().expect("no panic inside");
+            finished.insert(seed);
+            if finished.len().is_multiple_of(50)
+                && let Some(first) = (arguments.first..end).find(|seed| !finished.contains(seed))
+            {
+                eprintln!(
+                    "{} failed; to resume: --first {first}",
+                    failures.lock().expect("no panic inside").len()
+                );
             }
         }
     };
@@ -93,7 +106,8 @@ fn run_one(seed: u64, arguments: &Arguments) -> Result<Tally, String> {
     if let Some(sabotage) = arguments.sabotage.and_then(|sabotage| sabotage.to_possible_value()) {
         options += &format!(" --sabotage {}", sabotage.get_name());
     }
-    let output = std::env::current_exe().and_then(|own| Command::new(own).args(options.split(' ')).output());
+    // This path still works after a build has replaced the program.
+    let output = Command::new("/proc/self/exe").args(options.split(' ')).output();
     let output = output.map_err(|error| format!("seed {seed} does not start: {error}"))?;
     serde_json::from_slice(&output.stdout).map_err(|_| {
         let why = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
@@ -107,6 +121,10 @@ fn add(sum: &mut Tally, one: Tally) {
     sum.refunds += one.refunds;
     sum.portal_bookings += one.portal_bookings;
     sum.mails += one.mails;
+    sum.real_store.flushes += one.real_store.flushes;
+    sum.real_store.snapshots += one.real_store.snapshots;
+    sum.real_store.vacuums += one.real_store.vacuums;
+    sum.real_store.interrupted += one.real_store.interrupted;
     sum.seconds += one.seconds;
     sum.digest ^= one.digest;
 }

@@ -2,12 +2,14 @@
 //! entries are lost, and the other services and the bank know of them.
 
 use contracts::payments::{FindingKind, ListFindings, PAGE_MAX, RequestRefund, ResolveFinding};
+use contracts::reservations::GetBlock;
 use directory::{Directory, RecordRecovery};
 use payments::Payments;
+use reservations::Reservations;
 
 use crate::cluster::{Fault, NAMES, NODES};
 use crate::lost_period::Bookings;
-use crate::workload::fixtures::administrator;
+use crate::workload::fixtures::{administrator, hotel_id, receptionist};
 use crate::world::World;
 use crate::{Violation, invariants, trace};
 
@@ -29,7 +31,7 @@ pub fn play(world: &mut World, steps: usize) -> Result<(), Violation> {
     world.finish()?;
     world.settle_findings()?;
     world.finish()?;
-    invariants::check_money_after_recovery(world)?;
+    invariants::check_after_recovery(world)?;
     bookings.map_or(Ok(()), |bookings| world.check_saved_cards(&bookings))
 }
 
@@ -44,8 +46,7 @@ impl World {
         for finding in findings.into_iter().flatten() {
             let payment = finding.payment;
             let has_money =
-                self.bank.succeeded().iter().any(|intent| intent.payment == payment && intent.amount > 0)
-                    || self.known.at_hotel.contains(&payment);
+                self.bank.succeeded().iter().any(|intent| intent.payment == payment && intent.amount > 0);
             match finding.kind {
                 FindingKind::BookingLost if has_money => {}
                 FindingKind::BookingLost | FindingKind::CancellationLost | FindingKind::ChangeLost => {
@@ -182,6 +183,12 @@ impl World {
             }
         }
         self.known.payments = kept;
+        for (place, block) in std::mem::take(&mut self.known.blocks) {
+            let request = GetBlock { hotel: hotel_id(place), block };
+            if self.call::<Reservations, _>(&receptionist(hotel_id(place)), request)?.is_ok() {
+                self.known.blocks.push((place, block));
+            }
+        }
         Ok(())
     }
 }

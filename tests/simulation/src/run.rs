@@ -1,13 +1,14 @@
 //! One run: random steps under faults; then everything heals, and has to be in order.
 
 use std::ops::Range;
+use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::payments::RefundStatus;
 use protocol::Timestamp;
 use replica::{CheckId, CheckProgress};
 
-use crate::cluster::NODES;
+use crate::cluster::{NODES, RealStores, StoreTally};
 use crate::world::{Sabotage, World};
 use crate::{Violation, invariants, machine, recovery, restore, trace};
 
@@ -17,6 +18,11 @@ const CHECK_EVERY: usize = 10;
 const AFTERMATH_SECS: i64 = 10 * 86_400;
 /// How long the outboxes of a healed cluster may take to get empty.
 const SETTLE_MAX_MILLIS: i64 = 120_000;
+
+/// Seed 3 runs the real store, and so does every 21st after it. These seeds have all last digits, and so all kinds of runs.
+const fn has_real_store(seed: u64) -> bool {
+    seed % 21 == 3
+}
 
 /// The counts of a run. They show that a run without violations was not idle.
 #[derive(Debug, Default, Clone, Copy, serde::Serialize, serde::Deserialize)]
@@ -31,6 +37,7 @@ pub struct Tally {
     pub portal_bookings: usize,
     /// The mails with different names.
     pub mails: usize,
+    pub real_store: StoreTally,
     /// The seconds for which the nodes ran.
     pub seconds: i64,
     /// Of all packets and all lines of the nodes' logs, with their times.
@@ -47,10 +54,13 @@ pub fn run(
     sabotage: Option<Sabotage>,
     prints_trace: bool,
 ) -> Result<Tally, Violation> {
+    let dir = has_real_store(seed).then(|| tempfile::TempDir::with_prefix("simulation-")).transpose();
+    let dir = dir.map_err(|error| format!("no directory for the stores: {error}"))?;
+    let real_stores = dir.as_ref().map(|dir| Arc::new(RealStores::new(dir.path(), seed)));
     machine::begin(seed);
     trace::begin(prints_trace);
     // Never dropped: the nodes end with the process.
-    let world = Box::leak(Box::new(World::new(seed, sabotage, Duration::ZERO)?));
+    let world = Box::leak(Box::new(World::new(seed, sabotage, Duration::ZERO, real_stores.clone())?));
     match seed % 10 {
         _ if sabotage == Some(Sabotage::NothingIsReconciled) => recovery::play(world, steps)?,
         8 => restore::play(world, steps)?,
@@ -63,6 +73,7 @@ pub fn run(
         refunds: world.bank.refunds().len(),
         portal_bookings: world.cluster.program.beds24.lock().account.stays().len(),
         mails: world.mails.sent.len(),
+        real_store: real_stores.map(|stores| stores.tally()).unwrap_or_default(),
         seconds: world.cluster.ran_millis / 1000,
         digest: trace::digest() as u64,
     })
@@ -90,6 +101,7 @@ impl World {
             self.step()?;
             if !self.is_calm {
                 self.disturb()?;
+                self.disturb_stores()?;
             }
             if step % CHECK_EVERY == 0 {
                 self.check()?;
@@ -189,7 +201,7 @@ impl World {
             }
             let violations =
                 self.cluster.engine(*node, &group)?.violations().map_err(|halt| halt.to_string())?;
-            if let Some(violation) = violations.iter().find(|line| !self.is_for_staff(line)) {
+            if let Some(violation) = violations.first() {
                 return Err(format!("{group}: {violation}"));
             }
         }
@@ -275,14 +287,13 @@ impl World {
     fn check_replicas(&mut self) -> Result<(), Violation> {
         for group in self.cluster.program.groups().into_iter().chain([directory::GROUP.to_owned()]) {
             let (node, name) = (self.rng.below(NODES), group.clone());
-            let check = async move |node: std::sync::Arc<replica::Node>| {
+            let check = async move |node: Arc<replica::Node>| {
                 node.check_group(&name, CheckId::random(), Duration::from_secs(30)).await
             };
             match self.cluster.run(node, 60_000, check)? {
                 Some(Ok(CheckProgress::Ended(check)))
-                    if check.replicas >= 3
-                        && check.not_checked.is_empty()
-                        && check.violations.iter().all(|line| self.is_for_staff(line)) => {}
+                    if check.replicas >= 3 && check.not_checked.is_empty() && check.violations.is_empty() => {
+                }
                 other => return Err(format!("the check of {group}: {other:?}")),
             }
         }

@@ -30,8 +30,13 @@ pub fn begin(is_printed: bool) {
     let lines = tracing_subscriber::fmt::layer().without_time().with_ansi(false).with_writer(|| NodeLog);
     tracing_subscriber::registry().with(lines).with(targets).init();
     std::panic::set_hook(Box::new(|panic| {
-        println!("{} {panic}", NODE.get());
-        PANIC.set(PANIC.take().or_else(|| Some(format!("{} {panic}", NODE.get()))));
+        let place = panic.location().map(ToString::to_string).unwrap_or_default();
+        let payload = panic.payload();
+        let text =
+            payload.downcast_ref::<String>().map(String::as_str).or_else(|| payload.downcast_ref().copied());
+        let line = format!("{} panicked: {} ({place})", NODE.get(), text.unwrap_or_default());
+        println!("{line}");
+        PANIC.set(PANIC.take().or(Some(line)));
     }));
 }
 

@@ -11,7 +11,7 @@ use replica::Limits;
 use token::MacKey;
 
 use crate::closed_days::Seals;
-use crate::cluster::{Archive, Cluster, Disk, Program};
+use crate::cluster::{Archive, Cluster, Disk, Program, RealStores};
 use crate::outside::bank::Bank;
 use crate::rng::Rng;
 use crate::workload::accounts::Accounts;
@@ -81,7 +81,12 @@ pub struct Mails {
 
 impl World {
     /// An initialised cluster without data. Its limits are so small that a run purges logs, sends snapshots and overflows outboxes.
-    pub fn new(seed: u64, sabotage: Option<Sabotage>, log_kept_for: Duration) -> Result<Self, Violation> {
+    pub fn new(
+        seed: u64,
+        sabotage: Option<Sabotage>,
+        log_kept_for: Duration,
+        real_stores: Option<Arc<RealStores>>,
+    ) -> Result<Self, Violation> {
         let (mut rng, bank) = (Rng::new(seed), Arc::new(Bank::new(seed.rotate_left(32) ^ 1)));
         let program = Arc::new(Program::new(Arc::clone(&bank)));
         let limits = Limits {
@@ -95,7 +100,7 @@ impl World {
             ..Limits::default()
         };
         let account_links = program.key.mac("account-link");
-        let mut cluster = Cluster::create(program, limits, 1, Archive::new(), &mut rng)?;
+        let mut cluster = Cluster::create(program, limits, real_stores, 1, Archive::new(), &mut rng)?;
         cluster.disks_lie = sabotage == Some(Sabotage::DisksLie);
         Ok(Self {
             cluster,
@@ -169,6 +174,10 @@ impl World {
         };
         let response = send(self)?;
         trace::note(format_args!("  → {response:?}"));
+        // Such a refusal is not stored, so a repeat is a new attempt.
+        if response.as_ref().is_err_and(S::is_temporary) {
+            return Ok(response);
+        }
         let before = response.clone();
         let epoch = self.cluster.epoch;
         let again = move |world: &mut Self| match send(world)? {

@@ -188,7 +188,7 @@ fn search_offers_changes_and_documents_agree_to_the_cent() {
                             expect: None,
                             quote,
                             penalty: None,
-                            admission: None,
+                            address: None,
                             keep_price: false,
                         };
                         changes += 1;

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use simulation::Tally;
+use simulation::{StoreTally, Tally};
 
 /// Runs the binary. Returns whether it succeeded, and its output.
 pub fn simulate(arguments: &str) -> (bool, String) {
@@ -22,6 +22,11 @@ fn every_invariant_holds(seeds: usize) {
             && is_more(sum.portal_bookings, 30)
             && is_more(sum.mails, 100),
         "the runs do too little: {sum:?}"
+    );
+    let StoreTally { flushes, snapshots, vacuums, interrupted } = sum.real_store;
+    assert!(
+        ![flushes, snapshots, vacuums, interrupted].contains(&0),
+        "the real store does too little: {sum:?}"
     );
 }
 
@@ -43,6 +48,13 @@ fn a_seed_gives_the_same_trace_byte_for_byte() {
     assert_eq!(one.lines().zip(again.lines()).find(|(one, again)| one != again), None);
     assert_eq!(one.lines().last(), untraced.lines().last(), "tracing changes the run");
     assert_ne!(untraced, other);
+}
+
+#[test]
+fn a_seed_gives_the_same_trace_with_the_real_store() {
+    let [(passed, one), (_, again)] = [(); 2].map(|()| simulate("--seed 3 --trace"));
+    assert!(passed && one.contains("is interrupted"), "{one}");
+    assert_eq!(one.lines().zip(again.lines()).find(|(one, again)| one != again), None);
 }
 
 #[test]

@@ -213,9 +213,13 @@ impl World {
     /// # Errors
     /// If it does not exist.
     pub fn payment(&mut self, id: PaymentId) -> Result<Payment, Violation> {
+        self.begun_payment(id)?.ok_or_else(|| format!("{id} does not exist"))
+    }
+
+    /// `None` while the payment is on its way from reservations.
+    pub fn begun_payment(&mut self, id: PaymentId) -> Result<Option<Payment>, Violation> {
         let own = protocol::Principal::service("payments");
-        let found = self.call::<Payments, _>(&own, GetPayment { payment: id })?;
-        found.map_err(|refused| format!("{id}: {refused:?}"))
+        Ok(self.call::<Payments, _>(&own, GetPayment { payment: id })?.ok())
     }
 }
 

@@ -2,9 +2,8 @@
 
 use contracts::payments::ListCaptured;
 use contracts::reservations::{
-    AddStays, Admission, AdmissionEnd, AdmissionId, AdmitHold, ChangeStay, CompareCaptured, EndAdmission,
-    FolioLine, GetOffers, Night, Refusal, Reservation, StayState, TimelineEvent, VisitorAddress,
-    WithdrawChange,
+    AddStays, ChangeStay, CompareCaptured, FolioLine, GetOffers, Night, Reservation, StayState,
+    TimelineEvent, VisitorAddress, WithdrawChange,
 };
 use domain::{Money, StayDates};
 use payments::Payments;
@@ -50,32 +49,17 @@ impl World {
         let Ok(offers) = self.call::<Reservations, _>(&who, request)? else { return Ok(()) };
         let Some(offer) = self.rng.pick(&offers.offers) else { return Ok(()) };
         let quote = offer.quote.clone();
-        let (hotel, admission) =
-            (quote.hotel, AdmissionId::new(self.rng.wide(), who.effective_subject(), quote.hotel, rooms));
-        let address = VisitorAddress { address: 1, network: None };
-        let admit = AdmitHold { admission, hotel, rooms, address };
-        let admission = match self.admit(&who, admit)? {
-            Ok(Admission::Counted) => Some(admission),
-            Ok(Admission::Exempt) => None,
-            Ok(_) | Err(_) => return Ok(()),
-        };
+        let address = Some(VisitorAddress { address: 1, network: None });
         let penalty = (by_hotel && self.rng.chance(30)).then(|| Money::new(100, quote.currency));
         let keep_price = by_hotel && penalty.is_none() && self.rng.chance(20);
         let request =
-            ChangeStay { reservation, expect: Some(found.version), quote, penalty, admission, keep_price };
+            ChangeStay { reservation, expect: Some(found.version), quote, penalty, address, keep_price };
         let changed = self.call::<Reservations, _>(&who, request)?;
         // A room that leaves its part divides the lines of all nights.
         if let Some(changed) =
             changed.as_ref().ok().filter(|changed| changed.reservation.parts.len() == found.parts.len())
         {
             nights_that_are_over_stay(&found, &changed.reservation)?;
-        }
-        if changed.is_err()
-            && let Some(admission) = admission
-        {
-            let request = EndAdmission { owner: None, admission, end: AdmissionEnd::Refused };
-            self.call::<Reservations, _>(&who, request)?
-                .map_err(|refused: Refusal| format!("{refused:?}"))?;
         }
         Ok(())
     }

@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use contracts::payments::{BankMode, HotelMethod, RecordPayment, Refund, RefundStatus, SettleRefund};
+use contracts::payments::{BankMode, HotelMethod, Refund, RefundStatus, SettleRefund};
 use contracts::reservations::{
     BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, DeskTerms, GetOffers, Guest, NoShow, Payer,
-    Reply, Reservation, Stay, StayState, StayStatus, TimelineEvent, Undo,
+    PaymentOpening, RecordPayment, Reply, Reservation, Stay, StayState, StayStatus, TimelineEvent, Undo,
 };
 use domain::{CompanyId, Money, ReservationId, StayDates};
 use payments::Payments;
@@ -31,11 +31,6 @@ pub struct Acted {
 }
 
 impl World {
-    /// Whether a finding is about a payment at a hotel that a recovery has lost: no bank knows of it.
-    pub fn is_for_staff(&self, finding: &str) -> bool {
-        self.recovered && self.known.at_hotel.iter().any(|id| finding.contains(&id.to_string()))
-    }
-
     /// Staff does something at the front desk.
     pub fn front_desk(&mut self) -> Result<(), Violation> {
         match self.rng.below(10) {
@@ -115,23 +110,15 @@ impl World {
             return Ok(());
         }
         let reservation = self.reservation(id)?;
-        let (hotel, staff) = (reservation.hotel, receptionist(reservation.hotel));
+        let staff = receptionist(reservation.hotel);
         let method = self.rng.pick(&HotelMethod::ALL).copied().unwrap_or(HotelMethod::Cash);
         let payer = self.some_paying_guest(&reservation);
         let due = payer.map_or_else(|| reservation.totals(), |payer| reservation.totals_of(payer)).due;
         let amount = self.some_amount(Money::new(due, reservation.currency), 80);
-        let request = RecordPayment {
-            hotel,
-            reservation: id,
-            method,
-            amount,
-            mode: BankMode::Sandbox,
-            invoice: None,
-            payer,
-        };
-        if let Ok(payment) = self.call::<Payments, _>(&staff, request)? {
+        let request =
+            RecordPayment { reservation: id, method, amount, mode: BankMode::Sandbox, invoice: None, payer };
+        if let Ok(PaymentOpening::Opened(payment)) = self.call::<Reservations, _>(&staff, request)? {
             self.known.payments.push((payment, id, staff));
-            self.known.at_hotel.insert(payment);
         }
         Ok(())
     }
@@ -139,7 +126,7 @@ impl World {
     /// Staff pays out a refund that the bank could not make, or that was never the bank's.
     fn pay_refund_out(&mut self) -> Result<(), Violation> {
         let Some((payment, ..)) = self.rng.pick(&self.known.payments).cloned() else { return Ok(()) };
-        let found = self.payment(payment)?;
+        let Some(found) = self.begun_payment(payment)? else { return Ok(()) };
         let Some(hotel) = found.hotel else { return Ok(()) };
         let open = found.refunds.iter().find(|refund| is_unpaid(refund));
         let Some(refund) = open.map(|refund| refund.id) else { return Ok(()) };

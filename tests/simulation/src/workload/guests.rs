@@ -1,15 +1,14 @@
 //! Random steps of hotels and guests: import, calendar changes, holds, payments, cancellations, check-in, refunds and reads.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use contracts::payments::{
     CancelPayment, GuestReturned, ListReservationPayments, RefundStatus, RequestRefund, RetryRefund,
-    StartPayment,
 };
 use contracts::reservations::{
-    Admission, AdmissionEnd, AdmissionId, AdmitHold, AdmitRooms, BookingLink, CalendarChange, Cancel,
-    EndAdmission, GetOffers, GetPayable, GetReservation, Guest, Hold, ImportHotels, Modify, Nights, Owner,
-    Quote, Refusal, Reservation, RevokeLinks, SendLink, SetCalendar, Status, VisitorAddress,
+    BookingLink, CalendarChange, Cancel, GetOffers, GetPayable, GetReservation, Guest, Hold, ImportHotels,
+    Modify, Nights, Owner, PaymentOpening, Quote, Refusal, Reservation, RevokeLinks, SendLink, SetCalendar,
+    StartPayment, Status, VisitorAddress,
 };
 use contracts::scope;
 use domain::{BlockId, CompanyId, Date, HotelId, Money, PaymentId, ReservationId, RoomTypeId, StayDates};
@@ -39,8 +38,6 @@ pub struct Known {
     pub payments: Vec<(PaymentId, ReservationId, Principal)>,
     /// Whether hotels take no payments themselves: of those that a recovery loses, no bank knows.
     pub only_bank: bool,
-    /// Payments that hotels took themselves. If a recovery loses one, no bank has it: staff has to resolve that.
-    pub at_hotel: BTreeSet<PaymentId>,
     /// Reservations before the latest action of the front desk.
     pub before_actions: BeforeActions,
     /// The company of each hotel that has one.
@@ -135,54 +132,23 @@ impl World {
         let who = guest(self.rng.below(GUESTS));
         let named = Guest { name: "Łukasz Żółć".into(), email: "guest@example.org".into(), phone: None };
         let reference = self.rng.chance(20).then(|| "trip".to_owned());
-        // Like the edge, this first asks for an admission. Sometimes no hold follows.
         let place = u128::from(self.rng.below(3) as u64);
         let address = VisitorAddress { address: place, network: (place > 0).then_some(9 << 122) };
-        let (hotel, rooms) = (quote.hotel, quote.rooms);
-        let admission = AdmissionId::new(self.rng.wide(), who.effective_subject(), hotel, rooms);
-        let request = AdmitHold { admission, hotel, rooms, address };
-        if self.admit(&who, request)? != Ok(Admission::Counted) || self.rng.chance(5) {
-            return Ok(());
-        }
         let request = Hold {
             quote,
             guest: named,
             requests: None,
             reference,
-            admission: Some(admission),
+            address: Some(address),
             details: Default::default(),
             guest_names: Vec::new(),
             has_verified_account: false,
             return_url: None,
         };
-        match self.call::<Reservations, _>(&who, request)? {
-            Ok(held) => self.known.reservations.push((held.id, who)),
-            Err(_) => {
-                let request = EndAdmission { owner: None, admission, end: AdmissionEnd::Refused };
-                self.call::<Reservations, _>(&who, request)?.map_err(|refused| format!("{refused:?}"))?;
-            }
+        if let Ok(held) = self.call::<Reservations, _>(&who, request)? {
+            self.known.reservations.push((held.id, who));
         }
         Ok(())
-    }
-
-    /// Asks the shard of the owner and then that of the address, as the edge does.
-    pub fn admit(
-        &mut self,
-        who: &Principal,
-        hold: AdmitHold,
-    ) -> Result<Result<Admission, Refusal>, Violation> {
-        let admission = hold.admission;
-        let mut reply = self.call::<Reservations, _>(who, hold.clone())?;
-        if reply == Ok(Admission::AskAddress) {
-            reply = self.call::<Reservations, _>(who, AdmitRooms { hold })?;
-        }
-        if matches!(reply, Ok(Admission::Later { .. })) {
-            let _ = self.call::<Reservations, _>(
-                who,
-                EndAdmission { owner: None, admission, end: AdmissionEnd::Withdrawn },
-            )?;
-        }
-        Ok(reply)
     }
 
     fn ask_offers(&mut self) -> Result<(), Violation> {
@@ -210,7 +176,7 @@ impl World {
         Ok(())
     }
 
-    /// A guest pays. Like the API, this first queries reservations in the guest's name.
+    /// A guest pays the amount that a page has shown, or a part of it.
     pub fn pay(&mut self) -> Result<(), Violation> {
         let Some((reservation, who)) = self.some_reservation() else { return Ok(()) };
         let request = GetPayable { reservation, amount: None, at_hotel: false, payer: None };
@@ -219,7 +185,7 @@ impl World {
         let payment_method = self.rng.pick(&CARDS).copied().unwrap_or_default().to_owned();
         let return_url = "https://auberge.example/back".to_owned();
         let request = StartPayment { reservation, payment_method, return_url, amount, payer: None };
-        if let Ok(payment) = self.call::<Payments, _>(&who, request)? {
+        if let Ok(PaymentOpening::Opened(payment)) = self.call::<Reservations, _>(&who, request)? {
             self.known.payments.push((payment, reservation, who));
         }
         Ok(())
@@ -271,7 +237,9 @@ impl World {
     pub fn goodwill(&mut self) -> Result<(), Violation> {
         let Some((payment, ..)) = self.rng.pick(&self.known.payments).cloned() else { return Ok(()) };
         if self.rng.chance(30) {
-            let refunds = self.payment(payment)?.refunds;
+            let Some(refunds) = self.begun_payment(payment)?.map(|found| found.refunds) else {
+                return Ok(());
+            };
             let failed = refunds.into_iter().find(|refund| refund.status == RefundStatus::Failed);
             let Some(refund) = failed.map(|refund| refund.id) else { return Ok(()) };
             return self

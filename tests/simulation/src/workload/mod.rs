@@ -17,5 +17,6 @@ pub mod payers;
 mod portals;
 mod race;
 mod rooms;
+mod stores;
 mod terms;
 mod test_clocks;

@@ -2,7 +2,10 @@
 
 use std::time::Duration;
 
-use directory::{CancelMove, CreateMove, Directory, DrainNode, GetState, RebalanceCluster, UncordonNode};
+use directory::{
+    CancelMove, CreateMove, Directory, DrainNode, GetState, RebalanceCluster, SetBalancing, UncordonNode,
+    UnpinGroup,
+};
 use replica::Task;
 
 use super::fixtures::administrator;
@@ -26,17 +29,22 @@ impl World {
         self.cluster.schedule(Fault::episode(node, machine::elapsed(), &mut self.rng));
     }
 
-    /// Moves a replica or a leader, cancels a move, drains a node, or rebalances. The directory refuses what is not safe.
+    /// Moves a replica or a leader, cancels a move, drains a node, rebalances or unpins. The directory refuses what is not safe.
     pub fn operate(&mut self) -> Result<(), Violation> {
         let (operator, node) = (administrator(), NAMES[self.rng.below(NODES)].to_owned());
         let state = self.call::<Directory, _>(&operator, GetState)?.map_err(|refused| refused.to_string())?;
+        if !state.cluster.balancing {
+            self.set_balancing(true)?;
+        }
         let groups: Vec<_> = state.groups.values().collect();
         let group = groups[self.rng.below(groups.len())];
-        let command = match (self.rng.below(8), state.moves.first()) {
+        let command = match (self.rng.below(10), state.moves.first()) {
             (0, _) => DrainNode { node, force: false }.into(),
             (1, _) => UncordonNode { node }.into(),
             (2, _) => RebalanceCluster.into(),
             (3, Some(moving)) => CancelMove { id: moving.id }.into(),
+            (4, _) => UnpinGroup { group: group.group.clone() }.into(),
+            (5, _) => return self.await_balancing(),
             _ => CreateMove {
                 group: group.group.clone(),
                 from: None,
@@ -48,9 +56,37 @@ impl World {
         self.send::<Directory>(&operator, command).map(drop)
     }
 
-    /// Ends the faults and the drains, and waits until the cluster has repaired itself.
+    /// Automatic balancing needs an uneven but calm cluster of one version, which a run seldom has by chance. Its move is in progress
+    /// during the next steps.
+    fn await_balancing(&mut self) -> Result<(), Violation> {
+        if self.cluster.machines.windows(2).any(|two| two[0].is_upgraded != two[1].is_upgraded) {
+            return Ok(());
+        }
+        let node = NAMES[self.rng.below(NODES)].to_owned();
+        let _ = self.call::<Directory, _>(&administrator(), DrainNode { node, force: false })?;
+        self.cluster.wait(1_000)?;
+        self.calm_down()?;
+        self.set_balancing(true)?;
+        let until = machine::elapsed() + 5_000;
+        while machine::elapsed() < until
+            && self.call::<Directory, _>(&administrator(), GetState)?.is_ok_and(|now| now.moves.is_empty())
+        {
+            // Each command wakes the reconciler, which then takes a sample.
+            self.set_balancing(true)?;
+            self.cluster.wait(100)?;
+        }
+        Ok(())
+    }
+
+    fn set_balancing(&mut self, enabled: bool) -> Result<(), Violation> {
+        self.call::<Directory, _>(&administrator(), SetBalancing { enabled })?
+            .map_err(|refused| refused.to_string())
+    }
+
+    /// Ends the faults, the drains and automatic balancing, and waits until the cluster has repaired itself.
     pub fn calm_down(&mut self) -> Result<(), Violation> {
         self.cluster.end_faults()?;
+        self.set_balancing(false)?;
         let (operator, until) = (administrator(), machine::elapsed() + 300_000);
         loop {
             let state =
@@ -78,10 +114,10 @@ impl World {
         }
     }
 
-    /// Restarts a node with the next build, after it has handed its groups over.
+    /// Restarts a node with the next build, after it has handed its groups over. After the last node, balancing resumes.
     pub fn upgrade(&mut self) -> Result<(), Violation> {
         let Some(node) = (0..NODES).find(|node| !self.cluster.machines[*node].is_upgraded) else {
-            return Ok(());
+            return self.await_balancing();
         };
         trace::note(format_args!("{} is upgraded", NAMES[node]));
         self.cluster.run(node, 5_000, async |node| node.shutdown().await)?;
@@ -109,7 +145,8 @@ impl World {
         self.cluster.wait(self.rng.between(50, 2_000))?;
         self.cluster.end_faults()?;
         self.cluster.wait(1_000)?;
-        self.calm_down()
+        self.calm_down()?;
+        self.set_balancing(true)
     }
 
     /// One node fails for good, while another may have a wrong clock and a third may lag. Every group has to commit again.
@@ -129,7 +166,8 @@ impl World {
             [] => trace::note(format_args!("all groups commit after {} ms", machine::elapsed() - now)),
             stuck => return Err(format!("{stuck:?} commit nothing without {}", NAMES[failed])),
         }
-        self.cluster.end_faults()
+        self.cluster.end_faults()?;
+        self.set_balancing(true)
     }
 
     /// Has each group commit an entry that changes nothing. Returns those that have not within `millis`.

@@ -132,13 +132,13 @@ async fn attempt(node: Arc<Node>, call: Call, intent: Intent, quote: Quote) -> A
     let result = match intent {
         Intent::Hold => {
             let guest = Guest { name: "A racer".into(), email: "racer@example.org".into(), phone: None };
-            let (requests, reference, admission, details, guest_names) = Default::default();
+            let (requests, reference, address, details, guest_names) = Default::default();
             let hold = Hold {
                 quote,
                 guest,
                 requests,
                 reference,
-                admission,
+                address,
                 details,
                 guest_names,
                 has_verified_account: false,
