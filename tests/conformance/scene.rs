@@ -13,11 +13,12 @@ use serde_json::{Value, json};
 use test_support::{Answer, Caller, Plan, RequestBuilder, TestServer, WebhookReceiver};
 
 use crate::conformance::operations::Operation;
+use crate::conformance::stage::Stage;
 use crate::journeys::sign_in::Person;
 
 /// The password in the examples.
 pub const PASSWORD: &str = "correct horse battery";
-/// The check-in date in the examples. It becomes the 30th day from today.
+/// The check-in date in the examples. It becomes [`Scene::check_in`].
 const CHECK_IN: Date = date(2027, 6, 1);
 
 static ID: LazyLock<Regex> = LazyLock::new(|| Regex::new("^([a-z]{3})_[0-9A-Za-z_]+$").unwrap());
@@ -41,7 +42,7 @@ struct Arrangements {
 #[serde(default, deny_unknown_fields)]
 pub struct Step {
     like: Option<String>,
-    after: Vec<String>,
+    pub after: Vec<String>,
     with: BTreeMap<String, Value>,
     query: Option<String>,
     keep: BTreeMap<String, String>,
@@ -104,10 +105,14 @@ impl Example {
     }
 }
 
-pub struct Scene {
-    pub server: TestServer,
+pub struct Scene<S = TestServer> {
+    pub server: S,
     /// The values of `<name>`, and the newest id of each prefix.
-    values: BTreeMap<String, String>,
+    pub values: BTreeMap<String, String>,
+    /// At first, those of `arrangements.toml`.
+    pub steps: BTreeMap<String, Step>,
+    /// The date that replaces the check-in date of the examples; by default, the 30th day from today.
+    pub check_in: Option<Date>,
     begun: u32,
     receiver: WebhookReceiver,
     beds24: beds24_stand_in::Server,
@@ -119,12 +124,24 @@ impl Scene {
     }
 
     pub async fn on(plan: Plan) -> Self {
+        Self::start(async |beds24_url: String| {
+            plan.variable("AUBERGE_CHANNELS__BEDS24_URL", beds24_url).open().await
+        })
+        .await
+    }
+}
+
+impl<S: Stage> Scene<S> {
+    /// `open` gets the address of the channel manager.
+    pub async fn start(open: impl AsyncFnOnce(String) -> S) -> Self {
         let beds24 = beds24_stand_in::Server::start("127.0.0.1:0").await.unwrap();
         beds24.control("settings", json!({"creditLimit": 100_000})).unwrap();
-        let server = plan.variable("AUBERGE_CHANNELS__BEDS24_URL", beds24.api_url()).open().await;
+        let server = open(beds24.api_url()).await;
         let mut scene = Self {
             server,
             values: BTreeMap::new(),
+            steps: ARRANGEMENTS.steps.clone(),
+            check_in: None,
             begun: 0,
             receiver: WebhookReceiver::start().await,
             beds24,
@@ -146,12 +163,12 @@ impl Scene {
     /// The step that failed.
     pub async fn arrange(&mut self, operation: &Operation) -> Result<Example, String> {
         self.begin();
-        for step in ARRANGEMENTS.steps.get(operation.name).map_or(&[][..], |step| &step.after) {
+        for step in &self.step(operation.name).after {
             self.run(step).await?;
         }
         let example = self.example(operation).await?;
         // Events between the services change versions.
-        self.server.wait_until_outboxes_empty().await;
+        self.server.settle().await;
         Ok(example)
     }
 
@@ -160,7 +177,7 @@ impl Scene {
     /// # Errors
     /// The step that failed.
     pub async fn example(&mut self, operation: &Operation) -> Result<Example, String> {
-        let step = ARRANGEMENTS.steps.get(operation.name).cloned().unwrap_or_default();
+        let step = self.step(operation.name);
         let is_changed = |value: &Value| !value.as_str().is_some_and(|text| VARIABLE.is_match(text));
         assert!(!step.with.values().any(is_changed), "{}: correct the example instead", operation.name);
         self.filled(operation, step).await
@@ -201,45 +218,65 @@ impl Scene {
     /// The caller who creates the objects of a step.
     pub async fn sender(&mut self, step: &Step) -> Caller {
         match step.by {
-            Sender::Staff | Sender::Owner => self.server.admin().await,
-            Sender::Client | Sender::Anyone => self.server.anyone(),
+            Sender::Staff | Sender::Owner => self.server.administrator().await,
+            Sender::Client | Sender::Anyone => self.server.visitor(),
             Sender::Person => {
                 if !self.values.contains_key("access_token") {
                     let person = Person::new(&self.user().await, PASSWORD);
-                    let caller = person.signed_in(&self.server, &contracts::scope::OF_GUESTS.join(" ")).await;
-                    self.values.insert("access_token".to_owned(), caller.token.unwrap());
+                    let admin = self.server.administrator().await;
+                    let issued =
+                        person.sign_in_to_app_of(&admin, &contracts::scope::OF_GUESTS.join(" ")).await;
+                    self.values.insert("access_token".to_owned(), plain(&issued.unwrap()["access_token"]));
                 }
-                self.server.anyone().with_token(&self.values["access_token"])
+                self.server.visitor().with_token(&self.values["access_token"])
             }
         }
     }
 
-    fn run<'a>(&'a mut self, name: &'a str) -> LocalBoxFuture<'a, Result<(), String>> {
+    /// The entry with this name. Operations need none.
+    pub fn step(&self, name: &str) -> Step {
+        self.steps.get(name).cloned().unwrap_or_default()
+    }
+
+    /// Sends a step and those before it, and keeps their variables.
+    pub fn run<'a>(&'a mut self, name: &'a str) -> LocalBoxFuture<'a, Result<(), String>> {
         async move {
-            let step = ARRANGEMENTS.steps.get(name).cloned().unwrap_or_default();
+            let step = self.step(name);
             for earlier in &step.after {
                 self.run(earlier).await?;
             }
             let operation = Operation::named(step.like.as_deref().unwrap_or(name));
             let example = self.filled(&operation, step).await?;
             if operation.method.is_safe() {
-                self.server.wait_until_outboxes_empty().await;
+                self.server.settle().await;
             }
             let sender = self.sender(&example.step).await;
             let answer = test_support::eventually(name, || async {
                 let answer = example.request(&sender).await;
-                example.step.until.as_ref().is_none_or(|text| answer.text().contains(text)).then_some(answer)
+                if example.step.until.as_ref().is_none_or(|text| answer.text().contains(text)) {
+                    return Some(answer);
+                }
+                self.server.let_time_pass().await;
+                None
             })
             .await;
             if answer.status >= 300 {
                 return Err(format!("the step {name}: {} {}", answer.status, answer.text()));
             }
-            self.keep(&example.step, &answer).await.map_err(|why| format!("the step {name}: {why}"))
+            self.keep(&example.step.keep, example.step.mail.as_deref(), &answer)
+                .await
+                .map_err(|why| format!("the step {name}: {why}"))
         }
         .boxed_local()
     }
 
-    async fn keep(&mut self, step: &Step, answer: &Answer) -> Result<(), String> {
+    /// Sets variables from a response, or from the mail with this subject.
+    pub async fn keep(
+        &mut self,
+        places: &BTreeMap<String, String>,
+        mail: Option<&str>,
+        answer: &Answer,
+    ) -> Result<(), String> {
         let (mut text, reply) =
             (answer.text(), serde_json::from_slice::<Value>(&answer.bytes).unwrap_or_default());
         if let Some(id) = reply["id"].as_str().and_then(|id| ID.captures(id)) {
@@ -248,11 +285,11 @@ impl Scene {
         if let Some((cookie, _)) = answer.header("set-cookie").split_once(';') {
             self.values.insert("cookie".to_owned(), cookie.to_owned());
         }
-        if let Some(subject) = &step.mail {
+        if let Some(subject) = mail {
             let address = self.text("lukasz@example.org").await?;
-            text = self.server.mail(&address, subject).await.text;
+            text = self.server.mail_text(&address, subject).await;
         }
-        for (name, place) in &step.keep {
+        for (name, place) in places {
             let found = match place.starts_with('/') {
                 true => reply.pointer(place).map(plain),
                 false => Regex::new(place).unwrap().captures(&text).map(|found| found[1].to_owned()),
@@ -262,7 +299,8 @@ impl Scene {
         Ok(())
     }
 
-    async fn filled(&mut self, operation: &Operation, step: Step) -> Result<Example, String> {
+    /// The example of an operation with the changes of a step.
+    pub async fn filled(&mut self, operation: &Operation, step: Step) -> Result<Example, String> {
         let (mut path, mut query) = (operation.path.to_owned(), Vec::new());
         let mut headers = Vec::new();
         for parameter in operation.parameters().filter(|parameter| parameter["required"] == true) {
@@ -321,8 +359,8 @@ impl Scene {
     }
 
     /// A text of an example with real values. Those that nothing makes stay as they are.
-    async fn text(&mut self, text: &str) -> Result<String, String> {
-        let days = test_support::day(30).parse::<Date>().unwrap() - CHECK_IN;
+    pub async fn text(&mut self, text: &str) -> Result<String, String> {
+        let days = self.check_in.unwrap_or_else(|| test_support::day(30).parse().unwrap()) - CHECK_IN;
         let moved = |found: &Captures<'_>| (found[0].parse::<Date>().unwrap() + days).to_string();
         let mut text = DATE.replace_all(text, moved).into_owned();
         for (example, real) in &ARRANGEMENTS.replaced {
