@@ -1,13 +1,12 @@
 //! Sample bookings. A partner makes them, so no browser or account owns them.
 
-use contracts::payments::StartPayment;
 use contracts::reservations::{
-    AddRooms, AdmissionId, AdmitHold, AdvanceTestClock, Cancel, CheckIn, CheckOut, CreateTestClock,
-    DetailsChange, GetHotelTime, GetOffers, GetReservation, Guest, GuestDetails, Hold, InvoiceAddress,
-    ListTestClocks, Modify, NoShow, Reservation, Status, VisitorAddress,
+    AddRooms, AdvanceTestClock, Cancel, CheckIn, CheckOut, CreateTestClock, DetailsChange, GetHotelTime,
+    GetOffers, GetReservation, Guest, GuestDetails, Hold, InvoiceAddress, ListTestClocks, Modify, NoShow,
+    PaymentOpening, Reservation, StartPayment, Status,
 };
 use domain::{Date, HotelId, ReservationId, StayDates, TimeOfDay};
-use protocol::{Principal, Timestamp, codec};
+use protocol::{Principal, Timestamp};
 
 use crate::{EMAIL, Gallery, hotel};
 
@@ -130,15 +129,12 @@ impl Gallery {
         let stay = StayDates::new(check_in, check_in.plus_days(3)).expect("three nights");
         let offers = self.as_partner(GetOffers::new(hotel, stay, 2 * rooms, rooms)).await.offers;
         let quote = offers.into_iter().next().expect("a free room").quote;
-        let admission = AdmissionId::new(codec::hash128(&[&token::random_bytes()]), "", hotel, rooms);
-        let address = VisitorAddress { address: 0, network: None };
-        self.as_partner(AdmitHold { admission, hotel, rooms, address }).await;
         let hold = Hold {
             quote,
             guest: Guest { name: "Ada Lovelace".into(), email: EMAIL.into(), phone: None },
             requests: Some("A quiet room, please. We arrive late.".into()),
             reference: None,
-            admission: Some(admission),
+            address: None,
             details: guest_details(self.guest_language),
             guest_names: Vec::new(),
             has_verified_account: false,
@@ -155,7 +151,8 @@ impl Gallery {
             amount: Some(held.total()),
             payer: None,
         };
-        self.as_partner(payment).await;
+        let opening = self.as_partner(payment).await;
+        assert!(matches!(opening, PaymentOpening::Opened(_)), "{opening:?}");
     }
 }
 

@@ -8,20 +8,25 @@
 //! - a command returns after its events were delivered and its effects performed, so tests never wait or poll;
 //! - the clock of the services stands still, except in [`Gallery::tick`].
 //!
-//! Deliberately absent: Raft, disks, the REST APIs and the bank's webhooks. The journeys and browser tests cover them.
+//! Deliberately absent: Raft, disks, the cluster's API and the bank's webhooks. The journeys and browser tests cover them.
 
 mod accounts;
 mod blocks;
 mod bookings;
 mod companies;
 mod hotels;
+mod installation;
 mod mailed;
 mod placement;
+mod served;
+mod undo;
 mod urls;
 
 pub use accounts::{EMAIL, PASSWORD, STAFF_EMAIL};
 pub use hotels::hotel;
+pub use installation::Unconfigured;
 pub use mailed::MailingHotel;
+pub use served::{Savepoint, Served};
 
 use std::path::Path;
 use std::sync::Arc;
@@ -38,6 +43,7 @@ use tempfile::TempDir;
 use token::Verifier;
 
 use placement::InMemory;
+use undo::UndoLog;
 
 /// The name of the only node.
 const NODE: &str = "gallery";
@@ -55,6 +61,7 @@ pub struct Gallery {
     credentials: Arc<dyn Credentials>,
     apis: ApiDependencies,
     mails: TempDir,
+    bank_state: Arc<dyn store::State>,
     _bank: sandbox_bank::Running,
 }
 
@@ -66,13 +73,29 @@ impl Gallery {
 
     /// The same, with the address of a stand-in for Beds24.
     pub async fn with_channel_manager(public_url: &str, beds24_url: String) -> Self {
+        let gallery =
+            Self::empty(public_url, None, |dependencies| dependencies.beds24_url = beds24_url).await;
+        gallery.add_hotels().await;
+        gallery.add_accounts().await;
+        gallery
+    }
+
+    /// The services without sample data.
+    async fn empty(
+        public_url: &str,
+        undo: Option<UndoLog>,
+        configure: impl FnOnce(&mut ServiceDependencies),
+    ) -> Self {
         let mails = tempfile::tempdir().expect("a temporary directory");
-        let bank = Sandbox::start_on(Arc::new(store::Memory::new()), sandbox_bank::Options::new("")).await;
+        let bank_state = undo::new_state(undo.as_ref());
+        let options =
+            sandbox_bank::Options { refund_delay: Duration::ZERO, ..sandbox_bank::Options::new("") };
+        let bank = Sandbox::start_on(Arc::clone(&bank_state), options).await;
         let bank = bank.expect("a free port on loopback");
-        let dependencies =
-            ServiceDependencies { beds24_url, ..dependencies(public_url, &bank, mails.path()) };
+        let mut dependencies = dependencies(public_url, &bank, mails.path());
+        configure(&mut dependencies);
         let key = &dependencies.apis.key;
-        let mut placement = InMemory::new(Verifier::new(public_url, key));
+        let mut placement = InMemory::new(Verifier::new(public_url, key), undo);
         services::register_all(&dependencies, &mut placement).expect("the services start");
         let client = Client::new(Arc::new(placement.clone()));
         let credentials = Arc::new(auth::ServiceTokens::new(client.clone(), key.clone(), NODE));
@@ -83,14 +106,13 @@ impl Gallery {
             credentials,
             apis: dependencies.apis,
             mails,
+            bank_state,
             _bank: bank,
         };
 
         // `auth::bootstrap` would also generate an RSA key, which is slow and which no page needs.
         gallery.call(&Principal::service("node"), InstallKey(auth::new_sealed_key(&gallery.apis.key))).await;
         gallery.refresh_verifier().await;
-        gallery.add_hotels().await;
-        gallery.add_accounts().await;
         gallery
     }
 
@@ -103,6 +125,15 @@ impl Gallery {
     pub fn token_reader(&self) -> impl Fn(&str) -> Option<Arc<Principal>> + Send + Sync + use<> {
         let placement = self.placement.clone();
         move |token| placement.verifier().verify(token, Timestamp::wall_clock()).ok()
+    }
+
+    /// See [`group::testing::TestServices::record`].
+    pub async fn record<T>(
+        &self,
+        shards: u16,
+        work: impl Future<Output = T>,
+    ) -> (T, Vec<group::testing::Handled>) {
+        self.placement.services().record(shards, work).await
     }
 
     /// The directory that mails are written to.

@@ -1,10 +1,8 @@
 //! Sample bookings for their mails and documents: different rooms, a deposit, a guarantee, and payment at the hotel.
 
-use contracts::payments::StartPayment;
 use contracts::reservations::{
-    AdmissionId, AdmitHold, Cancel, CancelRoom, Confirm, ExtraChoice, GetHotelTime, GetManagedHotel,
-    GetOffers, Guest, GuestDetails, Hold, ManagedHotel, Precondition, PutHotel, Quote, Reservation,
-    RoomChoice, VisitorAddress,
+    Cancel, CancelRoom, Confirm, ExtraChoice, GetHotelTime, GetManagedHotel, GetOffers, Guest, GuestDetails,
+    Hold, ManagedHotel, Precondition, PutHotel, Quote, Reservation, RoomChoice, StartPayment, VisitorAddress,
 };
 use contracts::search::{AddPhoto, Photo, PhotoFile, PhotoSubject};
 use domain::{
@@ -168,10 +166,7 @@ impl MailingHotel<'_> {
     }
 
     async fn hold(&self, quote: Quote, language: &str, guest_names: Vec<Option<String>>) -> Reservation {
-        let (hotel, rooms, random) = (self.id, quote.rooms, codec::hash128(&[&token::random_bytes()]));
-        let admission = AdmissionId::new(random, "", hotel, rooms);
-        let address = VisitorAddress { address: random as _, network: None };
-        self.gallery.call(&visitor(), AdmitHold { admission, hotel, rooms, address }).await;
+        let address = VisitorAddress { address: codec::hash128(&[&token::random_bytes()]), network: None };
         let hold = Hold {
             quote,
             guest: Guest {
@@ -181,7 +176,7 @@ impl MailingHotel<'_> {
             },
             requests: None,
             reference: None,
-            admission: Some(admission),
+            address: Some(address),
             details: GuestDetails { language: language.to_owned(), ..GuestDetails::default() },
             guest_names,
             has_verified_account: false,

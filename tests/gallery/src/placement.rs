@@ -15,6 +15,8 @@ use services::ServiceRegistry;
 use token::Verifier;
 use tokio::sync::Mutex;
 
+use crate::undo::{UndoLog, new_state};
+
 /// One group of each service, with its state in memory.
 #[derive(Clone)]
 pub struct InMemory {
@@ -28,6 +30,9 @@ struct Shared {
     verifier: Verifier,
     /// Held while outboxes are processed, so that concurrent requests do not perform an effect twice.
     settling: Mutex<()>,
+    undo: Option<UndoLog>,
+    /// See [`InMemory::take_outcomes`].
+    outcomes: Mutex<Vec<Result<(), String>>>,
 }
 
 /// A group that accepts real tokens, and replies to a command when all outboxes are empty.
@@ -38,8 +43,14 @@ struct Handle<C: Contract> {
 
 impl InMemory {
     /// No services yet. The clock shows the current time of the process.
-    pub fn new(verifier: Verifier) -> Self {
-        let shared = Shared { services: TestServices::new(), verifier, settling: Mutex::default() };
+    pub fn new(verifier: Verifier, undo: Option<UndoLog>) -> Self {
+        let shared = Shared {
+            services: TestServices::new(),
+            verifier,
+            settling: Mutex::default(),
+            undo,
+            outcomes: Mutex::default(),
+        };
         shared.set_clock(Timestamp::wall_clock());
         Self { shared: Arc::new(shared), handles: BTreeMap::new() }
     }
@@ -57,6 +68,11 @@ impl InMemory {
         self.shared.settle().await;
     }
 
+    /// For each command of a page or an API since the last call: whether it succeeded, or why not.
+    pub async fn take_outcomes(&self) -> Vec<Result<(), String>> {
+        std::mem::take(&mut *self.shared.outcomes.lock().await)
+    }
+
     /// Advances the clock, and fires the timers that are due.
     pub async fn advance_to(&self, now: Timestamp) {
         self.shared.set_clock(now);
@@ -71,7 +87,7 @@ impl ServiceRegistry for InMemory {
         effects: E,
     ) {
         let name = <S::Contract as Contract>::SERVICE;
-        self.services().add(make(), effects);
+        self.services().add_on(new_state(self.shared.undo.as_ref()), make(), effects);
         let group = self.services().local(name, 0).expect("the service was added");
         let group =
             group.downcast_ref::<Arc<dyn GroupHandle<S::Contract>>>().expect("the service's contract");
@@ -105,6 +121,8 @@ impl<C: Contract> GroupHandle<C> for Handle<C> {
         Box::pin(async move {
             let call = self.shared.authenticate(call)?;
             let reply = self.group.command(&call, attempt, command).await;
+            let outcome = reply.as_ref().map(|_| ()).map_err(|failure| format!("{failure:?}"));
+            self.shared.outcomes.lock().await.push(outcome);
             self.shared.settle().await;
             reply
         })
@@ -125,7 +143,9 @@ impl<C: Contract> GroupHandle<C> for Handle<C> {
 impl Shared {
     /// Verifies the token of a call, and replaces it with a token of [`TestServices`] for the same principal.
     fn authenticate<R>(&self, call: &Call) -> Result<Call, Failure<R>> {
-        let Some(token) = &call.token else { return Ok(call.clone()) };
+        let Some(token) = call.token.as_ref().filter(|token| !token.starts_with("services.")) else {
+            return Ok(call.clone());
+        };
         let verified = self.verifier.verify(token, Timestamp::wall_clock());
         let principal = verified.map_err(|rejected| Failure::Unauthenticated(rejected.to_string()))?;
         Ok(Call { token: Some(self.services.token(&principal).into()), ..call.clone() })

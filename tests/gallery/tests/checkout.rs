@@ -2,6 +2,8 @@
 
 use contracts::reservations::{CalendarChange, Configure, GetHotel, Nights, SetCalendar, Settings};
 use domain::RoomType;
+use edge::ClientAddress;
+use poem::EndpointExt;
 use poem::http::{StatusCode, header};
 use protocol::Slot;
 
@@ -115,7 +117,7 @@ async fn an_invoice_has_a_name_and_an_address() {
 #[tokio::test]
 async fn a_visitor_whose_network_holds_too_many_rooms_waits_and_keeps_what_was_typed() {
     let site = Site::start().await;
-    let settings = Settings { address_rooms_max: 1, ..Settings::default() };
+    let settings = Settings { address_property_rooms_max: 1, ..Settings::default() };
     site.as_administrator(Configure { slot: Slot::default(), settings }).await;
     // Another visitor at the same address holds a room and has not paid.
     let (mut browser, mut neighbour) = (site.browser(), site.browser());
@@ -126,7 +128,7 @@ async fn a_visitor_whose_network_holds_too_many_rooms_waits_and_keeps_what_was_t
     let refused = book(&mut browser, &checkout, "Ada Lovelace", "ada@guest.example", "pm_card_visa").await;
     let refused = browser.follow(&refused).await;
     assert_well_formed(&refused, "checkout of a visitor who waits");
-    assert!(refused.has("Too many unpaid rooms are held from your network") && refused.has("in 1 minute."));
+    assert!(refused.has("Too many unpaid rooms are held from your network") && refused.has("in 25 minutes."));
     assert!(refused.has("Ada Lovelace") && refused.has("ada@guest.example"));
     assert_eq!(site.bookings_made().await, 1, "nothing more was booked");
     // Once that room is paid for, the same form can be sent again.
@@ -134,6 +136,27 @@ async fn a_visitor_whose_network_holds_too_many_rooms_waits_and_keeps_what_was_t
     pay(&mut neighbour, &unpaid, &form, "pm_card_visa").await;
     let paying = book(&mut browser, &refused, "Ada Lovelace", "ada@guest.example", "pm_card_visa").await;
     assert!(paying.location.ends_with("/paying"), "{} {}", paying.status, paying.location);
+}
+
+#[tokio::test]
+async fn an_address_holds_a_limited_number_of_rooms_across_hotels() {
+    let site = Site::start().await;
+    // Each time with a new session, and within the limit of the hotel.
+    let hold_five = async |hotel: usize, ip: [u8; 4]| {
+        let mut browser = site.browser();
+        browser.pages = browser.pages.data(ClientAddress { ip: Some(ip.into()), local: false }).boxed();
+        let rooms = browser.get(&format!("/hotels/{}?guests=5&rooms=5", gallery::hotel(hotel))).await;
+        let checkout = browser.get(&format!("/checkout?offer={}", rooms.hidden("offer"))).await;
+        let sent = book(&mut browser, &checkout, "Bea", "b@b.example", "pm_card_visa_chargeDeclined").await;
+        browser.follow(&sent).await
+    };
+    for hotel in 0..12 {
+        hold_five(hotel, [192, 0, 2, 1]).await;
+    }
+    assert!(hold_five(12, [192, 0, 2, 1]).await.has("Too many unpaid rooms are held from your network"));
+    assert_eq!(site.bookings_made().await, 12);
+    hold_five(12, [192, 0, 2, 2]).await;
+    assert_eq!(site.bookings_made().await, 13);
 }
 
 #[tokio::test]

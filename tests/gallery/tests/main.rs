@@ -29,6 +29,7 @@ mod new_booking;
 mod rates;
 mod register;
 mod reports;
+mod requests;
 mod site;
 mod steps;
 mod stripe;

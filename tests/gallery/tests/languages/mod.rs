@@ -1,7 +1,6 @@
 //! Pages, mails and files in a pseudo-language, which replaces German. Text that is not translated keeps its ASCII letters.
 
 mod crawler;
-mod installation;
 mod reader;
 mod steps;
 
@@ -10,12 +9,11 @@ use std::process::Command;
 use std::sync::Arc;
 
 use contracts::users::{RequestPasswordReset, Roles, SetRoles};
-use gallery::PASSWORD;
+use gallery::{PASSWORD, Unconfigured};
 use language::Language;
 use test_support::read_mails;
 
 use self::crawler::Crawler;
-use self::installation::Unconfigured;
 use self::reader::Reader;
 use crate::browser::Browser;
 use crate::invitations::{accept, invite, work_in_german};

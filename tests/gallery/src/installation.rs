@@ -8,6 +8,7 @@ use domain::HotelId;
 use protocol::{Principal, Timestamp};
 use ui::installation::{InboxMail, Installation, Passed, Rejection, Table, TableState, TestMail, Values};
 
+/// Has the [reader of tokens](crate::Gallery::token_reader).
 pub struct Unconfigured<F>(pub F);
 
 #[async_trait::async_trait]
@@ -63,7 +64,7 @@ impl<F: Fn(&str) -> Option<Arc<Principal>> + Send + Sync> Installation for Uncon
     }
 
     async fn inbox(&self, _: &Principal, _: Option<String>) -> Result<Vec<InboxMail>, String> {
-        let [name, to, subject, html] = ["1", gallery::EMAIL, "Auberge", ""].map(str::to_owned);
+        let [name, to, subject, html] = ["1", crate::EMAIL, "Auberge", ""].map(str::to_owned);
         Ok(vec![InboxMail { name, at: Timestamp::wall_clock(), to, subject, html, attachments: Vec::new() }])
     }
 }
