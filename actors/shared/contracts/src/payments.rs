@@ -3,6 +3,7 @@
 mod account;
 mod at_hotel;
 mod bank;
+mod begin;
 mod dispute;
 mod finding;
 mod imported;
@@ -20,11 +21,12 @@ pub use account::{
     AccountEvent, AccountKeys, AccountPassAdvanced, AccountSecrets, BankAccount, BankAccountId,
     GetAccountSecrets, GetHotelBank, HotelBank, ListBankAccounts, RemoveBankAccount, SetBankAccount,
 };
-pub use at_hotel::{HotelMethod, PaidAtBooking, RecordPayment};
+pub use at_hotel::HotelMethod;
 pub use bank::{
     BankCard, BankEvent, BankEventReply, BankMode, BankReport, BankReported, GetBankMode, IntentSnapshot,
     IntentState, SetBankMode,
 };
+pub use begin::{BeginPayment, CheckOpenPayment, Tender};
 pub use dispute::{
     DISPUTES_MAX, DecideDispute, Dispute, DisputeState, DisputeStatus, DisputeSums, FindIntentPayments,
     IntentPayment,
@@ -36,11 +38,10 @@ pub use finding::{
 pub use imported::ImportPayment;
 pub use invalid::InvalidField;
 pub use mark::{EnterMark, LeaveMark, Mark, MarkKind};
-pub use payable::{NotPayable, Payable, Quoted, rooms_text};
+pub use payable::{NotPayable, Payable, rooms_text};
 pub use payment::{
-    Attention, AwaitPayment, CancelPayment, CardCounter, ChargeSavedCard, CountCardAttempt, Failure,
-    GetPayment, GuestReturned, ListChangedPayments, ListPayments, ListReservationPayments, Payment,
-    PaymentCursor, PaymentPage, PaymentStatus, StartPayment,
+    Attention, AwaitPayment, CancelPayment, Failure, GetPayment, GuestReturned, ListChangedPayments,
+    ListPayments, ListReservationPayments, Milestone, Payment, PaymentCursor, PaymentPage, PaymentStatus,
 };
 pub use privacy::{ErasePayer, FindGuestPayments, GuestPayment, ListGuestPayments};
 pub use receipt::{CreditNote, GetCreditNote, GetReceipt, Receipt};
@@ -57,7 +58,7 @@ pub use refund::{
 };
 pub use refusal::Refusal;
 
-use domain::{PaymentId, RefundId};
+use domain::RefundId;
 use protocol::{Timestamp, VariantOf};
 use serde::{Deserialize, Serialize};
 
@@ -69,9 +70,9 @@ protocol::contract! {
     /// Commands that change payments.
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
     pub enum Command {
-        Quoted,
+        BeginPayment,
         RefundPayment,
-        StartPayment,
+        CheckOpenPayment,
         RequestRefund,
         BankEvent,
         BankReported,
@@ -80,7 +81,6 @@ protocol::contract! {
         ErasePayer,
         RetryRefund,
         SettleRefund,
-        CountCardAttempt,
         StartReconciliation,
         PassAdvanced,
         MarkReconciled,
@@ -93,15 +93,12 @@ protocol::contract! {
         MailAffectedGuest,
         RecordEpoch,
         BeginPass,
-        RecordPayment,
-        ChargeSavedCard,
         SetBankMode,
         ResumeCharges,
         EnterSavedCard,
         LeaveMark,
         EnterMark,
         ReportFinding,
-        PaidAtBooking,
         ImportPayment,
         SetBankAccount,
         RemoveBankAccount,
@@ -114,8 +111,6 @@ protocol::contract! {
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
     pub enum Reply {
         Done(()),
-        /// A payment is in progress: read it until it leaves [`PaymentStatus::Processing`].
-        Started(PaymentId),
         /// A refund is in progress.
         RefundStarted(RefundId),
         Parked(Parked),
@@ -174,6 +169,7 @@ protocol::contract! {
         AccountSecrets(Option<AccountSecrets>),
         IntentPayments(Vec<IntentPayment>),
         HotelFindings(Vec<FindingDetails>),
+        Awaited(Option<Payment>),
     }
 }
 
@@ -197,7 +193,7 @@ impl VariantOf<Reply> for BankEventReply {
         match message {
             Reply::Done(()) => Some(Self::Accepted),
             Reply::Parked(Parked) => Some(Self::Parked),
-            Reply::Started(_) | Reply::RefundStarted(_) | Reply::Finding(_) | Reply::Epoch(_) => None,
+            Reply::RefundStarted(_) | Reply::Finding(_) | Reply::Epoch(_) => None,
         }
     }
 }
@@ -213,7 +209,7 @@ impl VariantOf<Reply> for Option<RefundId> {
         match message {
             Reply::Done(()) => Some(None),
             Reply::RefundStarted(refund) => Some(Some(refund)),
-            Reply::Started(_) | Reply::Parked(_) | Reply::Finding(_) | Reply::Epoch(_) => None,
+            Reply::Parked(_) | Reply::Finding(_) | Reply::Epoch(_) => None,
         }
     }
 }

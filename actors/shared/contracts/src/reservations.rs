@@ -2,7 +2,6 @@
 
 mod account;
 mod address;
-mod admission;
 mod applied;
 mod ari;
 mod bill;
@@ -50,6 +49,7 @@ mod night_set;
 mod note;
 mod number;
 mod offer;
+mod open_payment;
 mod option;
 mod owner;
 mod part;
@@ -89,10 +89,6 @@ pub use account::{
     STATEMENT_ROWS_MAX, Statement, Uninvoiced,
 };
 pub use address::PostalAddress;
-pub use admission::{
-    Admission, AdmissionEnd, AdmissionId, AdmitHold, AdmitRooms, EndAdmission, EndRoomsAdmission,
-    VisitorAddress,
-};
 pub use applied::AwaitPaymentApplied;
 pub use ari::{Ari, AriNight, AriPlan, AriRate, GetAri, InexpressibleRule, WatchAri};
 pub use bill::{DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, ReverseLine};
@@ -159,7 +155,10 @@ pub use guest_record::{
     RemoveGuestNote, UpdateGuest,
 };
 pub use head_count::{HeadCount, ListHeadCounts};
-pub use hold::{Cancel, CancelRoom, GetReservation, GetReservationByLink, Hold, Modify, PreviewCancelRoom};
+pub use hold::{
+    Cancel, CancelRoom, GetReservation, GetReservationByLink, GetReservations, Hold, Modify,
+    PreviewCancelRoom, VisitorAddress, is_visitor,
+};
 pub use hotel::{
     AddRoomType, GetHotel, GetManagedHotel, IMPORT_MAX, ImportHotels, Imported, ListManagedHotels,
     ManagedHotel, Precondition, PutHotel,
@@ -191,11 +190,12 @@ pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
 pub use offer::{
     GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, RoomPrices, kept_children,
 };
+pub use open_payment::{PaymentOpening, RecordPayment, StartPayment};
 pub use option::{Deadline, ExtendDeadline, ListDeadlines};
 pub use owner::Owner;
 pub use part::BookedPart;
 pub use payer::{MoveLines, NAMED_LINES_MAX, PaidBy, Routing, SetRouting};
-pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
+pub use payment::{GetPayable, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
 pub use portal::{ApplyChannelBooking, DismissChannelBooking, PortalRecord, PortalStay};
@@ -269,7 +269,8 @@ protocol::contract! {
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
     pub enum Command {
         ImportHotels,
-        OpenPayment,
+        StartPayment,
+        RecordPayment,
         PaymentSucceeded,
         PaymentFailed,
         RefundChanged,
@@ -284,10 +285,6 @@ protocol::contract! {
         Configure,
         Undo,
         PaymentAccepted,
-        AdmitHold,
-        AdmitRooms,
-        EndAdmission,
-        EndRoomsAdmission,
         AddRoomType,
         SendLink,
         RevokeLinks,
@@ -378,7 +375,6 @@ protocol::contract! {
         Imported(Imported),
         Reservation(Reservation),
         ManagedHotel(ManagedHotel),
-        Admission(Admission),
         TestClock(TestClock),
         Deleted(bool),
         Changed(ChangedReservation),
@@ -394,6 +390,7 @@ protocol::contract! {
         Block(Block),
         RoomingList(BookedRoomingList),
         CashEntry(CashEntry),
+        PaymentOpening(PaymentOpening),
     }
 
     /// Queries.
@@ -460,6 +457,7 @@ protocol::contract! {
         GetDay,
         ListStays,
         ListPaymentRequests,
+        GetReservations,
         GetBlock,
         ListBlocks,
         ListBlockReservations,
@@ -545,5 +543,6 @@ protocol::contract! {
         CashDay(CashDay),
         Ari(Ari),
         HeadCounts(Vec<HeadCount>),
+        NamedReservations(Vec<Reservation>),
     }
 }

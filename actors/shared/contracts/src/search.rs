@@ -91,10 +91,23 @@ pub struct ReplaceNights {
     pub at: Timestamp,
 }
 
-/// Stores how many rooms are taken on consecutive nights. All other values of the nights are kept.
+/// Stores how many rooms are taken. All other values of the nights are kept.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = Access::services(&["reservations"]))]
 pub struct UpdateTakenRooms {
+    /// In the order in which they happened.
+    pub changes: Vec<TakenRooms>,
+}
+
+impl From<TakenRooms> for Command {
+    fn from(change: TakenRooms) -> Self {
+        UpdateTakenRooms { changes: vec![change] }.into()
+    }
+}
+
+/// The rooms of one type that are taken on consecutive nights.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct TakenRooms {
     pub hotel: HotelId,
     pub room_type: RoomTypeId,
     /// The first night.

@@ -23,8 +23,8 @@ pub use second_factor::{
 };
 pub use security_log::{FailedSignIn, FindUser, GetAccount, RecordFailedSignIn};
 pub use staff::{
-    AcceptInvitations, GetInvitation, GetOwnRole, GetStaffNames, INVITATION_DAYS, INVITATIONS_MAX,
-    Invitation, InvitationLink, InviteStaff, JoinStaff, ListStaff, NAMES_MAX, NewColleague, NewInvitation,
+    AcceptInvitations, GetInvitation, GetStaffNames, INVITATION_DAYS, INVITATIONS_MAX, Invitation,
+    InvitationLink, InviteStaff, JoinStaff, ListStaff, NAMES_MAX, NewColleague, NewInvitation,
     OpenInvitation, RemoveStaff, RevokeInvitation, SetStaffRole, Staff, StaffMember, WithdrawInvitations,
 };
 
@@ -427,7 +427,6 @@ protocol::contract! {
         ListPasskeys,
         ListStaff,
         GetStaffNames,
-        GetOwnRole,
         FindDataSubject,
         ListErasures,
         ListUnverified,
@@ -450,7 +449,6 @@ protocol::contract! {
         Passkeys(Vec<Passkey>),
         Staff(Staff),
         StaffNames(Vec<(UserId, String)>),
-        OwnRole(Option<HotelRole>),
         DataSubject(Box<DataSubject>),
         Erasures(Vec<Erasure>),
         Unverified(crate::privacy::Scanned<UserId>),
@@ -495,7 +493,6 @@ impl VariantOf<Answer> for Option<Grants> {
             | Answer::Passkeys(_)
             | Answer::Staff(_)
             | Answer::StaffNames(_)
-            | Answer::OwnRole(_)
             | Answer::DataSubject(_)
             | Answer::Erasures(_)
             | Answer::Yes(_)

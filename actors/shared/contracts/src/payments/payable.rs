@@ -1,7 +1,7 @@
 //! The amount due for a reservation.
 
-use domain::{Date, HotelId, Money, PaymentId};
-use protocol::{Access, Personal, Request, Route};
+use domain::{Date, HotelId, Money};
+use protocol::Personal;
 use serde::{Deserialize, Serialize};
 
 /// The amount that is owed for a reservation, and the details that the receipt needs.
@@ -85,13 +85,4 @@ pub enum NotPayable {
     },
     /// See [`domain::Hotel::cash_payments`].
     CashTurnedOff,
-}
-
-/// The reply of `reservations` to [`crate::reservations::OpenPayment`], sent as an event.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
-pub struct Quoted {
-    pub payment: PaymentId,
-    /// The amount due, or why nothing can be paid.
-    pub answer: Result<Payable, NotPayable>,
 }

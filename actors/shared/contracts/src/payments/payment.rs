@@ -29,8 +29,8 @@ pub enum PaymentStatus {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Failure {
     /// A stable code: the bank's decline code (`card_declined`, `insufficient_funds`, `expired_card`, …), or one of this
-    /// service: `reservation_not_found`, `reservation_not_held`, `reservation_paid`, `reservation_payment_open`, `amount_changed`, `cancelled`,
-    /// `amount_beyond_bank_limits`, `cash_turned_off`, `authentication_required`, `authentication_expired`, `bank_unavailable`, `bank_refused`, `bank_mismatch`,
+    /// service: `reservation_not_held`, `reservation_payment_open`, `cancelled`,
+    /// `authentication_required`, `authentication_expired`, `bank_unavailable`, `bank_refused`, `bank_mismatch`,
     /// `charge_postponed`.
     pub code: String,
 }
@@ -61,7 +61,7 @@ pub struct Payment {
     pub succeeded_at: Option<Timestamp>,
     /// Whether no real money moves; `None` until an intent exists at the bank.
     pub test: Option<bool>,
-    /// Stable event names: `started`, `quoted`, `known_to_bank`, `requires_action`, `bank_processing`, `succeeded`, `failed`,
+    /// Stable event names: `started`, `known_to_bank`, `requires_action`, `bank_processing`, `succeeded`, `failed`,
     /// `refund_started`, `refund_succeeded`, `refund_failed`, `paid_twice`, `cancel_requested`, `bank_mismatch`,
     /// `refund_settled_otherwise`, `entered_again`, `booking_lost`, `card_saved`, and `dispute_` with the status of a dispute.
     pub timeline: Vec<(Timestamp, String)>,
@@ -116,89 +116,6 @@ pub enum Attention {
     Disputed,
 }
 
-/// Starts a payment. The sender has verified, in the caller's name, that the caller may see the reservation; `reservations`
-/// decides which amount is due.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = PaymentId,
-    route = Route::Slot(self.reservation.slot()),
-    access = Access::scopes(&[scope::PAYMENTS_WRITE]).or_services(&["ui"]),
-)]
-pub struct StartPayment {
-    pub reservation: ReservationId,
-    /// `pm_…`: the bank's id of a card. Card numbers are sent to the bank only.
-    pub payment_method: String,
-    /// Where the guest returns to after 3-D Secure: `https://…` (or `http://…` on loopback).
-    pub return_url: String,
-    /// `None`: all that is due. If `reservations` does not accept the amount, nothing is charged.
-    pub amount: Option<Money>,
-    /// See [`GetPayable::payer`](crate::reservations::GetPayable::payer).
-    pub payer: Option<domain::Payer>,
-}
-
-/// Charges a saved card while its holder is away. It becomes a payment like any other, from
-/// [`OpenPayment`](crate::reservations::OpenPayment) on. If it cannot start or fails, the answer is
-/// [`PaymentFailed`](crate::reservations::PaymentFailed). Repeating it charges nothing.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["reservations"]))]
-pub struct ChargeSavedCard {
-    pub reservation: ReservationId,
-    /// The id of the new payment.
-    pub payment: PaymentId,
-    /// [`SavedCard::payment`](crate::reservations::SavedCard::payment).
-    pub card: PaymentId,
-    pub amount: Money,
-    /// The number of card payments that the reservation has received. A restored reservation that orders the charge again gives it
-    /// another id and the same key. The bank keeps the key in the intent's metadata, because its idempotency keys expire in a day.
-    pub key: u32,
-}
-
-/// Counts an attempt to pay by card before it is made, against card testing. OAuth clients are not counted here; the attempts of one
-/// reservation are limited for everybody.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = (),
-    route = Route::Slot(self.counter.slot()),
-    access = Access::scopes(&[scope::PAYMENTS_WRITE]).or_services(&["ui"]),
-)]
-pub struct CountCardAttempt {
-    pub counter: CardCounter,
-    /// The most attempts in an hour.
-    pub max: u32,
-}
-
-/// Whose attempts are counted. Each counter is in one shard.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum CardCounter {
-    /// The caller, an account or a guest's session, in this slot.
-    Guest(protocol::Slot),
-    /// A keyed hash of the guest's address.
-    Address(u128),
-}
-
-impl CardCounter {
-    /// The counter of this subject.
-    pub fn of_guest(subject: &str) -> Self {
-        Self::Guest(protocol::Slot::of(protocol::codec::hash128(&[subject.as_bytes()])))
-    }
-
-    /// The slot in which it is kept.
-    pub const fn slot(self) -> protocol::Slot {
-        match self {
-            Self::Guest(slot) => slot,
-            Self::Address(hash) => protocol::Slot::of(hash),
-        }
-    }
-}
-
-impl CountCardAttempt {
-    /// Whether the attempts of this subject are counted: a user's, a guest's and those of the bearer of a link. The cards of an OAuth
-    /// client's guests come from the client's servers.
-    pub fn concerns(subject: &str) -> bool {
-        ["usr_", "gst_", "lnk_"].iter().any(|prefix| subject.starts_with(prefix))
-    }
-}
-
 /// The guest returned from 3-D Secure: retrieve the intent now rather than at the next scheduled check. Safe at any time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
@@ -235,21 +152,32 @@ pub struct GetPayment {
     pub payment: PaymentId,
 }
 
-/// Reads one payment once it is final, or shortly before the call's deadline as it is then: a long poll. Final is a payment
-/// that has left [`PaymentStatus::Processing`] or, with `refund`, a refund that has left [`RefundStatus::Pending`].
+/// Reads one payment once it has reached a milestone, or shortly before the call's deadline as it is then: a long poll. `None` if it
+/// has not arrived from `reservations` by then.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Payment, route = Route::Slot(self.payment.slot()), access = READERS)]
+#[request(reply = Option<Payment>, route = Route::Slot(self.payment.slot()), access = READERS)]
 pub struct AwaitPayment {
     pub payment: PaymentId,
-    pub refund: Option<RefundId>,
+    pub until: Milestone,
+}
+
+/// The end of an [`AwaitPayment`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Milestone {
+    Begun,
+    /// The payment has left [`PaymentStatus::Processing`].
+    Outcome,
+    /// This refund has left [`RefundStatus::Pending`].
+    Refund(RefundId),
 }
 
 impl AwaitPayment {
-    /// Whether the payment is final.
+    /// Whether the payment has reached the milestone.
     pub fn is_final(&self, payment: &Payment) -> bool {
-        match self.refund {
-            None => payment.status != PaymentStatus::Processing,
-            Some(id) => {
+        match self.until {
+            Milestone::Begun => true,
+            Milestone::Outcome => payment.status != PaymentStatus::Processing,
+            Milestone::Refund(id) => {
                 let refund = payment.refunds.iter().find(|refund| refund.id == id);
                 refund.is_some_and(|refund| refund.status != RefundStatus::Pending)
             }
@@ -267,7 +195,11 @@ pub struct ListReservationPayments {
 /// Reads the payments that the caller may see, newest first: its own, those of its hotels, or all for an administrator.
 /// Every shard returns one page; the caller merges them by [`PaymentCursor`] in descending order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Payment>, route = Route::AllShards, access = READERS)]
+#[request(
+    reply = Vec<Payment>,
+    route = self.hotel.map_or(Route::AllShards, |hotel| Route::Slot(hotel.slot())),
+    access = READERS,
+)]
 pub struct ListPayments {
     pub hotel: Option<HotelId>,
     pub status: Option<PaymentStatus>,
@@ -282,7 +214,7 @@ pub struct ListPayments {
 /// Reads the payments of a [`ListPayments`] that have changed at or after an instant. Every shard returns one page:
 /// [`PaymentPage::merge`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = PaymentPage, route = Route::AllShards, access = READERS)]
+#[request(reply = PaymentPage, route = Request::route(&self.list), access = READERS)]
 pub struct ListChangedPayments {
     pub list: ListPayments,
     pub updated_since: Timestamp,
@@ -291,7 +223,7 @@ pub struct ListChangedPayments {
 /// The reply to [`ListChangedPayments`].
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct PaymentPage {
-    /// Newest first.
+    /// The latest change first. A position in this list has the time of that change.
     pub items: Vec<Payment>,
     /// Where the shard stopped scanning, if there may be more payments after it.
     pub scanned_to: Option<PaymentCursor>,
@@ -302,14 +234,16 @@ impl PaymentPage {
     /// which the next page begins: each shard scans a bounded number of payments.
     #[must_use]
     pub fn merge(pages: Vec<Self>, limit: usize) -> Self {
+        let position =
+            |payment: &Payment| PaymentCursor { created_at: payment.changed_at, payment: payment.id };
         // After the newest position at which a shard stopped, that shard may have payments that come first.
         let known = pages.iter().filter_map(|page| page.scanned_to).max();
         let mut items: Vec<Payment> = pages.into_iter().flat_map(|page| page.items).collect();
-        items.retain(|payment| known.is_none_or(|known| payment.position() >= known));
-        items.sort_by_key(|payment| std::cmp::Reverse(payment.position()));
+        items.retain(|payment| known.is_none_or(|known| position(payment) >= known));
+        items.sort_by_key(|payment| std::cmp::Reverse(position(payment)));
         let more = items.len() > limit;
         items.truncate(limit);
-        let last = items.last().filter(|_| more).map(Payment::position);
+        let last = items.last().filter(|_| more).map(position);
         Self { items, scanned_to: last.or(known) }
     }
 }

@@ -65,7 +65,7 @@ pub enum DeskPayment {
     /// By card, at the bank. The rooms are held until then, as they are for guests.
     Card,
     /// Nothing before the arrival, in place of the payment terms. The reservation is confirmed at once; see
-    /// [`crate::payments::RecordPayment`].
+    /// [`super::RecordPayment`].
     AtHotel,
     /// As [`Self::Deposit`], and the guest is mailed a link to pay the deposit, or the stay if the terms ask for none. For an option,
     /// as [`Self::Card`].

@@ -5,7 +5,7 @@ use protocol::{Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::hold::OWNER_OR_STAFF;
-use super::{AdmissionId, Quote, Reservation};
+use super::{Quote, Reservation, VisitorAddress};
 
 /// Changes a stay to that of a quote. One turn releases the rooms of the old stay and takes those of the new one, or does neither.
 ///
@@ -22,8 +22,8 @@ pub struct ChangeStay {
     /// The part of the difference that the hotel keeps if the new stay costs less. Only the hotel may set it; `None` means that
     /// it keeps nothing.
     pub penalty: Option<Money>,
-    /// The admission of rooms that are held until they are paid. See [`super::Hold`].
-    pub admission: Option<AdmissionId>,
+    /// As in [`super::Hold`], for rooms that are held until they are paid.
+    pub address: Option<VisitorAddress>,
     /// For the hotel, in place of `penalty`: the nights cost as much together as they did. Taxes follow the new stay.
     pub keep_price: bool,
 }
@@ -185,9 +185,6 @@ pub struct PendingChange {
     pub change: StayChange,
     /// Whether its payment has already extended the time, which happens once.
     pub extended: bool,
-    /// The owner and the admission of the additional rooms.
-    #[impersonal]
-    pub admission: Option<(String, AdmissionId)>,
 }
 
 /// A reservation and its change.

@@ -4,9 +4,7 @@ use domain::{Money, ReservationId};
 use protocol::{Access, Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{
-    AdmissionId, ChangedReservation, DetailsChange, Guest, GuestDetails, Quote, Reservation, StayChange,
-};
+use super::{ChangedReservation, DetailsChange, Guest, GuestDetails, Quote, Reservation, StayChange};
 use crate::scope;
 
 /// Holds rooms for every night of a stay, or for none.
@@ -25,8 +23,8 @@ pub struct Hold {
     pub requests: Option<String>,
     /// The booker's own reference.
     pub reference: Option<String>,
-    /// The admission that was counted for it; only callers who manage the hotel need none.
-    pub admission: Option<AdmissionId>,
+    /// The address whose limit of unpaid rooms applies to a visitor. All visitors without one share a limit.
+    pub address: Option<VisitorAddress>,
     pub details: GuestDetails,
     /// [`Stay::guest_name`](super::Stay::guest_name) of the first rooms, in their order.
     pub guest_names: Vec<Option<String>>,
@@ -35,6 +33,32 @@ pub struct Hold {
     /// See [`Reservation::return_url`].
     #[serde(default)]
     pub return_url: Option<String>,
+}
+
+/// A visitor's address as keyed hashes, so that no address is stored or logged.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct VisitorAddress {
+    /// The IPv4 address, or the /64 of the IPv6 address.
+    pub address: u128,
+    /// The /48 of the IPv6 address.
+    pub network: Option<u128>,
+}
+
+impl VisitorAddress {
+    /// The keys and limits of the counters for this visitor's rooms, if one address may have `rooms_max`. An IPv6 /48, which is one site
+    /// or some customers of a small provider, may have four times as many. Accounts are counted apart, so that visitors without one
+    /// cannot use up their limit.
+    pub fn limits(self, subject: &str, rooms_max: u32) -> Vec<(u128, u32)> {
+        let class: &[u8] = if subject.starts_with("usr_") { b"accounts" } else { b"guests" };
+        let key = |level: &[u8], hash: u128| protocol::codec::hash128(&[class, level, &hash.to_be_bytes()]);
+        let of_network = self.network.map(|hash| (key(b"network", hash), rooms_max.saturating_mul(4)));
+        [(key(b"address", self.address), rooms_max)].into_iter().chain(of_network).collect()
+    }
+}
+
+/// Whether a subject is an account, a guest session or the bearer of a booking's link, rather than an OAuth client.
+pub fn is_visitor(subject: &str) -> bool {
+    ["usr_", "gst_", "lnk_"].iter().any(|prefix| subject.starts_with(prefix))
 }
 
 /// Changes the guest, guest details or special requests: all of them, or none.
@@ -115,6 +139,20 @@ pub(super) const READERS_AND_OWNERS: Access =
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = READERS_AND_OWNERS)]
 pub struct GetReservation {
     pub reservation: ReservationId,
+}
+
+/// Reads the reservations of a hotel that a list refers to. Those that [`GetReservation`] would refuse are left out.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Reservation>, route = Route::Slot(self.hotel.slot()), access = READERS_AND_OWNERS)]
+pub struct GetReservations {
+    pub hotel: domain::HotelId,
+    /// Only the first [`Self::IDS_MAX`] are read.
+    pub ids: Vec<ReservationId>,
+}
+
+impl GetReservations {
+    /// The most reservations in one reply.
+    pub const IDS_MAX: usize = 100;
 }
 
 /// Reads one reservation by the secret link that was mailed to its guest.

@@ -87,7 +87,7 @@ pub struct GetManagedHotel {
     pub hotel: HotelId,
 }
 
-/// Reads the hotels that the caller manages, in the order of their ids. Sent to every shard.
+/// Reads the hotels that the caller manages, in the order of their ids. Each shard returns its part.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Vec<ManagedHotel>,

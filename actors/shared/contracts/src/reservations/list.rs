@@ -20,6 +20,8 @@ pub enum ListBy {
     /// The reservations of a hotel, for its staff, by check-in date; with `updated_since`, in the order of their last changes.
     /// A reservation appears once it is confirmed.
     Hotel(HotelId),
+    /// As `Owner`, at one hotel.
+    OwnerAt(HotelId),
 }
 
 /// Reads one page of reservations. Each shard returns its part; [`merge_pages`] joins them.
@@ -28,7 +30,7 @@ pub enum ListBy {
     reply = ReservationPage,
     route = match self.by {
         ListBy::Owner => Route::AllShards,
-        ListBy::Hotel(hotel) => Route::Slot(hotel.slot()),
+        ListBy::Hotel(hotel) | ListBy::OwnerAt(hotel) => Route::Slot(hotel.slot()),
     },
     access = READERS,
 )]

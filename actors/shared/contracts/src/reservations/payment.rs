@@ -8,20 +8,6 @@ use super::Payer;
 use crate::payments::RefundSums;
 use crate::payments::{Payable, RefundStatus};
 
-/// A payment was started. Answered by the event [`crate::payments::Quoted`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
-pub struct OpenPayment {
-    pub reservation: ReservationId,
-    pub payment: PaymentId,
-    /// See [`GetPayable`].
-    pub amount: Option<Money>,
-    pub at_hotel: bool,
-    pub payer: Option<Payer>,
-    /// Whether staff takes it in cash, which a hotel can turn off.
-    pub is_cash: bool,
-}
-
 /// The money was received.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
@@ -33,7 +19,7 @@ pub struct PaymentSucceeded {
     pub method: Option<crate::payments::HotelMethod>,
     /// For a payment at the hotel: the user or client that has recorded it.
     pub by: Option<String>,
-    /// See [`crate::payments::RecordPayment::invoice`].
+    /// See [`super::RecordPayment::invoice`].
     pub invoice: Option<domain::InvoiceId>,
     /// See [`GetPayable::payer`].
     pub payer: Option<Payer>,

@@ -206,7 +206,7 @@ impl Reservation {
 }
 
 protocol::without_text!(
-    super::AdmissionId,
+    super::VisitorAddress,
     super::ChangeStatus,
     super::Collection,
     super::DeskPayment,

@@ -62,8 +62,8 @@ pub enum Refusal {
     },
     /// More rooms than visitors may hold unpaid at a time.
     TooManyRooms { limit: u32 },
-    /// The hold has no admission.
-    NotAdmitted,
+    /// Too many rooms are held from the visitor's address.
+    AddressLimitReached { retry_after_secs: u32 },
     /// The hotel's currency cannot change.
     CurrencyInUse {
         /// The stored currency.

@@ -144,6 +144,12 @@ pub struct Reservation {
     #[serde(default)]
     #[personal(erased = Vec::new())]
     pub messages: Vec<super::GuestMessage>,
+    /// The payments by card that were started since the last success.
+    #[serde(default)]
+    pub card_attempts: u8,
+    /// The id of the command that made the hold. Its stored reply may refer to this record.
+    #[serde(default)]
+    pub hold_command: Option<u128>,
 }
 
 impl Reservation {
@@ -160,7 +166,7 @@ impl Reservation {
             guest,
             requests,
             reference,
-            admission,
+            address: _,
             details,
             guest_names,
             has_verified_account,
@@ -171,7 +177,7 @@ impl Reservation {
         Self {
             id,
             version: 1,
-            state: State::Held { expires_at, extended: false, admission },
+            state: State::Held { expires_at, extended: false },
             source: Source::of(&owner),
             owner,
             stays,
@@ -223,6 +229,8 @@ impl Reservation {
             block: quote.block,
             is_discarded: false,
             portal: None,
+            card_attempts: 0,
+            hold_command: None,
             return_url,
         }
     }

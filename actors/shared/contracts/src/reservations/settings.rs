@@ -27,7 +27,7 @@ pub struct Reindex {
 /// The settings of one shard.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {
-    /// The most unpaid reservations of an account or of a guest's session at a time, over all shards.
+    /// The most unpaid reservations of an account or of a guest's session at one hotel.
     pub unpaid_holds_max: u32,
     /// The same for OAuth clients by their id. Users of these clients are not limited by address.
     pub client_unpaid_holds_max: BTreeMap<String, u32>,
@@ -39,8 +39,6 @@ pub struct Settings {
     pub horizon_days: u32,
     /// The most unpaid reservations of an OAuth client that is not listed.
     pub client_unpaid_holds_default: u32,
-    /// The most rooms that one address holds unpaid at a time.
-    pub address_rooms_max: u32,
     /// The most rooms of one property that one address holds unpaid at a time.
     pub address_property_rooms_max: u32,
     /// The most rooms of a hotel that one email address, account or card has booked without paying anything.
@@ -62,7 +60,6 @@ impl Default for Settings {
             // 18 months, rounded up.
             horizon_days: 550,
             client_unpaid_holds_default: 1_000,
-            address_rooms_max: 20,
             address_property_rooms_max: 10,
             guest_unpaid_rooms_max: 8,
             unguaranteed_rooms_percent: 50,

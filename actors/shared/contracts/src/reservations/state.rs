@@ -4,8 +4,6 @@ use domain::Date;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::AdmissionId;
-
 /// The state of a reservation, with the data that only this state has. Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum State {
@@ -13,8 +11,6 @@ pub enum State {
         expires_at: Timestamp,
         /// Whether a payment has already extended the hold, which happens once.
         extended: bool,
-        /// Counts the hold against the limits of its owner. Holds of the hotel's staff have none.
-        admission: Option<AdmissionId>,
     },
     /// From here on each stay has a [state of its own](StayState).
     Confirmed,

@@ -1,7 +1,7 @@
 //! Test clocks: a separate time for one hotel, which integrators advance to test events that are weeks away.
 
 use domain::HotelId;
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// How many days a hotel can be ahead of the server.
@@ -53,7 +53,7 @@ pub struct ListTestClocks {
 
 /// Reads the time at a hotel: that of its test clock, or the server's.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Timestamp, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE)]
+#[request(reply = Timestamp, route = Route::Slot(self.hotel.slot()), public)]
 pub struct GetHotelTime {
     pub hotel: HotelId,
 }

@@ -110,13 +110,6 @@ pub struct SetStaffRole {
     pub role: HotelRole,
 }
 
-/// Reads the caller's own role at a hotel. `None` if it has none.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = Option<HotelRole>, route = Route::SINGLE, access = crate::scope::ANY_OF_HOTEL)]
-pub struct GetOwnRole {
-    pub hotel: HotelId,
-}
-
 /// Takes back an invitation. Without effect if there is none.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = crate::any_of!(STAFF_WRITE))]

@@ -1,0 +1,79 @@
+//! Opening a payment. One turn checks the caller and the amount, and sends [`BeginPayment`](crate::payments::BeginPayment).
+
+use domain::{InvoiceId, Money, Payer, PaymentId, ReservationId};
+use protocol::{Access, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use crate::payments::{self, BankMode, HotelMethod, InvalidField, NotPayable};
+use crate::scope;
+
+/// The longest id of a payment method, in bytes.
+const PAYMENT_METHOD_BYTES_MAX: usize = 255;
+
+/// Starts a payment by card, for callers who may see the reservation.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = PaymentOpening,
+    route = Route::Slot(self.reservation.slot()),
+    access = Access::scopes(&[scope::PAYMENTS_WRITE]).or_services(&["ui"]),
+)]
+pub struct StartPayment {
+    pub reservation: ReservationId,
+    /// `pm_…`: the bank's id of a card. Card numbers are sent to the bank only.
+    pub payment_method: String,
+    /// Where the guest returns to after 3-D Secure: `https://…` (or `http://…` on loopback).
+    pub return_url: String,
+    /// See [`GetPayable::amount`](super::GetPayable::amount).
+    pub amount: Option<Money>,
+    /// See [`GetPayable::payer`](super::GetPayable::payer).
+    pub payer: Option<Payer>,
+}
+
+impl StartPayment {
+    /// The most payments by card of one reservation that fail in a row.
+    pub const ATTEMPTS_MAX: u8 = 10;
+
+    /// Checks the texts. Senders do so too, so that no card number enters the log.
+    ///
+    /// # Errors
+    /// The first field that is invalid.
+    pub fn check(&self) -> Result<(), InvalidField> {
+        let rest = self.payment_method.strip_prefix("pm_").unwrap_or_default();
+        let plain = rest.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
+        if rest.is_empty() || !plain || self.payment_method.len() > PAYMENT_METHOD_BYTES_MAX {
+            return Err(InvalidField::PaymentMethod);
+        }
+        // Thirteen or more consecutive digits could be a card number behind a prefix.
+        if rest.split(|letter: char| !letter.is_ascii_digit()).any(|digits| digits.len() >= 13) {
+            return Err(InvalidField::CardNumber);
+        }
+        if super::is_web_url(&self.return_url) { Ok(()) } else { Err(InvalidField::ReturnUrl) }
+    }
+}
+
+/// Staff have taken money that is due for a reservation. It succeeds without the bank, gets a receipt, and confirms a reservation
+/// that is held. The bank cannot refund it: staff pays the guest, see [`payments::SettleRefund`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = PaymentOpening, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
+pub struct RecordPayment {
+    pub reservation: ReservationId,
+    pub method: HotelMethod,
+    /// `None`: all that is due.
+    pub amount: Option<Money>,
+    /// The mode of the store's bank: receipts of a sandbox are marked as tests.
+    pub mode: BankMode,
+    /// The invoice that it settles. `None`: see [`Reservation::open_invoices`](super::Reservation::open_invoices).
+    pub invoice: Option<InvoiceId>,
+    /// See [`GetPayable::payer`](super::GetPayable::payer).
+    pub payer: Option<Payer>,
+}
+
+/// Whether a payment was opened. The reasons against one are replies, because some of these turns write.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub enum PaymentOpening {
+    /// `payments` has it a moment later: see [`payments::AwaitPayment`].
+    Opened(PaymentId),
+    NotPayable(NotPayable),
+    /// A field is invalid, another payment is open, or too many have failed.
+    Refused(payments::Refusal),
+}
