@@ -96,7 +96,7 @@ async fn payments_refunds_and_saved_cards_stay_with_their_account() {
 
     for (n, deposit) in (1..).zip(&paid) {
         let (reservation, payment) = (world.hold(n, euros(5_000)), PaymentId(reservation(100 + n).0));
-        let charge = ChargeSavedCard { reservation, payment, card: deposit.id, amount: euros(5_000), key: 1 };
+        let charge = opened(payment, reservation, 5_000, Tender::SavedCard { card: deposit.id, key: 1 });
         send(&world, &from_reservations(), charge).await;
         assert_eq!(world.payment(payment).await.status, PaymentStatus::Succeeded);
         assert_eq!(refund(&world, deposit).await, PaymentStatus::Refunded);
@@ -189,15 +189,15 @@ fn after_a_restore_a_card_is_charged_only_once_its_account_was_read() {
     let bench = bench();
     assert_eq!(bench.call(&manager(hotel()), set(BankMode::Sandbox)), Ok(()));
     let before_restore = succeeded_pass(&bench);
-    let (reservation, card) = (reservation(1), begin(&bench, 1));
+    let reservation = reservation(1);
     let payable = Payable { saves_card: true, ..payable(euros(100)) };
-    bench.call(&from_reservations(), Quoted { payment: card, answer: Ok(payable) }).expect("a quote");
+    let card = deliver(&bench, BeginPayment { payable, ..by_card(&guest(), 1, 100) });
     created(&bench, card);
     let saved = BankCard { customer: "cus_1".into(), payment_method: "pm_1".into(), fingerprint: None };
     let intent = IntentSnapshot { card: Some(saved), ..seen(IntentState::Succeeded, 100) };
     report(&bench, card, BankReport::Intent(intent));
     let is_postponed = |payment| {
-        let charge = ChargeSavedCard { reservation, payment, card, amount: euros(50), key: 1 };
+        let charge = opened(payment, reservation, 50, Tender::SavedCard { card, key: 1 });
         bench.call(&from_reservations(), charge).expect("an event");
         let postponed: reservations::Command = ChargePostponed { reservation, payment }.into();
         bench.sent::<Reservations>().contains(&postponed)

@@ -279,8 +279,7 @@ fn payments_are_visible_to_their_owner_and_to_staff() {
     let bench = bench();
     let mine = succeeded(&bench, 1, 100);
     bench.advance_secs(1);
-    let Ok(theirs) = bench.call(&stranger(), start(reservation(2), "pm_card_visa")) else { panic!() };
-    quote(&bench, theirs, 100);
+    let theirs = deliver(&bench, by_card(&stranger(), 2, 100));
     let list = |who: &protocol::Principal, hotel, status, after, limit| {
         let found =
             bench.call(who, ListPayments { hotel, status, after, limit, needs_attention: false }).unwrap();

@@ -42,11 +42,10 @@ impl Served {
             webhook_secret: Some(WebhookSecret::new(world.bank().webhook_secret.clone())),
             public_url: "https://auberge.example".into(),
             cursors: edge::Cursors::random(),
-            card_limits: edge::rate_limit::CardLimits {
-                addresses: token::ClusterKey::random().mac("card-attempts"),
-                visitor_max: 12,
-                address_max: 60,
-            },
+            visitor_limits: use_cases::VisitorLimits::new(
+                token::ClusterKey::random().mac("client-address"),
+                use_cases::HourlyLimits { guest_cards: 12, ..Default::default() },
+            ),
             mode: contracts::payments::BankMode::Sandbox,
             publishable_key: String::new(),
             bank,
@@ -90,11 +89,15 @@ impl Served {
         let answer = request.send().await.expect("an answer");
         let status = answer.status().as_u16();
         let bytes = answer.bytes().await.expect("a body");
-        (
-            status,
-            serde_json::from_slice(&bytes)
-                .unwrap_or(Value::String(String::from_utf8_lossy(&bytes).into_owned())),
-        )
+        let body: Value = serde_json::from_slice(&bytes)
+            .unwrap_or(Value::String(String::from_utf8_lossy(&bytes).into_owned()));
+        // The double of reservations has no long poll, so the response can overtake the event of the result.
+        let has_ended = body["status"] == "succeeded" || body["status"] == "failed";
+        let is_open = || self.world.reservations.state().open.values().any(|id| body["id"] == id.to_string());
+        while has_ended && is_open() {
+            tokio::time::sleep(Duration::from_millis(2)).await;
+        }
+        (status, body)
     }
 
     async fn pay(&self, reservation: ReservationId, card: &str, key: Option<&str>) -> (u16, Value) {

@@ -3,26 +3,16 @@
 use crate::common::bench::*;
 use crate::common::*;
 use contracts::payments::*;
-use contracts::reservations::{OpenPayment, PaymentFailed, PaymentSucceeded, Reservations};
-use domain::HotelId;
+use contracts::reservations::{PaymentSucceeded, Reservations};
 use payments::Effect;
 
-fn record(method: HotelMethod) -> RecordPayment {
-    let amount = Some(euros(20_000));
-    RecordPayment {
-        hotel: hotel(),
-        reservation: reservation(1),
-        method,
-        amount,
-        mode: BankMode::Live,
-        invoice: None,
-        payer: None,
-    }
+fn record(method: HotelMethod) -> BeginPayment {
+    let tender = Tender::AtHotel { method, mode: BankMode::Live, invoice: None, by: "usr_staff".into() };
+    BeginPayment { tender, ..by_card(&guest(), 1, 20_000) }
 }
 
 fn paid(bench: &PaymentBench) -> domain::PaymentId {
-    let payment = bench.call(&staff(hotel()), record(HotelMethod::Cash)).unwrap();
-    quote(bench, payment, 20_000);
+    let payment = deliver(bench, record(HotelMethod::Cash));
     bench.effects();
     bench.sent::<Reservations>();
     payment
@@ -33,19 +23,7 @@ fn it_succeeds_with_a_receipt_and_without_the_bank() {
     let bench = bench();
     for (method, label) in [(HotelMethod::Cash, "Cash"), (HotelMethod::CardTerminal, "Card, at the hotel")] {
         let n = method as u64 + 1;
-        let request = RecordPayment { reservation: reservation(n), ..record(method) };
-        let payment = bench.call(&staff(hotel()), request).unwrap();
-        let opened = OpenPayment {
-            reservation: reservation(n),
-            payment,
-            amount: Some(euros(20_000)),
-            at_hotel: true,
-            payer: None,
-            is_cash: method == HotelMethod::Cash,
-        }
-        .into();
-        assert_eq!(bench.sent::<Reservations>(), [opened]);
-        quote(&bench, payment, 20_000);
+        let payment = deliver(&bench, BeginPayment { reservation: reservation(n), ..record(method) });
         let succeeded = PaymentSucceeded {
             reservation: reservation(n),
             payment,
@@ -70,39 +48,11 @@ fn the_booker_does_not_get_the_payment_or_the_receipt_of_another_guest() {
     let bench = bench();
     let booker = protocol::Principal { subject: "cli_partner".into(), ..guest() };
     for (payer, is_shown) in [(domain::Payer::Booker, true), (domain::Payer::Guest(2), false)] {
-        let request = RecordPayment { payer: Some(payer), ..record(HotelMethod::Cash) };
-        let payment = bench.call(&staff(hotel()), request).unwrap();
-        quote(&bench, payment, 20_000);
+        let payment = deliver(&bench, BeginPayment { payer: Some(payer), ..record(HotelMethod::Cash) });
         assert!(bench.call(&staff(hotel()), GetReceipt { payment }).is_ok());
         assert_eq!(bench.call(&booker, GetReceipt { payment }).is_ok(), is_shown);
         assert_eq!(bench.call(&booker, GetPayment { payment }).is_ok(), is_shown);
     }
-}
-
-#[test]
-fn only_staff_records_and_only_what_is_due_at_its_hotel() {
-    let bench = bench();
-    let other = HotelId::of_reference("other");
-    assert_eq!(bench.call(&staff(other), record(HotelMethod::Cash)), Err(Refusal::NoSuchPayment));
-    // The reservation turns out to be of another hotel.
-    let request = RecordPayment { hotel: other, ..record(HotelMethod::Cash) };
-    let payment = bench.call(&staff(other), request).unwrap();
-    quote(&bench, payment, 20_000);
-    let code =
-        |payment| bench.call(&admin(), GetPayment { payment }).unwrap().failure.map(|failure| failure.code);
-    assert_eq!(code(payment).as_deref(), Some("reservation_not_found"));
-    // The amount has changed since staff saw it.
-    let payment = bench.call(&staff(hotel()), record(HotelMethod::Cash)).unwrap();
-    bench.sent::<Reservations>();
-    quote(&bench, payment, 30_000);
-    assert_eq!(code(payment).as_deref(), Some("amount_changed"));
-    let failed = PaymentFailed { reservation: reservation(1), payment, needs_authentication: false };
-    assert_eq!(bench.sent::<Reservations>(), [failed.into()]);
-    // Reservations decides whether a second payment is due. Only one is open at a time.
-    paid(&bench);
-    let second = bench.call(&staff(hotel()), record(HotelMethod::Cash)).unwrap();
-    assert_eq!(bench.call(&staff(hotel()), record(HotelMethod::Cash)), Err(Refusal::PaymentOpen(second)));
-    assert_invariants(&bench);
 }
 
 #[test]
@@ -143,11 +93,9 @@ fn staff_pays_refunds_at_once_and_those_of_cancellations_later() {
 }
 
 #[test]
-fn money_taken_with_a_booking_is_recorded_once() {
-    let (bench, payment) = (bench(), domain::PaymentId(reservation(1).0));
-    let paid = PaidAtBooking { payment, taken: record(HotelMethod::Cash), by: "usr_staff".into() };
-    bench.call(&from_reservations(), paid.clone()).unwrap();
-    quote(&bench, payment, 20_000);
+fn a_repeated_event_is_recorded_once() {
+    let (bench, paid) = (bench(), record(HotelMethod::Cash));
+    let payment = deliver(&bench, paid.clone());
     bench.sent::<Reservations>();
     bench.call(&from_reservations(), paid).unwrap();
     assert_eq!(bench.sent::<Reservations>(), []);

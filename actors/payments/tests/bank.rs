@@ -108,7 +108,7 @@ async fn three_d_secure_is_completed_or_failed_by_the_guest() {
         assert_eq!(payment.status, PaymentStatus::RequiresAction, "{card}");
         assert_eq!(
             world.services.client().call(&world.call(&guest()), start(reservation, "pm_card_visa")).await,
-            Err(group::Failure::Refused(Refusal::PaymentOpen(payment.id)))
+            Ok(contracts::reservations::PaymentOpening::Refused(Refusal::PaymentOpen(payment.id)))
         );
         let back = press(&world, &payment, outcome).await;
         assert!(back.starts_with("https://hotel.example/back?payment_intent=pi_"), "{back}");

@@ -28,8 +28,7 @@ fn cancel_effect(payment: PaymentId) -> Effect {
 fn a_guest_abandons_three_d_secure_and_uses_another_card() {
     let bench = bench();
     let payment = requires_action(&bench);
-    let again = || bench.call(&guest(), start(reservation(1), "pm_card_visa"));
-    assert_eq!(again(), Err(Refusal::PaymentOpen(payment)));
+    assert!(is_blocked(&bench, 1));
     assert_eq!(bench.call(&stranger(), CancelPayment { payment, expect: None }), Err(Refusal::NoSuchPayment));
     assert_eq!(bench.call(&guest(), CancelPayment { payment, expect: None }), Ok(()));
     assert_eq!(bench.effects(), [cancel_effect(payment)]);
@@ -38,14 +37,14 @@ fn a_guest_abandons_three_d_secure_and_uses_another_card() {
     // A repeat requests nothing more; until the bank has answered, the card may have been charged.
     assert_eq!(bench.call(&guest(), CancelPayment { payment, expect: None }), Ok(()));
     assert!(bench.effects().is_empty());
-    assert_eq!(again(), Err(Refusal::PaymentOpen(payment)));
+    assert!(is_blocked(&bench, 1));
     report(&bench, payment, BankReport::Intent(seen(IntentState::Canceled, 100)));
     assert_eq!(failed(&bench, payment).as_deref(), Some("cancelled"));
     assert_eq!(
         bench.sent::<Reservations>(),
         [PaymentFailed { reservation: reservation(1), payment, needs_authentication: false }.into()]
     );
-    assert!(again().is_ok());
+    assert!(!is_blocked(&bench, 1));
     assert_eq!(
         bench.call(&guest(), CancelPayment { payment, expect: None }),
         Ok(()),
@@ -83,12 +82,9 @@ fn a_card_that_was_charged_before_the_cancellation_pays() {
 /// At each stage, the payment of a hold that has ended does not stay open.
 #[test]
 fn the_payment_of_a_hold_that_has_ended_is_cancelled_at_any_stage() {
-    for stage in 0..5 {
+    for stage in 1..5 {
         let bench = bench();
         let payment = begin(&bench, 1);
-        if stage >= 1 {
-            quote(&bench, payment, 100);
-        }
         if stage >= 2 {
             created(&bench, payment);
         }

@@ -7,7 +7,6 @@ mod at_hotel;
 mod bank;
 mod bank_failures;
 mod cancel;
-mod card_testing;
 mod common;
 mod disputes;
 mod failed_refunds;

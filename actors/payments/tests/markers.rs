@@ -14,11 +14,10 @@ use crate::common::*;
 use crate::reconciliation::lost;
 
 /// The commands that the test sends with markers.
-const SENT: &str = "BankReported EnterIntent EnterSavedCard ImportPayment Quoted RefundPayment RequestRefund ResolveFinding \
-                    SettleRefund StartPayment";
+const SENT: &str = "BankReported BeginPayment EnterIntent EnterSavedCard ImportPayment RefundPayment RequestRefund ResolveFinding \
+                    SettleRefund";
 /// Those whose only texts are the ids of the bank and of callers, and the reasons of failures.
-const IMPERSONAL: &str =
-    "AccountEvent AccountPassAdvanced SetBankAccount BankEvent PaidAtBooking PassAdvanced";
+const IMPERSONAL: &str = "AccountEvent AccountPassAdvanced SetBankAccount BankEvent PassAdvanced";
 
 fn subject() -> Payable {
     marked(payable(euros(20_000)))
@@ -33,9 +32,8 @@ fn snapshot() -> IntentSnapshot {
 /// A payment by card, with a refund by staff, and one that fails and is paid in another way.
 fn pay_and_refund(bench: &PaymentBench) {
     let (desk, return_url) = (staff(hotel()), "https://hotel.example/Quaxley".to_owned());
-    let request = StartPayment { return_url, ..start(reservation(1), "pm_card_visa") };
-    let payment = bench.call(&guest(), request).unwrap();
-    bench.call(&from_reservations(), Quoted { payment, answer: Ok(subject()) }).unwrap();
+    let tender = Tender::Card { payment_method: "pm_card_visa".into(), return_url, by: guest().subject };
+    let payment = deliver(bench, BeginPayment { payable: subject(), tender, ..by_card(&guest(), 1, 0) });
     created(bench, payment);
     report(bench, payment, BankReport::Intent(snapshot()));
     let (amount, reason) = (Some(1_000), "Noise at Quaxley's".to_owned());

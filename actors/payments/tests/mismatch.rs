@@ -65,6 +65,7 @@ fn a_success_that_does_not_match_is_refunded_in_full_and_alerted() {
             assert!(bench.effects().is_empty());
             bench.advance_secs(1);
             let second = begin(&bench, 1);
+            bench.effects();
             assert_eq!(read(&bench, second).status, PaymentStatus::Processing);
 
             let settled = |status| BankReport::Refund { refund: refund.id, status };

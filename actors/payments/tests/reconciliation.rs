@@ -293,8 +293,7 @@ fn refunds_of(bench: &PaymentBench, payment: PaymentId) -> Vec<(i64, RefundStatu
 #[test]
 fn events_about_lost_payments_are_not_refused() {
     let bench = bench();
-    let (answer, amount, reason) = (Err(NotPayable::NotHeld), euros(5), RefundReason::Cancelled);
-    assert_eq!(bench.call(&from_reservations(), Quoted { payment: LOST, answer }), Ok(()));
+    let (amount, reason) = (euros(5), RefundReason::Cancelled);
     assert_eq!(bench.call(&from_reservations(), CancelPayment { payment: LOST, expect: None }), Ok(()));
     let refund = RefundPayment { payment: LOST, reservation: reservation(1), amount, reason };
     assert_eq!(bench.call(&from_reservations(), refund), Ok(None));

@@ -24,7 +24,7 @@ async fn a_charge_whose_key_or_id_the_bank_has_is_not_made_again() {
         world.lost_intent(lost, reservation, &more).await;
 
         world.hold(1, euros(14_000));
-        let charge = ChargeSavedCard { reservation, payment: ordered, card, amount: euros(14_000), key: 1 };
+        let charge = opened(ordered, reservation, 14_000, Tender::SavedCard { card, key: 1 });
         world.services.client().call(&world.call(&from_reservations()), charge).await.expect("a charge");
         world.services.settle().await;
         let paid = if charges == 2 { lost } else { ordered };
@@ -40,9 +40,9 @@ async fn a_charge_whose_key_or_id_the_bank_has_is_not_made_again() {
 #[test]
 fn a_shard_that_was_set_back_postpones_charges_until_a_pass_has_caught_up() {
     let bench = bench();
-    let (reservation, card) = (reservation(1), begin(&bench, 1));
+    let reservation = reservation(1);
     let payable = Payable { saves_card: true, ..payable(euros(100)) };
-    bench.call(&from_reservations(), Quoted { payment: card, answer: Ok(payable) }).expect("a quote");
+    let card = deliver(&bench, BeginPayment { payable, ..by_card(&guest(), 1, 100) });
     created(&bench, card);
     let saved = BankCard { customer: "cus_1".into(), payment_method: "pm_1".into(), fingerprint: None };
     report(
@@ -55,13 +55,12 @@ fn a_shard_that_was_set_back_postpones_charges_until_a_pass_has_caught_up() {
         bench.sent::<Reservations>().contains(&postponed)
     };
     let charge = |payment| {
-        let charge = ChargeSavedCard { reservation, payment, card, amount: euros(50), key: 1 };
+        let charge = opened(payment, reservation, 50, Tender::SavedCard { card, key: 1 });
         bench.call(&from_reservations(), charge).expect("an event");
         is_postponed(payment)
     };
     // It is in progress when the backup is made.
     assert!(!charge(PaymentId(1)));
-    quote(&bench, PaymentId(1), 50);
     bench.begin_generation();
     bench.effects();
     created(&bench, PaymentId(1));

@@ -3,27 +3,14 @@
 use crate::common::bench::*;
 use crate::common::*;
 use contracts::payments::*;
-use contracts::reservations::{self, OpenPayment, PaymentFailed, PaymentSucceeded, Reservations};
+use contracts::reservations::{self, PaymentFailed, PaymentSucceeded, Reservations};
 use payments::{Effect, limits};
 
 #[test]
-fn a_payment_is_quoted_then_recorded_then_confirmed_then_receipted() {
+fn a_payment_is_recorded_then_confirmed_then_receipted() {
     let bench = bench();
-    let payment = begin(&bench, 1);
-    assert_eq!(payment.slot(), reservation(1).slot());
-    let opened = OpenPayment {
-        reservation: reservation(1),
-        payment,
-        amount: None,
-        at_hotel: false,
-        payer: None,
-        is_cash: false,
-    }
-    .into();
-    assert_eq!(bench.sent::<Reservations>(), [opened]);
-    assert!(bench.effects().is_empty(), "nothing is requested from the bank before the amount is known");
-
-    quote(&bench, payment, 20_000);
+    let payment = deliver(&bench, by_card(&guest(), 1, 20_000));
+    assert_eq!(bench.sent::<Reservations>(), []);
     let effects = bench.effects();
     assert!(
         matches!(&effects[..], [Effect::CreateIntent { amount, .. }] if *amount == euros(20_000)),
@@ -59,126 +46,63 @@ fn a_payment_is_quoted_then_recorded_then_confirmed_then_receipted() {
 }
 
 #[test]
-fn an_invalid_payment_is_refused() {
-    let bench = bench();
-    let field = |request| match bench.call(&guest(), request) {
-        Err(Refusal::Invalid(why)) => why.field(),
-        other => panic!("{other:?}"),
-    };
-    for method in [
-        "",
-        "pm_",
-        "visa",
-        "4242424242424242",
-        "pm_4242424242424242",
-        "pm_a b",
-        "pm_ł",
-        &format!("pm_{}", "x".repeat(300)),
-    ] {
-        assert_eq!(field(start(reservation(1), method)), "payment_method", "{method}");
-    }
-    for url in [
-        "",
-        "javascript:alert(1)",
-        "//x",
-        "https://a b",
-        "https://x\r\nA: b",
-        &format!("https://{}", "x".repeat(2050)),
-    ] {
-        let request = StartPayment { return_url: (*url).into(), ..start(reservation(1), "pm_card_visa") };
-        assert_eq!(field(request), "return_url", "{url}");
-    }
-    assert!(
-        bench.rows().iter().all(|(_, value)| !String::from_utf8_lossy(value).contains("4242424242424242"))
-    );
-}
-
-#[test]
-fn a_reservation_has_one_payment_that_is_open_or_succeeded() {
+fn a_reservation_has_one_open_payment() {
     let bench = bench();
     let payment = begin(&bench, 1);
-    let again = || bench.call(&guest(), start(reservation(1), "pm_card_visa"));
-    assert_eq!(again(), Err(Refusal::PaymentOpen(payment)));
-    quote(&bench, payment, 100);
+    assert!(is_blocked(&bench, 1));
+    assert_eq!(bench.effects().len(), 1, "the second one does not reach the bank");
     created(&bench, payment);
-    assert_eq!(again(), Err(Refusal::PaymentOpen(payment)));
-    report(
-        &bench,
-        payment,
-        BankReport::Intent(seen(IntentState::RequiresAction { redirect_url: Some("https://b".into()) }, 100)),
-    );
-    assert_eq!(again(), Err(Refusal::PaymentOpen(payment)));
+    assert!(is_blocked(&bench, 1));
+    let action = IntentState::RequiresAction { redirect_url: Some("https://b".into()) };
+    report(&bench, payment, BankReport::Intent(seen(action, 100)));
+    assert!(is_blocked(&bench, 1));
     report(
         &bench,
         payment,
         BankReport::Intent(seen(IntentState::Failed { code: "card_declined".into() }, 100)),
     );
-    // Declined: another attempt is allowed, but only one.
-    let Ok(second) = again() else { panic!() };
-    assert_eq!(again(), Err(Refusal::PaymentOpen(second)));
-    quote(&bench, second, 100);
-    report(&bench, second, BankReport::IntentCreated { intent: "pi_2".into(), mode: BankMode::Sandbox });
-    let seen = IntentSnapshot { intent: "pi_2".into(), ..seen(IntentState::Succeeded, 100) };
-    report(&bench, second, BankReport::Intent(seen));
-    // Reservations decides whether more is due.
-    let Ok(third) = again() else { panic!() };
-    assert_eq!(again(), Err(Refusal::PaymentOpen(third)));
-    begin(&bench, 2);
+    assert_eq!([1, 1, 2].map(|n| is_blocked(&bench, n)), [false, true, false]);
     assert_invariants(&bench);
 }
 
 #[test]
-fn the_number_of_attempts_is_limited() {
+fn no_card_is_charged_for_an_event_that_arrives_after_the_time_limit() {
     let bench = bench();
-    for _ in 0..limits::ATTEMPTS_MAX {
-        let payment = begin(&bench, 1);
-        let answer = Err(NotPayable::NotHeld);
-        bench.call(&from_reservations(), Quoted { payment, answer }).expect("noted");
-    }
-    let refused = bench.call(&guest(), start(reservation(1), "pm_card_visa"));
-    assert_eq!(refused, Err(Refusal::TooManyAttempts { limit: 10 }));
-}
-
-#[test]
-fn a_payment_that_reservations_refuses_fails() {
-    for (answer, code) in [
-        (NotPayable::NoSuchReservation, "reservation_not_found"),
-        (NotPayable::NotHeld, "reservation_not_held"),
-        (NotPayable::PaymentOpen, "reservation_payment_open"),
-        (NotPayable::NothingDue, "reservation_nothing_due"),
-    ] {
-        let bench = bench();
-        let payment = begin(&bench, 1);
-        bench.sent::<Reservations>();
-        bench.call(&from_reservations(), Quoted { payment, answer: Err(answer) }).expect("noted");
-        assert_eq!(failed(&bench, payment).as_deref(), Some(code));
-        let command =
-            PaymentFailed { reservation: reservation(1), payment, needs_authentication: false }.into();
-        assert_eq!(bench.sent::<Reservations>(), [command]);
-        assert!(bench.effects().is_empty());
-        assert_invariants(&bench);
-    }
-}
-
-#[test]
-fn a_payment_of_an_unexpected_amount_fails() {
-    let bench = bench();
-    let command = |n| StartPayment {
-        reservation: reservation(n),
-        payment_method: "pm_card_visa".into(),
-        return_url: "https://x".into(),
-        amount: Some(euros(100)),
-        payer: None,
+    let late = || BeginPayment {
+        opened_at: bench.now().plus_secs(-limits::PAY_WITHIN_SECS),
+        ..by_card(&guest(), 1, 100)
     };
-    for (n, amount, code) in [(1, 101, Some("amount_changed")), (2, 100, None)] {
-        let Ok(payment) = bench.call(&guest(), command(n)) else { panic!() };
-        quote(&bench, payment, amount);
-        assert_eq!(failed(&bench, payment).as_deref(), code);
-        assert_eq!(bench.effects().len(), usize::from(code.is_none()));
-    }
-    let free = begin(&bench, 3);
-    quote(&bench, free, 0);
-    assert_eq!(failed(&bench, free).as_deref(), Some("amount_changed"));
+    let card = deliver(&bench, late());
+    assert_eq!(failed(&bench, card).as_deref(), Some("bank_unavailable"));
+    let payment = deliver(&bench, BeginPayment { tender: Tender::SavedCard { card, key: 1 }, ..late() });
+    let postponed = reservations::ChargePostponed { reservation: reservation(1), payment };
+    assert_eq!((bench.sent::<Reservations>().pop(), bench.effects()), (Some(postponed.into()), vec![]));
+    assert_invariants(&bench);
+}
+
+#[test]
+fn a_lost_payment_is_reported_as_failed_unless_the_bank_may_have_charged_it() {
+    let (bench, reservation) = (bench(), reservation(1));
+    let (paid, open, lost) = (succeeded(&bench, 1, 100), begin(&bench, 1), domain::PaymentId(7));
+    let declined = begin(&bench, 1);
+    bench.sent::<Reservations>();
+    let is_reported = |payment| {
+        bench.call(&from_reservations(), CheckOpenPayment { payment, reservation }).unwrap();
+        bench.sent::<Reservations>()
+            == [PaymentFailed { reservation, payment, needs_authentication: false }.into()]
+    };
+    assert_eq!([paid, open, declined, lost].map(is_reported), [false, false, true, true]);
+    bench.begin_generation();
+    assert!(!is_reported(lost));
+
+    // The answer follows once the bank was read.
+    let (slot, until) = (reservation.slot(), bench.now());
+    let pass = contracts::payments::BeginPass { slot, from: protocol::Timestamp(0), until, catches_up: true };
+    bench.call(&own(), pass).unwrap();
+    bench.call(&own(), contracts::payments::ResumeCharges { slot, until }).unwrap();
+    bench.advance_secs(3_600);
+    let failed = PaymentFailed { reservation, payment: lost, needs_authentication: false };
+    assert!(bench.sent::<Reservations>().contains(&failed.into()));
 }
 
 #[test]
@@ -189,7 +113,6 @@ fn a_store_never_changes_its_bank_mode() {
     assert_eq!(bench.call(&own(), GetBankMode), Ok(Some(BankMode::Sandbox)));
     for (n, mode) in [(2, BankMode::Test), (3, BankMode::Live)] {
         let payment = begin(&bench, n);
-        quote(&bench, payment, 100);
         bench.effects();
         report(&bench, payment, BankReport::IntentCreated { intent: "pi_x".into(), mode });
         assert_eq!(failed(&bench, payment).as_deref(), Some("bank_mismatch"));
@@ -271,21 +194,17 @@ fn the_guests_return_retrieves_the_intent_at_once() {
 #[test]
 fn a_payment_expires_without_a_response_from_the_bank() {
     let bench = bench();
-    let quoting = begin(&bench, 1);
     let creating = begin(&bench, 2);
-    quote(&bench, creating, 100);
     let confirmed = confirming(&bench, 3, 100);
     bench.effects();
     bench.advance_secs(limits::PAY_WITHIN_SECS);
-    assert_eq!(failed(&bench, quoting).as_deref(), Some("bank_unavailable"));
     assert_eq!(failed(&bench, creating).as_deref(), Some("bank_unavailable"));
     // The card may have been charged, so this payment stays open.
     assert_eq!(read(&bench, confirmed).status, PaymentStatus::Processing);
-    // An intent that is reported now is cancelled, and a quote is ignored.
+    // An intent that is reported now is cancelled.
     report(&bench, creating, BankReport::IntentCreated { intent: "pi_9".into(), mode: BankMode::Sandbox });
     assert_eq!(bench.effects(), [Effect::Cancel { payment: creating, intent: "pi_9".into() }]);
-    quote(&bench, quoting, 100);
-    assert!(bench.effects().is_empty());
+
     assert_invariants(&bench);
 }
 
@@ -355,9 +274,6 @@ fn a_success_after_a_failure_is_recorded() {
     );
     let sent = bench.sent::<Reservations>();
     assert!(matches!(&sent[..], [reservations::Command::RefundChanged(_)]), "{sent:?}");
-    assert_eq!(
-        bench.call(&guest(), start(reservation(1), "pm_card_visa")),
-        Err(Refusal::PaymentOpen(second))
-    );
+    assert!(read(&bench, second).is_open() && is_blocked(&bench, 1));
     assert_invariants(&bench);
 }

@@ -89,11 +89,12 @@ fn report(effect: Effect, rng: &mut Rng) -> Option<BankReported> {
 fn step(bench: &PaymentBench, produced: &mut Produced, rng: &mut Rng) {
     match rng.roll(10) {
         0 | 1 => {
-            if let Ok(payment) = bench.call(&guest(), start(reservation(rng.roll(3)), "pm_card_visa")) {
-                produced.payments.push(payment);
-                let answer =
-                    if rng.roll(8) == 0 { Err(NotPayable::NotHeld) } else { Ok(payable(euros(AMOUNT))) };
-                bench.call(&from_reservations(), Quoted { payment, answer }).expect("accepted");
+            // Reservations rarely opens a second payment.
+            let n = rng.roll(3);
+            let earlier =
+                bench.call(&own(), ListReservationPayments { reservation: reservation(n) }).expect("a list");
+            if rng.roll(8) == 0 || !earlier.iter().any(Payment::is_open) {
+                produced.payments.push(deliver(bench, by_card(&guest(), n, AMOUNT)));
             }
         }
         2..=5 => {

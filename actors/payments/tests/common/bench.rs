@@ -1,5 +1,7 @@
 //! Payments on a bench, step by step.
 
+use std::sync::atomic::{AtomicU64, Ordering};
+
 use contracts::payments::*;
 use contracts::reservations::Reservations;
 use domain::PaymentId;
@@ -13,13 +15,35 @@ pub fn bench() -> PaymentBench {
     Bench::new(payments::Payments)
 }
 
-pub fn begin(bench: &PaymentBench, n: u64) -> PaymentId {
-    bench.call(&guest(), start(reservation(n), "pm_card_visa")).expect("a payment")
+/// The event of a new payment by card of the `n`th reservation.
+pub fn by_card(who: &Principal, n: u64, amount: i64) -> BeginPayment {
+    static LAST: AtomicU64 = AtomicU64::new(1000);
+    let payment = PaymentId(reservation(LAST.fetch_add(1, Ordering::Relaxed)).0);
+    let (payment_method, return_url) = ("pm_card_visa".into(), "https://hotel.example/back".into());
+    opened(
+        payment,
+        reservation(n),
+        amount,
+        Tender::Card { payment_method, return_url, by: who.subject.clone() },
+    )
 }
 
-pub fn quote(bench: &PaymentBench, payment: PaymentId, amount: i64) {
-    let quoted = Quoted { payment, answer: Ok(payable(euros(amount))) };
-    assert_eq!(bench.call(&from_reservations(), quoted), Ok(()));
+pub fn deliver(bench: &PaymentBench, event: BeginPayment) -> PaymentId {
+    let payment = event.payment;
+    assert_eq!(bench.call(&from_reservations(), event), Ok(()));
+    payment
+}
+
+/// A payment of 100 whose intent is being created.
+pub fn begin(bench: &PaymentBench, n: u64) -> PaymentId {
+    deliver(bench, by_card(&guest(), n, 100))
+}
+
+/// Whether a new payment fails because another one is open. Empties the events to reservations.
+pub fn is_blocked(bench: &PaymentBench, n: u64) -> bool {
+    let payment = begin(bench, n);
+    bench.sent::<Reservations>();
+    failed(bench, payment).as_deref() == Some("reservation_payment_open")
 }
 
 pub fn report(bench: &PaymentBench, payment: PaymentId, report: BankReport) {
@@ -38,8 +62,7 @@ pub fn created(bench: &PaymentBench, payment: PaymentId) {
 
 /// A payment whose intent is being confirmed.
 pub fn confirming(bench: &PaymentBench, n: u64, amount: i64) -> PaymentId {
-    let payment = begin(bench, n);
-    quote(bench, payment, amount);
+    let payment = deliver(bench, by_card(&guest(), n, amount));
     created(bench, payment);
     payment
 }

@@ -7,12 +7,12 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use contracts::payments::{
-    CapturedPayment, FindingOutcome, GetPayment, NotPayable, Payable, Payment, PaymentReconciled,
-    PaymentUnmatched, Quoted, RefundPayment, RefundReason, StartPayment,
+    BeginPayment, CapturedPayment, FindingOutcome, GetPayment, NotPayable, Payable, Payment,
+    PaymentReconciled, PaymentUnmatched, RefundPayment, RefundReason, Tender,
 };
 use contracts::reservations::{
-    self, BookingLink, CompareCaptured, Compared, GetGuestContact, GetPayable, GetReceiptDetails,
-    GuestContact, OpenPayment, PaidReservation, PaymentSucceeded, ReconcilePayment, Reservations,
+    self, BookingLink, CompareCaptured, Compared, GetGuestContact, GetReceiptDetails, GuestContact,
+    PaidReservation, PaymentOpening, PaymentSucceeded, ReconcilePayment, Reservations, StartPayment,
 };
 use contracts::{events, pdf};
 use domain::{Date, HotelId, Money, PaymentId, ReservationId};
@@ -100,6 +100,13 @@ pub fn start(reservation: ReservationId, payment_method: &str) -> StartPayment {
     }
 }
 
+/// The event of a payment that reservations has just opened.
+pub fn opened(payment: PaymentId, reservation: ReservationId, amount: i64, tender: Tender) -> BeginPayment {
+    // Later than the clock of any test.
+    let opened_at = protocol::Timestamp(1 << 50);
+    BeginPayment { payment, reservation, payable: payable(euros(amount)), payer: None, tender, opened_at }
+}
+
 /// The state of the test double.
 #[derive(Default)]
 pub struct FakeState {
@@ -182,12 +189,37 @@ impl Service for FakeReservations {
         let mut state = self.state();
         state.received.push(command.clone());
         match command {
-            reservations::Command::OpenPayment(OpenPayment { reservation, payment, .. }) => {
-                let answer = state.payable(reservation);
-                if answer.is_ok() {
-                    state.open.insert(reservation, payment);
-                }
-                turn.emit(reservation.0, Quoted { payment, answer });
+            reservations::Command::StartPayment(_) if turn.caller().subject == "usr_stranger" => {
+                return Err(reservations::Refusal::NoSuchReservation);
+            }
+            reservations::Command::StartPayment(StartPayment {
+                reservation,
+                payment_method,
+                return_url,
+                ..
+            }) => {
+                let opening = match (state.payable(reservation), state.open.get(&reservation)) {
+                    (Err(why), _) => PaymentOpening::NotPayable(why),
+                    (_, Some(open)) => {
+                        PaymentOpening::Refused(contracts::payments::Refusal::PaymentOpen(*open))
+                    }
+                    (Ok(payable), None) => {
+                        let payment = PaymentId(turn.fresh_id(reservation.slot()));
+                        state.open.insert(reservation, payment);
+                        let by = turn.caller().effective_subject().to_owned();
+                        let begin =
+                            opened(payment, reservation, 0, Tender::Card { payment_method, return_url, by });
+                        turn.emit(reservation.0, BeginPayment { payable, ..begin });
+                        PaymentOpening::Opened(payment)
+                    }
+                };
+                return Ok(opening.into());
+            }
+            reservations::Command::PaymentFailed(failed) => {
+                state.open.retain(|_, open| *open != failed.payment);
+            }
+            reservations::Command::CardSaved(saved) => {
+                state.open.retain(|_, open| *open != saved.card.payment);
             }
             reservations::Command::PaymentSucceeded(PaymentSucceeded {
                 reservation,
@@ -195,6 +227,7 @@ impl Service for FakeReservations {
                 amount,
                 ..
             }) => {
+                state.open.retain(|_, open| *open != payment);
                 if state.confirmed.get(&reservation) == Some(&payment) {
                     // A repeated event.
                 } else if state.held.remove(&reservation).is_some() {
@@ -219,11 +252,9 @@ impl Service for FakeReservations {
             }
             reservations::Command::RefundChanged(_)
             | reservations::Command::BeginPass(_)
-            | reservations::Command::CardSaved(_)
             | reservations::Command::ChargePostponed(_)
             | reservations::Command::ReconcileMark(_)
             | reservations::Command::MarkReconciled(_)
-            | reservations::Command::PaymentFailed(_)
             | reservations::Command::PaymentAccepted(_) => {}
             other => panic!("unexpected: {other:?}"),
         }
@@ -239,12 +270,6 @@ impl Service for FakeReservations {
         query: reservations::Query,
     ) -> Result<reservations::Answer, reservations::Refusal> {
         match query {
-            reservations::Query::GetPayable(_) if caller.subject == "usr_stranger" => {
-                Err(reservations::Refusal::NoSuchReservation)
-            }
-            reservations::Query::GetPayable(GetPayable { reservation, .. }) => {
-                self.state().payable(reservation).map(Into::into).map_err(reservations::Refusal::NotPayable)
-            }
             reservations::Query::AwaitPaymentApplied(_) => Ok((!self.state().lags).into()),
             // The contract has checked the scope.
             reservations::Query::GetGuestContact(GetGuestContact { reservation })
@@ -480,7 +505,10 @@ impl World {
     /// Starts a payment without performing its effects.
     pub async fn begin(&self, reservation: ReservationId, payment_method: &str) -> PaymentId {
         let call = self.call(&guest());
-        self.services.client().call(&call, start(reservation, payment_method)).await.expect("a payment")
+        match self.services.client().call(&call, start(reservation, payment_method)).await {
+            Ok(PaymentOpening::Opened(payment)) => payment,
+            other => panic!("{other:?}"),
+        }
     }
 
     /// Starts a payment and performs all effects.
