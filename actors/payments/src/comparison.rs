@@ -10,7 +10,7 @@ use group::View;
 use protocol::{Principal, Timestamp};
 
 use crate::state::{
-    BY_INTENT, CAPTURED, FINDINGS, FINDINGS_BY_TIME, OPEN_FINDINGS, PAYMENTS, Record, intent_key,
+    BY_CHANGE, BY_INTENT, FINDINGS, FINDINGS_BY_TIME, OPEN_FINDINGS, PAYMENTS, Record, intent_key,
 };
 use crate::{access, limits};
 
@@ -70,8 +70,8 @@ fn was_charged_twice(view: &View<'_>, payment: PaymentId) -> bool {
 pub(crate) fn list_captured(view: &View<'_>, request: &ListCaptured) -> Vec<CapturedPayment> {
     let after = request.after.map(|after| (after.created_at, after.payment));
     let after = after.unwrap_or((request.from, PaymentId(0)));
-    let rows = view.scan_after(&CAPTURED, &(), &after, false);
-    let rows = rows.take_while(|((at, _), ())| *at <= request.until);
+    let rows = view.scan_after(&BY_CHANGE, &(), &after, false);
+    let rows = rows.through(&request.until);
     let captured = rows.filter_map(|((_, payment), ())| view.get(&PAYMENTS, &payment)?.to_captured());
     captured.take(PAGE_MAX as usize).collect()
 }
@@ -169,7 +169,7 @@ fn sentence(finding: &Finding) -> String {
     }
 }
 
-/// The row of a captured payment exists under the time of its last change.
-pub(crate) fn is_listed_as_captured(view: &View<'_>, record: &Record) -> bool {
-    record.captured == 0 || view.has(&CAPTURED, &(record.changed_at, record.id))
+/// The row of a payment exists under the time of its last change.
+pub(crate) fn is_listed_by_change(view: &View<'_>, record: &Record) -> bool {
+    view.has(&BY_CHANGE, &(record.changed_at, record.id))
 }

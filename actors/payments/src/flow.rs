@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use contracts::payments::{
-    AwaitPayment, BankEvent, CancelPayment, FindIntentPayments, GetPayment, Payment, Refund, Refusal,
+    AwaitPayment, BankEvent, CancelPayment, FindIntentPayments, Milestone, Payment, Refund, Refusal,
     RetryRefund,
 };
 use domain::{PaymentId, RefundId};
@@ -19,18 +19,16 @@ const MARGIN: Duration = Duration::from_millis(400);
 /// deadline. Then it is returned as it is.
 ///
 /// # Errors
-/// Those of [`AwaitPayment`].
+/// Those of [`AwaitPayment`]; unavailable if the payment has not arrived from `reservations`.
 pub async fn wait_for(
     client: &Client,
     call: &Call,
     payment: PaymentId,
     wait: Duration,
 ) -> Result<Payment, Failure<Refusal>> {
-    if wait.is_zero() {
-        // The idempotency key belongs to the command, not to the query.
-        return client.call(&Call { key: None, ..call.clone() }, GetPayment { payment }).await;
-    }
-    settled(client, call, AwaitPayment { payment, refund: None }, wait).await
+    let (until, wait) =
+        if wait.is_zero() { (Milestone::Begun, WAIT_MAX) } else { (Milestone::Outcome, wait) };
+    settled(client, call, AwaitPayment { payment, until }, wait).await
 }
 
 /// Waits until a refund has succeeded or failed, or the wait is over.
@@ -43,7 +41,8 @@ pub async fn refund_settled(
     payment: PaymentId,
     id: RefundId,
 ) -> Result<(Payment, Refund), Failure<Refusal>> {
-    let payment = settled(client, call, AwaitPayment { payment, refund: Some(id) }, WAIT_MAX).await?;
+    let payment =
+        settled(client, call, AwaitPayment { payment, until: Milestone::Refund(id) }, WAIT_MAX).await?;
     let refund = payment.refunds.iter().find(|refund| refund.id == id).cloned();
     // A refund is never removed. An older replica may have answered.
     let refund = refund.ok_or_else(|| Unavailable::new(Why::NoService("payments".to_owned())))?;
@@ -61,7 +60,7 @@ pub async fn cancel_and_wait(
 ) -> Result<Payment, Failure<Refusal>> {
     let payment = request.payment;
     client.call(call, request).await?;
-    settled(client, call, AwaitPayment { payment, refund: None }, WAIT_MAX).await
+    settled(client, call, AwaitPayment { payment, until: Milestone::Outcome }, WAIT_MAX).await
 }
 
 /// Retries a refund and waits until it succeeds or fails, like [`wait_for`].
@@ -85,7 +84,8 @@ async fn settled(
 ) -> Result<Payment, Failure<Refusal>> {
     let deadline = (Instant::now() + wait).min(call.deadline.checked_sub(MARGIN).unwrap_or(call.deadline));
     // The idempotency key belongs to the command, not to the query.
-    client.call(&Call { key: None, deadline, ..call.clone() }, request).await
+    let found = client.call(&Call { key: None, deadline, ..call.clone() }, request).await?;
+    found.ok_or_else(|| Unavailable::new(Why::Unknown).into())
 }
 
 /// Adds the payment to an event about a dispute, or about a refund in the bank's dashboard: these name only their intent.

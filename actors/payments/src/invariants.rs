@@ -24,7 +24,7 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
         found.extend(each_refund_that_succeeded_has_a_credit_note(id, &record));
         found.extend(a_mismatch_is_refunded_in_full(id, &record));
         found.extend(failed_refunds_are_replaced_or_listed(view, id, &record));
-        if !comparison::is_listed_as_captured(view, &record) {
+        if !comparison::is_listed_by_change(view, &record) {
             found.push(format!("{id}: captured, and missing in the list of captured payments"));
         }
         if record.intent.as_ref().is_some_and(|intent| !view.has(&BY_INTENT, &(intent_key(intent), id))) {

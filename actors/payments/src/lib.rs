@@ -1,6 +1,6 @@
 //! Payments, refunds and receipts: amounts due, reports from the bank, and refunded amounts.
 //!
-//! A payment obtains the amount from reservations, has the bank create an intent, records the intent's id, and only then has
+//! A payment arrives with its amount from reservations, has the bank create an intent, records the intent's id, and only then has
 //! it confirmed: a crash at any point resumes without charging twice. The bank's report comes back as a command; a
 //! webhook only triggers retrieval. A deposit also saves its card at the bank, and a payment of 0 does nothing else.
 //!
@@ -148,8 +148,6 @@ pub enum Timer {
     Recheck(PaymentId),
     /// Retrieve the refund.
     RecheckRefund(PaymentId, RefundId),
-    /// The attempts under this key are too old to count.
-    ForgetAttempts(u128),
     /// The next page of the reconciliation is due.
     Reconcile,
     /// Reservations has not answered yet.
@@ -160,6 +158,8 @@ pub enum Timer {
     ReconcileAccount(contracts::payments::BankAccountId, u128),
     /// The hotel's own accounts have had time to be read.
     StillMissing(contracts::payments::PaymentMissing),
+    /// The bank may have been read since a lost payment was asked for.
+    CheckOpen(contracts::payments::CheckOpenPayment),
 }
 
 impl Service for Payments {
@@ -193,9 +193,10 @@ impl Service for Payments {
             Timer::Expire(_) => limits::PAY_WITHIN_SECS,
             Timer::Recheck(_) => limits::RECHECK_SECS_MAX,
             Timer::RecheckRefund(..) => limits::REFUND_RECHECK_DAYS[2] * 24 * 3600,
-            Timer::ForgetAttempts(_) => limits::ATTEMPTS_SECS,
             Timer::Reconcile | Timer::ReconcileAccount(..) => limits::RECONCILE_SECS_MAX,
-            Timer::RetryFinding(_) | Timer::StillMissing(_) => limits::FINDING_RETRY_SECS,
+            Timer::RetryFinding(_) | Timer::StillMissing(_) | Timer::CheckOpen(_) => {
+                limits::FINDING_RETRY_SECS
+            }
             Timer::ForgetFinding(_) => limits::FINDING_DAYS * 24 * 3600,
         })
     }
@@ -211,7 +212,9 @@ impl Service for Payments {
     fn long_poll(query: &Query) -> Option<IsFinal<Self>> {
         match query {
             Query::AwaitPayment(_) => Some(|query, answer| match (query, answer) {
-                (Query::AwaitPayment(request), Answer::Payment(payment)) => request.is_final(payment),
+                (Query::AwaitPayment(request), Answer::Awaited(payment)) => {
+                    payment.as_ref().is_some_and(|payment| request.is_final(payment))
+                }
                 _ => true,
             }),
             Query::GetPayment(_)

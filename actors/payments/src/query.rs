@@ -17,8 +17,8 @@ use crate::credit_note;
 use crate::limits;
 use crate::receipt;
 use crate::state::{
-    ALL, ATTENTION, BANK, BY_HOTEL, BY_OWNER, BY_TIME, EPOCH, OF_RESERVATION, PAYMENTS, RECONCILED,
-    RECONCILIATION, Record,
+    ALL, ATTENTION, BANK, BY_CHANGE, BY_HOTEL, BY_OWNER, BY_TIME, EPOCH, OF_RESERVATION, PAYMENTS,
+    RECONCILED, RECONCILIATION, Record,
 };
 
 /// The most payments on one page, including the one that shows whether there is another page.
@@ -69,7 +69,8 @@ pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Res
             view.get(&crate::state::ACCOUNTS, &request.account).map(|account| account.secrets).into()
         }
         Query::GetEpoch(_) => view.get(&EPOCH, &0).into(),
-        Query::AwaitPayment(request) => visible(view, caller, request.payment)?.to_payment().into(),
+        Query::AwaitPayment(request) if !view.has(&PAYMENTS, &request.payment) => Answer::Awaited(None),
+        Query::AwaitPayment(request) => Some(visible(view, caller, request.payment)?.to_payment()).into(),
     })
 }
 
@@ -141,12 +142,15 @@ fn list_payments(
         let record = view.get(&PAYMENTS, &row.1)?;
         let matches = hotel.is_none_or(|hotel| record.hotel() == Some(hotel));
         let matches = matches && status.is_none_or(|status| record.status() == status);
-        let matches = matches && updated_since.is_none_or(|since| record.changed_at >= since);
+        let matches =
+            matches && (!needs_attention || view.has(&ATTENTION, &(ALL, record.created_at, record.id)));
         (matches && record.is_visible_to(caller)).then_some(record)
     };
     let mut found: Vec<(Row, Record)> = Vec::new();
     // The newest row at which a scan stopped before its end.
     let mut stopped: Option<Row> = None;
+    let scanned_max =
+        if updated_since.is_some() { limits::CHANGES_SCANNED_MAX } else { limits::ROWS_SCANNED_MAX };
     let mut take = |rows: &mut dyn Iterator<Item = Row>| {
         let mut taken = 0;
         for (scanned, row) in (1..).zip(rows) {
@@ -154,12 +158,17 @@ fn list_payments(
                 found.push((row, record));
                 taken += 1;
             }
-            if taken == limit || scanned == limits::ROWS_SCANNED_MAX {
+            if taken == limit || scanned == scanned_max {
                 stopped = stopped.max(Some(row));
                 return;
             }
         }
     };
+    if let Some(since) = updated_since {
+        let after = after.unwrap_or((Timestamp(i64::MAX), PaymentId(0)));
+        take(&mut view.scan_after(&BY_CHANGE, &(), &after, true).through(&since).map(|(row, ())| row));
+        return Ok(page(found, stopped));
+    }
     if needs_attention {
         // These are few, whoever asks.
         of_tree(view, &ATTENTION, after, &mut take);

@@ -23,9 +23,8 @@ impl Record {
             owner,
             payment_method: String::new(),
             return_url: String::new(),
-            expected_amount: None,
             payable: None,
-            stage: Stage::Quoting,
+            stage: Stage::Creating,
             intent: None,
             mode: None,
             redirect_url: None,
@@ -234,9 +233,7 @@ impl Record {
 
     pub fn status(&self) -> PaymentStatus {
         match self.stage {
-            Stage::Quoting | Stage::Creating | Stage::Confirming | Stage::Waiting => {
-                PaymentStatus::Processing
-            }
+            Stage::Creating | Stage::Confirming | Stage::Waiting => PaymentStatus::Processing,
             // The guest must not continue a payment that is being cancelled.
             Stage::Action if self.cancelling.is_some() => PaymentStatus::Processing,
             Stage::Action => PaymentStatus::RequiresAction,

@@ -14,11 +14,11 @@ use std::sync::Arc;
 use api_types::scope;
 use contracts::payments::{
     self, BankEventReply, CancelPayment, GetCreditNote, GetPayment, GetReceipt, HotelMethod,
-    ListChangedPayments, ListPayments, ListReservationPayments, PaymentCursor, PaymentPage, RecordPayment,
-    RequestRefund, RetryRefund, SettleRefund, StartPayment,
+    ListChangedPayments, ListPayments, ListReservationPayments, PaymentCursor, PaymentPage, RequestRefund,
+    RetryRefund, SettleRefund,
 };
 use contracts::pdf::{self, RenderDocument};
-use contracts::reservations::{GetGuestContact, GetPayable};
+use contracts::reservations::{GetGuestContact, RecordPayment, StartPayment};
 use domain::{PaymentId, ReservationId};
 use edge::{
     ApiError, Caller, Created, Cursor, Cursors, IfMatch, Json, Limit, OptionalLimit, Page, Paging, Prefer,
@@ -28,7 +28,7 @@ use group::{Call, Client, Credentials, Failure};
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
-use use_cases::payments::{CardFailure, RefundFailure, check_payable, pay_by_card};
+use use_cases::payments::{RefundFailure, StartFailure, pay_at_hotel, pay_by_card};
 
 use crate::bank::{Bank, Signature, WebhookSecret, read_event};
 use crate::flow;
@@ -59,7 +59,7 @@ pub struct ApiSettings {
     /// Seals the cursors of lists.
     pub cursors: Cursors,
     /// Limits of the cards that guests try.
-    pub card_limits: edge::rate_limit::CardLimits,
+    pub visitor_limits: use_cases::VisitorLimits,
     /// The mode of the bank, for payments that hotels take themselves.
     pub mode: payments::BankMode,
     /// The bank's key for card forms.
@@ -117,7 +117,8 @@ impl Api {
         /// Only payments on which staff has to act, see `attention`: a refund failed, the bank captured a wrong amount, or a
         /// dispute needs a response
         needs_attention: Query<Option<bool>>,
-        /// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
+        /// Only if changed at or after this instant. Without `reservation_id`, the latest change then comes first, and a page may have
+        /// few items, or none, and still have a next page.
         updated_since: Query<Option<edge::Instant>>,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
@@ -224,44 +225,27 @@ impl Api {
             // Not its open amount, which would be another one when the request is repeated.
             amount = amount.or(Some(domain::Money::new(one.due, found.currency)));
         }
-        let (client, has_key) = (&self.client, call.key.is_some());
-        let not_due = |failure| edge::api_error(failure, problems::reservation_problem);
+        let client = &self.client;
         let wait = prefer.0.wait.filter(|_| method.is_none()).map(|wait| wait.min(flow::WAIT_MAX));
-        let (payment, not_payable) = if let Some(method) = method {
-            let request = GetPayable { reservation, amount, at_hotel: true, payer };
-            let not_payable = check_payable(client, &call, request, has_key).await.map_err(not_due)?;
-            let hotel = self.reservation(&unkeyed, reservation).await?.hotel;
-            let record = RecordPayment {
-                hotel,
-                reservation,
-                method,
-                amount,
-                mode: self.settings.mode,
-                invoice,
-                payer,
-            };
-            (client.call(&call, record).await.map_err(failed)?, not_payable)
+        let opened = if let Some(method) = method {
+            let mode = self.settings.mode;
+            pay_at_hotel(client, &call, RecordPayment { reservation, method, amount, mode, invoice, payer })
+                .await
         } else {
-            let limits = (&self.settings.card_limits, edge::ClientAddress::of(request_head));
+            let limits = (&self.settings.visitor_limits, edge::ClientAddress::of(request_head));
             let return_url = return_url.unwrap_or_else(|| format!("{}/", self.settings.public_url));
             let start = StartPayment { reservation, payment_method, return_url, amount, payer };
-            pay_by_card(client, &call, limits, start, has_key).await.map_err(|failure| match failure {
-                CardFailure::Reservations(failure) => not_due(failure),
-                CardFailure::Payments(failure) => failed(failure),
-            })?
+            pay_by_card(client, &call, limits, start).await
         };
+        let payment = opened.map_err(|failure| match failure {
+            StartFailure::Reservations(failure) => edge::api_error(failure, problems::reservation_problem),
+            StartFailure::Payments(failure) => failed(failure),
+        })?;
         let started = flow::wait_for(client, &call, payment, wait.unwrap_or(flow::WAIT_MAX)).await;
         let payment = self.once_applied(&call, started.map_err(failed)?).await;
         // The reservation may have changed since it was checked.
         if let Some(problem) = payment.failure.as_ref().and_then(payment_failure_problem) {
-            return Err(self
-                .with_open_payment(
-                    &unkeyed,
-                    reservation,
-                    not_payable.map_or(problem, problems::reservation_problem),
-                )
-                .await
-                .into());
+            return Err(self.with_open_payment(&unkeyed, reservation, problem).await.into());
         }
         let response = Created::new(format!("/v1/payments/{}", payment.id), payment.version, payment.into());
         Ok(PreferenceApplied { wait, response })

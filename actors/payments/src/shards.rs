@@ -6,9 +6,9 @@ use group::Distribution;
 use protocol::{Slot, codec};
 
 use crate::state::{
-    ATTEMPTS, ATTENTION, BANK, BY_HOTEL, BY_OWNER, BY_TIME, CAPTURED, CREDIT_NOTES, EPOCH, FINDINGS,
-    FINDINGS_BY_TIME, LAST_CREDIT_NOTE, LAST_RECEIPT, OF_RESERVATION, OPEN, OPEN_FINDINGS, PARKED,
-    PARKED_COUNT, PAYMENTS, RECEIPTS, RECONCILED, RECONCILIATION,
+    ATTENTION, BANK, BY_CHANGE, BY_HOTEL, BY_OWNER, BY_TIME, CREDIT_NOTES, EPOCH, FINDINGS, FINDINGS_BY_TIME,
+    LAST_CREDIT_NOTE, LAST_RECEIPT, OF_RESERVATION, OPEN, OPEN_FINDINGS, PARKED, PARKED_COUNT, PAYMENTS,
+    RECEIPTS, RECONCILED, RECONCILIATION,
 };
 use crate::{Effect, Payments, Timer};
 
@@ -32,8 +32,7 @@ pub(crate) fn distribution() -> Distribution {
         .in_any_shard(PARKED, |(_, event)| Slot::of(codec::hash128(&[event.as_bytes()])))
         .counts(&PARKED_COUNT, &PARKED)
         .by_slot(ATTENTION, |(_, _, payment)| payment.slot())
-        .by_slot(ATTEMPTS, |key| Slot::of(*key))
-        .by_slot(CAPTURED, |(_, payment)| payment.slot())
+        .by_slot(BY_CHANGE, |(_, payment)| payment.slot())
         .by_slot(crate::state::ACCOUNTS, |(hotel, _)| hotel.slot())
         .by_slot(crate::state::FAILING_ACCOUNTS, |(hotel, _)| hotel.slot())
         .in_first_shard(RECONCILIATION)
@@ -51,8 +50,8 @@ fn of_timer(timer: &Timer) -> Slot {
         | Timer::RecheckRefund(payment, _)
         | Timer::RetryFinding(payment)
         | Timer::ForgetFinding(payment) => payment.slot(),
-        Timer::ForgetAttempts(key) => Slot::of(*key),
         Timer::ReconcileAccount((hotel, _), _) => hotel.slot(),
+        Timer::CheckOpen(check) => check.reservation.slot(),
         Timer::StillMissing(missing) => missing.payment.slot(),
         // With the row of [`RECONCILIATION`].
         Timer::Reconcile => Slot::default(),
@@ -80,7 +79,6 @@ fn of_effect(effect: &Effect) -> Slot {
 
 fn of_reply(reply: &Reply) -> Option<Slot> {
     match reply {
-        Reply::Started(payment) => Some(payment.slot()),
         Reply::RefundStarted(refund) => Some(refund.slot()),
         Reply::Finding(finding) => Some(finding.payment.slot()),
         Reply::Done(()) | Reply::Parked(_) | Reply::Epoch(_) => None,

@@ -48,11 +48,8 @@ pub(crate) const PARKED_COUNT: Tree<u8, u32> = Tree::new(42, "parked events, cou
 /// The payments that need the attention of staff, by creation time. All keys begin with [`ALL`].
 pub(crate) const ATTENTION: Tree<(u8, Timestamp, PaymentId), ()> = Tree::new(50, "payments for staff");
 
-/// The cards that were tried lately, by the hash of a guest or of an address. The key has the slot of the counter.
-pub(crate) const ATTEMPTS: Tree<u128, AttemptsRow> = Tree::new(51, "card attempts");
-
-/// The payments whose money was captured, by the time of their last change: these are compared with reservations.
-pub(crate) const CAPTURED: Tree<(Timestamp, PaymentId), ()> = Tree::new(52, "captured payments by change");
+/// The payments by the time of their last change. Those whose money was captured are compared with reservations.
+pub(crate) const BY_CHANGE: Tree<(Timestamp, PaymentId), ()> = Tree::new(52, "payments by change");
 /// Under key 0: how far the reconciliation has come; only in the shard of [`protocol::Route::SINGLE`].
 pub(crate) const RECONCILIATION: Tree<u8, Progress> = Tree::new(53, "reconciliation");
 /// Under key 0: how far this shard was compared.
@@ -82,14 +79,6 @@ pub(crate) struct Progress {
     pub health: ReconciliationHealth,
 }
 
-/// See [`ATTEMPTS`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct AttemptsRow {
-    pub count: u32,
-    /// When counting starts anew.
-    pub until: Timestamp,
-}
-
 /// The limits of the service.
 pub mod limits {
     /// The time limit of an open payment, in seconds.
@@ -109,18 +98,12 @@ pub mod limits {
     pub const TIMELINE_MAX: usize = 300;
     /// The most parked events in each shard; the oldest is removed for a new one.
     pub const PARKED_MAX: u32 = 1000;
-    /// The most payments by card of one reservation that fail in a row.
-    pub const ATTEMPTS_MAX: usize = 10;
-    /// The time in which the cards that a guest or an address tries are counted, in seconds.
-    pub const ATTEMPTS_SECS: i64 = 3600;
-    /// The longest payment method id, in characters.
-    pub const PAYMENT_METHOD_CHARS_MAX: usize = 255;
-    /// The longest return URL, in bytes.
-    pub const RETURN_URL_BYTES_MAX: usize = 2048;
     /// The longest reason of a refund, or note about it, in characters.
     pub const REASON_CHARS_MAX: usize = 200;
     /// The most rows that are scanned for one page of a list.
     pub const ROWS_SCANNED_MAX: usize = 50_000;
+    /// The same for a list of changes, which reads those of all hotels of the shard.
+    pub const CHANGES_SCANNED_MAX: usize = 2_000;
     /// The longest pause between two passes of the reconciliation, in seconds.
     pub const RECONCILE_SECS_MAX: i64 = 24 * 3600;
     /// The pause before a difference is sent to reservations again, in seconds: its answer may be lost.
@@ -145,9 +128,7 @@ pub(crate) struct Record {
     #[impersonal]
     pub payment_method: String,
     pub return_url: String,
-    /// The amount that the payer named.
-    pub expected_amount: Option<Money>,
-    /// The reply from reservations.
+    /// From reservations. `None` if the booking was lost.
     pub payable: Option<Payable>,
     pub stage: Stage,
     /// The bank's id of the intent, recorded before the intent is confirmed.
@@ -206,7 +187,7 @@ pub(crate) struct Record {
     pub recorded_by: Option<String>,
     /// The invoice that staff has named for it.
     pub invoice: Option<domain::InvoiceId>,
-    /// See [`contracts::payments::ChargeSavedCard::key`].
+    /// See [`contracts::payments::Tender::SavedCard`].
     pub charge_key: Option<u32>,
     /// The [generation](group::Turn::generation) in which it was started. In a later one, the bank may have charged it already.
     pub generation: u32,
@@ -231,8 +212,6 @@ pub(crate) struct Record {
 /// The stage of a payment; more detailed than its status.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Stage {
-    /// Waiting for reservations to return the amount.
-    Quoting,
     /// The bank creates an intent.
     Creating,
     /// The bank confirms the intent.
@@ -254,7 +233,7 @@ impl Stage {
     /// Whether it may still succeed.
     pub fn is_open(self) -> bool {
         match self {
-            Self::Quoting | Self::Creating | Self::Confirming | Self::Action | Self::Waiting => true,
+            Self::Creating | Self::Confirming | Self::Action | Self::Waiting => true,
             Self::Succeeded | Self::Failed | Self::Mismatched | Self::CardSaved => false,
         }
     }
@@ -301,7 +280,6 @@ protocol::without_text!(CreditNoteRow, Stage);
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) enum TimelineEvent {
     Started,
-    Quoted,
     IntentRecorded,
     ActionRequired,
     BankProcessing,
@@ -355,7 +333,6 @@ impl std::fmt::Display for TimelineEvent {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(match self {
             Self::Started => "started",
-            Self::Quoted => "quoted",
             Self::IntentRecorded => "known_to_bank",
             Self::ActionRequired => "requires_action",
             Self::BankProcessing => "bank_processing",
@@ -403,7 +380,7 @@ pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
         || BY_HOTEL.contains(key)
         || BY_ADDRESS.contains(key)
         || BY_INTENT.contains(key)
-        || CAPTURED.contains(key)
+        || BY_CHANGE.contains(key)
         || RECEIPTS.contains(key)
         || CREDIT_NOTES.contains(key)
 }
@@ -426,7 +403,6 @@ mod tests {
             owner: "usr_1".into(),
             payment_method: "pm_card_visa".into(),
             return_url: "https://hotel.example".into(),
-            expected_amount: Some(money(100)),
             payable: Some(Payable {
                 hotel_vat_id: None,
                 amount: money(100),

@@ -1,47 +1,11 @@
-//! Payments that a hotel takes itself. The bank is not involved in them or their refunds.
+//! Refunds of payments that a hotel took itself. The bank is not involved.
 
-use contracts::payments::{PaidAtBooking, RecordPayment, RefundReason, RefundStatus, Refusal};
+use contracts::payments::{RefundReason, RefundStatus};
 use contracts::reservations::RefundChanged;
-use contracts::scope;
-use domain::{Money, PaymentId, RefundId};
+use domain::{Money, RefundId};
 
-use super::{T, bank_mode, credit_note, refund, save, start};
-use crate::access;
-use crate::state::{PAYMENTS, Record, RefundRow, TimelineEvent};
-
-/// The amount comes from reservations, as that of a payment by card does. The payment belongs to the hotel.
-pub(super) fn record_payment(turn: &mut T<'_>, request: RecordPayment) -> Result<PaymentId, Refusal> {
-    if !access::may(turn.caller(), Some(request.hotel), scope::BILLING_WRITE) {
-        return Err(Refusal::NoSuchPayment);
-    }
-    start::check_no_other(turn, request.reservation)?;
-    // No writes above this line, no refusals below it.
-    let id = PaymentId(turn.fresh_id(request.reservation.slot()));
-    let by = turn.caller().effective_subject().to_owned();
-    begin(turn, id, request, by);
-    Ok(id)
-}
-
-/// If another payment has overtaken it, the amount stays due on the reservation, where staff sees it.
-pub(super) fn paid_at_booking(turn: &mut T<'_>, PaidAtBooking { payment, taken, by }: PaidAtBooking) {
-    if !turn.has(&PAYMENTS, &payment) && start::check_no_other(turn, taken.reservation).is_ok() {
-        begin(turn, payment, taken, by);
-    }
-}
-
-fn begin(turn: &mut T<'_>, id: PaymentId, request: RecordPayment, by: String) {
-    let RecordPayment { hotel, reservation, method, amount: expected_amount, mode, invoice, payer } = request;
-    let record = Record {
-        payment_method: method.as_str().to_owned(),
-        expected_amount,
-        mode: Some(mode),
-        recorded_by: Some(by),
-        invoice,
-        payer,
-        ..Record::new(id, reservation, hotel.to_string(), turn.now())
-    };
-    start::start(turn, record);
-}
+use super::{T, bank_mode, credit_note, refund, save};
+use crate::state::{Record, RefundRow, TimelineEvent};
 
 /// Records a refund that the hotel has to pay itself. Staff who request a refund pay it at once. A refund that reservations
 /// requests, for example after a cancellation, is in the list for staff until it is paid.

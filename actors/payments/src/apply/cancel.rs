@@ -24,7 +24,7 @@ pub(super) fn cancel_payment(turn: &mut T<'_>, request: &CancelPayment) -> Resul
         Stage::Succeeded | Stage::CardSaved => return Err(Refusal::AlreadyPaid(payment)),
         Stage::Failed | Stage::Mismatched => {}
         // Nothing can have been charged. An intent that is reported later is cancelled.
-        Stage::Quoting | Stage::Creating => fail::fail(turn, record, code),
+        Stage::Creating => fail::fail(turn, record, code),
         Stage::Confirming | Stage::Action | Stage::Waiting if record.cancelling.is_some() => {}
         // The effect reports the state of the intent, whether it could be cancelled or not. It follows the one that confirms.
         Stage::Confirming | Stage::Action | Stage::Waiting => {

@@ -32,12 +32,9 @@ pub(super) fn recheck(turn: &mut T<'_>, payment: PaymentId) {
 pub(super) fn is_useful(stage: Stage) -> bool {
     match stage {
         Stage::Action | Stage::Waiting | Stage::Failed => true,
-        Stage::Quoting
-        | Stage::Creating
-        | Stage::Confirming
-        | Stage::Succeeded
-        | Stage::Mismatched
-        | Stage::CardSaved => false,
+        Stage::Creating | Stage::Confirming | Stage::Succeeded | Stage::Mismatched | Stage::CardSaved => {
+            false
+        }
     }
 }
 

@@ -11,7 +11,7 @@ pub(super) fn expire(turn: &mut T<'_>, payment: PaymentId) {
     let Some(record) = turn.get(&PAYMENTS, &payment) else { return };
     match record.stage {
         // Nothing can have been charged. An intent that is reported later is cancelled.
-        Stage::Quoting | Stage::Creating => fail::fail(turn, record, "bank_unavailable"),
+        Stage::Creating => fail::fail(turn, record, "bank_unavailable"),
         // The effect reports the state of the intent, whether it could be cancelled or not.
         Stage::Action => {
             if let Some(intent) = record.intent {

@@ -20,7 +20,6 @@ pub(super) fn fail(turn: &mut T<'_>, mut record: Record, code: &str) {
         turn.remove(&OPEN, &reservation);
     }
     save(turn, &record);
-    // Also if reservations refused the payment, so that its state has no open payment.
     let needs_authentication = record.is_off_session && code == "authentication_required";
     turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication });
 }

@@ -4,9 +4,9 @@ mod account;
 mod at_hotel;
 mod bank_event;
 mod bank_mode;
+mod begin;
 mod cancel;
 mod check;
-mod count_card_attempt;
 mod credit_note;
 mod disputes_found;
 mod enter_intent;
@@ -20,12 +20,10 @@ mod mark;
 mod mismatch;
 mod pass;
 mod publish;
-mod quoted;
 mod refund;
 mod refund_reported;
 mod refunds_found;
 mod saved_card;
-mod start;
 mod succeed;
 mod unmatched;
 
@@ -34,7 +32,7 @@ use domain::PaymentId;
 use group::Turn;
 use protocol::codec;
 
-use crate::state::{ALL, ATTENTION, CAPTURED, PAYMENTS, Record};
+use crate::state::{ALL, ATTENTION, BY_CHANGE, PAYMENTS, Record};
 use crate::{Payments, Timer};
 
 type T<'a> = Turn<'a, Payments>;
@@ -42,9 +40,9 @@ type T<'a> = Turn<'a, Payments>;
 #[allow(clippy::unit_arg, reason = "requests without a result reply with the unit value")]
 pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refusal> {
     Ok(match command {
-        Command::Quoted(request) => quoted::quoted(turn, request).into(),
+        Command::BeginPayment(request) => begin::begin(turn, request).into(),
         Command::RefundPayment(request) => refund::refund_payment(turn, request)?.into(),
-        Command::StartPayment(request) => start::start_payment(turn, request)?.into(),
+        Command::CheckOpenPayment(request) => begin::check_open(turn, request).into(),
         Command::RequestRefund(request) => refund::request_refund(turn, request)?.into(),
         Command::BankEvent(request) => bank_event::server_event(turn, request).into(),
         Command::BankReported(request) => bank_reported(turn, request)?.into(),
@@ -52,10 +50,7 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::CancelPayment(request) => cancel::cancel_payment(turn, &request)?.into(),
         Command::ErasePayer(request) => erase::erase_payer(turn, &request).into(),
         Command::RetryRefund(request) => refund::retry_refund(turn, &request)?.into(),
-        Command::CountCardAttempt(request) => count_card_attempt::count_card_attempt(turn, &request)?.into(),
         Command::SettleRefund(request) => refund::settle_refund(turn, request)?.into(),
-        Command::RecordPayment(request) => at_hotel::record_payment(turn, request)?.into(),
-        Command::PaidAtBooking(request) => at_hotel::paid_at_booking(turn, request).into(),
         Command::ImportPayment(request) => import::import_payment(turn, request).into(),
         Command::StartReconciliation(_) => pass::start_reconciliation(turn).into(),
         Command::PassAdvanced(request) => pass::pass_advanced(turn, request).into(),
@@ -75,7 +70,6 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::LeaveMark(request) => mark::leave(turn, request.mark).into(),
         Command::EnterMark(request) => mark::enter(turn, request.mark).into(),
         Command::ReportFinding(request) => finding::reported(turn, request).into(),
-        Command::ChargeSavedCard(request) => saved_card::charge(turn, request).into(),
         Command::SetBankAccount(request) => account::set(turn, request)?.into(),
         Command::RemoveBankAccount(request) => account::remove(turn, request.hotel)?.into(),
         Command::DecideDispute(request) => import::decide_dispute(turn, &request)?.into(),
@@ -111,16 +105,16 @@ pub(crate) fn fire(turn: &mut T<'_>, timer: Timer) {
         Timer::Expire(payment) => expire::expire(turn, payment),
         Timer::Recheck(payment) => check::recheck(turn, payment),
         Timer::RecheckRefund(payment, refund) => refund_reported::recheck(turn, payment, refund),
-        Timer::ForgetAttempts(key) => count_card_attempt::forget(turn, key),
         Timer::Reconcile => pass::reconcile(turn),
         Timer::ReconcileAccount(id, run) => account::proceed(turn, id, run, 0),
+        Timer::CheckOpen(check) => begin::check_open(turn, check),
         Timer::StillMissing(missing) => finding::still_missing(turn, missing),
         Timer::RetryFinding(payment) => finding::retry(turn, payment),
         Timer::ForgetFinding(payment) => finding::forget(turn, payment),
     }
 }
 
-/// Writes a payment, and its rows in the list for staff and in that of captured payments.
+/// Writes a payment, and its rows in the list for staff and in that of changes.
 fn save(turn: &mut T<'_>, record: &Record) {
     let now = turn.now();
     publish::publish(turn, record);
@@ -136,10 +130,10 @@ fn save(turn: &mut T<'_>, record: &Record) {
     if let Some(intent) = &record.intent {
         turn.put(&crate::state::BY_INTENT, &(crate::state::intent_key(intent), record.id), &());
     }
-    // Only captured money needs attention, or is compared with reservations.
+    turn.remove(&BY_CHANGE, &(record.changed_at, record.id));
+    turn.put(&BY_CHANGE, &(now, record.id), &());
+    // Only captured money needs attention.
     if record.captured > 0 {
-        turn.remove(&CAPTURED, &(record.changed_at, record.id));
-        turn.put(&CAPTURED, &(now, record.id), &());
         let key = (ALL, record.created_at, record.id);
         match (record.attention().is_empty(), turn.has(&ATTENTION, &key)) {
             (false, false) => turn.put(&ATTENTION, &key, &()),

@@ -7,7 +7,7 @@ use contracts::payments::{Dispute, DisputeStatus, PaymentStatus, RefundStatus};
 use domain::{RefundId, ReservationId};
 
 use super::T;
-use crate::state::{PAYMENTS, Record, RefundRow, Stage};
+use crate::state::{PAYMENTS, Record, RefundRow};
 
 /// Compares a payment that is written with the stored one.
 pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
@@ -48,12 +48,6 @@ pub(super) fn audit(turn: &mut T<'_>, kind: SecurityKind, record: &Record, refun
 }
 fn payment_events(before: Option<&Record>, now: &Record) -> [Option<EventType>; 2] {
     use PaymentStatus::{Failed, PartiallyRefunded, Processing, Refunded, RequiresAction, Succeeded};
-    // Until reservations has answered, a payment has no hotel, and its staff would not get the event.
-    let is_published = |record: &&Record| record.stage != Stage::Quoting;
-    if !is_published(&now) {
-        return [None, None];
-    }
-    let before = before.filter(is_published);
     let changed = match (before.map(Record::status), now.status()) {
         (None, Processing) => None,
         (Some(old), new) if old == new => {

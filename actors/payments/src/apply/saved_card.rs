@@ -1,9 +1,9 @@
 //! Saved cards: reports one to reservations, and charges it later.
 
-use contracts::payments::ChargeSavedCard;
 use contracts::reservations::{CardSaved, ChargePostponed, PaymentFailed, SavedCard};
+use domain::PaymentId;
 
-use super::{T, fail, pass, save, start};
+use super::{T, fail, pass, save};
 use crate::state::{OPEN, PAYMENTS, Record, Stage, TimelineEvent};
 
 /// Reports the card of a payment that has succeeded, if it was to be saved and the bank has saved it.
@@ -36,31 +36,38 @@ pub(super) fn postpone(turn: &mut T<'_>, record: Record) {
     fail::fail(turn, record, "charge_postponed");
 }
 
-pub(super) fn charge(turn: &mut T<'_>, request: ChargeSavedCard) {
-    let ChargeSavedCard { reservation, payment, card, amount, key } = request;
-    // A repeated event.
-    if turn.has(&PAYMENTS, &payment) {
-        return;
-    }
+/// Makes a `new` payment the charge of the card that the payment `card` has saved, in the same account. `None` if it cannot be made
+/// now, which is reported. After a long delay, reservations has to check again whether it is due.
+pub(super) fn charge(
+    turn: &mut T<'_>,
+    new: Record,
+    card: PaymentId,
+    key: u32,
+    is_late: bool,
+) -> Option<Record> {
+    let (reservation, payment) = (new.reservation, new.id);
     let saved = turn.get(&PAYMENTS, &card).filter(|saved| saved.reservation == reservation);
-    if pass::is_set_back(turn) || saved.as_ref().is_some_and(|saved| super::account::is_unread(turn, saved)) {
-        return turn.emit(reservation.0, ChargePostponed { reservation, payment });
+    if is_late
+        || pass::is_set_back(turn)
+        || saved.as_ref().is_some_and(|saved| super::account::is_unread(turn, saved))
+    {
+        turn.emit(reservation.0, ChargePostponed { reservation, payment });
+        return None;
     }
     let Some(Record { card: Some(card), owner, method, account, .. }) =
-        saved.filter(|_| start::check_no_other(turn, reservation).is_ok())
+        saved.filter(|_| !turn.has(&OPEN, &reservation))
     else {
-        return turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
+        turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
+        return None;
     };
-    let record = Record {
+    Some(Record {
         payment_method: card.payment_method.clone(),
-        expected_amount: Some(amount),
+        owner,
         method,
         card: Some(card),
         account,
         is_off_session: true,
         charge_key: Some(key),
-        payer: Some(contracts::reservations::Payer::Booker),
-        ..Record::new(payment, reservation, owner, turn.now())
-    };
-    start::start(turn, record);
+        ..new
+    })
 }

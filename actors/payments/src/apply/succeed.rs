@@ -8,7 +8,7 @@ use super::{T, mail_key, refund, save, saved_card};
 use crate::state::{LAST_RECEIPT, OPEN, RECEIPTS, Record, Stage, TimelineEvent};
 use crate::{Effect, numbers};
 
-/// `record` is quoted. It is open, or has failed although its intent succeeded later.
+/// `record` has its amount. It is open, or has failed although its intent succeeded later.
 pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
     let (reservation, payment, now) = (record.reservation, record.id, turn.now());
     issue_receipt(turn, &mut record, amount);
@@ -38,7 +38,7 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
     }
 }
 
-/// Records the success of a quoted payment, and has its receipt mailed. The caller saves it.
+/// Records the success of a payment, and has its receipt mailed. The caller saves it.
 pub(super) fn issue_receipt(turn: &mut T<'_>, record: &mut Record, amount: Money) {
     let Some(hotel) = record.hotel() else { return };
     let (payment, now) = (record.id, turn.now());

@@ -30,7 +30,7 @@ pub(crate) enum CardUse {
     /// The card was saved for this customer of the bank.
     Saved {
         customer: String,
-        /// See [`contracts::payments::ChargeSavedCard::key`].
+        /// See [`contracts::payments::Tender::SavedCard`].
         key: u32,
     },
 }

@@ -24,7 +24,7 @@ pub(crate) struct Page<T> {
 pub(crate) struct OwnIntent {
     pub payment: PaymentId,
     pub reservation: ReservationId,
-    /// See [`contracts::payments::ChargeSavedCard::key`].
+    /// See [`contracts::payments::Tender::SavedCard`].
     pub charge_key: Option<u32>,
     pub created_at: Timestamp,
     pub snapshot: IntentSnapshot,

@@ -19,10 +19,13 @@ const RECENT_SECS: i64 = 10 * 60;
 
 impl Api {
     /// Waits until reservations has applied a payment that has just succeeded. If that takes too long, returns the payment as it
-    /// was before: `processing`.
+    /// was before: `processing`. Also waits for a recent failure, so that the next card finds no open payment.
     pub(super) async fn once_applied(&self, call: &Call, payment: Payment) -> Payment {
         let is_recent = |at: Timestamp| at.plus_secs(RECENT_SECS) > Timestamp::wall_clock();
-        if payment.status != PaymentStatus::Succeeded || !payment.succeeded_at.is_some_and(is_recent) {
+        let has_succeeded =
+            payment.status == PaymentStatus::Succeeded && payment.succeeded_at.is_some_and(is_recent);
+        let has_failed = payment.failure.is_some() && is_recent(payment.changed_at);
+        if !has_succeeded && !has_failed {
             return payment;
         }
         let deadline =
@@ -30,8 +33,8 @@ impl Api {
         let own = Call { token: self.own_token().await.ok(), key: None, deadline, ..call.clone() };
         let request = AwaitPaymentApplied { reservation: payment.reservation, payment: payment.id };
         match self.client.call(&own, request).await {
-            Ok(true) => payment,
-            Ok(false) | Err(_) => before_success(payment),
+            Ok(false) | Err(_) if has_succeeded => before_success(payment),
+            Ok(_) | Err(_) => payment,
         }
     }
 }

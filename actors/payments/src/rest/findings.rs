@@ -158,7 +158,13 @@ impl FindingsApi {
         let (call, missing) = (&caller.call(), &group::Missing::default());
         let read = |after: Option<PaymentCursor>| async move {
             let request = ListFindings { open, after, limit: PAGE_MAX };
-            let pages = self.client.call_available_shards(call, request).await.map_err(failed)?;
+            let pages = use_cases::hotels::list_for_staff(
+                &self.client,
+                call,
+                contracts::scope::PAYMENTS_READ,
+                request,
+            );
+            let pages = pages.await.map_err(failed)?;
             let mut found: Vec<_> = missing.note(pages).into_iter().flatten().collect();
             found.sort_by_key(|finding| std::cmp::Reverse(position(finding)));
             let more = found.len() >= PAGE_MAX as usize;

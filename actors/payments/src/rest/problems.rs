@@ -60,7 +60,7 @@ pub(super) fn payment_problem(refusal: Refusal) -> Problem {
     }
 }
 
-/// Converts a refusal of [`reservations::GetPayable`], or of the lines of a refund.
+/// Converts a refusal of [`reservations::StartPayment`], or of the lines of a refund.
 pub(super) fn reservation_problem(refusal: reservations::Refusal) -> Problem {
     let kind = match &refusal {
         reservations::Refusal::NotPayable(why) => match why {
@@ -75,7 +75,7 @@ pub(super) fn reservation_problem(refusal: reservations::Refusal) -> Problem {
         reservations::Refusal::NoSuchReservation => &problem_types::NOT_FOUND,
         reservations::Refusal::Invalid(_) => &problem_types::UNPROCESSABLE,
         reservations::Refusal::Cash(_) => &problem_types::UNPROCESSABLE,
-        // The query has no other refusals.
+        // The request has no other refusals.
         _ => &NOT_PAYABLE,
     };
     api_types::refused(kind, &refusal)
@@ -85,18 +85,8 @@ pub(super) fn reservation_problem(refusal: reservations::Refusal) -> Problem {
 pub(super) fn payment_failure_problem(failure: &Failure) -> Option<Problem> {
     let not_payable = |why| Some(reservation_problem(reservations::Refusal::NotPayable(why)));
     match failure.code.as_str() {
-        "reservation_not_found" => not_payable(NotPayable::NoSuchReservation),
         "reservation_not_held" => not_payable(NotPayable::NotHeld),
         "reservation_payment_open" => not_payable(NotPayable::PaymentOpen),
-        "reservation_nothing_due" => not_payable(NotPayable::NothingDue),
-        "cash_turned_off" => not_payable(NotPayable::CashTurnedOff),
-        "reservation_paid" => not_payable(NotPayable::Paid),
-        "amount_beyond_bank_limits" => Some(
-            Problem::new(&NOT_PAYABLE).detail("No card can be charged this amount: pay it at the hotel."),
-        ),
-        "amount_changed" => Some(
-            Problem::new(&NOT_PAYABLE).detail("This amount is not due any more: read the reservation again."),
-        ),
         _ => None,
     }
 }

@@ -1,0 +1,76 @@
+//! Begins a payment that reservations has opened.
+
+use contracts::payments::{BeginPayment, CheckOpenPayment, Tender};
+use contracts::reservations::PaymentFailed;
+
+use super::{T, account, enter_intent, fail, pass, save, saved_card, succeed};
+use crate::state::{OPEN, PAYMENTS, Record, Stage, TimelineEvent};
+use crate::{Effect, Timer, limits};
+
+pub(super) fn begin(turn: &mut T<'_>, request: BeginPayment) {
+    let BeginPayment { payment, reservation, payable, payer, tender, opened_at } = request;
+    // A repeated event.
+    if turn.has(&PAYMENTS, &payment) {
+        return;
+    }
+    let (now, hotel, amount) = (turn.now(), payable.hotel, payable.amount);
+    // The event may be older than a loss of data. The bank is searched for a charge of an earlier generation before it is made.
+    let generation = turn.generation().wrapping_sub(pass::is_set_back(turn).into());
+    let new = Record {
+        payable: Some(payable),
+        payer,
+        generation,
+        ..Record::new(payment, reservation, hotel.to_string(), now)
+    };
+    let is_late = opened_at.plus_secs(limits::PAY_WITHIN_SECS) <= now;
+    let mut record = match tender {
+        Tender::Card { payment_method, return_url, by } => {
+            Record { payment_method, return_url, owner: by, account: account::current(turn, hotel), ..new }
+        }
+        Tender::SavedCard { card, key } => {
+            let Some(charge) = saved_card::charge(turn, new, card, key, is_late) else { return };
+            charge
+        }
+        Tender::AtHotel { method, mode, invoice, by } => Record {
+            payment_method: method.as_str().to_owned(),
+            mode: Some(mode),
+            recorded_by: Some(by),
+            invoice,
+            ..new
+        },
+    };
+    record.record(now, TimelineEvent::Started);
+    enter_intent::write_indices(turn, &record);
+    // Reservations has lost the other payment, or has abandoned it and the bank has not cancelled it yet.
+    if turn.has(&OPEN, &reservation) {
+        return fail::fail(turn, record, "reservation_payment_open");
+    }
+    if record.hotel_method().is_some() {
+        return succeed::succeed(turn, record, amount);
+    }
+    if is_late {
+        return fail::fail(turn, record, "bank_unavailable");
+    }
+    save(turn, &record);
+    turn.put(&OPEN, &reservation, &payment);
+    turn.schedule(now.plus_secs(limits::PAY_WITHIN_SECS), Timer::Expire(payment));
+    let payment_method = record.payment_method;
+    turn.effect(payment.0, &Effect::CreateIntent { payment, reservation, amount, payment_method });
+}
+
+/// Money that was captured and kept is left to the reconciliation, which books it. So is an unknown payment until the bank was read.
+pub(super) fn check_open(turn: &mut T<'_>, check: CheckOpenPayment) {
+    let CheckOpenPayment { payment, reservation } = check;
+    let has_failed = match turn.get(&PAYMENTS, &payment) {
+        Some(record) if record.stage == Stage::Succeeded => record.left() == 0,
+        Some(record) => !record.stage.is_open(),
+        None if pass::is_set_back(turn) => {
+            turn.schedule(turn.now().plus_secs(limits::FINDING_RETRY_SECS), Timer::CheckOpen(check));
+            false
+        }
+        None => true,
+    };
+    if has_failed {
+        turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
+    }
+}
