@@ -110,7 +110,8 @@ async fn an_offer_becomes_a_reservation() {
         (&offer["time_zone"], &offer["rooms_left"], &offer["sleeps"]),
         (&json!("Europe/Berlin"), &json!(2), &json!(2))
     );
-    assert!(offer["offer"].as_str().unwrap().starts_with("v4.local."));
+    let sealed = offer["offer"].as_str().unwrap();
+    assert!(sealed.starts_with("v4.local.") && sealed.len() < 500, "{sealed}");
     let ann = user("ann");
     let made = api.post(&ann, "/v1/reservations", booking(&offer)).await;
     assert_eq!(made.status, 201, "{}", made.text);
@@ -673,7 +674,7 @@ fn the_openapi_document_describes_the_operations() {
         std::sync::Arc::new(services.clone()),
         key.seal("offers"),
         links,
-        key.mac("client-address"),
+        visitor::limits::VisitorLimits::new(key.mac("client-address"), Default::default()),
         edge::Cursors::random(),
         visitor::attempts::AttemptLimits::in_memory(),
     );

@@ -72,8 +72,8 @@ fn a_repeated_key_books_and_pays_once() {
     assert_eq!(send(), send());
     assert_eq!(taken_by_type(&bench), [1, 0]);
     let sent = sent_except_marks(&bench);
-    let [Command::PaidAtBooking(paid)] = sent.as_slice() else { panic!("{sent:?}") };
-    assert_eq!(paid.taken.amount.map(|paid| paid.amount), Some(request.quote.total));
+    let [Command::BeginPayment(paid)] = sent.as_slice() else { panic!("{sent:?}") };
+    assert_eq!(paid.payable.amount.amount, request.quote.total);
 }
 
 #[test]

@@ -1,11 +1,11 @@
 //! The cash book: its entries, their postings, its refusals, and its move to another server.
 
-use contracts::payments::{self as bank, HotelMethod, NotPayable, Quoted, RefundStatus, RefundSums};
+use contracts::payments::{self as bank, HotelMethod, NotPayable, RefundStatus, RefundSums};
 use contracts::reservations::CashKind::{CashIn, CashOut, Count, Payment, Payout, Refund, Reversal};
 use contracts::reservations::{
     BookForGuest, CashDay, CashEntry, CashKind, CashRefusal, Company, DeskPayment, GetBalances, GetCashDay,
-    LedgerAccount, MovedRecord, OpenPayment, PaymentKind, PaymentSucceeded, RecordCash, RecordCompanyPayment,
-    RefundChanged, Refusal, Reservation, ReverseCashEntry,
+    LedgerAccount, MovedRecord, PaymentKind, PaymentOpening, PaymentSucceeded, RecordCash,
+    RecordCompanyPayment, RecordPayment, RefundChanged, Refusal, Reservation, ReverseCashEntry,
 };
 use contracts::{HotelRole, scope};
 use domain::{CashPayments, Date, Money, PaymentId, RefundId};
@@ -160,12 +160,9 @@ fn a_hotel_without_cash_takes_none_and_can_empty_its_drawer() {
     let payment = DeskPayment::Taken { method: HotelMethod::Cash, mode: bank::BankMode::Live };
     let refused = bench.call(&clerk(), BookForGuest { payment, ..booking(&bench, None, DAY, 1) });
     assert_eq!(refused, Err(Refusal::NotPayable(NotPayable::CashTurnedOff)));
-    let (reservation, payment) = (booked.id, PaymentId(1));
-    let opened =
-        OpenPayment { reservation, payment, amount: None, at_hotel: true, payer: None, is_cash: true };
-    bench.call(&payments(), opened).unwrap();
-    let answer = Quoted { payment, answer: Err(NotPayable::CashTurnedOff) };
-    assert!(sent_except_marks(&bench).contains(&answer.into()));
+    let (reservation, method, mode) = (booked.id, HotelMethod::Cash, bank::BankMode::Live);
+    let taken = RecordPayment { reservation, method, amount: None, mode, invoice: None, payer: None };
+    assert_eq!(bench.call(&clerk(), taken), Ok(PaymentOpening::NotPayable(NotPayable::CashTurnedOff)));
     assert_eq!(enter(&bench, CashOut, 5_000, "").unwrap().balance, 0);
     check(&bench);
 }

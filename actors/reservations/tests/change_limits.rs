@@ -40,7 +40,6 @@ fn move_to(bench: &ReservationBench, booked: &Reservation, stay: StayDates) -> S
     if change.payable > 0 {
         pay_change(bench, booked.id, &change, reservation.version.into());
     }
-    deliver(bench);
     check(bench);
     change
 }

@@ -184,7 +184,6 @@ impl Desk {
         if change.payable > 0 {
             pay_change(&self.bench, booked.id, &change, booked.version.into());
         }
-        deliver(&self.bench);
         Some((Wish { has_code: before.has_code || wish.has_code, ..wish }, change.penalty))
     }
 

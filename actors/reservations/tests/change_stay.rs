@@ -1,7 +1,7 @@
 //! Changes of a stay: their cost, the rooms that they take and release, and their payments.
 
 use crate::common::*;
-use contracts::payments::{self, CancelPayment, Payments, Quoted, RefundPayment, RefundReason};
+use contracts::payments::{self, BeginPayment, CancelPayment, Payments, RefundPayment, RefundReason};
 use contracts::reservations::{
     AwaitPaymentApplied, ChangeStatus, ChangeStay, ChangedReservation, CheckIn, GetOffers, GetPayable,
     PaymentFailed, PaymentSucceeded, PreviewChange, Quote, Refusal, Reservation, Status, StayChange,
@@ -52,12 +52,17 @@ pub fn change_to(
     quote: Quote,
     penalty: Option<i64>,
 ) -> Result<ChangedReservation, Refusal> {
-    let is_staff = contracts::staff_may(caller, of.hotel, contracts::scope::HOTEL_WRITE);
-    let admission = if is_staff { None } else { admit(bench, caller, &quote, HERE)? };
     let penalty = penalty.map(|fee| Money::new(fee, quote.currency));
     bench.call(
         caller,
-        ChangeStay { reservation: of.id, expect: None, quote, penalty, admission, keep_price: false },
+        ChangeStay {
+            reservation: of.id,
+            expect: None,
+            quote,
+            penalty,
+            address: Some(HERE),
+            keep_price: false,
+        },
     )
 }
 
@@ -130,7 +135,6 @@ fn a_hold_takes_the_new_stay_and_total() {
     assert_eq!((made.total_before, made.refund, made.payable), (21_000, 0, 0));
     assert_eq!(taken_on(&bench, DAY, 5), [0, 2, 2, 2, 0]);
     assert_eq!(bench.sent::<Payments>(), [CancelPayment { payment: PaymentId(7), expect: None }.into()]);
-    deliver(&bench);
     check(&bench);
     // The bank had charged the former total: it goes back, and the hold waits for the new one.
     pay_sum(&bench, &held, 7, money(21_000));
@@ -214,11 +218,11 @@ fn a_dearer_stay_waits_for_its_payment_and_both_stays_are_held() {
     let answers: Vec<_> = quoted
         .into_iter()
         .map(|command| match command {
-            payments::Command::Quoted(Quoted { answer, .. }) => answer.map(|payable| payable.amount),
+            payments::Command::BeginPayment(begun) => begun.payable.amount,
             other => panic!("{other:?}"),
         })
         .collect();
-    assert_eq!(answers, [Ok(money(10_500))]);
+    assert_eq!(answers, [money(10_500)]);
     // A declined card: another one can be used.
     bench
         .call(
@@ -233,7 +237,6 @@ fn a_dearer_stay_waits_for_its_payment_and_both_stays_are_held() {
     // The event is delivered again.
     pay_sum(&bench, &paid, 72, money(10_500));
     assert_eq!(read(&bench, &ann, paid.id).unwrap(), changed);
-    deliver(&bench);
     check(&bench);
     bench.sent::<Payments>();
     // Cancelling refunds both payments.
@@ -312,7 +315,6 @@ fn a_change_ends_when_it_is_withdrawn_replaced_or_its_reservation_is_cancelled()
             }
         }
         assert_eq!(waiting(&bench, paid.id), None, "{end}");
-        deliver(&bench);
         check(&bench);
     }
 }
@@ -462,7 +464,6 @@ fn a_stay_that_was_free_can_become_one_that_is_paid() {
     pay_change(&bench, booked.id, &made.change, 5);
     let changed = read(&bench, &ann, booked.id).unwrap();
     assert_eq!((changed.first_payment(), changed.paid()), (Some(PaymentId(5)), 10_500));
-    deliver(&bench);
     check(&bench);
 }
 
@@ -488,7 +489,6 @@ fn a_payment_of_a_hold_that_became_free_is_refunded() {
     };
     assert_eq!(bench.sent::<Payments>(), [refund.into()]);
     assert!(!read(&bench, &ann, held.id).unwrap().was_paid());
-    deliver(&bench);
     check(&bench);
 }
 
@@ -503,7 +503,7 @@ fn what_a_change_by_the_hotel_costs_is_paid_there() {
     bench.sent::<Payments>();
     open_payment(&bench, paid.id, 8);
     let quoted = bench.sent::<Payments>();
-    let [payments::Command::Quoted(Quoted { answer: Ok(payable), .. })] = &quoted[..] else {
+    let [payments::Command::BeginPayment(BeginPayment { payable, .. })] = &quoted[..] else {
         panic!("{quoted:?}")
     };
     assert_eq!(payable.amount, money(21_000));

@@ -1,6 +1,6 @@
 //! Deposits and guarantees: what is due when, charges of the saved card, and payment links.
 
-use contracts::payments::{self, ChargeSavedCard, NotPayable, Payments};
+use contracts::payments::{self, BeginPayment, NotPayable, Payments, Tender};
 use contracts::reservations::{
     AdvanceTestClock, Awaited, CardSaved, CreateTestClock, DeskAction, GetPayable, ListPaymentRequests,
     NoShow, PaymentFailed, Refusal, RequestPayment, RequestReason, Reservation, RetryCharge, SavedCard,
@@ -67,14 +67,30 @@ pub fn booked_with(terms: PaymentTerms) -> (ReservationBench, Reservation) {
     (bench, booked)
 }
 
-pub fn charges(bench: &ReservationBench) -> Vec<ChargeSavedCard> {
-    let charge =
-        |command| if let payments::Command::ChargeSavedCard(charge) = command { Some(charge) } else { None };
+/// The order to charge a saved card.
+#[derive(Debug, PartialEq)]
+pub struct Charge {
+    pub payment: PaymentId,
+    pub card: PaymentId,
+    pub amount: Money,
+    pub key: u32,
+}
+
+pub fn charges(bench: &ReservationBench) -> Vec<Charge> {
+    let charge = |command| match command {
+        payments::Command::BeginPayment(BeginPayment {
+            payment,
+            payable,
+            tender: Tender::SavedCard { card, key },
+            ..
+        }) => Some(Charge { payment, card, amount: payable.amount, key }),
+        _ => None,
+    };
     bench.sent::<Payments>().into_iter().filter_map(charge).collect()
 }
 
 #[track_caller]
-pub fn charged(bench: &ReservationBench, amount: i64) -> ChargeSavedCard {
+pub fn charged(bench: &ReservationBench, amount: i64) -> Charge {
     let mut found = charges(bench);
     assert_eq!(
         found.iter().map(|charge| (charge.card.0, charge.amount.amount)).collect::<Vec<_>>(),
@@ -170,9 +186,11 @@ fn a_charge_that_fails_becomes_a_payment_link_that_staff_sees() {
     bench
         .call(&staff(hotel().id), RetryCharge { reservation: booked.id, amount: None, expect: None })
         .unwrap();
-    charged(&bench, 14_700);
-    // No answer comes.
+    let (reservation, payment) = (booked.id, charged(&bench, 14_700).payment);
+    // No answer comes until it asks, because payments has lost the charge.
     bench.advance_secs(3600);
+    assert_eq!(bench.sent::<Payments>(), [payments::CheckOpenPayment { payment, reservation }.into()]);
+    bench.call(&payments(), PaymentFailed { reservation, payment, needs_authentication: false }).unwrap();
     assert_eq!(requested(&now(&bench, &booked)), Some((14_700, RequestReason::ChargeFailed)));
     pay_sum(&bench, &booked, 9, Money::new(14_700, booked.currency));
     assert_eq!((now(&bench, &booked).collection, listed(&bench)), (None, 0));

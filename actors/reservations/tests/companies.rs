@@ -206,7 +206,6 @@ fn a_code_charges_the_account_only_if_the_company_allows_it() {
     let booked = bench.call(&partner, confirm).unwrap();
     assert_eq!((booked.status(), booked.totals().due), (Status::Confirmed, 0));
     assert_eq!(account(&bench, &company).uninvoiced_total, 17_120);
-    deliver(&bench);
     check(&bench);
 
     update(&bench, &company, details()).unwrap();

@@ -1,7 +1,7 @@
 //! Bookings that staff makes, who did what, and undoing changes of the calendar.
 
 use crate::common::*;
-use contracts::payments::{NotPayable, Payments, Quoted};
+use contracts::payments::{NotPayable, Payments};
 use contracts::reservations::{
     AddNote, BookForGuest, CalendarChange, Cancel, CancelledBy, ChangeStay, CheckIn, DeskPayment,
     GetCalendar, GetManagedHotel, GetOffers, GetPayable, Guest, InvalidField, ListCalendarChanges,
@@ -76,10 +76,7 @@ fn a_guest_who_pays_at_the_hotel_is_booked_at_once_and_pays_later() {
     );
     open_payment(&bench, booked.id, 7);
     let answers = bench.sent::<contracts::payments::Payments>();
-    assert!(
-        matches!(&answers[..], [contracts::payments::Command::Quoted(Quoted { answer: Ok(_), .. })]),
-        "{answers:?}"
-    );
+    assert!(matches!(&answers[..], [contracts::payments::Command::BeginPayment(_)]), "{answers:?}");
     let open = bench
         .call(&payments(), GetPayable { reservation: booked.id, amount: None, at_hotel: false, payer: None });
     assert_eq!(open, Err(Refusal::NotPayable(NotPayable::PaymentOpen)));
@@ -120,7 +117,7 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_a_part_payment(
     };
     let quote = bench.call(&clerk(), request).unwrap().offers.remove(0).quote;
     let request =
-        ChangeStay { reservation, expect: None, quote, penalty: None, admission: None, keep_price: false };
+        ChangeStay { reservation, expect: None, quote, penalty: None, address: None, keep_price: false };
     let longer = bench.call(&clerk(), request).unwrap().reservation;
     bench.sent::<Payments>();
     pay(&bench, &booked, 7);
@@ -205,7 +202,7 @@ fn the_history_names_who_did_what() {
     assert_eq!(events, [TimelineEvent::Held, TimelineEvent::PaymentStarted, TimelineEvent::Confirmed]);
     let timeline = read(&bench, &clerk(), paid.id).unwrap().timeline;
     let authors: Vec<_> = timeline.iter().map(|entry| entry.by.as_deref()).collect();
-    assert_eq!(authors, [None, None, None, Some("usr_staff")], "services are no authors");
+    assert_eq!(authors, [None, Some("usr_ann"), None, Some("usr_staff")], "services are no authors");
     assert_eq!(notes.iter().map(|note| note.text.as_str()).collect::<Vec<_>>(), ["Asked for a kettle"]);
 }
 
@@ -251,6 +248,41 @@ fn changes_of_the_calendar_are_recorded_and_undone() {
         changes.iter().map(|change| (change.number, change.undone, change.by.as_str())).collect();
     assert_eq!(seen, [(2, true, "usr_staff"), (1, true, "usr_staff")]);
     assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
+fn the_undo_history_is_in_finished_rows_and_old_changes_leave_none() {
+    let bench = open();
+    let (hotel, room) = (hotel().id, hotel().room_types[0].clone());
+    let day = |after| date("2026-12-01").plus_days(after);
+    let set = |from, to, price| {
+        let change = CalendarChange {
+            prices: vec![(room.rate_plans[0].id, Some(price))],
+            ..CalendarChange::default()
+        };
+        bench
+            .call(&clerk(), SetCalendar::one(hotel, room.id, Nights { from: day(from), to: day(to) }, change))
+            .unwrap();
+    };
+    let nights = Nights { from: day(0), to: day(69) };
+    let read = || bench.call(&clerk(), GetCalendar { hotel, room_type: room.id, nights }).unwrap();
+    let live_and_finished = || {
+        let is_finished = group::engine::is_finished::<reservations::Reservations>;
+        let rows = bench.rows().into_iter().filter(|(key, _)| key[0] >= group::FIRST_PREFIX);
+        let (finished, live): (Vec<_>, Vec<_>) = rows.partition(|(key, value)| is_finished(key, value));
+        (live.len(), finished.len())
+    };
+    let kept = contracts::reservations::CALENDAR_CHANGES_KEPT;
+    let (_, others) = live_and_finished();
+    (0..70).for_each(|night| set(night, night, 5_000 + i64::from(night)));
+    let (before, (live, finished)) = (read(), live_and_finished());
+    set(0, 69, 9_900);
+    assert_eq!(live_and_finished(), (live, finished + 4), "the change, and 70 earlier prices in three parts");
+    bench.call(&clerk(), UndoCalendarChange { hotel, number: 71 }).unwrap();
+    assert_eq!((read(), live_and_finished()), (before, (live, finished + 1)));
+    set(0, 69, 9_900);
+    (0..kept).for_each(|more| set(0, 0, 6_000 + i64::from(more)));
+    assert_eq!(live_and_finished(), (live, others + 2 * kept as usize));
 }
 
 #[test]

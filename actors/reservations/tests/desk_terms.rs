@@ -60,7 +60,7 @@ fn confirm(
 ) -> Result<Reservation, Refusal> {
     let request =
         Confirm { reservation: of.id, code: None, has_verified_account: true, by_transfer, expect: None };
-    bench.call(caller, request).inspect(|_| deliver(bench)).map(|reply| now(bench, &reply))
+    bench.call(caller, request).map(|reply| now(bench, &reply))
 }
 
 fn deposit(of: &Reservation) -> Option<(i64, String)> {

@@ -23,13 +23,12 @@ fn hold_with(
     details: GuestDetails,
 ) -> Result<Reservation, Refusal> {
     let quote = quote(bench, nights("2026-12-24", 2), 1);
-    let admission = admit(bench, caller, &quote, HERE)?;
     let hold = Hold {
         quote,
         guest: guest(),
         requests: None,
         reference: None,
-        admission,
+        address: Some(HERE),
         details,
         guest_names: Vec::new(),
         has_verified_account: false,

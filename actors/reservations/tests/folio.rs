@@ -193,7 +193,7 @@ fn an_upgrade_at_the_old_price_cannot_be_cashed_in() {
         expect: None,
         quote,
         penalty: None,
-        admission: None,
+        address: None,
         keep_price: true,
     };
     assert_eq!(bench.call(&ann, upgrade.clone()), Err(Refusal::Invalid(InvalidField::KeepPrice)));
@@ -218,7 +218,7 @@ fn in_a_single_at_the_old_price() -> (ReservationBench, Reservation) {
         expect: None,
         quote,
         penalty: None,
-        admission: None,
+        address: None,
         keep_price: true,
     };
     let changed = bench.call(&desk, request).unwrap();
@@ -266,7 +266,7 @@ fn adding_a_night_and_giving_it_up_leaves_a_kept_price_as_it_was() {
             expect: None,
             quote,
             penalty: None,
-            admission: None,
+            address: None,
             keep_price: true,
         };
         let kept = bench.call(&desk, request.clone()).unwrap();
@@ -336,7 +336,7 @@ fn with_two_free_nights() -> (ReservationBench, Reservation) {
         expect: None,
         quote,
         penalty: None,
-        admission: None,
+        address: None,
         keep_price: true,
     };
     let longer = bench.call(&desk, longer).unwrap();
@@ -518,7 +518,6 @@ proptest! {
             if made.change.status == ChangeStatus::AwaitingPayment {
                 pay_change(&bench, paid.id, &made.change, number);
             }
-            deliver(&bench);
             let found = now(&bench, &paid);
             prop_assert_eq!(&found.folio.lines[..before.len()], &before[..], "lines are only appended");
             // The exact price with its tax, rounded half up.

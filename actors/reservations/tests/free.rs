@@ -1,11 +1,12 @@
 //! Stays with a total of 0: confirmed without a payment. `unpaid_nights` has the rules for visitors.
 
 use crate::common::*;
-use contracts::payments::{self, NotPayable, Payments, Quoted};
+use contracts::payments::{self, NotPayable, Payments};
 use contracts::reservations::{
-    CalendarChange, GetPayable, ListBy, ListReservations, Nights, Refusal, SetCalendar, Status, TimelineEvent,
+    CalendarChange, GetPayable, ListBy, ListReservations, Nights, PaymentOpening, Refusal, SetCalendar,
+    Status, TimelineEvent,
 };
-use domain::{Hotel, PaymentId};
+use domain::Hotel;
 use reservations::{Effect, Occasion, Recipient};
 
 const DAY: &str = "2026-12-24";
@@ -57,9 +58,8 @@ fn there_is_nothing_to_pay_and_the_reason_is_said() {
     let booked = hold(&bench, &client("agency"), quote(&bench, nights(DAY, 1), 1)).unwrap();
     let ask = GetPayable { reservation: booked.id, amount: None, at_hotel: false, payer: None };
     assert_eq!(bench.call(&client("agency"), ask), Err(Refusal::NotPayable(NotPayable::NothingDue)));
-    open_payment(&bench, booked.id, 7);
-    let expected = Quoted { payment: PaymentId(7), answer: Err(NotPayable::NothingDue) };
-    assert_eq!(bench.sent::<Payments>(), [payments::Command::from(expected)]);
+    assert_eq!(open_payment(&bench, booked.id, 7), PaymentOpening::NotPayable(NotPayable::NothingDue));
+    assert_eq!(bench.sent::<Payments>(), []);
     assert_eq!(read(&bench, &client("agency"), booked.id).unwrap(), booked);
 }
 

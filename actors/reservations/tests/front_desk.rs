@@ -113,7 +113,7 @@ fn an_early_departure_releases_the_nights_that_are_left() {
         [TimelineEvent::CheckedIn, TimelineEvent::CheckedOut, TimelineEvent::DepartedEarly]
     );
     assert_eq!(taken_on(&bench, DAYS), [1, 0, 0]);
-    let freed = search::Command::from(search::UpdateTakenRooms {
+    let freed = search::Command::from(search::TakenRooms {
         hotel: hotel().id,
         room_type: double(),
         from: date(DAYS[1]),

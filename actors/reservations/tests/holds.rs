@@ -25,7 +25,7 @@ fn a_hold_takes_rooms_notifies_search_and_expires_after_fifteen_minutes() {
     assert_eq!(held.hold_expires_at(), Some(bench.now().plus_secs(900)));
     assert_eq!(held.id.slot(), hotel().id.slot());
     let rooms_taken = |taken: u32| {
-        search::Command::from(search::UpdateTakenRooms {
+        search::Command::from(search::TakenRooms {
             hotel: hotel().id,
             room_type: double,
             from: date(DAY),
@@ -263,11 +263,9 @@ fn unpaid_holds_are_limited_for_guests_and_clients() {
         hold(&bench, &user("bob"), quote(&bench, nights(DAY, 1), 1)).unwrap();
         open_payment(&bench, held[0].id, 1);
         pay(&bench, &held[0], 1);
-        deliver(&bench);
         again().unwrap();
         assert!(again().is_err());
         bench.advance_secs(900);
-        deliver(&bench);
         again().unwrap();
         assert_eq!(bench.violations(), [] as [String; 0]);
     }
@@ -321,21 +319,19 @@ fn offers_fit_the_guests_are_available_and_are_not_restricted() {
 }
 
 #[test]
-fn a_hold_writes_four_small_rows() {
+fn a_hold_writes_four_small_rows_and_two_for_its_limit() {
     let bench = open();
     let own = |bench: &ReservationBench| {
         bench.rows().into_iter().filter(|(key, _)| key[0] >= 32).collect::<Vec<_>>()
     };
     let (partner, quote) = (client("partner"), quote(&bench, nights(DAY, 3), 1));
-    // Written by the shard that counts unpaid holds.
-    let admission = admit(&bench, &partner, &quote, HERE).unwrap();
     let before = own(&bench);
     let request = Hold {
         quote,
         guest: guest(),
         requests: None,
         reference: None,
-        admission,
+        address: Some(HERE),
         details: Default::default(),
         guest_names: Vec::new(),
         has_verified_account: false,
@@ -343,8 +339,9 @@ fn a_hold_writes_four_small_rows() {
     };
     bench.call(&partner, request).unwrap();
     let written: Vec<_> = own(&bench).into_iter().filter(|row| !before.contains(row)).collect();
-    assert_eq!(written.iter().map(|(key, _)| key[0]).collect::<Vec<_>>(), [34, 35, 36, 170]);
-    let bytes: usize = written.iter().map(|(key, value)| key.len() + value.len()).sum();
+    assert_eq!(written.iter().map(|(key, _)| key[0]).collect::<Vec<_>>(), [34, 35, 36, 40, 41, 170]);
+    let of_booking = written.iter().filter(|(key, _)| !matches!(key[0], 40 | 41));
+    let bytes: usize = of_booking.map(|(key, value)| key.len() + value.len()).sum();
     assert!(bytes < 550, "{bytes}");
 }
 

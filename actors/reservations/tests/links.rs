@@ -235,17 +235,13 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
     };
     let quote = client.call(&call(owner), offers).await.unwrap().offers.remove(0).quote;
     let guest = Guest { phone: Some("+48 12 345 67 89".into()), ..guest() };
-    let admission = contracts::reservations::AdmissionId::new(1, "", quote.hotel, quote.rooms);
-    let (hotel, rooms) = (quote.hotel, quote.rooms);
-    let admit = contracts::reservations::AdmitHold { admission, hotel, rooms, address: HERE };
-    client.call(&call(owner), admit).await.unwrap();
-    let (requests, admission) = (Some("Quiet, please.".into()), Some(admission));
+    let requests = Some("Quiet, please.".into());
     let hold = Hold {
         quote,
         guest,
         requests,
         reference: None,
-        admission,
+        address: Some(HERE),
         details: Default::default(),
         guest_names: Vec::new(),
         has_verified_account: false,

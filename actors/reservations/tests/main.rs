@@ -1,8 +1,6 @@
 //! Integration tests of `reservations`.
 
 mod add_stays;
-mod admission;
-mod admission_api;
 mod api;
 mod ari;
 mod bill;
@@ -43,6 +41,9 @@ mod going_live;
 mod guest_records;
 mod guest_search;
 mod guests;
+mod hold_limits;
+mod hold_limits_api;
+mod hold_rows;
 mod holds;
 mod hotel_info;
 mod identity;
@@ -56,6 +57,7 @@ mod markers;
 mod messages;
 mod model;
 mod night_audit;
+mod open_payment;
 mod overbooking;
 mod own_lives;
 mod owners;

@@ -29,10 +29,11 @@ const DAY: &str = "2026-12-24";
 const EMAIL: &str = "ann@guest.example";
 
 /// The commands with text that the test does not send, and why.
-const NOT_SENT: [(&str, &str); 2] = [
+const NOT_SENT: [(&str, &str); 3] = [
+    ("its texts are only passed on to payments, which erases them", "StartPayment"),
     (
         "they have only the hotel's own texts, and the ids of callers",
-        "AddOutage AddRoomType AddRooms ChangeStay Configure DismissChannelBooking EndAdmission ImportHotels InvoiceCompany KeepReply \
+        "AddOutage AddRoomType AddRooms ChangeStay Configure DismissChannelBooking ImportHotels InvoiceCompany KeepReply \
          PaymentSucceeded PutHotel RecordCash RefundChanged ReportFeed UpdateRoom",
     ),
     (
@@ -114,7 +115,7 @@ fn at_desk(bench: &ReservationBench) -> BookForGuest {
 fn book(marking: &mut Marking) -> ReservationId {
     let (ann, offered) = (user("ann"), quote(&marking.bench, nights(DAY, 2), 1));
     let hold = Hold {
-        admission: admit(&marking.bench, &ann, &offered, HERE).unwrap(),
+        address: Some(HERE),
         quote: offered.clone(),
         guest: person(),
         requests: text("A cot"),

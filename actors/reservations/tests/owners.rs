@@ -125,13 +125,12 @@ fn lists_are_filtered_and_paged() {
             ..quote
         };
         let reference = Some(format!("P-{}", day % 3));
-        let admission = admit(&bench, &partner, &quote, HERE).unwrap();
         let command = Hold {
             quote,
             guest: guest(),
             requests: None,
             reference,
-            admission,
+            address: Some(HERE),
             details: Default::default(),
             guest_names: Vec::new(),
             has_verified_account: false,

@@ -1,10 +1,12 @@
 //! Payment events, cancellations and refunds.
 
 use crate::common::*;
-use contracts::payments::{self, NotPayable, Payments, Quoted, RefundPayment, RefundReason, RefundSums};
+use contracts::payments::{
+    self, BeginPayment, NotPayable, Payments, RefundPayment, RefundReason, RefundSums,
+};
 use contracts::reservations::{
-    CalendarChange, GetPayable, Nights, PaymentFailed, PaymentSucceeded, Refund, RefundChanged, RefundStatus,
-    Refusal, Reservation, SetCalendar, Status, TimelineEvent,
+    CalendarChange, GetPayable, Modify, Nights, PaymentFailed, PaymentSucceeded, Refund, RefundChanged,
+    RefundStatus, Refusal, Reservation, SetCalendar, Status, TimelineEvent,
 };
 use domain::{Money, PaymentId, RefundId, StayDates};
 use protocol::Principal;
@@ -31,9 +33,7 @@ fn a_paid_hold_is_confirmed_and_mailed_once() {
     let held = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 2), 1)).unwrap();
     open_payment(&bench, held.id, 7);
     let quoted = bench.sent::<Payments>();
-    let [payments::Command::Quoted(Quoted { payment: PaymentId(7), answer: Ok(payable) })] =
-        quoted.as_slice()
-    else {
+    let [payments::Command::BeginPayment(BeginPayment { payable, .. })] = quoted.as_slice() else {
         panic!("{quoted:?}")
     };
     assert_eq!(payable.amount, held.total());
@@ -78,59 +78,12 @@ fn a_paid_hold_is_confirmed_and_mailed_once() {
 }
 
 #[test]
-fn a_payment_is_quoted_or_refused_with_a_reason() {
-    let answer = |bench: &ReservationBench, id, payment| {
-        open_payment(bench, id, payment);
-        match bench.sent::<Payments>().remove(0) {
-            payments::Command::Quoted(quoted) => quoted.answer.map(|payable| payable.amount.amount),
-            other => panic!("{other:?}"),
-        }
-    };
+fn repeated_changes_do_not_grow_a_row_without_bound() {
     let bench = open();
     let held = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1)).unwrap();
-    assert_eq!(answer(&bench, domain::ReservationId(held.id.0 ^ 1), 1), Err(NotPayable::NoSuchReservation));
-    assert_eq!(answer(&bench, held.id, 1), Ok(10_500));
-    assert_eq!(answer(&bench, held.id, 1), Ok(10_500));
-    assert_eq!(answer(&bench, held.id, 2), Err(NotPayable::PaymentOpen));
-    let failed = |payment| PaymentFailed {
-        reservation: held.id,
-        payment: PaymentId(payment),
-        needs_authentication: false,
-    };
-    bench.call(&payments(), failed(9)).unwrap();
-    assert_eq!(answer(&bench, held.id, 2), Err(NotPayable::PaymentOpen));
-    bench.call(&payments(), failed(1)).unwrap();
-    assert_eq!(answer(&bench, held.id, 2), Ok(10_500));
-    // Declined cards do not extend the hold, however many payments are started.
-    assert_eq!(
-        read(&bench, &user("ann"), held.id).unwrap().hold_expires_at(),
-        Some(held.created_at.plus_secs(900))
-    );
-    assert_eq!(
-        events(&bench, held.id),
-        [
-            TimelineEvent::Held,
-            TimelineEvent::PaymentStarted,
-            TimelineEvent::PaymentFailed,
-            TimelineEvent::PaymentStarted
-        ]
-    );
-    pay(&bench, &held, 2);
-    assert_eq!(answer(&bench, held.id, 3), Err(NotPayable::Paid));
-    let gone = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1)).unwrap();
-    bench.advance_secs(900);
-    assert_eq!(answer(&bench, gone.id, 4), Err(NotPayable::NotHeld));
-}
-
-#[test]
-fn failed_payments_do_not_grow_a_row_without_bound() {
-    let bench = open();
-    let held = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1)).unwrap();
-    for payment in 0..100 {
-        open_payment(&bench, held.id, payment);
-        let failed =
-            PaymentFailed { reservation: held.id, payment: PaymentId(payment), needs_authentication: false };
-        bench.call(&payments(), failed).unwrap();
+    for nth in 0..100 {
+        let requests = Some(Some(format!("Floor {nth}")));
+        bench.call(&user("ann"), Modify { requests, ..Modify::new(held.id) }).unwrap();
     }
     pay(&bench, &held, 100);
     let timeline = events(&bench, held.id);
@@ -293,7 +246,7 @@ fn a_late_payment_takes_the_rooms_again_if_they_are_free() {
     assert_eq!(bench.effects(), mails(held.id, Occasion::Confirmed));
     assert_eq!(bench.sent::<Payments>(), []);
     assert!(
-        matches!(&bench.sent::<contracts::search::Search>()[..], [contracts::search::Command::UpdateTakenRooms(update)] if update.taken == [2, 2])
+        matches!(&bench.sent::<contracts::search::Search>()[..], [contracts::search::Command::UpdateTakenRooms(update)] if update.changes[0].taken == [2, 2])
     );
     assert_eq!(bench.violations(), [] as [String; 0]);
 
@@ -324,19 +277,25 @@ fn a_late_payment_takes_the_rooms_again_if_they_are_free() {
 
 #[test]
 fn a_hold_that_ends_has_its_open_payment_cancelled() {
-    let cancels = |payment| payments::CancelPayment { payment: PaymentId(payment), expect: None }.into();
+    let cancels = |reservation, payment| -> [payments::Command; 2] {
+        let payment = PaymentId(payment);
+        [
+            payments::CancelPayment { payment, expect: None }.into(),
+            payments::CheckOpenPayment { payment, reservation }.into(),
+        ]
+    };
     let bench = open();
     let ann = user("ann");
     let expires = hold(&bench, &ann, quote(&bench, nights(DAY, 1), 1)).unwrap();
     open_payment(&bench, expires.id, 1);
     bench.sent::<Payments>();
     bench.advance_secs(900);
-    assert_eq!(bench.sent::<Payments>(), [cancels(1)]);
+    assert_eq!(bench.sent::<Payments>(), cancels(expires.id, 1));
     let released = hold(&bench, &ann, quote(&bench, nights(DAY, 1), 1)).unwrap();
     open_payment(&bench, released.id, 2);
     bench.sent::<Payments>();
     cancel(&bench, &ann, released.id).unwrap();
-    assert_eq!(bench.sent::<Payments>(), [cancels(2)]);
+    assert_eq!(bench.sent::<Payments>(), cancels(released.id, 2));
     // The answer of payments: nothing is open any more.
     bench
         .call(

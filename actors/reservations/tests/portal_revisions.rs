@@ -201,7 +201,7 @@ fn work_at_desk(bench: &ReservationBench, found: &Reservation, step: u8, length:
                 expect: None,
                 quote,
                 penalty: None,
-                admission: None,
+                address: None,
                 keep_price: false,
             };
             drop(bench.call(&clerk(), request));

@@ -67,6 +67,18 @@ fn who_has_not_stayed_or_has_reviewed_is_not_invited() {
 }
 
 #[test]
+fn a_portal_s_guest_who_leaves_early_is_not_invited() {
+    let (bench, staff) = (open(), staff(hotel().id));
+    let booked = portal::applied(&bench, portal::booking(1, [portal::room(nights("2026-11-24", 3), 30_000)]));
+    wait_until(&bench, "2026-11-24T18:00:00Z");
+    bench.call(&staff, CheckIn::all(booked.id)).unwrap();
+    wait_until(&bench, "2026-11-25T08:00:00Z");
+    bench.call(&staff, CheckOut::all(booked.id)).unwrap();
+    bench.advance_secs(30 * DAY_SECS);
+    assert_eq!(invited(&bench), []);
+}
+
+#[test]
 fn the_invitation_follows_the_stay() {
     let bench = open();
     let (ann, desk) = (user("ann"), staff(hotel().id));
@@ -97,7 +109,7 @@ fn the_invitation_follows_the_stay() {
         expect: None,
         quote,
         penalty: None,
-        admission: None,
+        address: None,
         keep_price: false,
     };
     bench.call(&desk, change).unwrap();

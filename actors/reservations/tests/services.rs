@@ -154,7 +154,7 @@ pub fn test_api(sandbox: bool) -> TestApi {
         Arc::new(services.clone()),
         key.seal("offers"),
         links.clone(),
-        key.mac("client-address"),
+        visitor::limits::VisitorLimits::new(key.mac("client-address"), Default::default()),
         edge::Cursors::random(),
         visitor::attempts::AttemptLimits::in_memory(),
     );

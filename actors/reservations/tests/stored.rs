@@ -41,13 +41,12 @@ fn scenario() -> ReservationBench {
     let guest = Guest { phone: Some("+48 123".into()), ..guest() };
     let (requests, reference) = (Some("Quiet, please.".to_owned()), Some("R-1".to_owned()));
     let quote = quote(&bench, nights("2026-12-24", 2), 1);
-    let admission = admit(&bench, &client("agency"), &quote, HERE).unwrap();
     let hold = Hold {
         quote,
         guest,
         requests,
         reference,
-        admission,
+        address: Some(HERE),
         details: Default::default(),
         guest_names: Vec::new(),
         has_verified_account: false,

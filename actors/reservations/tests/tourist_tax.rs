@@ -130,13 +130,12 @@ fn a_change_of_the_stay_computes_the_taxes_anew() {
     let change = |nights_now: i32, guests: u32, children: Option<&[u8]>| {
         let stay = nights("2026-12-24", nights_now);
         let quote = party_quote(&bench, &ann, stay, guests, children, Some(&held)).unwrap();
-        let admission = admit(&bench, &ann, &quote, HERE).unwrap();
         let change = ChangeStay {
             reservation: held.id,
             expect: None,
             quote,
             penalty: None,
-            admission,
+            address: Some(HERE),
             keep_price: false,
         };
         bench.call(&ann, change).unwrap().change

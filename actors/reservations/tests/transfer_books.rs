@@ -84,7 +84,6 @@ impl Inn {
         let mut inn = Self { bench, company, today: date(FIRST), bookings: Vec::new(), payments: Vec::new() };
         for step in steps {
             inn.take(*step);
-            deliver(&inn.bench);
             for (payment, total, _) in refunds_ordered(&inn.bench) {
                 let (_, id) = inn.payments.iter().find(|(id, _)| id.0 == payment).unwrap();
                 report_refunds(&inn.bench, &found(&inn.bench, *id), payment, refunded(total));

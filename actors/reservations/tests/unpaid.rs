@@ -31,7 +31,6 @@ pub fn confirm(
             },
         )
         .unwrap();
-    deliver(bench);
     check(bench);
     reply
 }

@@ -40,7 +40,6 @@ fn free(bench: &ReservationBench, rooms: u32, length: i32) -> Quote {
 
 fn pay_due(bench: &ReservationBench, held: &Reservation, payment: u128) -> Reservation {
     pay_sum(bench, held, payment, Money::new(held.due_now(), held.currency));
-    deliver(bench);
     now(bench, held)
 }
 
@@ -49,7 +48,7 @@ fn confirm_verified(
     caller: &Principal,
     of: &Reservation,
 ) -> Result<Reservation, Refusal> {
-    let confirmed = bench.call(
+    bench.call(
         caller,
         Confirm {
             reservation: of.id,
@@ -58,9 +57,7 @@ fn confirm_verified(
             by_transfer: false,
             expect: None,
         },
-    );
-    deliver(bench);
-    confirmed
+    )
 }
 
 #[test]

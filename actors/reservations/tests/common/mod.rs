@@ -2,14 +2,11 @@
 pub mod markers;
 pub mod portal;
 
-use std::sync::atomic::{AtomicU64, Ordering};
-
 use contracts::payments::{RefundReason, RefundSums};
 use contracts::reservations::{
-    Admission, AdmissionEnd, AdmissionId, AdmitHold, AdmitRooms, Cancel, EndAdmission, GetCalendar,
-    GetManagedHotel, GetOffers, GetReservation, Guest, Hold, ImportHotels, ManagedHotel, Nights, Offer,
-    OpenPayment, PaymentAccepted, PaymentSucceeded, Precondition, PutHotel, Quote, RefundChanged, Refusal,
-    Reservation, Status, VisitorAddress,
+    Cancel, GetCalendar, GetManagedHotel, GetOffers, GetReservation, Guest, Hold, ImportHotels, ManagedHotel,
+    Nights, Offer, PaymentAccepted, PaymentOpening, PaymentSucceeded, Precondition, PutHotel, Quote,
+    RefundChanged, Refusal, Reservation, StartPayment, Status, VisitorAddress,
 };
 use contracts::scope;
 use domain::{
@@ -225,7 +222,15 @@ pub fn quote(bench: &ReservationBench, stay: StayDates, rooms: u32) -> Quote {
 }
 
 pub fn hold(bench: &ReservationBench, caller: &Principal, quote: Quote) -> Result<Reservation, Refusal> {
-    let admission = admit(bench, caller, &quote, HERE)?;
+    hold_from(bench, caller, quote, Some(HERE))
+}
+
+pub fn hold_from(
+    bench: &ReservationBench,
+    caller: &Principal,
+    quote: Quote,
+    address: Option<VisitorAddress>,
+) -> Result<Reservation, Refusal> {
     bench.call(
         caller,
         Hold {
@@ -233,7 +238,7 @@ pub fn hold(bench: &ReservationBench, caller: &Principal, quote: Quote) -> Resul
             guest: guest(),
             requests: None,
             reference: None,
-            admission,
+            address,
             details: Default::default(),
             guest_names: Vec::new(),
             has_verified_account: false,
@@ -242,61 +247,8 @@ pub fn hold(bench: &ReservationBench, caller: &Principal, quote: Quote) -> Resul
     )
 }
 
-/// Delivers the events that the service has sent to itself.
-pub fn deliver(bench: &ReservationBench) {
-    while let sent = bench.sent::<contracts::reservations::Reservations>()
-        && !sent.is_empty()
-    {
-        for command in sent {
-            bench.command(&Principal::service("reservations"), command).unwrap();
-        }
-    }
-}
-
 /// The address of most callers.
 pub const HERE: VisitorAddress = VisitorAddress { address: 7, network: None };
-
-/// Counts a hold, as the edge does before it sends [`Hold`].
-///
-/// # Panics
-/// If the address has to wait.
-pub fn admit(
-    bench: &ReservationBench,
-    caller: &Principal,
-    quote: &Quote,
-    address: VisitorAddress,
-) -> Result<Option<AdmissionId>, Refusal> {
-    static ADMITTED: AtomicU64 = AtomicU64::new(1);
-    let (hotel, rooms) = (quote.hotel, quote.rooms);
-    let admission = AdmissionId::new(
-        ADMITTED.fetch_add(1, Ordering::Relaxed).into(),
-        caller.effective_subject(),
-        hotel,
-        rooms,
-    );
-    match ask_admission(bench, caller, AdmitHold { admission, hotel, rooms, address })? {
-        Admission::Counted => Ok(Some(admission)),
-        Admission::Exempt => Ok(None),
-        other => panic!("{other:?}"),
-    }
-}
-
-/// Asks the shard of the owner and then that of the address, as the edge does.
-pub fn ask_admission(
-    bench: &ReservationBench,
-    caller: &Principal,
-    hold: AdmitHold,
-) -> Result<Admission, Refusal> {
-    let admission = hold.admission;
-    let mut reply = bench.call(caller, hold.clone())?;
-    if reply == Admission::AskAddress {
-        reply = bench.call(caller, AdmitRooms { hold })?;
-    }
-    if matches!(reply, Admission::Later { .. }) {
-        bench.call(caller, EndAdmission { owner: None, admission, end: AdmissionEnd::Withdrawn })?;
-    }
-    Ok(reply)
-}
 
 pub fn read(bench: &ReservationBench, caller: &Principal, id: ReservationId) -> Result<Reservation, Refusal> {
     bench.call(caller, GetReservation { reservation: id })
@@ -306,14 +258,25 @@ pub fn status(bench: &ReservationBench, id: ReservationId) -> Status {
     read(bench, &payments(), id).unwrap().status()
 }
 
-pub fn open_payment(bench: &ReservationBench, reservation: ReservationId, payment: u128) {
-    let payment = PaymentId(payment);
-    bench
-        .call(
-            &payments(),
-            OpenPayment { reservation, payment, amount: None, at_hotel: false, payer: None, is_cash: false },
-        )
-        .unwrap();
+pub fn by_card(reservation: ReservationId) -> StartPayment {
+    let (payment_method, return_url) = ("pm_card_visa".into(), "https://hotel.example/back".into());
+    StartPayment { reservation, payment_method, return_url, amount: None, payer: None }
+}
+
+/// The owner starts a payment. If it is opened, its random id is replaced by `payment` in the reservation, so that tests can name it.
+pub fn open_payment(bench: &ReservationBench, reservation: ReservationId, payment: u128) -> PaymentOpening {
+    let owner = guest_session(&read(bench, &payments(), reservation).unwrap().owner.subject());
+    let opening = bench.call(&owner, by_card(reservation)).unwrap();
+    let PaymentOpening::Opened(random) = opening else { return opening };
+    let key = group::Tree::<ReservationId, ()>::new(35, "reservations").key(&reservation);
+    let mut row: Reservation =
+        protocol::codec::decode(&store::State::get(&*bench.memory(), &key).unwrap().unwrap()).unwrap();
+    let of_change = row.changes.pending.as_mut().and_then(|pending| pending.change.payment.as_mut());
+    let ids = [row.open_payment.as_mut(), row.changes.payment.as_mut(), of_change];
+    ids.into_iter().flatten().filter(|id| **id == random).for_each(|id| *id = PaymentId(payment));
+    let rows = [(key, Some(protocol::codec::encode(&row)))].into_iter().collect();
+    store::State::commit(&*bench.memory(), store::Batch { rows }).unwrap();
+    PaymentOpening::Opened(PaymentId(payment))
 }
 
 /// The bank accepts the card of an open payment.

@@ -1,4 +1,4 @@
-//! Admission of holds over REST.
+//! The limits of unpaid holds over REST.
 
 use crate::common::{administrator, client, user};
 use crate::services::{Answered, TestApi, test_api};
@@ -46,17 +46,17 @@ async fn users_behind_one_address_hold_few_rooms_and_wait_then() {
         assert_eq!(held.status, 201, "{number}: {}", held.text);
         first.get_or_insert(held.json["id"].clone());
     }
-    for (number, waits) in [(10, "60"), (11, "60")] {
+    for (number, waits) in [(10, "1500"), (11, "1500")] {
         let refused = book(&api, &name(number), &offer, "key-1").await;
         assert_eq!((refused.status, &refused.json["type"]), (429, &json!("/problems/rate-limited")));
         assert_eq!(refused.retry_after.as_deref(), Some(waits), "{}", refused.text);
     }
     // A repeated request gets its first reply.
     assert_eq!(book(&api, &name(0), &offer, "key-1").await.json["id"], first.unwrap());
-    // Who has waited and is refused again waits longer; the refusal is not bound to the idempotency key.
+    // The refusal is not bound to the idempotency key.
     api.services.advance_secs(60);
-    assert_eq!(book(&api, &name(10), &offer, "key-1").await.retry_after.as_deref(), Some("120"));
-    api.services.advance_secs(25 * 60);
+    assert_eq!(book(&api, &name(10), &offer, "key-1").await.retry_after.as_deref(), Some("1440"));
+    api.services.advance_secs(1440);
     let late = book(&api, &name(10), &offer, "key-1").await;
     assert_eq!(late.status, 201, "{}", late.text);
     // Partners are not limited by address.
