@@ -5,7 +5,8 @@ use domain::ReservationId;
 use group::Turn;
 
 use super::change::pending;
-use super::{cancel_open_payment, find, record, release_rooms, save, set_state};
+use super::{cancel_open_payment, find, record, release_rooms, save, save_with, set_state};
+use crate::inventory::taken::{self, Taken};
 use crate::{Reservations, clock};
 
 pub(crate) fn expire(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
@@ -20,9 +21,19 @@ pub(crate) fn expire(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     if reservation.hold_expires_at().is_none_or(|expires_at| expires_at > now) {
         return;
     }
-    release_rooms(turn, &reservation, now);
+    let availability = if reservation.block.is_some() {
+        release_rooms(turn, &reservation, now);
+        Vec::new()
+    } else {
+        taken::write(
+            turn,
+            reservation.hotel,
+            &taken::of_nights(reservation.kept_nights()).taken,
+            &Taken::new(),
+        )
+    };
     cancel_open_payment(turn, &reservation);
     set_state(turn, &mut reservation, State::Expired);
     record(&mut reservation, now, TimelineEvent::Expired);
-    save(turn, reservation, now);
+    save_with(turn, reservation, availability, now);
 }

@@ -17,14 +17,14 @@ pub(crate) mod stay;
 
 use contracts::events::Change;
 use contracts::reservations::{
-    AdmissionEnd, AdmissionId, BookingNumber, EndAdmission, OFFER_SECS, Refusal, Reservation, State, Status,
-    StayState, TimelineEntry, TimelineEvent,
+    BookingNumber, OFFER_SECS, Refusal, Reservation, State, Status, StayState, TimelineEntry, TimelineEvent,
 };
 use contracts::{payments, scope};
 use domain::{ReservationId, StayMail};
 use group::Turn;
 use protocol::Timestamp;
 
+use self::sale::hold_limits::{self, End};
 use crate::access::require_version;
 use crate::clock::HotelClock;
 use crate::folio::Posting;
@@ -124,7 +124,17 @@ fn record_for(reservation: &mut Reservation, stay: Option<u16>, now: Timestamp, 
 /// Writes a changed reservation as its next version. `now` is the time at the hotel.
 pub(crate) fn save(
     turn: &mut Turn<'_, Reservations>,
+    reservation: Reservation,
+    now: Timestamp,
+) -> Reservation {
+    save_with(turn, reservation, Vec::new(), now)
+}
+
+/// [`save`], with `other_events` in the same message.
+fn save_with(
+    turn: &mut Turn<'_, Reservations>,
     mut reservation: Reservation,
+    other_events: Vec<Change>,
     now: Timestamp,
 ) -> Reservation {
     // A change that waits for its payment ends with the reservation, and when the guest arrives.
@@ -142,7 +152,7 @@ pub(crate) fn save(
     for entry in reservation.timeline.iter_mut().skip(known) {
         entry.by = entry.by.take().or_else(|| author(turn));
     }
-    write(turn, before.as_ref(), reservation, Vec::new(), now)
+    write(turn, before.as_ref(), reservation, other_events, now)
 }
 
 /// Writes and publishes a reservation, and returns it with its numbered rooms. `before` is the stored one. The `other_events` go into
@@ -191,11 +201,10 @@ fn author(turn: &Turn<'_, Reservations>) -> Option<String> {
 
 /// Enters a state. A hold that was paid or has ended does not count as unpaid any more.
 fn set_state(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, state: State) {
-    if let State::Held { admission: Some(admission), .. } = reservation.state {
+    if matches!(reservation.state, State::Held { .. }) {
         // An unpaid booking counts for the visitor's address like a hold that is released.
         let is_paid = state == State::Confirmed && !sale::unpaid::is_unpaid(reservation);
-        let end = if is_paid { AdmissionEnd::Paid } else { AdmissionEnd::Released };
-        end_admission(turn, reservation.id, reservation.owner.subject().into_owned(), admission, end);
+        hold_limits::end(turn, reservation.id, if is_paid { End::Settled } else { End::Unpaid });
     }
     // Going live, or a reconciliation, also cancels bookings whose guests have arrived.
     if matches!(state, State::Cancelled { .. }) {
@@ -204,16 +213,6 @@ fn set_state(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, s
         begun.for_each(|stay| stay.state = StayState::Expected);
     }
     reservation.state = state;
-}
-
-fn end_admission(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: ReservationId,
-    owner: String,
-    admission: AdmissionId,
-    end: AdmissionEnd,
-) {
-    turn.emit(reservation.0, EndAdmission { owner: Some(owner), admission, end });
 }
 
 /// Confirms a held reservation, and opens its folio. The caller saves it.
@@ -280,6 +279,8 @@ fn release_rooms(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, n
 fn cancel_open_payment(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
     if let Some(payment) = reservation.open_payment {
         turn.emit(reservation.id.0, payments::CancelPayment { payment, expect: None });
+        // A payment that was lost would stay open otherwise, and prevent the guest's erasure.
+        turn.emit(reservation.id.0, payments::CheckOpenPayment { payment, reservation: reservation.id });
     }
 }
 

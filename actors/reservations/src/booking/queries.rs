@@ -3,8 +3,8 @@
 use contracts::payments::{NotPayable, Payable};
 use contracts::reservations::{
     AwaitPaymentApplied, BookingLink, CancelRoom, FindBooking, GetGuestContact, GetPayable,
-    GetReceiptDetails, GetReservationByLink, GuestContact, ListNotes, Note, PreviewChange, PreviewPrice,
-    Refusal, Reservation, StayChange,
+    GetReceiptDetails, GetReservationByLink, GetReservations, GuestContact, ListNotes, Note, PreviewChange,
+    PreviewPrice, Refusal, Reservation, StayChange,
 };
 use contracts::scope;
 use domain::ReservationId;
@@ -21,6 +21,17 @@ use crate::{Reservations, access, clock};
 
 /// How many earlier links are recognized as replaced, so that a request costs little.
 const EARLIER_LINKS_CHECKED: u32 = 32;
+
+pub(crate) fn get_reservations(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetReservations,
+) -> Vec<Reservation> {
+    let ids = request.ids.iter().take(GetReservations::IDS_MAX);
+    ids.filter_map(|id| visible(view, caller, *id).ok())
+        .filter(|found| found.hotel == request.hotel)
+        .collect()
+}
 
 pub(crate) fn get_reservation_by_link(
     service: &Reservations,
@@ -148,9 +159,11 @@ pub(crate) fn get_receipt_details(view: &View<'_>, request: &GetReceiptDetails) 
     Ok(receipt::of_lost_payment(found, request.payment, request.amount, &hotel))
 }
 
-/// A payment is open here from when its amount is quoted, which is before it can succeed, until its outcome is applied.
-pub(crate) fn is_applied(view: &View<'_>, request: AwaitPaymentApplied) -> bool {
-    reservation(view, request.reservation).is_none_or(|found| found.open_payment != Some(request.payment))
+/// A payment is open here from before `payments` has it until its outcome is applied.
+pub(crate) fn is_applied(view: &View<'_>, caller: &Principal, request: AwaitPaymentApplied) -> bool {
+    visible(view, caller, request.reservation)
+        .ok()
+        .is_none_or(|found| found.open_payment != Some(request.payment))
 }
 
 pub(super) fn reservation(view: &View<'_>, id: ReservationId) -> Option<Reservation> {

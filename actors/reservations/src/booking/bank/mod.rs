@@ -3,3 +3,4 @@
 mod dispute;
 pub(crate) mod payment;
 pub(crate) mod reconciliation;
+pub(crate) mod start;

@@ -1,10 +1,10 @@
 //! The reports of payments. A payment that succeeds confirms a hold, makes a change take effect, or pays a part of the folio. One that
 //! does none of these is refunded in full, unless its reservation was lost: then staff decides.
 
-use contracts::payments::{NotPayable, Payable, PaymentUnmatched, Quoted, RefundStatus};
+use contracts::payments::{PaymentUnmatched, RefundStatus};
 use contracts::reservations::{
-    FolioItem, OpenPayment, Payer, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged,
-    Reservation, Status, TimelineEvent, UnpaidLimit,
+    FolioItem, Payer, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation, Status,
+    TimelineEvent,
 };
 use domain::{Money, PaymentId};
 use group::Turn;
@@ -14,58 +14,9 @@ use crate::booking::change::pending;
 use crate::booking::dues::{collect, mandate};
 use crate::booking::sale::unpaid;
 use crate::booking::{confirm, extend_hold, find, record, save};
-use crate::folio::{Posting, receipt, refund};
+use crate::folio::{Posting, refund};
 use crate::inventory::taken::{self, Rooms};
-use crate::state::HOTELS;
 use crate::{Effect, Occasion, Recipient, Reservations, clock};
-
-/// A payment was started: sends the amount that it is for. A hold is not extended before the bank has accepted the card.
-pub(crate) fn open(turn: &mut Turn<'_, Reservations>, request: OpenPayment) {
-    let answer = quote(turn, &request);
-    turn.emit(request.reservation.0, Quoted { payment: request.payment, answer });
-}
-
-fn quote(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Result<Payable, NotPayable> {
-    let OpenPayment { reservation: id, payment, amount, at_hotel, payer, is_cash } = *request;
-    let mut reservation = find(turn, id).ok_or(NotPayable::NoSuchReservation)?;
-    let hotel = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed").hotel;
-    if is_cash && !hotel.takes_cash() {
-        return Err(NotPayable::CashTurnedOff);
-    }
-    // The guest has begun a change since the charge was ordered. That has a payment of its own.
-    if collect::is_charge(&reservation, payment) && reservation.pending_change().is_some() {
-        return Err(NotPayable::PaymentOpen);
-    }
-    let payable = receipt::payable(&reservation, &hotel, amount, at_hotel, payer)?;
-    let now = clock::now(turn, reservation.hotel);
-    // Other bookings may have been confirmed since the hold was made. The guest is told so before any money moves.
-    if reservation.status() == Status::Held
-        && reservation.open_payment.is_none()
-        && payable.amount.amount > 0
-        && let Err(limit) = unpaid::check(turn, &reservation, payable.amount.amount, now)
-        && (limit == UnpaidLimit::OfGuest || !payable.saves_card)
-    {
-        reservation.unpaid_limit = Some(limit);
-        let due = Money::new(reservation.due_now(), reservation.currency);
-        save(turn, reservation, now);
-        return Err(NotPayable::WrongAmount { due, in_full: true });
-    }
-    match reservation.open_payment {
-        Some(open) if open == payment => return Ok(payable),
-        Some(_) if reservation.status() == Status::Held => return Err(NotPayable::PaymentOpen),
-        // Payments opens one at a time. If it has lost the other one, the folio must not stay unpayable.
-        Some(_) | None => reservation.open_payment = Some(payment),
-    }
-    if receipt::change_to_pay(&reservation, at_hotel, payer).is_some()
-        && let Some(pending) = &mut reservation.changes.pending
-    {
-        pending.change.payment = Some(payment);
-        reservation.changes.payment = Some(payment);
-    }
-    record(&mut reservation, now, TimelineEvent::PaymentStarted);
-    save(turn, reservation, now);
-    Ok(payable)
-}
 
 /// The bank accepted the card of an open payment, which takes longer: extends the hold or the change that waits for it, once.
 pub(crate) fn accepted(turn: &mut Turn<'_, Reservations>, request: PaymentAccepted) {
@@ -139,6 +90,7 @@ pub(super) fn receive(
     now: Timestamp,
 ) -> bool {
     reservation.open_payment.take_if(|open| *open == payment);
+    reservation.card_attempts = 0;
     if let Some(change) = reservation.pending_change().filter(|change| change.payment == Some(payment))
         && unpaid::check_change(turn, reservation, change, Posting::at(turn, reservation, now)).is_err()
     {

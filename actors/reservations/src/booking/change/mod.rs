@@ -12,18 +12,18 @@ pub(crate) mod terms;
 use std::borrow::Cow;
 
 use contracts::reservations::{
-    AdmissionEnd, ChangeStatus, ChangeStay, ChangedReservation, Collection, PartyError, PaymentRequest,
-    PreviewChange, Quote, ROOMS_MAX, Refusal, RequestReason, Reservation, State, Status, StayChange,
-    TimelineEvent, WithdrawChange,
+    ChangeStatus, ChangeStay, ChangedReservation, Collection, PartyError, PaymentRequest, PreviewChange,
+    Quote, ROOMS_MAX, Refusal, RequestReason, Reservation, Status, StayChange, TimelineEvent, WithdrawChange,
 };
 use group::Turn;
 use protocol::Timestamp;
 
 use super::cancel::Caller;
 use super::dues::collect;
+use super::sale::hold_limits::{self, End};
 use super::sale::unpaid;
 use super::stay::invite_to_review;
-use super::{cancel_open_payment, end_admission, find_expected, find_visible, mail, record, save};
+use super::{cancel_open_payment, find_expected, find_visible, mail, record, save};
 use crate::blocks::pick_up;
 use crate::clock::HotelClock;
 use crate::folio::refund::refund_overpayment;
@@ -41,7 +41,7 @@ pub(crate) fn change_stay(
     turn: &mut Turn<'_, Reservations>,
     request: ChangeStay,
 ) -> Result<ChangedReservation, Refusal> {
-    let ChangeStay { reservation: id, expect, quote, penalty, admission, keep_price } = request;
+    let ChangeStay { reservation: id, expect, quote, penalty, address, keep_price } = request;
     let found = find_visible(turn, id)?;
     // A retry, because the first reply was lost.
     if let Some(change) = made(&found, &quote, keep_price) {
@@ -63,10 +63,12 @@ pub(crate) fn change_stay(
     )?;
     let waits = change.payable > 0;
     let is_held = reservation.status() == Status::Held;
-    // Callers who manage the hotel could close its nights anyway.
-    if (waits || is_held) && admission.is_none() && !by_staff {
-        return Err(Refusal::NotAdmitted);
-    }
+    let replaced = Some((id, if is_held { End::Settled } else { End::Unpaid }));
+    let counts = if waits || is_held {
+        hold_limits::check(turn, &change.quote, address, replaced)?
+    } else {
+        Vec::new()
+    };
     if reservation.changes.number >= CHANGES_MAX || folio::is_full(&reservation) {
         return Err(Refusal::TooManyChanges { limit: CHANGES_MAX });
     }
@@ -95,11 +97,10 @@ pub(crate) fn change_stay(
     // No writes above this line, no refusals below it.
     taken::exchange(turn, &reservation, &before, &after, now);
     if is_held {
-        // The rooms are counted once.
-        if let State::Held { admission: counted, .. } = &mut reservation.state
-            && let Some(former) = admission.and_then(|new| counted.replace(new))
-        {
-            end_admission(turn, id, reservation.owner.subject().into_owned(), former, AdmissionEnd::Refused);
+        // A hold that staff changes still counts for its guest.
+        if !by_staff {
+            hold_limits::end(turn, id, End::Settled);
+            hold_limits::begin(turn, id, counts);
         }
         change.status = ChangeStatus::Done;
         change_hold(turn, &mut reservation, &change.quote, now);
@@ -111,14 +112,10 @@ pub(crate) fn change_stay(
     changes.number += 1;
     // The total that the hotel agreed to is the baseline for later changes by the guest.
     changes.agreed_total = if by_staff { None } else { changes.agreed_total.or(Some(total)) };
-    let admission = admission.map(|admission| (turn.caller().effective_subject().to_owned(), admission));
     if waits {
-        pending::begin(turn, &mut reservation, change, admission);
+        hold_limits::begin(turn, id, counts);
+        pending::begin(turn, &mut reservation, change);
     } else {
-        // Nothing is held unpaid.
-        if let Some((owner, admission)) = admission {
-            end_admission(turn, id, owner, admission, AdmissionEnd::Refused);
-        }
         take_effect(turn, &mut reservation, change, now);
     }
     let change = reservation.change().expect("a change was just made").clone();

@@ -1,31 +1,25 @@
 //! A change that waits for its payment. The rooms of both stays are held for as long as a hold lasts; then the old stay stands.
 
 use contracts::payments::CancelPayment;
-use contracts::reservations::{
-    AdmissionEnd, AdmissionId, ChangeStatus, PendingChange, Reservation, StayChange, TimelineEvent,
-};
+use contracts::reservations::{ChangeStatus, PendingChange, Reservation, StayChange, TimelineEvent};
 use domain::{Money, PaymentId};
 use group::Turn;
 use protocol::Timestamp;
 
 use super::take_effect;
 use crate::Reservations;
-use crate::booking::{end_admission, record};
+use crate::booking::record;
+use crate::booking::sale::hold_limits::{self, End};
 use crate::clock::HotelClock;
 use crate::inventory::taken;
 use crate::state::{SETTINGS, Timer};
 
 /// Holds a change until it is paid. The caller has taken the rooms.
-pub(super) fn begin(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: &mut Reservation,
-    change: StayChange,
-    admission: Option<(String, AdmissionId)>,
-) {
+pub(super) fn begin(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, change: StayChange) {
     let clock = HotelClock::of(turn, reservation.hotel);
     let expires_at = clock.now.plus_secs(turn.get(&SETTINGS, &0).unwrap_or_default().hold_secs.into());
     let change = StayChange { status: ChangeStatus::AwaitingPayment, expires_at: Some(expires_at), ..change };
-    reservation.changes.pending = Some(Box::new(PendingChange { change, extended: false, admission }));
+    reservation.changes.pending = Some(Box::new(PendingChange { change, extended: false }));
     record(reservation, clock.now, TimelineEvent::ChangeHeld);
     clock.schedule(turn, expires_at, reservation.id, Timer::ExpireHold(reservation.id));
 }
@@ -45,9 +39,7 @@ pub(super) fn give_up(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
     if let Some(payment) = pending.change.payment {
         turn.emit(reservation.id.0, CancelPayment { payment, expect: None });
     }
-    if let Some((owner, admission)) = pending.admission {
-        end_admission(turn, reservation.id, owner, admission, AdmissionEnd::Released);
-    }
+    hold_limits::end(turn, reservation.id, End::Unpaid);
     record(reservation, now, TimelineEvent::ChangeEnded);
 }
 
@@ -68,9 +60,7 @@ pub(crate) fn pay(
     let new = taken::after_change(reservation, &pending.change.quote);
     let both = taken::of_both(&taken::of_nights(reservation.kept_nights()), &new);
     taken::exchange(turn, reservation, &both, &new, now);
-    if let Some((owner, admission)) = pending.admission {
-        end_admission(turn, reservation.id, owner, admission, AdmissionEnd::Paid);
-    }
+    hold_limits::end(turn, reservation.id, End::Settled);
     take_effect(turn, reservation, pending.change, now);
     true
 }

@@ -4,7 +4,7 @@
 //! A state that was restored or recovered collects nothing until the reconciliation has read the bank: the guest may have paid or
 //! cancelled in the period that was lost.
 
-use contracts::payments::{ChargeSavedCard, NotPayable};
+use contracts::payments::{CheckOpenPayment, NotPayable, Tender};
 use contracts::reservations::{
     ChargePostponed, Collection, InvalidField, Payer, PaymentFailed, PaymentRequest, Refusal, RequestPayment,
     RequestReason, Reservation, RetryCharge, State, Status, Stay, StayState, TimelineEvent, WaiveFees,
@@ -14,7 +14,7 @@ use domain::{Money, PaymentId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
-use super::mandate;
+use super::{mandate, open};
 use crate::access::require_version;
 use crate::booking::{cancel_open_payment, find, find_with_scope, mail, mail_guest, record, save};
 use crate::clock::{self, HotelClock};
@@ -84,16 +84,19 @@ pub(in crate::booking) fn collect(
             if request.reason != RequestReason::Staff && request.amount >= amount => {}
         Some(Collection::Charging { since, .. }) if turn.now() < since.plus_secs(WAIT_SECS) => {}
         _ if reservation.open_payment.is_some() || reservation.pending_change().is_some() => {
+            if let Some(payment) = reservation.open_payment {
+                turn.emit(reservation.id.0, CheckOpenPayment { payment, reservation: reservation.id });
+            }
             wait(turn, reservation.id);
         }
-        // `payments` has lost the charge.
+        // A change has cancelled the charge, and `payments` has not reported its end.
         Some(Collection::Charging { .. }) => {
             request(turn, reservation, amount, RequestReason::ChargeFailed, now);
         }
         _ if reservation.card.is_some() => {
             match (amount - reservation.charged_back()).min(reservation.chargeable_for_stay()) {
                 // The timer of this charge asks the guest for any rest.
-                agreed if agreed >= min => charge(turn, reservation, agreed),
+                agreed if agreed >= min => charge(turn, reservation, agreed, now),
                 _ => request(turn, reservation, amount, RequestReason::NotAgreed, now),
             }
         }
@@ -147,9 +150,7 @@ fn no_shows_final_at(reservation: &Reservation) -> Option<Timestamp> {
 
 /// Begins anew after the charges have changed. A charge for the old ones is cancelled.
 pub(in crate::booking) fn restart(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
-    if let Some(Collection::Charging { payment, .. }) = reservation.collection.take()
-        && reservation.open_payment != Some(payment)
-    {
+    if let Some(Collection::Charging { payment, .. }) = reservation.collection.take() {
         turn.emit(reservation.id.0, contracts::payments::CancelPayment { payment, expect: None });
     }
 }
@@ -159,15 +160,18 @@ pub(crate) fn wait(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     turn.schedule(turn.now().plus_secs(WAIT_SECS), Timer::Collect(id));
 }
 
-fn charge(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, amount: i64) {
+fn charge(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, amount: i64, now: Timestamp) {
     let Some(card) = reservation.card.as_ref().map(|card| card.payment) else { return };
-    let (id, payment) = (reservation.id, PaymentId(turn.fresh_id(reservation.id.slot())));
-    reservation.collection = Some(Collection::Charging { payment, amount, since: turn.now() });
     let key = reservation.payments.iter().filter(|received| received.method.is_none()).count() as u32;
+    let (tender, payer) = (Tender::SavedCard { card, key }, Some(Payer::Booker));
     let money = Money::new(amount, reservation.currency);
-    turn.emit(id.0, ChargeSavedCard { reservation: id, payment, card, amount: money, key });
+    let Ok(payable) = open::payable(turn, reservation, Some(money), payer, &tender) else {
+        return request(turn, reservation, amount, RequestReason::ChargeFailed, now);
+    };
+    let payment = open::open(turn, reservation, payable, payer, tender, now);
+    reservation.collection = Some(Collection::Charging { payment, amount, since: turn.now() });
     mandate::ordered(turn, reservation, payment, amount);
-    wait(turn, id);
+    wait(turn, reservation.id);
 }
 
 pub(in crate::booking) fn request(
@@ -315,7 +319,7 @@ pub(crate) fn retry_charge(
         return Err(Refusal::NotAgreed { chargeable: Money::new(chargeable, reservation.currency) });
     }
     // No writes above this line, no refusals below it.
-    charge(turn, &mut reservation, amount.min(chargeable).min(max));
+    charge(turn, &mut reservation, amount.min(chargeable).min(max), now);
     Ok(save(turn, reservation, now))
 }
 

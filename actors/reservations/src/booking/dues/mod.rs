@@ -5,5 +5,6 @@ pub(crate) mod company;
 pub(crate) mod credit;
 mod discounts;
 pub(super) mod mandate;
+pub(crate) mod open;
 pub(crate) mod payers;
 pub(crate) mod postings;

@@ -238,7 +238,7 @@ impl<'a> Recorder<'a> {
             guest: external.guest.clone(),
             requests: details.requests.clone(),
             reference: external.source.external_id().map(|(_, id)| id.to_owned()),
-            admission: None,
+            address: None,
             details: details::of_guest(external),
             guest_names: external.stays.iter().map(|stay| stay.guest_name.clone()).collect(),
             has_verified_account: false,

@@ -162,7 +162,7 @@ pub(crate) fn ids(view: &View<'_>, hotel: &Hotel, date: Date, list: DayList) -> 
             let [from, until] = [date, after].map(|day| hotel.times.day_end.on(day, &zone));
             let first = (hotel.id, from, ReservationId(0), 0);
             let rows = view.scan_after(&NO_SHOWS, &prefix, &first, false);
-            rows.take_while(|((_, at, ..), ())| *at < until).map(|((.., id, stay), ())| (id, stay)).collect()
+            rows.until(&(hotel.id, until)).map(|((.., id, stay), ())| (id, stay)).collect()
         }
     }
 }

@@ -27,7 +27,7 @@ pub(crate) fn list(
         request.after.map_or((Date(i32::MIN), ReservationId(0)), |at| (check_in_of(at), at.reservation));
     let after = (prefix.0, prefix.1, date, id);
     let rows = view.scan_after(&DEADLINES, &prefix, &after, false);
-    let rows = rows.take_while(|((_, _, date, _), ())| !request.only_overdue || *date < today);
+    let rows = if request.only_overdue { rows.until(&(prefix.0, prefix.1, today)) } else { rows };
     let mut positions: Vec<Position> =
         rows.take(limit + 1).map(|((_, _, date, id), ())| position_by_check_in(date, id)).collect();
     let scanned_to = (positions.len() > limit).then(|| positions[limit - 1]);
@@ -46,7 +46,7 @@ pub(crate) fn open_options(view: &View<'_>, hotel: HotelId) -> Vec<Reservation> 
 /// The reservations whose deposit was due before the business date `today`.
 pub(crate) fn overdue_deposits(view: &View<'_>, hotel: HotelId, today: Date) -> Vec<ReservationId> {
     let prefix = (hotel, Deadline::OfDeposit as u8);
-    let rows = view.scan(&DEADLINES, &prefix).take_while(|((_, _, date, _), ())| *date < today);
+    let rows = view.scan(&DEADLINES, &prefix).until(&(hotel, prefix.1, today));
     rows.map(|((.., id), ())| id).collect()
 }
 

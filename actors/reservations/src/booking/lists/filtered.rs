@@ -55,8 +55,7 @@ pub(crate) fn list(
             && (filter.block.is_none() || filter.block == row.block)
     };
     let (prefix, limit) = ((own, order), request.limit.clamp(1, LISTED_MAX) as usize);
-    let rows =
-        view.scan_after(&BOOKING_LIST, &prefix, &after, false).take_while(|((_, _, rank, _), _)| *rank < end);
+    let rows = view.scan_after(&BOOKING_LIST, &prefix, &after, false).until(&(own, order, end));
     let (mut items, mut last) = (Vec::new(), None);
     for (scanned, ((_, _, rank, id), row)) in rows.enumerate() {
         let is_match = matches(rank, &row);

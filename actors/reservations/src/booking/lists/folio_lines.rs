@@ -36,7 +36,7 @@ pub(crate) fn list(
     let first = filter.from.unwrap_or(Date(i32::MIN));
     let start = start.map_or((hotel, first, ReservationId(0)), |(rank, id)| (hotel, Date(rank as i32), id));
     let rows = view.scan_after(&FOLIO_DATES, &prefix, &start, false);
-    let rows = rows.take_while(|((_, date, _), ())| filter.has_date(*date));
+    let rows = rows.through(&(hotel, filter.to.unwrap_or(Date(i32::MAX))));
     let rows = rows.map(|((_, date, id), ())| (i64::from(date.0), id));
     Ok(page(view, rows, request, |rank, _, _, line| i64::from(line.date.0) == rank))
 }

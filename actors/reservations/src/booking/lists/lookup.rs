@@ -91,7 +91,8 @@ fn search(
 ) -> (Vec<GuestRecord>, Option<GuestPosition>) {
     let (own, limit) = (request.hotel, request.limit.clamp(1, 100) as usize);
     let compared = if words.len() > 1 { WORDS_MAX } else { 0 };
-    let of_words: Vec<_> = words.iter().take(compared).map(|word| word.rows(view, own, None)).collect();
+    let of_words: Vec<Vec<Row>> =
+        words.iter().take(compared).map(|word| word.rows(view, own, None).take(ROWS_MAX).collect()).collect();
     let rarest = (0..of_words.len()).min_by_key(|nth| of_words[*nth].len()).unwrap_or(0);
     let lead = request.after.as_ref().map_or(rarest, |at| usize::from(at.word));
     // The rows of a word that were all read exclude other guests without a look at their records.
@@ -102,9 +103,7 @@ fn search(
     let after: Option<Row> = request.after.as_ref().map(|at| (own, at.kind, at.term.clone(), at.guest));
     let mut rows: Vec<Row> = named.iter().map(|guest| (own, NAMED, start.to_owned(), *guest)).collect();
     rows.retain(|row| after.as_ref().is_none_or(|after| row > after));
-    let indexed = words.get(lead).map(|word| word.rows(view, own, after.as_ref())).unwrap_or_default();
-    let mut is_cut = indexed.len() == ROWS_MAX;
-    rows.extend(indexed);
+    let indexed = words.get(lead).into_iter().flat_map(|word| word.rows(view, own, after.as_ref()));
 
     // A guest with several terms that begin with the word is listed at the first.
     let is_listed_at = |record: &GuestRecord, row: &Row| {
@@ -115,8 +114,12 @@ fn search(
                 .find(|term| words[lead].matches(term))
                 .is_some_and(|first| first.0 == row.1 && first.1 == row.2)
     };
-    let (mut items, mut reads, mut last) = (Vec::new(), 0, None);
-    for row in rows {
+    let (mut items, mut reads, mut last, mut is_cut) = (Vec::new(), 0, None, false);
+    for (scanned, row) in rows.into_iter().chain(indexed).enumerate() {
+        if scanned == ROWS_MAX {
+            is_cut = true;
+            break;
+        }
         let (is_named, guest) = (row.1 == NAMED, row.3);
         if is_named || (!named.contains(&guest) && required.iter().all(|guests| guests.contains(&guest))) {
             let found =
@@ -185,19 +188,14 @@ impl Word {
         self.0.iter().any(|(kind, start)| *kind == term.0 && term.1.starts_with(start.as_str()))
     }
 
-    /// Its first [`ROWS_MAX`] rows after a position, in the order of the index.
-    fn rows(&self, view: &View<'_>, hotel: HotelId, after: Option<&Row>) -> Vec<Row> {
-        let (prefix, mut rows) = ((hotel,), Vec::new());
-        for (kind, start) in &self.0 {
+    /// Its rows after a position, in the order of the index.
+    fn rows(&self, view: &View<'_>, hotel: HotelId, after: Option<&Row>) -> impl Iterator<Item = Row> {
+        self.0.iter().flat_map(move |(kind, start)| {
             let first = (hotel, *kind, start.clone(), GuestId(0));
             let from = after.filter(|after| **after > first).unwrap_or(&first);
-            let found = view.scan_after(&GUEST_TERMS, &prefix, from, false).map(|(row, ())| row);
-            let left = ROWS_MAX - rows.len();
-            rows.extend(
-                found.take_while(|row| row.1 == *kind && row.2.starts_with(start.as_str())).take(left),
-            );
-        }
-        rows
+            let end = (hotel, *kind, format!("{start}{}", char::MAX));
+            view.scan_after(&GUEST_TERMS, &(hotel,), from, false).until(&end).map(|(row, ())| row)
+        })
     }
 }
 

@@ -36,8 +36,9 @@ pub(crate) fn list(
     let end = (guest, Date(i32::MAX), ReservationId(u128::MAX));
     let after = request.after.map_or(end, |at| (guest, check_in_of(at), at.reservation));
     let prefix = (guest,);
-    let mut rows = view.scan_after(&GUEST_RESERVATIONS, &prefix, &after, true);
-    let page = rows.by_ref().take(request.limit.clamp(1, 100) as usize);
+    let limit = request.limit.clamp(1, 100) as usize;
+    let mut rows = view.scan_after(&GUEST_RESERVATIONS, &prefix, &after, true).take(limit + 1);
+    let page = rows.by_ref().take(limit);
     let items: Vec<_> = page
         .filter_map(|((_, day, id), ())| Some((position_by_check_in(day, id), reservation(view, id)?)))
         .collect();

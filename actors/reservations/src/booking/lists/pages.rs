@@ -20,7 +20,7 @@ pub(crate) fn list_reservations(
     request: &ListReservations,
 ) -> Result<ReservationPage, Refusal> {
     match request.by {
-        ListBy::Owner => Ok(by_owner(view, caller, request)),
+        ListBy::Owner | ListBy::OwnerAt(_) => Ok(by_owner(view, caller, request)),
         ListBy::Hotel(hotel) => {
             access::require(caller, hotel, scope::RESERVATIONS_READ)?;
             Ok(match request.updated_since {
@@ -37,7 +37,10 @@ fn by_owner(view: &View<'_>, caller: &Principal, request: &ListReservations) -> 
         return ReservationPage { items: Vec::new(), scanned_to: None };
     }
     let owner_hash = short_hash(owner);
-    let is_owned = |reservation: &Reservation| reservation.owner.is(owner);
+    let is_owned = |reservation: &Reservation| {
+        reservation.owner.is(owner)
+            && [ListBy::Owner, ListBy::OwnerAt(reservation.hotel)].contains(&request.by)
+    };
     let after = request.after.unwrap_or(Position { rank: 0, reservation: ReservationId(0) });
     let position = |rank, reservation| Position { rank, reservation };
     match &request.reference {
@@ -65,8 +68,7 @@ fn by_hotel(view: &View<'_>, hotel: HotelId, request: &ListReservations) -> Rese
     let after = after
         .map_or((hotel, Date(i32::MIN), ReservationId(0)), |at| (hotel, check_in_of(at), at.reservation));
     let prefix = (hotel,);
-    let rows =
-        view.scan_after(&BY_HOTEL, &prefix, &after, false).take_while(|((_, date, _), ())| *date <= last);
+    let rows = view.scan_after(&BY_HOTEL, &prefix, &after, false).through(&(hotel, last));
     page(view, rows.map(|((_, date, id), ())| position_by_check_in(date, id)), request, |_| true)
 }
 

@@ -59,7 +59,7 @@ pub(crate) fn with_status(
 ) -> Vec<Row> {
     let (prefix, first) = ((hotel, status as u8), (hotel, status as u8, *dates.start(), ReservationId(0), 0));
     let rows = view.scan_after(&STAYS, &prefix, &first, false);
-    rows.take_while(|((_, _, date, ..), _)| date <= dates.end()).collect()
+    rows.through(&(hotel, status as u8, *dates.end())).collect()
 }
 
 /// The last departure of the stays that begin on `date` or earlier, and at least the next day, on which the night of a day use ends.

@@ -1,25 +1,25 @@
 //! Staff book for a guest. Such a booking belongs to the hotel, so that it does not depend on who made it. It is confirmed at once,
 //! unless it is an option or waits for a card.
 
-use contracts::payments::{HotelMethod, NotPayable, PaidAtBooking, RecordPayment};
+use contracts::payments::{HotelMethod, NotPayable, Tender};
 use contracts::reservations::{
     BookForGuest, DeskPayment, Guest, Hold, InvalidField, Note, Owner, Quote, Refusal, RequestReason,
     Reservation, Room, Stay, TimelineEvent,
 };
 use contracts::scope;
-use domain::{Money, PaymentId, RoomId};
+use domain::{Money, RoomId};
 use group::Turn;
 use protocol::Timestamp;
 
 use super::hold::Restrictions;
 use super::{agreed_price, desk_terms, hold};
-use crate::booking::dues::collect;
+use crate::booking::dues::{collect, open};
 use crate::booking::stay::assign_room;
 use crate::booking::{author, record, save};
 use crate::folio::Posting;
 use crate::inventory::taken::{self, Rooms};
 use crate::rooms::outages::check_reason;
-use crate::state::{HOTELS, RESERVATIONS, ROOMS};
+use crate::state::{HOTELS, ROOMS};
 use crate::{Reservations, access, clock, guests};
 
 pub(crate) fn book_for_guest(
@@ -84,7 +84,7 @@ pub(crate) fn book_for_guest(
         guest,
         requests,
         reference,
-        admission: None,
+        address: None,
         details,
         guest_names,
         has_verified_account: false,
@@ -97,7 +97,7 @@ pub(crate) fn book_for_guest(
     if let Some(text) = override_reason {
         let by = turn.caller().effective_subject().to_owned();
         reservation.notes.push(Note { at: now, by, text, is_override: true });
-        turn.put(&RESERVATIONS, &reservation.id, &reservation);
+        crate::stored::put(turn, &reservation);
     }
     let held = reservation.clone();
     reservation.guest_id = picked.map(|record| record.id).or(held.guest_id);
@@ -160,7 +160,7 @@ fn begin_payment(
     payment: DeskPayment,
     now: Timestamp,
 ) {
-    let (id, totals) = (reservation.id, reservation.totals());
+    let totals = reservation.totals();
     match payment {
         DeskPayment::Link if reservation.was_confirmed() && totals.due_for_stay > 0 => {
             let amount = collect::deposit_by_card(reservation).unwrap_or(totals.due_for_stay);
@@ -168,18 +168,12 @@ fn begin_payment(
         }
         DeskPayment::Taken { method, mode } if totals.due > 0 => {
             let amount = Some(Money::new(totals.due, reservation.currency));
-            let taken = RecordPayment {
-                hotel: reservation.hotel,
-                reservation: id,
-                method,
-                amount,
-                mode,
-                invoice: None,
-                payer: None,
-            };
-            let (payment, by) =
-                (PaymentId(turn.fresh_id(id.slot())), turn.caller().effective_subject().to_owned());
-            turn.emit(id.0, PaidAtBooking { payment, taken, by });
+            let by = turn.caller().effective_subject().to_owned();
+            let tender = Tender::AtHotel { method, mode, invoice: None, by };
+            // Otherwise the amount stays due, where staff sees it.
+            if let Ok(payable) = open::payable(turn, reservation, amount, None, &tender) {
+                open::open(turn, reservation, payable, None, tender, now);
+            }
         }
         DeskPayment::Card
         | DeskPayment::AtHotel

@@ -8,6 +8,7 @@ use domain::{BookedExtra, Date, RoomTypeId};
 use group::Turn;
 
 use super::confirm_unpaid::confirm_if_free;
+use super::hold_limits::{self, End};
 use super::unpaid;
 use crate::blocks::pick_up;
 use crate::booking::{author, list_for_owner, write};
@@ -20,7 +21,10 @@ use crate::{Reservations, access, zone};
 
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<Reservation, Refusal> {
     let owner = Owner::of_subject(turn.caller().effective_subject());
-    hold_for(turn, request, owner.ok_or(Refusal::Invalid(InvalidField::NoOwner))?, Restrictions::Apply)
+    let held =
+        hold_for(turn, request, owner.ok_or(Refusal::Invalid(InvalidField::NoOwner))?, Restrictions::Apply)?;
+    crate::stored::refer_to(turn, &held);
+    Ok(held)
 }
 
 /// Whether the restrictions and closed nights of the calendar can refuse a hold.
@@ -33,11 +37,11 @@ pub(crate) enum Restrictions {
 /// Holds rooms for an owner, who is not the caller if staff books.
 pub(crate) fn hold_for(
     turn: &mut Turn<'_, Reservations>,
-    mut request: Hold,
+    request: Hold,
     owner: Owner,
     restrictions: Restrictions,
 ) -> Result<Reservation, Refusal> {
-    let Hold { quote, admission, details, guest_names, .. } = &request;
+    let Hold { quote, address, details, guest_names, .. } = &request;
     let total = quote.total;
     let clock = HotelClock::of(turn, quote.hotel);
     let now = clock.now;
@@ -54,10 +58,7 @@ pub(crate) fn hold_for(
         return Err(Refusal::Invalid(InvalidField::ReturnUrl));
     }
     let is_staff = access::is_desk(turn.caller(), quote.hotel);
-    // Callers who manage the hotel could close its nights anyway.
-    if admission.is_none() && !is_staff {
-        return Err(Refusal::NotAdmitted);
-    }
+    let counts = hold_limits::check(turn, quote, *address, None)?;
     super::promotions::require_uses(turn, quote, None)?;
     let agreement = super::company::Agreement::of(turn, quote)?;
     let mut inventory = Vec::new();
@@ -93,10 +94,9 @@ pub(crate) fn hold_for(
     let expires_at = now.plus_secs(i64::from(settings.hold_secs));
     // Holds are frequent, and their owner is recorded anyway.
     let by = if owner.is(turn.caller().effective_subject()) { None } else { author(turn) };
-    // No payment ends the admission of a stay for 0: it counts until the longest lifetime of a hold is over.
-    request.admission.take_if(|_| total == 0);
     let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by, stay: None };
     let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
+    reservation.hold_command = turn.command_id();
     reservation.test_bank = turn.get(&BANK, &0).filter(|bank| bank.is_test());
     if let Some(agreement) = agreement {
         agreement.store_in(&mut reservation);
@@ -105,6 +105,10 @@ pub(crate) fn hold_for(
     pick_up::check_hold(turn, &reservation, restrictions == Restrictions::Overridden)?;
     unpaid::require_possible(turn, &reservation, now)?;
     // No writes above this line, no refusals below it.
+    hold_limits::begin(turn, id, counts);
+    if total == 0 {
+        hold_limits::end(turn, id, End::Free);
+    }
     pick_up::hold(turn, &reservation, now);
     let mut availability = Vec::new();
     for (room_type, stay, rooms, inventory) in inventory {

@@ -1,6 +1,5 @@
 //! From an offer to a confirmed reservation, and the limits on the way.
 
-pub(crate) mod admission;
 pub(super) mod agreed_price;
 pub(crate) mod book_for_guest;
 mod company;
@@ -8,6 +7,7 @@ pub(crate) mod confirm_unpaid;
 pub(crate) mod deposit;
 mod desk_terms;
 pub(crate) mod hold;
+pub(crate) mod hold_limits;
 pub(crate) mod option;
 pub(crate) mod promotions;
 pub(crate) mod rooming_list;

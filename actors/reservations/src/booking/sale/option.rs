@@ -64,7 +64,7 @@ pub(super) fn offer(turn: &mut Turn<'_, Reservations>, hold: &mut Reservation, u
     }
     let expires_at = TimeOfDay::MIDNIGHT.on(until.plus_days(1), &zone::in_turn(turn, &hold.time_zone));
     // A slow payment must not move its end into the next day.
-    hold.state = State::Held { expires_at, extended: true, admission: None };
+    hold.state = State::Held { expires_at, extended: true };
     hold.option_until = Some(until);
     HotelClock::of(turn, hold.hotel).schedule(turn, expires_at, hold.id, Timer::ExpireOption(hold.id));
     turn.put(&BY_NUMBER, &(BookingNumber::from(hold.id).0, hold.id), &());

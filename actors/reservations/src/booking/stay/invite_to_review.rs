@@ -9,7 +9,7 @@ use protocol::Timestamp;
 use super::arrival;
 use crate::booking::{find, has_mail_text, mail_guest};
 use crate::clock::HotelClock;
-use crate::state::{RESERVATIONS, Timer};
+use crate::state::Timer;
 use crate::{Occasion, Reservations, zone};
 
 pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
@@ -34,7 +34,9 @@ pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: Reservatio
     };
     let has_news =
         reservation.review.is_none() || has_mail_text(turn, &reservation, StayMail::AfterDeparture);
-    if !has_stayed || !has_news || reservation.invited_to_review {
+    // Guests of other systems get no mail.
+    let is_external = reservation.source.external_id().is_some();
+    if is_external || !has_stayed || !has_news || reservation.invited_to_review {
         return;
     }
     // The stay was made longer, or moved.
@@ -43,6 +45,6 @@ pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: Reservatio
     }
     // Not a new version: no response shows it.
     reservation.invited_to_review = true;
-    turn.put(&RESERVATIONS, &id, &reservation);
+    crate::stored::put(turn, &reservation);
     mail_guest(turn, id, Occasion::ReviewInvited);
 }

@@ -93,8 +93,13 @@ pub(crate) fn expire(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     let kept_from = settings.kept_from(Date(turn.now().seconds().div_euclid(DAY_SECS) as i32));
     let start = (hotel, Date(i32::MIN), ReservationId(0), 0);
     let after = turn.get(&REGISTER_PASSES, &hotel).flatten().unwrap_or(start);
-    let mut rows = turn.scan_after(&REGISTER, &(hotel,), &after, BATCH);
-    rows.retain(|((_, check_in, ..), _)| *check_in < kept_from);
+    // One at a time, because few entries are due on a day.
+    let next = |key: &_| {
+        turn.scan_after(&REGISTER, &(hotel,), key, 1)
+            .pop()
+            .filter(|((_, check_in, ..), _)| *check_in < kept_from)
+    };
+    let rows: Vec<_> = std::iter::successors(next(&after), |(key, _)| next(key)).take(BATCH).collect();
     for (key, _) in rows.iter().filter(|(_, row)| row.check_out < kept_from) {
         turn.remove(&REGISTER, key);
         turn.request_vacuum();

@@ -41,7 +41,7 @@ pub(crate) fn list_register(
     let (date, reservation, stay) = after.map_or(first, |after| after.max(first));
     let (prefix, after) = ((hotel,), (hotel, date, reservation, stay));
     let rows = view.scan_after(&REGISTER, &prefix, &after, false);
-    let rows = rows.take_while(|((_, check_in, ..), _)| *check_in <= arrivals.to);
+    let rows = rows.through(&(hotel, arrivals.to));
     // Automatic assignment moves stays between doors, so an entry does not store its own.
     let door = |entry: &RegisterEntry| {
         let room = view.get(&RESERVATIONS, &entry.reservation)?.stay(entry.stay)?.room_on(entry.check_in)?;
