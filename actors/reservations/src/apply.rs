@@ -3,11 +3,11 @@
 use contracts::reservations::{AddRooms, Command, PutHotel, Refusal, Reply};
 use group::Turn;
 
-use crate::booking::bank::{payment, reconciliation};
+use crate::booking::bank::{payment, reconciliation, start};
 use crate::booking::dues::credit::within_rights;
 use crate::booking::dues::{collect, postings};
 use crate::booking::guest::{erase, links, merge, notes, register};
-use crate::booking::sale::{admission, book_for_guest, confirm_unpaid, hold, option};
+use crate::booking::sale::{book_for_guest, confirm_unpaid, hold, option};
 use crate::booking::stay::{accept_review, arrival, assign_room, departure, undo};
 use crate::booking::{cancel, change, external, modify};
 use crate::books::cash_book;
@@ -22,7 +22,8 @@ use crate::{Reservations, companies, configure, feeds, guests, test_clock};
 pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> Result<Reply, Refusal> {
     Ok(match command {
         Command::ImportHotels(request) => put::import(turn, request)?.into(),
-        Command::OpenPayment(request) => payment::open(turn, request).into(),
+        Command::StartPayment(request) => start::by_card(turn, request)?.into(),
+        Command::RecordPayment(request) => start::at_hotel(turn, &request)?.into(),
         Command::PaymentSucceeded(request) => payment::succeeded(turn, request).into(),
         Command::PaymentFailed(request) => payment::failed(turn, request).into(),
         Command::RefundChanged(request) => payment::refund_changed(turn, request).into(),
@@ -48,10 +49,6 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::NoShow(request) => {
             within_rights(turn, request.reservation, |turn| arrival::no_show(turn, request))?.into()
         }
-        Command::AdmitHold(request) => admission::admit_hold(turn, &request)?.into(),
-        Command::AdmitRooms(request) => admission::admit_rooms(turn, &request.hold).into(),
-        Command::EndRoomsAdmission(request) => admission::end_rooms_admission(turn, &request).into(),
-        Command::EndAdmission(request) => admission::end_admission(turn, &request)?.into(),
         Command::Undo(request) => undo::undo(turn, &request)?.into(),
         Command::SetBankMode(request) => crate::going_live::set_bank_mode(turn, request).into(),
         Command::BeginExport(request) => crate::hotel::export::begin(turn, &request)?.into(),

@@ -9,7 +9,7 @@ use domain::InvoiceId;
 use group::{Turn, View};
 use protocol::Timestamp;
 
-use crate::state::{BY_CHANGE, FOLIO_DATES, INVOICES, INVOICES_BY_CHANGE, PAID};
+use crate::state::{BY_CHANGE, FOLIO_DATES, INVOICES, INVOICES_BY_CHANGE, OPEN_INVOICES, PAID};
 use crate::{Reservations, publish};
 
 /// Makes a changed reservation its next version. `now` is the time at the hotel.
@@ -94,10 +94,25 @@ fn changed_invoices(
             }
             turn.put(&INVOICES_BY_CHANGE, &key(invoiced), &document.id);
             let amount = open.get(&document.id).copied().unwrap_or(0);
+            index_open_amount(turn, (after.hotel, invoice.content.sequence), document.id, amount);
             changes.push(publish::of_invoice(known.is_none(), invoice.content, invoiced, amount, after));
         }
     }
     changes
+}
+
+/// Keeps [`OPEN_INVOICES`] in step with the open amount of an invoice.
+pub(crate) fn index_open_amount(
+    turn: &mut Turn<'_, Reservations>,
+    key: (domain::HotelId, u64),
+    id: InvoiceId,
+    open: i64,
+) {
+    if open > 0 {
+        turn.put(&OPEN_INVOICES, &key, &id);
+    } else {
+        turn.remove(&OPEN_INVOICES, &key);
+    }
 }
 
 fn open_amounts(reservation: &Reservation) -> BTreeMap<InvoiceId, i64> {
@@ -106,10 +121,13 @@ fn open_amounts(reservation: &Reservation) -> BTreeMap<InvoiceId, i64> {
 
 /// Whether the indices have the last change of a reservation, of its folio and of its invoices.
 pub(crate) fn are_indexed(view: &View<'_>, found: &Reservation) -> bool {
+    let open = open_amounts(found);
     let has_documents = |invoiced: &Invoiced| {
         let mut stored = invoiced.documents().filter_map(|document| view.get(&INVOICES, &document.id));
         stored.all(|one| {
             view.has(&INVOICES_BY_CHANGE, &(found.hotel, invoiced.updated_at, one.content.sequence))
+                && view.has(&OPEN_INVOICES, &(found.hotel, one.content.sequence))
+                    == open.get(&one.content.id).is_some_and(|amount| *amount > 0)
         })
     };
     let dates: BTreeSet<_> = found.folio.lines.iter().map(|line| line.date).collect();

@@ -1,5 +1,5 @@
 //! The time at a hotel: the server's, or ahead of it by the hotel's test clock. Offers, deadlines, holds, timelines and events
-//! of a hotel follow it. Anything that involves several hotels or services (admissions, reconciliation, updates of search, the
+//! of a hotel follow it. Anything that involves several hotels or services (reconciliation, updates of search, the
 //! inventory that may be reduced) uses the server's time, `turn.now()`.
 
 use domain::{HotelId, ReservationId};

@@ -16,8 +16,8 @@ use crate::inventory::taken;
 use crate::invoices::invariants as invoices;
 use crate::rooms::{outages, segments};
 use crate::state::{
-    ADMISSIONS, BOOKING_LIST, BY_EXTERNAL_ID, BY_HOTEL, BY_OWNER, CALENDAR, COUNTERS, OPEN_BALANCES, PAID,
-    PAYMENT_REQUESTED, PROMOTION_USES, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, rank, short_hash,
+    BOOKING_LIST, BY_EXTERNAL_ID, BY_HOTEL, BY_OWNER, CALENDAR, COUNTED_HOLDS, HOLD_COUNTERS, OPEN_BALANCES,
+    PAID, PAYMENT_REQUESTED, PROMOTION_USES, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, rank, short_hash,
 };
 use crate::{changes, guests, zone};
 
@@ -89,7 +89,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     violations.extend(crate::books::cash_book::invariants::all(view));
     violations.extend(guests::invariants::records_are_indexed(view, of_guests));
     violations.extend(the_list_of_bookings_has_no_other_rows(view, listed));
-    violations.extend(counters_are_the_sums_of_admissions(view));
+    violations.extend(counters_match_the_holds(view));
     violations.extend(crate::booking::guest::register::invariants::entries_follow_their_stays(view));
     violations.extend(deadlines::rows_have_their_deadlines(view));
     violations.extend(the_uses_of_codes_are_counted(view, &uses));
@@ -176,25 +176,6 @@ fn rooms_taken_are_those_of_live_reservations(view: &View<'_>, mut reserved: Roo
     reserved.into_iter().filter(|(_, more)| *more != 0).map(violation).collect()
 }
 
-/// A counter of holds or rooms is the sum of the admissions that count for it.
-fn counters_are_the_sums_of_admissions(view: &View<'_>) -> Vec<String> {
-    let mut sums: BTreeMap<u128, i64> = BTreeMap::new();
-    for (_, row) in view.all(&ADMISSIONS) {
-        for key in row.counters {
-            *sums.entry(key).or_default() += i64::from(row.amount);
-        }
-    }
-    for (key, row) in view.all(&COUNTERS) {
-        *sums.entry(key).or_default() -= i64::from(row.amount);
-    }
-    sums.into_iter()
-        .filter(|(_, more)| *more != 0)
-        .map(|(key, more)| {
-            format!("the hold counter {key:032x} is {more} below the number of admitted holds")
-        })
-        .collect()
-}
-
 /// A reservation is in the index of its owner and, once it is confirmed, of its hotel; a paid one in that of paid ones,
 /// and likewise one with a payment request, an open balance, an amount owed to the guest, an external id
 /// or stays in rooms.
@@ -217,4 +198,28 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
             .iter()
             .any(|(key, segment)| view.get(&SEGMENTS, key) != Some(*segment));
     is_missing.then(|| format!("{} is missing in an index", found.id))
+}
+
+/// Each counter is the sum of its counts, and a count that has not ended belongs to rooms that are still held.
+fn counters_match_the_holds(view: &View<'_>) -> Vec<String> {
+    let (mut violations, mut sums) = (Vec::new(), BTreeMap::<u128, i64>::new());
+    for (id, counts) in view.all(&COUNTED_HOLDS) {
+        let found = view.get(&RESERVATIONS, &id);
+        let is_held =
+            found.is_some_and(|found| found.status() == Status::Held || found.changes.pending.is_some());
+        if !is_held && counts.iter().any(|count| !count.has_ended) {
+            violations.push(format!("{id} counts as an unpaid hold, but holds no rooms"));
+        }
+        for count in counts {
+            *sums.entry(count.counter).or_default() += i64::from(count.amount);
+        }
+    }
+    for (key, counter) in view.all(&HOLD_COUNTERS) {
+        *sums.entry(key).or_default() -= i64::from(counter.amount);
+    }
+    let wrong = sums.into_iter().filter(|(_, more)| *more != 0);
+    violations.extend(
+        wrong.map(|(key, more)| format!("the hold counter {key:032x} is {more} below the sum of its holds")),
+    );
+    violations
 }

@@ -13,7 +13,7 @@
 //! - the balance of the cash book is that of the journal's cash account;
 //! - a company's account adds up to its open items, and has the invoices that its reservations have;
 //! - a confirmed reservation refers to the record of its guest until it is erased, and so does each room with a named guest;
-//! - unpaid holds are counted once for their owner and their address, over all shards;
+//! - unpaid holds are counted once for their owner and their address, at each hotel;
 //! - the quoted price is charged to the cent; a client can only choose to pay a part of a folio.
 //!
 //! Subjects, each built on those before it: `inventory`, `books`, `hotel`, `folio`, `rooms`, `guests`, `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`, `transfer`. `apply.rs` and `query.rs`
@@ -51,7 +51,9 @@ mod rooms;
 mod shards;
 mod state;
 mod stay_events;
+mod stored;
 mod test_clock;
+mod timers;
 mod transfer;
 pub mod zone;
 
@@ -173,7 +175,7 @@ impl Service for Reservations {
     type Contract = contracts::reservations::Reservations;
     type Effect = Effect;
     type Timer = Timer;
-    type Note = ();
+    type Note = contracts::search::TakenRooms;
 
     const TIME_ZONES: bool = true;
     const IS_FINISHED: Option<group::IsFinished> =
@@ -187,11 +189,14 @@ impl Service for Reservations {
         apply::dispatch(turn, command)
     }
 
+    fn is_temporary(refusal: &Refusal) -> bool {
+        matches!(refusal, Refusal::TooManyHolds { .. } | Refusal::AddressLimitReached { .. })
+    }
+
     fn fire(&self, turn: &mut Turn<'_, Self>, timer: Timer) {
         match timer {
             Timer::ExpireHold(id) | Timer::ExpireOption(id) => booking::expire::expire(turn, id),
-            Timer::ForgetAdmission(key) => booking::sale::admission::forget_admission(turn, key),
-            Timer::ForgetRefusals(key) => booking::sale::admission::forget_refusals(turn, key),
+            Timer::ForgetHold(id, until) => booking::sale::hold_limits::forget(turn, id, until),
             Timer::SendRefund(reservation) => booking::stay::arrival::send_refund(turn, reservation),
             Timer::Collect(reservation) => booking::dues::collect::wake(turn, reservation),
             Timer::InviteToRegister(reservation) => booking::guest::register::invite(turn, reservation),
@@ -218,7 +223,15 @@ impl Service for Reservations {
         if matches!(timer, Timer::Midnight(_)) {
             return Some(inventory::ari_watch::TIMER_SECS_MAX);
         }
-        booking::sale::admission::timer_secs_max(turn, timer)
+        timers::secs_max(turn, timer)
+    }
+
+    fn resolve(turn: &Turn<'_, Self>, reference: &[u8]) -> Reply {
+        stored::resolve(turn, reference).into()
+    }
+
+    fn summarise(notes: &[Self::Note]) -> Vec<group::Outgoing> {
+        inventory::calendar::events_to_search(notes)
     }
 
     fn redact(&self, turn: &Turn<'_, Self>, reply: &mut Reply) {
@@ -237,6 +250,7 @@ impl Service for Reservations {
             | Query::ListHeadCounts(_)
             | Query::GetAri(_)
             | Query::ListStays(_)
+            | Query::GetReservations(_)
             | Query::ListPaymentRequests(_)
             | Query::ListGuests(_)
             | Query::ListHotelReservations(_)
@@ -309,6 +323,11 @@ impl Service for Reservations {
             | Query::GetBlockInvitation(_)
             | Query::PreviewCheckOut(_) => Cost::Disk,
         }
+    }
+
+    fn is_heavy(command: &Command) -> bool {
+        matches!(command, Command::UndoCalendarChange(_))
+            || matches!(command, Command::SetCalendar(request) if inventory::set_calendar::is_large(request))
     }
 
     fn long_poll(query: &Query) -> Option<IsFinal<Self>> {

@@ -30,6 +30,7 @@ pub(crate) fn dispatch(
         Query::GetOffers(request) => offers::get_offers(view, caller, &request)?.into(),
         Query::GetAri(request) => offers::ari::get_ari(view, caller, &request)?.into(),
         Query::GetReservation(request) => queries::visible(view, caller, request.reservation)?.into(),
+        Query::GetReservations(request) => queries::get_reservations(view, caller, &request).into(),
         Query::GetReservationByLink(request) => {
             queries::get_reservation_by_link(service, view, &request)?.into()
         }
@@ -70,7 +71,7 @@ pub(crate) fn dispatch(
         Query::PreviewCancelRoom(request) => {
             queries::preview_cancel_room(view, caller, &request.cancel)?.into()
         }
-        Query::AwaitPaymentApplied(request) => queries::is_applied(view, request).into(),
+        Query::AwaitPaymentApplied(request) => queries::is_applied(view, caller, request).into(),
         Query::FindBooking(request) => queries::find_booking(view, &request).into(),
         Query::ListHotelReservations(request) => filtered::list(view, caller, &request)?.into(),
         Query::ListCalendarChanges(request) => calendar_queries::list_changes(view, caller, &request)?.into(),

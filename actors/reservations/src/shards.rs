@@ -7,12 +7,13 @@ use protocol::Slot;
 
 use crate::books::state as books;
 use crate::state::{
-    ADMISSIONS, BANK, BOOKING_LIST, BY_CHANGE, BY_EXTERNAL_ID, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE,
-    CALENDAR, CALENDAR_CHANGES, CHART_REVISIONS, COUNTERS, DEADLINES, FEEDS, FOLIO_DATES, GUEST_RESERVATIONS,
-    GUEST_TERMS, GUESTS, HOTEL_TIMERS, HOTELS, INVOICE_SEQUENCE, INVOICES, INVOICES_BY_CHANGE,
+    BANK, BOOKING_LIST, BY_CHANGE, BY_EXTERNAL_ID, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR,
+    CALENDAR_CHANGES, CHART_REVISIONS, COUNTED_HOLDS, DEADLINES, FEEDS, FOLIO_DATES, GUEST_RESERVATIONS,
+    GUEST_TERMS, GUESTS, HOLD_COUNTERS, HOTEL_TIMERS, HOTELS, INVOICE_SEQUENCE, INVOICES, INVOICES_BY_CHANGE,
     INVOICES_BY_DATE, LAST_CALENDAR_CHANGE, LAST_INVOICE, LETTERHEADS, MERGED_GUESTS, NO_SHOWS,
     OCCUPIED_ROOMS, OPEN_BALANCES, OWED_TO_GUESTS, PAID, PAYMENT_REQUESTED, POSTPONED, PROMOTION_USES,
-    RECONCILED, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, SETTINGS, STAYS, TEST_CLOCKS, Timer, UNPAID,
+    RECONCILED, REPLACED_NIGHTS, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, SETTINGS, STAYS, TEST_CLOCKS,
+    Timer, UNPAID,
 };
 use crate::{Effect, Reservations};
 
@@ -29,14 +30,15 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(BY_HOTEL, |(hotel, _, _)| hotel.slot())
         .in_every_shard(SETTINGS, |settings, _| settings)
         .in_every_shard(BANK, |mode, _| mode)
-        .by_slot(ADMISSIONS, |key| Slot::of(*key))
-        .by_slot(COUNTERS, |key| Slot::of(*key))
+        .by_slot(COUNTED_HOLDS, |id| id.slot())
+        .by_slot(HOLD_COUNTERS, |key| Slot::of(*key))
         .by_slot(PAID, |(_, reservation)| reservation.slot())
         .in_every_shard(RECONCILED, |one, other| one.common(other))
         .by_slot(POSTPONED, |reservation| reservation.slot())
         .by_slot(TEST_CLOCKS, |hotel| hotel.slot())
         .by_slot(HOTEL_TIMERS, |(hotel, _, _)| hotel.slot())
         .by_slot(BY_NUMBER, |(_, reservation)| reservation.slot())
+        .by_slot(REPLACED_NIGHTS, |(hotel, ..)| hotel.slot())
         .by_slot(CALENDAR_CHANGES, |(hotel, _)| hotel.slot())
         .by_slot(LAST_CALENDAR_CHANGE, |hotel| hotel.slot())
         .by_slot(UNPAID, |(hotel, _, _)| hotel.slot())
@@ -51,6 +53,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(INVOICES, |invoice| invoice.slot())
         .by_slot(INVOICE_SEQUENCE, |(hotel, _)| hotel.slot())
         .by_slot(INVOICES_BY_DATE, |(hotel, ..)| hotel.slot())
+        .by_slot(crate::state::OPEN_INVOICES, |(hotel, _)| hotel.slot())
         .by_slot(INVOICES_BY_CHANGE, |(hotel, ..)| hotel.slot())
         .by_slot(BY_CHANGE, |(hotel, ..)| hotel.slot())
         .by_slot(FOLIO_DATES, |(hotel, ..)| hotel.slot())
@@ -126,7 +129,7 @@ fn of_timer(timer: &Timer) -> Slot {
         | Timer::FollowBank(hotel)
         | Timer::ExpireRegister(hotel) => hotel.slot(),
         Timer::CutOffBlock(block) => block.slot(),
-        Timer::ForgetAdmission(key) | Timer::ForgetRefusals(key) => Slot::of(*key),
+        Timer::ForgetHold(id, _) => id.slot(),
     }
 }
 
@@ -148,8 +151,8 @@ fn of_reply(reply: &Reply) -> Option<Slot> {
         Reply::CashEntry(entry) => Some(entry.hotel.slot()),
         Reply::Done(())
         | Reply::Kept(_)
+        | Reply::PaymentOpening(_)
         | Reply::Imported(_)
-        | Reply::Admission(_)
         | Reply::TestClock(_)
         | Reply::Deleted(_) => None,
     }

@@ -27,6 +27,7 @@ pub(crate) const ROOM_TYPES: Tree<RoomTypeId, RoomTypeFacts> = Tree::new(33, "ro
 /// 32 nights of a room type, by the day number divided by 32. An absent row has no restrictions, and no rooms are taken.
 pub(crate) const CALENDAR: Tree<(RoomTypeId, i32), Chunk> = Tree::new(34, "calendar");
 
+/// Only [`crate::stored`] writes it.
 pub(crate) const RESERVATIONS: Tree<ReservationId, Reservation> = Tree::new(35, "reservations");
 
 /// The reservations of an owner, newest first: hash of the owner, [`rank`], id.
@@ -42,13 +43,12 @@ pub(crate) const BY_HOTEL: Tree<(HotelId, Date, ReservationId), ()> = Tree::new(
 /// The shard's settings under key 0. An absent row means the defaults.
 pub(crate) const SETTINGS: Tree<u8, Settings> = Tree::new(39, "settings");
 
-/// Admitted holds by the hash of owner and admission, until the longest lifetime of a hold is over: in the slot of the
-/// owner, and for a visitor also in that of the address.
-pub(crate) const ADMISSIONS: Tree<u128, AdmissionRow> = Tree::new(40, "admissions");
+/// The amounts that a reservation's hold and its changes add to [`HOLD_COUNTERS`].
+pub(crate) const COUNTED_HOLDS: Tree<ReservationId, Vec<HoldCount>> = Tree::new(40, "counted holds");
 
-/// The counters that limit admitted holds, by the hash of an owner or of an address. The key has their slot. An absent
+/// The counters that limit unpaid holds, by the hash of a hotel and an owner or address. The key has the hotel's slot. An absent
 /// row means that nothing is counted.
-pub(crate) const COUNTERS: Tree<u128, CounterRow> = Tree::new(41, "hold counters");
+pub(crate) const HOLD_COUNTERS: Tree<u128, HoldCounter> = Tree::new(41, "hold counters");
 
 /// The reservations that a payment has paid for, by the time of their last change: these are compared with payments. That of a
 /// hotel with a test clock can be ahead of the server's; it is compared when the server's time gets there.
@@ -73,6 +73,10 @@ pub(crate) const BY_NUMBER: Tree<(u64, ReservationId), ()> = Tree::new(47, "rese
 /// The latest changes of a hotel's calendar, by their number.
 pub(crate) const CALENDAR_CHANGES: Tree<(HotelId, u32), CalendarChangeRow> =
     Tree::new(49, "changes of calendars");
+
+/// The previous values of the nights of those changes, in numbered parts. They can have megabytes, and only an undo reads them.
+pub(crate) const REPLACED_NIGHTS: Tree<(HotelId, u32, u32), Vec<CalendarEdit>> =
+    Tree::new(233, "replaced nights");
 
 /// The number of the last change of a hotel's calendar.
 pub(crate) const LAST_CALENDAR_CHANGE: Tree<HotelId, u32> = Tree::new(50, "last changes of calendars");
@@ -127,6 +131,9 @@ pub(crate) const INVOICES_BY_DATE: Tree<(HotelId, Date, u64), InvoiceId> = Tree:
 /// The invoices and credit notes of a hotel by the time of their last change, and their sequence.
 pub(crate) const INVOICES_BY_CHANGE: Tree<(HotelId, Timestamp, u64), InvoiceId> =
     Tree::new(101, "invoices by change");
+
+/// The invoices of a hotel of which an amount is still to be paid, by their sequence.
+pub(crate) const OPEN_INVOICES: Tree<(HotelId, u64), InvoiceId> = Tree::new(104, "open invoices");
 
 /// The reservations of a hotel by the time of their last change, from their confirmation on.
 pub(crate) const BY_CHANGE: Tree<(HotelId, Timestamp, ReservationId), ()> =
@@ -320,8 +327,8 @@ pub(crate) struct UnpaidRow {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct CalendarChangeRow {
     pub change: RecordedChange,
-    /// The previous values of the nights.
-    pub replaced: Vec<CalendarEdit>,
+    /// The number of its rows in [`REPLACED_NIGHTS`].
+    pub parts: u32,
 }
 
 /// See [`TEST_CLOCKS`].
@@ -333,26 +340,27 @@ pub(crate) struct TestClockRow {
     pub ahead_millis: i64,
 }
 
-/// See [`ADMISSIONS`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct AdmissionRow {
-    /// The counters that still count it.
-    pub counters: Vec<u128>,
-    /// The amount that it adds to each: one hold for an owner, its rooms for an address.
+/// See [`COUNTED_HOLDS`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct HoldCount {
+    /// The key in [`HOLD_COUNTERS`].
+    pub counter: u128,
+    /// One hold for an owner, its rooms for an address.
     pub amount: u32,
-    /// In the row of an owner: the key of the row of the address.
-    pub at_address: Option<u128>,
+    pub is_of_owner: bool,
+    /// The end of the hold's longest lifetime, by the server's clock.
+    pub until: Timestamp,
+    /// The hold has ended, and [`Timer::ForgetHold`] removes the count.
+    pub has_ended: bool,
 }
 
-/// See [`COUNTERS`].
+/// See [`HOLD_COUNTERS`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub(crate) struct CounterRow {
+pub(crate) struct HoldCounter {
     /// Holds of an owner, or rooms of an address.
     pub amount: u32,
-    /// How often holds were refused.
-    pub refusals: u8,
-    /// Holds are refused until then.
-    pub not_before: Timestamp,
+    /// [`HoldCount::until`] of the latest hold.
+    pub until: Timestamp,
 }
 
 /// A hotel and its version.
@@ -407,10 +415,8 @@ pub enum Timer {
     ExpireHold(ReservationId),
     /// The end of the day of a no-show or an early departure. By then it may have been undone, and recorded again.
     SendRefund(ReservationId),
-    /// The longest lifetime of an admitted hold is over; the key in the tree of admissions.
-    ForgetAdmission(u128),
-    /// The refusals of a counter are forgotten, unless there were further ones; its key.
-    ForgetRefusals(u128),
+    /// A hold that has ended unpaid stops counting, at its [`HoldCount::until`].
+    ForgetHold(ReservationId, Timestamp),
     /// A timer of a hotel with a test clock is due, unless it has fired already.
     TestClock(HotelId),
     /// A stay has been over for a day. By then it may have been changed, cancelled or reviewed.
@@ -543,6 +549,8 @@ pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
         || RETENTION.contains(key)
         || BY_HOTEL.contains(key)
         || BY_NUMBER.contains(key)
+        || CALENDAR_CHANGES.contains(key)
+        || REPLACED_NIGHTS.contains(key)
         || BY_EXTERNAL_ID.contains(key)
         || GUESTS.contains(key)
         || GUEST_TERMS.contains(key)
@@ -561,6 +569,7 @@ pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
         || INVOICES_BY_DATE.contains(key)
         || INVOICES_BY_CHANGE.contains(key)
         || INVOICES.contains(key)
+        || LETTERHEADS.contains(key)
         || INVOICE_SEQUENCE.contains(key)
         || BLOCKS.value_of(key, value).is_some_and(|block| !block.is_open())
         || BLOCKS_BY_END.contains(key)

@@ -29,8 +29,9 @@ use futures::future::join_all;
 use group::{Call, Client, Credentials};
 use poem_openapi::{OpenApi, Tags};
 use protocol::{Timestamp, Variant};
-use token::{MacKey, Seal};
+use token::Seal;
 use visitor::attempts::AttemptLimits;
+use visitor::limits::VisitorLimits;
 
 use self::reservation::response::ReservationResponse;
 use reservations::documents::booking_links::BookingLinks;
@@ -141,8 +142,7 @@ struct Shared {
     offers: Seal,
     links: BookingLinks,
     cursors: Cursors,
-    /// Hashes the addresses of visitors.
-    addresses: MacKey,
+    visitor_limits: VisitorLimits,
     attempts: AttemptLimits,
 }
 
@@ -152,11 +152,11 @@ pub fn api(
     credentials: Arc<dyn Credentials>,
     offers: Seal,
     links: BookingLinks,
-    addresses: MacKey,
+    visitor_limits: VisitorLimits,
     cursors: Cursors,
     attempts: AttemptLimits,
 ) -> impl OpenApi + 'static {
-    let shared = Shared { client, credentials, offers, links, cursors, addresses, attempts };
+    let shared = Shared { client, credentials, offers, links, cursors, visitor_limits, attempts };
     (
         offers::operations::Api(shared.clone()),
         reservation::operations::Api(shared.clone()),
@@ -211,16 +211,11 @@ impl Shared {
         self.client.call(call, request).await.map_err(|failure| edge::api_error(failure, problem))
     }
 
-    async fn call_available_shards<M>(
-        &self,
-        call: &Call,
-        request: M,
-    ) -> Result<group::Partial<M::Reply>, ApiError>
+    async fn list_for_staff<M>(&self, call: &Call, request: M) -> Result<group::Partial<M::Reply>, ApiError>
     where
         M: Variant<Contract = contracts::reservations::Reservations>,
     {
-        self.client
-            .call_available_shards(call, request)
+        use_cases::hotels::list_for_staff(&self.client, call, contracts::scope::HOTEL_READ, request)
             .await
             .map_err(|failure| edge::api_error(failure, problem))
     }
@@ -330,7 +325,9 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
             of(&problems::TOO_MANY_HOLDS).with("limit", &limit)
         }
         Refusal::UnpaidLimitReached => of(&problems::TOO_MANY_HOLDS),
-        Refusal::NotAdmitted => of(&problem_types::FORBIDDEN),
+        Refusal::AddressLimitReached { retry_after_secs } => {
+            of(&problem_types::RATE_LIMITED).retry_after(retry_after_secs)
+        }
         Refusal::Changed => of(&problem_types::PRECONDITION_FAILED),
         Refusal::WrongStayStatus { status } => {
             of(&problems::WRONG_STATUS).with("stay_status", &status.as_str())

@@ -93,7 +93,7 @@ impl Api {
         let after = cursors.decode::<HotelId>(&"listTestClocks", cursor.0)?;
         // One more shows whether there is a next page.
         let request = ListTestClocks { after, limit: u32::try_from(limit.0.get()).unwrap_or(100) + 1 };
-        let pages = self.0.call_available_shards(&caller.call(), request).await?;
+        let pages = self.0.list_for_staff(&caller.call(), request).await?;
         let mut found: Vec<_> = pages.replies.into_iter().flatten().collect();
         found.sort_by_key(|clock| clock.hotel);
         let page = cursors.page(found, limit.0, &"listTestClocks", |last| last.hotel);

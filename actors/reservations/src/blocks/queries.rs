@@ -52,7 +52,7 @@ fn listed(view: &View<'_>, request: &ListBlocks) -> Vec<Block> {
     };
     let (prefix, start) = ((hotel,), (hotel, end, id));
     view.scan_after(&BLOCKS_BY_END, &prefix, &start, is_reversed)
-        .take_while(|((_, end, _), _)| from < *end && *end <= last_end)
+        .through(&(hotel, if is_reversed { Date(from.0.saturating_add(1)) } else { last_end }))
         .filter(|(_, check_in)| *check_in <= to)
         .filter_map(|((.., id), _)| view.get(&BLOCKS, &id))
         .take(limit as usize)

@@ -16,13 +16,12 @@ pub(crate) fn of_period(view: &View<'_>, hotel: &Hotel, period: Nights) -> Vec<(
     let mut days = Vec::new();
     for date in period.each() {
         let key = books.day_key(date);
-        let mut figures = Figures::default();
-        if date < books.first_day {
-            for (name, rooms) in &books.rooms_before {
+        let mut figures;
+        if date < books.sealing.date {
+            figures = view.get(&CLOSED_DAYS, &key).map(|day| day.figures).unwrap_or_default();
+            for (name, rooms) in books.rooms_before.iter().filter(|_| date < books.first_day) {
                 figures.add(Measure::RoomsAvailable(name.clone()), (*rooms).into());
             }
-        } else if date < books.sealing.date {
-            figures = view.get(&CLOSED_DAYS, &key).map(|day| day.figures).unwrap_or_default();
         } else {
             figures = view.get(&OPEN_DAYS, &key).unwrap_or_default();
             figures.0.retain(|measure, _| !matches!(measure, Measure::PickUp(day) if *day < recent));

@@ -70,7 +70,7 @@ pub(crate) fn get_journal(
         start = start.max(before);
     }
     let (prefix, limit) = ((books.hotel, books.series), (request.limit as usize).clamp(1, JOURNAL_PAGE_MAX));
-    let rows = view.scan_after(&JOURNAL, &prefix, &start, false).take_while(|(key, _)| key.2 <= last);
+    let rows = view.scan_after(&JOURNAL, &prefix, &start, false).through(&books.day_key(last));
     let entries = rows.flat_map(|(key, row)| row.entries(key.2));
     let mut items: Vec<_> =
         entries.filter(|entry| Some(entry.position()) > request.after).take(limit + 1).collect();
@@ -138,7 +138,7 @@ pub(super) fn balances_after(view: &View<'_>, books: &Books, date: Date) -> Figu
     let stored = view.get(&BALANCES, &books.day_key(first_of_month(from.plus_days(-1))));
     let (mut balances, prefix, start) =
         (stored.unwrap_or_default(), (books.hotel, books.series), books.before_day(from));
-    for (_, row) in view.scan_after(&JOURNAL, &prefix, &start, false).take_while(|(key, _)| key.2 <= date) {
+    for (_, row) in view.scan_after(&JOURNAL, &prefix, &start, false).through(&books.day_key(date)) {
         add_to_balances(&mut balances, &row);
     }
     balances

@@ -9,7 +9,7 @@ use group::View;
 use super::index;
 use crate::state::{
     ACCOUNT_ENTRIES, BY_COMPANY, COMPANIES, COMPANY_CODES, COMPANY_PAYMENTS, ENTRIES_BY_INVOICE, HOTELS,
-    INVOICES, INVOICES_BY_CHANGE, LAST_ACCOUNT_ENTRY, OPEN_ITEMS, UNINVOICED,
+    INVOICES, INVOICES_BY_CHANGE, LAST_ACCOUNT_ENTRY, OPEN_INVOICES, OPEN_ITEMS, UNINVOICED,
 };
 
 /// Collects the facts of all reservations, which are read once for all invariants.
@@ -102,6 +102,7 @@ impl Accounts {
             && view.get(&INVOICES, &document.id).is_some_and(|one| one.content.total == entry.amount.abs())
             && view.get(&ENTRIES_BY_INVOICE, &document.id) == Some((entry.company, entry.number))
             && view.has(&INVOICES_BY_CHANGE, &(hotel, entry.updated_at, *sequence))
+            && view.has(&OPEN_INVOICES, &(hotel, *sequence)) == (entry.open() > 0)
     }
 }
 

@@ -182,6 +182,7 @@ impl Ledger {
                     None => turn.put(&ENTRIES_BY_INVOICE, &document.id, &key),
                 }
                 turn.put(&INVOICES_BY_CHANGE, &(hotel, self.now, *sequence), &document.id);
+                crate::changes::index_open_amount(turn, (hotel, *sequence), document.id, entry.open());
             }
             (AccountItem::Payment { .. }, None) => {
                 Books::current(turn, hotel).enter_company_payment(

@@ -60,7 +60,7 @@ pub(crate) fn get_commission(
     let last = over.to.plus_days(StayDates::NIGHTS_MAX);
     let rows = view.scan_after(&BY_COMPANY, &prefix, &after, false);
     let mut bookings = Vec::new();
-    for ((.., id), check_in) in rows.take_while(|((_, check_out, _), _)| *check_out <= last) {
+    for ((.., id), check_in) in rows.through(&(company, last)) {
         let found = (check_in <= over.to).then(|| view.get(&RESERVATIONS, &id)).flatten();
         let found = found.filter(|found| found.currency == hotel.currency && counts(found.test_bank, bank));
         bookings.extend(found.and_then(|found| commission(&found, over)));

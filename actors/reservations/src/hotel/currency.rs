@@ -7,9 +7,9 @@ use domain::{Date, Hotel};
 use group::Turn;
 
 use super::discontinue::first_taken;
-use super::limits::CALENDAR_ROWS_MAX;
+use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
-use crate::state::{BANK, CALENDAR, COMPANIES, OPEN_ITEMS, UNINVOICED};
+use crate::state::{BANK, COMPANIES, OPEN_ITEMS, UNINVOICED};
 use crate::{Reservations, zone};
 
 pub(crate) fn check_change(
@@ -54,7 +54,7 @@ fn has_open_accounts(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> bool {
 /// The first night from today on with a price in the calendar.
 fn first_priced(turn: &Turn<'_, Reservations>, hotel: &Hotel, room_type: domain::RoomTypeId) -> Option<Date> {
     let today = zone::today(&zone::in_turn(turn, &hotel.time_zone), turn.now());
-    let rows = turn.scan(&CALENDAR, &(room_type,), CALENDAR_ROWS_MAX);
+    let rows = rows_from(turn, room_type, today);
     let nights = rows.iter().flat_map(|((_, chunk), row)| {
         (0..32).filter(|index| !row.night(*index).prices.is_empty()).map(|index| night_at(*chunk, index))
     });

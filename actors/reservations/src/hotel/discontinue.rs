@@ -5,7 +5,8 @@ use contracts::search::UpdateNights;
 use domain::{Hotel, HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId};
 use group::Turn;
 
-use super::limits::{CALENDAR_ROWS_MAX, RATE_PLANS_KEPT, ROOM_TYPES_KEPT};
+use super::limits::{RATE_PLANS_KEPT, ROOM_TYPES_KEPT};
+use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
 use crate::state::CALENDAR;
 use crate::{Reservations, zone};
@@ -69,7 +70,7 @@ pub(crate) fn first_taken(
     room_type: RoomTypeId,
 ) -> Option<domain::Date> {
     let yesterday = zone::today(&zone::in_turn(turn, &hotel.time_zone), turn.now()).plus_days(-1);
-    let rows = turn.scan(&CALENDAR, &(room_type,), CALENDAR_ROWS_MAX);
+    let rows = rows_from(turn, room_type, yesterday);
     let nights = rows.iter().flat_map(|((_, chunk), row)| {
         (0..32).filter(|index| row.taken(*index) > 0).map(|index| night_at(*chunk, index))
     });
@@ -78,9 +79,11 @@ pub(crate) fn first_taken(
 
 /// Removes the calendar's prices and restrictions of rate plans that are not kept, which each hold would read.
 pub(crate) fn remove_prices(turn: &mut Turn<'_, Reservations>, hotel: HotelId, removed: &Removed) {
+    // No time zone has an earlier night on sale.
+    let first = crate::state::period::day(turn.now()).plus_days(-2);
     for (room_type, plan) in &removed.rate_plans {
         let mut changed = Vec::new();
-        for (key, mut row) in turn.scan(&CALENDAR, &(*room_type,), CALENDAR_ROWS_MAX) {
+        for (key, mut row) in rows_from(turn, *room_type, first) {
             let none = domain::DayRestrictions::default();
             let is_set = |index: &u8| {
                 row.price(*plan, *index).is_some() || row.plan_restrictions(*plan, *index) != none

@@ -5,8 +5,6 @@
 pub(crate) const ROOM_TYPES_KEPT: usize = 2 * domain::Hotel::ROOM_TYPES_MAX;
 /// The same for the rate plans of a room type.
 pub(crate) const RATE_PLANS_KEPT: usize = 2 * domain::RoomType::RATE_PLANS_MAX;
-/// The most calendar rows of one room type: all nights that can be sold, and years of past ones.
-pub(crate) const CALENDAR_ROWS_MAX: usize = 1_000;
 /// The highest price of a rate plan or an extra, in minor units.
 pub(crate) const AMOUNT_MAX: i64 = 1_000_000_000_000;
 /// The most items or persons of an extra in one reservation.

@@ -14,9 +14,9 @@ use domain::{Cancellation, Hotel, HotelId, PaymentDue, Penalty, RatePlan, RoomTy
 use group::Turn;
 
 use super::discontinue::Removed;
-use super::limits::CALENDAR_ROWS_MAX;
 use super::{currency, discontinue};
 use crate::inventory::ari_watch;
+use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
 use crate::state::{CALENDAR, HOTELS, HotelRow, ROOM_TYPES, RoomTypeFacts};
 use crate::{Reservations, access, clock, publish, zone};
@@ -286,7 +286,7 @@ fn check_inventory(
         return Ok(());
     }
     let today = zone::today(&zone::in_turn(turn, &hotel.time_zone), turn.now());
-    for ((_, chunk), row) in turn.scan(&CALENDAR, &(room_type.id,), CALENDAR_ROWS_MAX) {
+    for ((_, chunk), row) in rows_from(turn, room_type.id, today) {
         for index in 0..32 {
             let (night, taken) = (night_at(chunk, index), row.taken(index));
             if night >= today && row.rooms(index).is_none() && taken > room_type.inventory().limit(None) {
@@ -305,7 +305,7 @@ fn keep_oversold_nights(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, room_t
         return;
     }
     let today = zone::today(&zone::in_turn(turn, &hotel.time_zone), turn.now());
-    for (key, mut row) in turn.scan(&CALENDAR, &(room_type.id,), CALENDAR_ROWS_MAX) {
+    for (key, mut row) in rows_from(turn, room_type.id, today) {
         let mut is_oversold = false;
         for index in (0..32).filter(|index| night_at(key.1, *index) >= today) {
             is_oversold |= row.mark_overbooked(index, room_type.inventory());

@@ -1,14 +1,13 @@
 //! The calendar of a room type over a range of nights: reads and writes the stored rows that contain them.
 
-use contracts::events::{AvailabilityChange, Change, EventObject, EventType, Publish};
+use contracts::events::{AvailabilityChange, Change, EventObject, EventType};
 use contracts::reservations::{CALENDAR_NIGHTS_MAX, InvalidField, Nights, Refusal, Restriction};
-use contracts::search::{Night, UpdateTakenRooms};
+use contracts::search::{Night, Search, TakenRooms, UpdateTakenRooms};
 use domain::{
     Currency, Date, DayRestrictions, HotelId, Inventory, Obstacle, RatePlanId, Rates, RoomType, RoomTypeId,
     StayDates,
 };
-use group::{Turn, View};
-use protocol::Timestamp;
+use group::{Outgoing, Turn, View};
 
 use super::ari_watch;
 use super::chunk::{Chunk, place};
@@ -17,6 +16,18 @@ use crate::state::CALENDAR;
 
 /// The last day that a calendar can contain: 2100-01-01, in days since 1970-01-01.
 const LAST_DAY: i32 = 47_482;
+
+/// The stored rows of a room type, from the one that contains `night` on.
+pub(crate) fn rows_from(
+    turn: &Turn<'_, Reservations>,
+    room_type: RoomTypeId,
+    night: Date,
+) -> Vec<((RoomTypeId, i32), Chunk)> {
+    turn.scan_after(&CALENDAR, &(room_type,), &(room_type, place(night).0 - 1), usize::MAX)
+}
+
+/// The most changes in one event to search.
+const CHANGES_MAX: usize = 256;
 
 /// Consecutive rows of one room type.
 pub(crate) struct Calendar {
@@ -155,21 +166,6 @@ impl Calendar {
         }
     }
 
-    /// Sends search and the feed of events the rooms taken and left on these nights. `own` as in [`Self::free`], `now` is the
-    /// time at the hotel.
-    pub fn notify(
-        &self,
-        turn: &mut Turn<'_, Reservations>,
-        hotel: HotelId,
-        stay: StayDates,
-        own: Inventory,
-        now: Timestamp,
-    ) {
-        self.notify_search(turn, hotel, stay);
-        let change = self.availability(hotel, stay.nights(), own);
-        turn.emit(hotel.0, Publish { changes: vec![change], at: now });
-    }
-
     /// The event that says how many rooms can be sold on consecutive nights. `own` as in [`Self::free`].
     pub fn availability(&self, hotel: HotelId, nights: impl Iterator<Item = Date>, own: Inventory) -> Change {
         let mut nights = nights.peekable();
@@ -189,17 +185,26 @@ impl Calendar {
             let (chunk, index) = self.at(night);
             chunk.taken(index)
         };
-        let update = UpdateTakenRooms {
+        let update = TakenRooms {
             hotel,
             room_type: self.room_type,
             from: stay.check_in(),
             taken: stay.nights().map(taken).collect(),
             at: turn.now(),
         };
-        turn.emit(hotel.0, update);
+        turn.note(update);
         let nights = Nights { from: stay.check_in(), to: stay.check_out().plus_days(-1) };
         ari_watch::nights_changed(turn, hotel, self.room_type, nights);
     }
+}
+
+/// The events for the calls of [`Calendar::notify_search`] in one log entry, of any hotels. Each change has its time and absolute
+/// numbers, so it need not be ordered with the other events of its hotel.
+pub(crate) fn events_to_search(changes: &[TakenRooms]) -> Vec<Outgoing> {
+    let event = |changes: &[TakenRooms]| {
+        Outgoing::event::<Search>(changes[0].hotel.0, &UpdateTakenRooms { changes: changes.to_vec() }.into())
+    };
+    changes.chunks(CHANGES_MAX).map(event).collect()
 }
 
 /// Refuses ranges without a night, with more than [`CALENDAR_NIGHTS_MAX`], or outside 1970-01-01 to 2100-01-01.

@@ -12,8 +12,11 @@ use group::Turn;
 
 use super::calendar::Calendar;
 use super::set_calendar;
-use crate::state::{CALENDAR_CHANGES, CalendarChangeRow, LAST_CALENDAR_CHANGE};
+use crate::state::{CALENDAR_CHANGES, CalendarChangeRow, LAST_CALENDAR_CHANGE, REPLACED_NIGHTS};
 use crate::{Reservations, access, clock};
+
+/// Edits in a row of [`REPLACED_NIGHTS`]: some kilobytes, because the store reads a row together with its neighbours.
+const EDITS_PER_PART: usize = 32;
 
 /// The values that the edits of a room type replace: one edit for each run of nights that have the same.
 pub(super) fn replaced(calendar: &Calendar, edits: &[&CalendarEdit]) -> Vec<CalendarEdit> {
@@ -69,16 +72,30 @@ pub(super) fn record(turn: &mut Turn<'_, Reservations>, request: SetCalendar, re
         undone: false,
     };
     turn.put(&LAST_CALENDAR_CHANGE, &hotel, &number);
-    turn.put(&CALENDAR_CHANGES, &(hotel, number), &CalendarChangeRow { change, replaced });
-    if let Some(old) = number.checked_sub(CALENDAR_CHANGES_KEPT) {
+    let mut parts = 0;
+    for part in replaced.chunks(EDITS_PER_PART) {
+        turn.put(&REPLACED_NIGHTS, &(hotel, number, parts), &part.to_vec());
+        parts += 1;
+    }
+    turn.put(&CALENDAR_CHANGES, &(hotel, number), &CalendarChangeRow { change, parts });
+    // Numbers begin at 1.
+    let old = number.saturating_sub(CALENDAR_CHANGES_KEPT);
+    if let Some(row) = turn.get(&CALENDAR_CHANGES, &(hotel, old)) {
         turn.remove(&CALENDAR_CHANGES, &(hotel, old));
+        remove_replaced(turn, hotel, old, row.parts);
+    }
+}
+
+fn remove_replaced(turn: &mut Turn<'_, Reservations>, hotel: HotelId, number: u32, parts: u32) {
+    for part in 0..parts {
+        turn.remove(&REPLACED_NIGHTS, &(hotel, number, part));
     }
 }
 
 pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &UndoCalendarChange) -> Result<(), Refusal> {
     let UndoCalendarChange { hotel, number } = *request;
     access::require(turn.caller(), hotel, scope::RATES_WRITE)?;
-    let CalendarChangeRow { change, replaced } =
+    let CalendarChangeRow { change, parts } =
         turn.get(&CALENDAR_CHANGES, &(hotel, number)).ok_or(Refusal::NoSuchChange)?;
     if change.undone {
         return Ok(());
@@ -86,9 +103,12 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &UndoCalendarChan
     if let Some(later) = later_change(turn, hotel, &change) {
         return Err(Refusal::ChangedLater { number: later });
     }
-    set_calendar::apply(turn, &SetCalendar { hotel, edits: replaced })?;
+    let replaced = turn.scan(&REPLACED_NIGHTS, &(hotel, number), parts as usize);
+    let edits = replaced.into_iter().flat_map(|(_, edits)| edits).collect();
+    set_calendar::apply(turn, &SetCalendar { hotel, edits })?;
+    remove_replaced(turn, hotel, number, parts);
     let change = RecordedChange { undone: true, ..change };
-    turn.put(&CALENDAR_CHANGES, &(hotel, number), &CalendarChangeRow { change, replaced: Vec::new() });
+    turn.put(&CALENDAR_CHANGES, &(hotel, number), &CalendarChangeRow { change, parts: 0 });
     Ok(())
 }
 

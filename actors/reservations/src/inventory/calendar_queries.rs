@@ -37,7 +37,6 @@ pub(crate) fn list_changes(
     request: &ListCalendarChanges,
 ) -> Result<Vec<RecordedChange>, Refusal> {
     access::require(caller, request.hotel, scope::RATES_READ)?;
-    let prefix = (request.hotel,);
-    let rows = view.scan_back(&CALENDAR_CHANGES, &prefix).map(|(_, row)| row.change);
-    Ok(rows.take(request.limit.min(CALENDAR_CHANGES_KEPT) as usize).collect())
+    let limit = request.limit.min(CALENDAR_CHANGES_KEPT) as usize;
+    Ok(view.scan_back(&CALENDAR_CHANGES, &(request.hotel,)).take(limit).map(|(_, row)| row.change).collect())
 }

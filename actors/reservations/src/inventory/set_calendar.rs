@@ -25,6 +25,13 @@ pub(crate) fn set_calendar(turn: &mut Turn<'_, Reservations>, request: SetCalend
     Ok(())
 }
 
+/// Whether its turn may take milliseconds. It publishes all nights from the first to the last, for each room type.
+pub(crate) fn is_large(request: &SetCalendar) -> bool {
+    const NIGHTS: usize = 200;
+    let span = request.edits.iter().map(|edit| edit.nights).reduce(Nights::span);
+    span.is_some_and(|span| span.each().take(NIGHTS).count() * request.edits.len() >= NIGHTS)
+}
+
 /// Writes the edits, and returns those that undo them. Refuses one that is invalid, or that leaves fewer rooms than are taken.
 pub(super) fn apply(
     turn: &mut Turn<'_, Reservations>,

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use contracts::events::{Change, Publish};
 use contracts::reservations::{Night, Quote, Refusal, Reservation, Status, Stay};
 use domain::{BlockId, Date, HotelId, Inventory, RoomTypeId, StayDates};
 use group::Turn;
@@ -158,6 +159,19 @@ pub(crate) fn replace(
     after: &Taken,
     now: Timestamp,
 ) {
+    for change in write(turn, hotel, before, after) {
+        turn.emit(hotel.0, Publish { changes: vec![change], at: now });
+    }
+}
+
+/// [`replace`], which returns the events of the feed to a caller that publishes them with its own.
+pub(crate) fn write(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: HotelId,
+    before: &Taken,
+    after: &Taken,
+) -> Vec<Change> {
+    let mut events = Vec::new();
     let mut changed: BTreeMap<RoomTypeId, Vec<(Date, i64)>> = BTreeMap::new();
     for place in larger(before, after).into_keys() {
         let rooms = |taken: &Taken| i64::from(taken.get(&place).copied().unwrap_or(0));
@@ -183,9 +197,11 @@ pub(crate) fn replace(
         calendar.write(turn);
         let own = inventory(turn, room_type);
         for (stay, _) in runs {
-            calendar.notify(turn, hotel, stay, own, now);
+            calendar.notify_search(turn, hotel, stay);
+            events.push(calendar.availability(hotel, stay.nights(), own));
         }
     }
+    events
 }
 
 /// Marks those of these nights as overbooked on which more rooms are taken than the hotel sells, and returns them in order.

@@ -14,7 +14,7 @@ use crate::access;
 use crate::companies::queries::require_reader;
 use crate::state::{
     ACCOUNT_ENTRIES, ENTRIES_BY_INVOICE, INVOICE_SEQUENCE, INVOICES, INVOICES_BY_CHANGE, INVOICES_BY_DATE,
-    LETTERHEADS, RESERVATIONS,
+    LETTERHEADS, OPEN_INVOICES, RESERVATIONS,
 };
 
 pub(crate) fn get_invoice(
@@ -81,35 +81,30 @@ pub(crate) fn list_of_hotel(
         let invoice = view
             .get(&INVOICES, &id)
             .filter(|found| filter.has_date(found.content.issued_on))
-            // The reversal of a payment opens a company's invoice again, even if that was paid when it was issued.
-            .filter(|found| {
-                !only_open
-                    || found.content.paid < found.content.total
-                    || found.content.subject.company().is_some()
-            })?;
-        let found = match invoice.content.subject {
+            .filter(|found| !only_open || view.has(&OPEN_INVOICES, &(hotel, found.content.sequence)))?;
+        Some(match invoice.content.subject {
             InvoiceSubject::Reservation(id) => status(invoice, &view.get(&RESERVATIONS, &id)?),
             InvoiceSubject::Company(_) => of_company(view, invoice),
-        };
-        Some(found).filter(|status| !only_open || status.open > 0)
+        })
     };
+    let limit = limit.clamp(1, 101) as usize;
     let page = |ids: &mut dyn Iterator<Item = InvoiceId>| -> Vec<InvoiceStatus> {
-        ids.filter_map(read).take(limit.clamp(1, 101) as usize).collect()
+        ids.filter_map(read).take(limit).collect()
     };
     let (prefix, sequence) = ((hotel,), before.unwrap_or(u64::MAX));
     Ok(if let Some(since) = filter.updated_since {
         let start = (hotel, before_updated_at.unwrap_or(Timestamp(i64::MAX)), sequence);
         let rows = view.scan_after(&INVOICES_BY_CHANGE, &prefix, &start, true);
-        page(&mut rows.take_while(|((_, at, _), _)| *at >= since).map(|(_, id)| id))
+        page(&mut rows.through(&(hotel, since)).map(|(_, id)| id))
     } else if filter.from.is_some() || filter.to.is_some() {
         let listed = view.get(&INVOICE_SEQUENCE, &(hotel, sequence)).and_then(|id| view.get(&INVOICES, &id));
         let date = listed.map(|listed| listed.content.issued_on).or(filter.to);
         let start = (hotel, date.unwrap_or(Date(i32::MAX)), sequence);
         let rows = view.scan_after(&INVOICES_BY_DATE, &prefix, &start, true);
-        page(&mut rows.take_while(|((_, date, _), _)| filter.has_date(*date)).map(|(_, id)| id))
+        page(&mut rows.through(&(hotel, filter.from.unwrap_or(Date(i32::MIN)))).map(|(_, id)| id))
     } else {
-        let start = (hotel, sequence);
-        page(&mut view.scan_after(&INVOICE_SEQUENCE, &prefix, &start, true).map(|(_, id)| id))
+        let index = if only_open { &OPEN_INVOICES } else { &INVOICE_SEQUENCE };
+        page(&mut view.scan_after(index, &prefix, &(hotel, sequence), true).take(limit).map(|(_, id)| id))
     })
 }
 

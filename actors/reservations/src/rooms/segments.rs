@@ -98,7 +98,7 @@ pub(crate) fn in_view(view: &View<'_>, room_type: RoomTypeId, from: Date, until:
 /// The rows of a room type that end after `from`, and on `last` at the latest.
 pub(super) fn ending(view: &View<'_>, room_type: RoomTypeId, from: Date, last: Date) -> Vec<Row> {
     let (prefix, after) = ((room_type,), before_first(room_type, from));
-    view.scan_after(&SEGMENTS, &prefix, &after, false).take_while(|((_, end, ..), _)| *end <= last).collect()
+    view.scan_after(&SEGMENTS, &prefix, &after, false).through(&(room_type, last)).collect()
 }
 
 const fn before_first(room_type: RoomTypeId, night: Date) -> SegmentKey {

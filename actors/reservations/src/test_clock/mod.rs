@@ -15,7 +15,7 @@ use crate::booking::dues::collect;
 use crate::booking::expire::expire;
 use crate::booking::find;
 use crate::booking::guest::register;
-use crate::booking::sale::admission::hold_secs_max;
+use crate::booking::sale::hold_limits::hold_secs_max;
 use crate::booking::stay::arrival::send_refund;
 use crate::booking::stay::invite_to_review;
 use crate::clock::{HotelClock, plus_millis};
@@ -184,8 +184,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
                 fired += crate::invoices::automatic::issue_due(turn, hotel);
             }
             // Not of a hotel: see `HotelClock::schedule`.
-            Timer::ForgetAdmission(_)
-            | Timer::ForgetRefusals(_)
+            Timer::ForgetHold(..)
             | Timer::TestClock(_)
             | Timer::CancelTestBookings(_)
             | Timer::CloseDemoHotels(_)

@@ -98,7 +98,7 @@ impl Api {
         let (call, missing) = (&caller.call(), &group::Missing::default());
         let read = |after: Option<HotelId>| async move {
             let request = ListManagedHotels { after, limit: u32::try_from(size).unwrap_or(101) };
-            let pages = self.0.call_available_shards(call, request).await?;
+            let pages = self.0.list_for_staff(call, request).await?;
             // Each hotel is in one shard, so there are no duplicates.
             let mut found: Vec<_> = missing.note(pages).into_iter().flatten().collect();
             found.sort_by_key(|managed| managed.hotel.id);
@@ -130,7 +130,7 @@ impl Api {
     ) -> Result<Json<ImportResults>, ApiError> {
         let call = caller.call();
         // Lines are refused one by one. This call refuses callers who may not import at all, even with an empty file.
-        self.0.call_available_shards(&call, ListManagedHotels { after: None, limit: 1 }).await?;
+        self.0.list_for_staff(&call, ListManagedHotels { after: None, limit: 1 }).await?;
         import(&self.0, &call, items.0).await.map(Json)
     }
 

@@ -2,18 +2,18 @@
 
 use api_types::{Money, scope};
 use contracts::reservations::{
-    self, AddStays, CancelRoom, ChangeOffer, GetReservation, PreviewCancelRoom, PreviewChange, Quote,
-    StayChange, WithdrawChange,
+    self, AddStays, CancelRoom, GetReservation, PreviewCancelRoom, PreviewChange, Quote, StayChange,
+    WithdrawChange,
 };
 use domain::ReservationId;
 use edge::{ApiError, ClientAddress, Created, IfMatch, Json, OptionalJson, SignedIn, WithETag};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
-use use_cases::changes::{self, StayChangeOutcome};
+use use_cases::changes;
 
 use super::response::ReservationResponse;
 use super::stays::StayCreate;
-use crate::{Shared, Tag, expected_version, now, problem};
+use crate::{Shared, Tag, expected_version, problem};
 
 pub(crate) struct Api(pub Shared);
 
@@ -167,12 +167,9 @@ impl Api {
             return Ok(self.response(&caller, found, change).await);
         }
         let call = caller.call();
-        let address = ClientAddress::of(request).hashed(&self.0.addresses);
+        let address = (&self.0.visitor_limits, ClientAddress::of(request));
         match changes::change_stay(&self.0.client, &call, address, change, expect).await {
-            Ok(StayChangeOutcome::Accepted(changed)) => {
-                Ok(self.response(&caller, changed.reservation, changed.change).await)
-            }
-            Ok(StayChangeOutcome::Later(seconds)) => Err(super::admission::later(seconds)),
+            Ok(changed) => Ok(self.response(&caller, changed.reservation, changed.change).await),
             Err(failure) => Err(edge::api_error(failure, problem)),
         }
     }
@@ -265,9 +262,9 @@ impl Api {
 impl Api {
     /// The quote of an offer: for a change of this reservation, or for a new one.
     fn quote(&self, reservation: ReservationId, offer: &str) -> Result<Quote, ApiError> {
-        let quote = match self.0.offers.open::<ChangeOffer>(offer, now()) {
-            Ok(found) => (found.change_of == reservation).then_some(found.new_stay),
-            Err(_) => self.0.offers.open(offer, now()).ok(),
+        let quote = match self.0.offers.unpack(&use_cases::offers::CHANGE, offer) {
+            Some(found) => (found.change_of == reservation).then_some(found.new_stay),
+            None => self.0.offers.unpack(&use_cases::offers::NEW, offer),
         };
         quote.ok_or_else(|| ApiError::invalid("/offer", "not a valid offer for this reservation"))
     }

@@ -1,6 +1,5 @@
 //! A reservation as its guest or a partner sees it, from the hold to the review.
 
-pub(super) mod admission;
 pub(super) mod change;
 pub(super) mod confirm;
 pub(super) mod find;

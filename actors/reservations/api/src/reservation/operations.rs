@@ -16,7 +16,7 @@ use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::types::MaybeUndefined;
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
-use use_cases::booking::{self, NewBooking, NotHeld};
+use use_cases::booking::{self, NewBooking};
 use use_cases::congestion::Channel;
 
 use super::folio::Folio;
@@ -137,7 +137,7 @@ impl Api {
         let requests = prose(new.requests, "/requests")?;
         let reference = line(new.reference, "/reference")?;
         let call = caller.call().part(&quote.hotel.to_string());
-        let address = ClientAddress::of(request).hashed(&self.0.addresses);
+        let address = (&self.0.visitor_limits, ClientAddress::of(request));
         let booking = NewBooking {
             quote: &quote,
             guest,
@@ -149,9 +149,8 @@ impl Api {
         };
         let held = match booking::hold(&self.0.client, &call, Channel::Api, address, booking).await {
             Ok(held) => held,
-            Err(NotHeld::Later(seconds)) => return Err(super::admission::later(seconds)),
             // Boxed, so that the future of each successful hold is not as large as this one.
-            Err(NotHeld::Failed(failure)) => {
+            Err(failure) => {
                 return Err(Box::pin(self.hold_error(&caller.call(), &quote, failure)).await);
             }
         };
@@ -445,12 +444,11 @@ impl Api {
         call: &Call,
         listing: ListReservations,
     ) -> Result<group::Partial<contracts::reservations::ReservationPage>, ApiError> {
-        match listing.by {
-            ListBy::Owner => self.0.call_available_shards(call, listing).await,
-            ListBy::Hotel(_) => {
-                Ok(group::Partial { replies: vec![self.0.call(call, listing).await?], missing: Vec::new() })
-            }
-        }
+        self.0
+            .client
+            .call_available_shards(call, listing)
+            .await
+            .map_err(|failure| edge::api_error(failure, crate::problem))
     }
 
     /// The problem of a failed hold, with alternatives if the offer is not available any more.

@@ -8,6 +8,7 @@ use poem_openapi::Object;
 use protocol::Timestamp;
 use serde::Serialize;
 use token::Seal;
+use use_cases::offers;
 
 use super::change::StayChangeResponse;
 use super::stays::{OfferPart, ReservationStay, stays};
@@ -88,11 +89,11 @@ impl OfferItem {
     /// An offer for the change of a reservation is valid for it only.
     pub(crate) fn seal(offer: &Offer, seal: &Seal, change_of: Option<ReservationId>) -> Self {
         let quote = &offer.quote;
-        // The seal itself does not expire; the turn decides whether the quote is still valid. So a late retry under the same
-        // idempotency key returns the first reply.
         let sealed = match change_of {
-            None => seal.seal(quote, None),
-            Some(change_of) => seal.seal(&ChangeOffer { change_of, new_stay: quote.clone() }, None),
+            None => seal.pack(&offers::NEW, quote),
+            Some(change_of) => {
+                seal.pack(&offers::CHANGE, &ChangeOffer { change_of, new_stay: quote.clone() })
+            }
         };
         Self {
             room_type_id: quote.room_type.to_string(),

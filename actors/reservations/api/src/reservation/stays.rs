@@ -7,7 +7,7 @@ use poem_openapi::{Enum, Object};
 use serde::Serialize;
 
 use super::operations::line;
-use crate::{Shared, now};
+use crate::Shared;
 
 /// The status of a stay. It is `expected` from the hold on, and `cancelled` if it was cancelled alone or with its reservation, or its
 /// hold has expired.
@@ -183,11 +183,10 @@ impl Shared {
         offer: Option<String>,
         stays: Option<Vec<StayCreate>>,
     ) -> Result<(Quote, Vec<Option<String>>), ApiError> {
-        // The seal itself does not expire. The turn decides whether the quote is still valid.
         let open = |offer: &str, pointer: &str| {
             self.offers
-                .open::<Quote>(offer, now())
-                .map_err(|_| ApiError::invalid(pointer, "not a valid offer"))
+                .unpack(&use_cases::offers::NEW, offer)
+                .ok_or_else(|| ApiError::invalid(pointer, "not a valid offer"))
         };
         let stays = match (offer, stays) {
             (Some(offer), None) => return Ok((open(&offer, "/offer")?, Vec::new())),
