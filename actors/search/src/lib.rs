@@ -89,6 +89,10 @@ impl Service for Search {
     type Timer = Timer;
     type Note = Note;
 
+    const IS_FINISHED: Option<group::IsFinished> = Some(|key, _| {
+        state::PHOTO_FILES.contains(key) || reviews::REVIEWS.contains(key) || reviews::PUBLISHED.contains(key)
+    });
+
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         apply::apply(turn, command)
     }
@@ -107,6 +111,15 @@ impl Service for Search {
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
         query::query(view, self, caller, query)
+    }
+
+    fn try_query(
+        &self,
+        view: &View<'_>,
+        caller: &Principal,
+        query: &Query,
+    ) -> Option<Result<Answer, Refusal>> {
+        query::try_query(view, self, caller, query)
     }
 
     fn opened(&self, view: &View<'_>) {
@@ -128,7 +141,7 @@ impl Service for Search {
         }
     }
 
-    /// Queries of the index take microseconds. Only the profile of a hotel and reviews are read from the store.
+    /// Most queries of the index take microseconds. Only the profile of a hotel and reviews are read from the store.
     fn cost(query: &Query) -> Cost {
         match query {
             Query::GetHotel(_)

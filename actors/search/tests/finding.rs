@@ -3,7 +3,7 @@
 use crate::common::*;
 use contracts::search::{
     Circle, City, CityName, Command, FindHotels, GetCity, GetHotel, ListTopCities, Night, Refusal, Sort,
-    SuggestCities, UpdateHotel, UpdateNights, UpdateTakenRooms,
+    SuggestCities, TakenRooms, UpdateHotel, UpdateNights,
 };
 use domain::pricing;
 use domain::{Cancellation, Hotel, SeasonFactors, TaxRule};
@@ -248,7 +248,7 @@ fn late_and_repeated_updates_change_nothing() {
         UpdateNights { hotel, room_type, nights, at: at(millis) }.into()
     };
     let taken = |taken, millis| -> Command {
-        UpdateTakenRooms { hotel, room_type, from: day(10), taken: vec![taken], at: at(millis) }.into()
+        TakenRooms { hotel, room_type, from: day(10), taken: vec![taken], at: at(millis) }.into()
     };
     let changed =
         |hotel: &Hotel, millis| -> Command { UpdateHotel { hotel: hotel.clone(), at: at(millis) }.into() };
@@ -277,7 +277,7 @@ fn late_and_repeated_updates_change_nothing() {
             .map(|command| match command {
                 Command::UpdateHotel(update) => update.at,
                 Command::UpdateNights(update) => update.at,
-                Command::UpdateTakenRooms(update) => update.at,
+                Command::UpdateTakenRooms(update) => update.changes[0].at,
                 other => panic!("{other:?} is not an update of reservations"),
             })
             .max();

@@ -12,3 +12,4 @@ mod rest;
 mod reviews;
 mod terms;
 mod tourist_tax;
+mod wide;

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use crate::common::*;
 use contracts::search::{
-    Command, FindHotels, MapHotels, Night, Position, Sort, UpdateHotel, UpdateNights, UpdateTakenRooms,
+    Command, FindHotels, MapHotels, Night, Position, Sort, TakenRooms, UpdateHotel, UpdateNights,
+    UpdateTakenRooms,
 };
 use domain::combination::{self, FreeRooms};
 use domain::party::distribute;
@@ -43,11 +44,13 @@ impl Model {
                     }
                 }
             }
-            Command::UpdateTakenRooms(UpdateTakenRooms { hotel, room_type, from, taken, at }) => {
-                for (taken, day) in taken.iter().zip(0..) {
-                    let known = self.night(*hotel, *room_type, from.plus_days(day));
-                    if *at >= known.1 {
-                        (known.1, known.2.taken) = (*at, *taken);
+            Command::UpdateTakenRooms(UpdateTakenRooms { changes }) => {
+                for TakenRooms { hotel, room_type, from, taken, at } in changes {
+                    for (taken, day) in taken.iter().zip(0..) {
+                        let known = self.night(*hotel, *room_type, from.plus_days(day));
+                        if *at >= known.1 {
+                            (known.1, known.2.taken) = (*at, *taken);
+                        }
                     }
                 }
             }
@@ -338,7 +341,7 @@ fn any_command() -> impl Strategy<Value = Command> {
         })
     });
     let taken = (of, 0..30i32, proptest::collection::vec(0..6u32, 1..6), 0..20i64).prop_map(
-        |((hotel, room_type), from, taken, millis)| UpdateTakenRooms {
+        |((hotel, room_type), from, taken, millis)| TakenRooms {
             hotel,
             room_type,
             from: day(from),
@@ -368,7 +371,7 @@ fn any_command() -> impl Strategy<Value = Command> {
     prop_oneof![
         3 => hotel.prop_map(Command::from),
         2 => nights.prop_map(Command::from),
-        2 => taken.prop_map(Command::from),
+        2 => proptest::collection::vec(taken, 1..4).prop_map(|changes| Command::from(UpdateTakenRooms { changes })),
     ]
 }
 

@@ -203,3 +203,17 @@ fn hotels_are_listed_only_if_they_are_few() {
     hotels.iter().for_each(|hotel| add(&bench, hotel));
     assert_eq!([1, 2, 12].map(|limit| ask(&bench, ListFewHotels { limit }).unwrap().len()), [0, 2, 2]);
 }
+
+#[test]
+fn the_files_of_photos_are_finished_rows_and_are_removed_with_them() {
+    let (bench, inn) = (bench(), plain("inn"));
+    add(&bench, &inn);
+    let are_finished = || -> Vec<bool> {
+        let files = bench.rows().into_iter().filter(|(_, value)| value.ends_with(&[7; 400]));
+        files.map(|(key, value)| group::engine::is_finished::<Search>(&key, &value)).collect()
+    };
+    let added = call(&bench, inn.id, photo(inn.id, "terrace")).unwrap();
+    assert_eq!(are_finished(), [true; 3]);
+    call(&bench, inn.id, RemovePhoto { hotel: inn.id, photo: added[0].id, expect: None }).unwrap();
+    assert!(are_finished().is_empty());
+}

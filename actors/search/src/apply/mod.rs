@@ -6,7 +6,7 @@ mod update_hotel;
 mod update_nights;
 
 use contracts::search::{
-    Command, Refusal, ReplaceNights, Reply, UpdateHotel, UpdateNights, UpdateTakenRooms,
+    Command, Refusal, ReplaceNights, Reply, TakenRooms, UpdateHotel, UpdateNights, UpdateTakenRooms,
 };
 use domain::ReviewId;
 use group::Turn;
@@ -30,9 +30,11 @@ pub(crate) fn apply(turn: &mut Turn<'_, Search>, command: Command) -> Result<Rep
             update_nights::replace_nights(turn, (hotel, room_type), nights, at);
             at
         }
-        Command::UpdateTakenRooms(UpdateTakenRooms { hotel, room_type, from, taken, at }) => {
-            update_nights::update_taken_rooms(turn, (hotel, room_type), from, &taken, at);
-            at
+        Command::UpdateTakenRooms(UpdateTakenRooms { changes }) => {
+            for TakenRooms { hotel, room_type, from, taken, at } in &changes {
+                update_nights::update_taken_rooms(turn, (*hotel, *room_type), *from, taken, *at);
+            }
+            changes.iter().map(|change| change.at).max().unwrap_or_default()
         }
         Command::AddReview(request) => {
             review::add_review(turn, request);

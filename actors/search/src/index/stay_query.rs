@@ -43,6 +43,20 @@ impl StayQuery {
         Self { stay, check_in, check_out, nights, guests, rooms, children, parties, now, kinds }
     }
 
+    /// The same stay for one room with these guests.
+    pub fn of_room(&self, party: &RoomParty) -> Self {
+        let guests = party.adults + party.children.len() as u32;
+        let parties = distribute(guests, &party.children, 1).into_iter().map(|party| (party, 1)).collect();
+        Self {
+            guests,
+            rooms: 1,
+            children: party.children.clone(),
+            parties,
+            kinds: self.kinds.clone(),
+            ..*self
+        }
+    }
+
     /// Who stays for how long.
     pub fn occupancy(&self) -> Occupancy<'_> {
         Occupancy { nights: self.nights, guests: self.guests, children: &self.children }

@@ -8,6 +8,7 @@ use protocol::Timestamp;
 use super::deadlines::Deadlines;
 use super::page::{Page, PageHotel, PageOffer};
 use super::place::Place;
+use super::rounds::Rounds;
 use super::select::{from, select};
 use crate::index::{Index, ListedHotel};
 use crate::rest::{Destination, OtherRoom};
@@ -18,8 +19,9 @@ pub(super) fn find(
     index: &Index,
     cities: &Cities,
     request: &FindHotels,
+    rounds: &Rounds,
 ) -> Result<FoundHotels, Refusal> {
-    let selected = select(now, index, cities, request)?;
+    let selected = select(now, index, cities, request, rounds)?;
     let deadlines = Deadlines::new(now, index, request);
     let found = |listed: &ListedHotel| {
         let hotel = index.numbered(listed.number);
@@ -68,7 +70,7 @@ pub(super) fn find(
         nearby: selected.nearby.iter().map(found).collect(),
         next: selected.next,
         is_incomplete: selected.place.is_incomplete(),
-        as_of: index.as_of,
+        as_of: rounds.as_of(index),
     })
 }
 
@@ -79,8 +81,9 @@ pub(super) fn page<'a>(
     cities: &Cities,
     request: &FindHotels,
     count: bool,
+    rounds: &Rounds,
 ) -> Result<Page<'a>, Refusal> {
-    let selected = select(now, index, cities, request)?;
+    let selected = select(now, index, cities, request, rounds)?;
     let deadlines = Deadlines::new(now, index, request);
     let listed = |listed: &ListedHotel| {
         let hotel = index.numbered(listed.number);
@@ -120,11 +123,11 @@ pub(super) fn page<'a>(
         hotels: selected.hotels.iter().map(listed).collect(),
         nearby: selected.nearby.iter().map(listed).collect(),
         next: selected.next,
-        as_of: index.as_of,
+        as_of: rounds.as_of(index),
         city,
         region,
         is_incomplete: selected.place.is_incomplete(),
-        count: count.then(|| selected.count(now, index, request)),
+        count: count.then(|| selected.count(now, index, request, rounds)),
         nights: request.stay.map_or(0, |stay| stay.length()),
     })
 }

@@ -4,6 +4,7 @@ use contracts::search::{FindHotels, HotelMap, MAP_HOTELS_MAX, MappedHotel, Refus
 use gazetteer::Cities;
 use protocol::Timestamp;
 
+use super::rounds::Rounds;
 use super::select::{all, from, select};
 use crate::index::{Index, ListedHotel};
 
@@ -12,9 +13,10 @@ pub(super) fn map(
     index: &Index,
     cities: &Cities,
     request: &FindHotels,
+    rounds: &Rounds,
 ) -> Result<HotelMap, Refusal> {
-    let selected = select(now, index, cities, request)?;
-    let found = all(now, index, request, &selected);
+    let selected = select(now, index, cities, request, rounds)?;
+    let found = all(now, index, request, &selected, rounds);
     let mapped = |listed: &ListedHotel| {
         let hotel = index.numbered(listed.number);
         MappedHotel {

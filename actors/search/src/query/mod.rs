@@ -9,6 +9,7 @@ mod page;
 mod photos;
 mod place;
 mod reviews;
+mod rounds;
 mod select;
 mod site_map;
 mod suggest;
@@ -16,15 +17,16 @@ mod suggest;
 use std::cmp::Reverse;
 
 use contracts::search::{
-    Answer, HotelDetails, ListHotels, ListTopCities, MapHotels, Query, Refusal, SuggestCities,
+    Answer, FindHotels, HotelDetails, ListHotels, ListTopCities, MapHotels, Query, Refusal, SuggestCities,
     SuggestDestinations,
 };
 use domain::HotelId;
 use gazetteer::Cities;
 use group::View;
-use protocol::Principal;
+use protocol::{Principal, Timestamp};
 
 use self::place::Place;
+use self::rounds::{EFFORT_MAX, Rounds};
 use self::suggest::Finder;
 use crate::Search;
 use crate::index::Index;
@@ -43,15 +45,16 @@ pub(crate) fn query(
 ) -> Result<Answer, Refusal> {
     let cities = &search.cities;
     match query {
-        Query::ListHotels(ListHotels { search: request, count }) => {
-            let index = &search.read();
-            Ok(find::page(view.now(), index, cities, &request, count)?.to_json().into())
-        }
-        Query::FindHotels(request) => {
-            find::find(view.now(), &search.read(), cities, &request).map(Answer::from)
-        }
-        Query::MapHotels(MapHotels(request)) => {
-            map::map(view.now(), &search.read(), cities, &request).map(Answer::from)
+        Query::ListHotels(ListHotels { search: ref request, .. })
+        | Query::FindHotels(ref request)
+        | Query::MapHotels(MapHotels(ref request)) => {
+            let mut rounds = Rounds::default();
+            loop {
+                if let Some(answer) = round(view.now(), search, &query, request, &rounds) {
+                    return answer;
+                }
+                rounds.advance(|number| select::price(view.now(), &search.read(), request, number));
+            }
         }
         Query::ListReviews(request) => Ok(reviews::of_hotel(view, &request).into()),
         Query::ListPendingReviews(request) => reviews::pending(view, caller, &request).map(Answer::from),
@@ -87,6 +90,46 @@ pub(crate) fn query(
             Ok(Answer::Cities(keys.iter().filter_map(|(_, key)| index.describe_key(cities, *key)).collect()))
         }
     }
+}
+
+/// Answers a query, unless it has too many prices to calculate.
+pub(crate) fn try_query(
+    view: &View<'_>,
+    search: &Search,
+    caller: &Principal,
+    asked: &Query,
+) -> Option<Result<Answer, Refusal>> {
+    let effort = |hotel, nights: u32| {
+        search.read().hotel(hotel).map_or(0, |hotel| hotel.effort(None) * nights as usize)
+    };
+    match asked {
+        Query::ListHotels(ListHotels { search: request, .. })
+        | Query::FindHotels(request)
+        | Query::MapHotels(MapHotels(request)) => {
+            round(view.now(), search, asked, request, &Rounds::default())
+        }
+        Query::GetNightPrices(request) if effort(request.hotel, request.nights) > EFFORT_MAX => None,
+        _ => Some(query(view, search, caller, asked.clone())),
+    }
+}
+
+/// One round of the search for `request`, which is part of `query`. `None` if it needs another.
+fn round(
+    now: Timestamp,
+    search: &Search,
+    query: &Query,
+    request: &FindHotels,
+    rounds: &Rounds,
+) -> Option<Result<Answer, Refusal>> {
+    let (index, cities) = (&search.read(), &search.cities);
+    let answer = match query {
+        Query::ListHotels(list) => {
+            find::page(now, index, cities, request, list.count, rounds).map(|page| page.to_json().into())
+        }
+        Query::MapHotels(_) => map::map(now, index, cities, request, rounds).map(Answer::from),
+        _ => find::find(now, index, cities, request, rounds).map(Answer::from),
+    };
+    rounds.is_complete().then_some(answer)
 }
 
 fn few_hotels(view: &View<'_>, index: &Index, cities: &Cities, limit: u8) -> Vec<HotelDetails> {

@@ -20,7 +20,9 @@ pub(super) fn of_hotel(view: &View<'_>, request: &ListReviews) -> ReviewPage {
     let hotel = request.hotel;
     let (at, id) = request.after.unwrap_or((Timestamp(i64::MAX), ReviewId(u128::MAX)));
     let (prefix, after) = ((hotel,), (hotel, at, id));
-    let keys = view.scan_after(&PUBLISHED, &prefix, &after, true);
+    let keys = view
+        .scan_after(&PUBLISHED, &prefix, &after, true)
+        .take(usize::from(request.limit.clamp(1, LIMIT_MAX)) + 1);
     let count = view.get(&RATINGS, &hotel).map_or(0, |ratings| ratings.count);
     page(view, keys.map(|((_, at, id), ())| (at, id)), request.limit, count)
 }

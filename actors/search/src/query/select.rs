@@ -1,5 +1,7 @@
 //! Selects the hotels of a page: those of a place that match a request, in its order.
 
+use std::sync::Arc;
+
 use contracts::reservations::{Settings, check_children, check_party};
 use contracts::search::{FindHotels, Position, Refusal, Sort};
 use domain::{Date, StayDates};
@@ -9,8 +11,9 @@ use protocol::Timestamp;
 
 use super::deadlines::Deadlines;
 use super::place::Place;
+use super::rounds::{Priced, Rounds};
 use super::{LIMIT_MAX, area};
-use crate::index::{CheapestOffer, CityHotels, Index, IndexedHotel, ListedHotel, StayQuery};
+use crate::index::{CityHotels, Index, IndexedHotel, ListedHotel, StayQuery};
 
 /// The hotels of a page.
 pub(super) struct Selected {
@@ -28,8 +31,8 @@ pub(super) struct Selected {
 
 impl Selected {
     /// The number of all hotels that match.
-    pub fn count(&self, now: Timestamp, index: &Index, request: &FindHotels) -> u32 {
-        all(now, index, request, self).len() as u32
+    pub fn count(&self, now: Timestamp, index: &Index, request: &FindHotels, rounds: &Rounds) -> u32 {
+        all(now, index, request, self, rounds).len() as u32
     }
 }
 
@@ -39,6 +42,7 @@ pub(super) fn all(
     index: &Index,
     request: &FindHotels,
     selected: &Selected,
+    rounds: &Rounds,
 ) -> Vec<ListedHotel> {
     let of_city: Vec<u32>;
     let numbers = match &selected.place {
@@ -54,7 +58,7 @@ pub(super) fn all(
         }
     };
     let filter = HotelFilter::new(now, index, request);
-    let pass = |number| filter.pass(number);
+    let pass = |number| filter.pass(number, rounds);
     area::matching(index, numbers, &pass).collect()
 }
 
@@ -63,6 +67,7 @@ pub(super) fn select(
     index: &Index,
     cities: &Cities,
     request: &FindHotels,
+    rounds: &Rounds,
 ) -> Result<Selected, Refusal> {
     check_party(u32::from(request.guests), u32::from(request.rooms))?;
     check_children(request.guests.into(), &request.children)?;
@@ -73,12 +78,12 @@ pub(super) fn select(
     };
     let limit = usize::from(request.limit.clamp(1, LIMIT_MAX));
     let filter = HotelFilter::new(now, index, request);
-    let pass = |number| filter.pass(number);
+    let pass = |number| filter.pass(number, rounds);
     let of_city = place.key().and_then(|key| index.city(key));
     let origin = place.centre().filter(|_| of_city.is_none());
     let (mut listed, nearby) = match (of_city, &place) {
         _ if !bookable => (Vec::new(), Vec::new()),
-        (Some(hotels), _) => (filter.page(hotels, limit + 1), Vec::new()),
+        (Some(hotels), _) => (filter.page(hotels, limit + 1, rounds), Vec::new()),
         (None, Place::Area(_, numbers)) if !numbers.is_empty() => {
             (area::page(index, numbers, origin, request, limit + 1, &pass), Vec::new())
         }
@@ -90,6 +95,12 @@ pub(super) fn select(
     listed.truncate(limit);
     let next = listed.last().filter(|_| more).map(|last| last.position);
     Ok(Selected { place, hotels: listed, nearby, origin, next, is_bookable: bookable })
+}
+
+/// Prices one hotel for [`Rounds::advance`].
+pub(super) fn price(now: Timestamp, index: &Index, request: &FindHotels, number: u32) -> (Arc<str>, Priced) {
+    let hotel = index.numbered(number);
+    (Arc::clone(&hotel.text), HotelFilter::new(now, index, request).price(hotel))
 }
 
 /// Whether the stay ends within the default booking horizon of reservations. If another one is configured, reservations may
@@ -151,12 +162,12 @@ impl<'a> HotelFilter<'a> {
     }
 
     /// The first `count` hotels after the requested position.
-    fn page(&self, hotels: &CityHotels, count: usize) -> Vec<ListedHotel> {
+    fn page(&self, hotels: &CityHotels, count: usize, rounds: &Rounds) -> Vec<ListedHotel> {
         let after = self.request.after;
         match self.request.sort {
             Sort::Price => {
                 let by_price = |number| {
-                    let (price, offer) = self.pass(number)?;
+                    let (price, offer) = self.pass(number, rounds)?;
                     let hotel = self.index.numbered(number);
                     let group = hotels.group_of(hotel.currency);
                     Some(ListedHotel {
@@ -171,7 +182,7 @@ impl<'a> HotelFilter<'a> {
                 let hotels = hotels.walk(self.request.sort, after);
                 self.index.read_ahead(hotels.clone().map(|(_, number)| number).take(count));
                 let passing = hotels.filter_map(|(position, number)| {
-                    let (_, offer) = self.pass(number)?;
+                    let (_, offer) = self.pass(number, rounds)?;
                     Some(ListedHotel { position, number, offer })
                 });
                 passing.take(count).collect()
@@ -180,7 +191,7 @@ impl<'a> HotelFilter<'a> {
     }
 
     /// The price of a hotel and its cheapest offer; none if it does not match.
-    fn pass(&self, number: u32) -> Option<(i64, Option<CheapestOffer>)> {
+    fn pass(&self, number: u32, rounds: &Rounds) -> Priced {
         let hotel = self.index.numbered(number);
         let suits = 1u8.checked_shl(u32::from(hotel.stars)).is_some_and(|bit| self.stars & bit != 0)
             && hotel.amenity_bits & self.amenity_bits == self.amenity_bits
@@ -188,6 +199,11 @@ impl<'a> HotelFilter<'a> {
         if !suits {
             return None;
         }
+        rounds.price(number, hotel, hotel.effort(self.query.as_ref()), || self.price(hotel))
+    }
+
+    /// The part of [`Self::pass`] that calculates prices.
+    fn price(&self, hotel: &IndexedHotel) -> Priced {
         let (price, offer) = match (&self.query, &self.deadlines) {
             (Some(query), None) => hotel.cheapest(query).map(|offer| (offer.total, Some(offer)))?,
             (Some(query), Some(deadlines)) => {

@@ -1,7 +1,7 @@
 //! Sample hotels and requests.
 use contracts::search::{
-    CityName, Command, FindHotels, FoundHotel, FoundHotels, Night, Refusal, Sort, UpdateHotel, UpdateNights,
-    UpdateTakenRooms,
+    CityName, Command, FindHotels, FoundHotel, FoundHotels, Night, Refusal, Sort, TakenRooms, UpdateHotel,
+    UpdateNights,
 };
 use domain::{
     Cancellation, Currency, Date, Hotel, HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId, SeasonFactors,
@@ -140,13 +140,7 @@ pub fn take(bench: &Bench<Search>, hotel: &Hotel, from: i32, taken: &[u32], mill
     let room_type = hotel.room_types[0].id;
     apply(
         bench,
-        UpdateTakenRooms {
-            hotel: hotel.id,
-            room_type,
-            from: day(from),
-            taken: taken.to_vec(),
-            at: at(millis),
-        },
+        TakenRooms { hotel: hotel.id, room_type, from: day(from), taken: taken.to_vec(), at: at(millis) },
     );
 }
 

@@ -18,12 +18,7 @@ impl IndexedHotel {
             return None;
         }
         let offer = |place: usize, party: &RoomParty| {
-            let guests = party.adults + party.children.len() as u32;
-            self.equal_rooms(
-                &StayQuery::new(query.stay, guests, &party.children, 1, query.now),
-                place..place + 1,
-                suits,
-            )
+            self.equal_rooms(&query.of_room(party), place..place + 1, suits)
         };
         let free: Vec<_> = self.rooms.iter().map(|room| room.free(query)).collect();
         let total = |place, party: &RoomParty| Some(offer(place, party)?.total);

@@ -17,6 +17,23 @@ impl IndexedHotel {
         self.different_rooms(query, &suits, equal).or(equal)
     }
 
+    /// An estimate of the work to find the cheapest offer, or the lowest price without a stay. The unit is one night under one rate plan.
+    pub fn effort(&self, query: Option<&StayQuery>) -> usize {
+        let nights = query.map_or(0, |query| query.nights as usize);
+        // Without rules, prices are not calculated night by night.
+        let of_plan = |room: &Room| {
+            if room.rules.is_none() && self.has_flat_taxes { 1 + nights / 4 } else { 3 + nights }
+        };
+        let of_party: usize = self.rooms.iter().map(|room| room.plans.len() * of_plan(room)).sum();
+        let Some(query) = query else { return of_party };
+        let parties = if domain::combination::is_searched(query.guests, query.rooms) {
+            query.guests as usize * (1 + query.children.len())
+        } else {
+            query.parties.len()
+        };
+        parties * of_party
+    }
+
     /// The cheapest offer of equal rooms of one of these room types.
     pub(super) fn equal_rooms(
         &self,
