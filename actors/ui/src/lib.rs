@@ -33,6 +33,7 @@ mod state;
 pub use kit::dependencies::MapTiles;
 pub use kit::dependencies::{Bank, Dependencies, Documents, File, Site};
 pub use kit::operator_texts::{Article, OperatorText, OperatorTexts};
+pub use kit::session_user;
 pub use service::{Effect, ForgetBooking, Ui, opened_bookings_are_bounded};
 pub use site::error_page;
 pub use use_cases::books::InvoiceFiles;

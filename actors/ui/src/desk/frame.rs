@@ -1,7 +1,6 @@
 //! The context of all front desk pages: the hotel, the signed-in user's call, and the navigation.
 
 use contracts::reservations::{GetManagedHotel, ListRooms, ManagedHotel, RoomStatus};
-use contracts::users::GetOwnRole;
 use contracts::{HotelRole, scope};
 use domain::{Date, Hotel, HotelId, RoomTypeId};
 use group::Call;
@@ -10,7 +9,7 @@ use serde::Serialize;
 
 use crate::kit::format::business_date;
 use crate::kit::text::DESK_LANGUAGES;
-use crate::kit::{PageContext, PageError, View, or_refusal};
+use crate::kit::{PageContext, PageError, View};
 use crate::parts::hotel_time;
 
 /// A hotel that the signed-in user manages.
@@ -82,14 +81,9 @@ impl Desk {
     pub async fn open(context: &mut PageContext, id: &str, scope: &str) -> Result<Self, PageError> {
         let id: HotelId = id.parse().map_err(|_| PageError::NotFound)?;
         let call = staff(context).await?;
-        let client = context.client().clone();
-        let (hotel, role) = futures::join!(
-            client.call(&call, GetManagedHotel { hotel: id }),
-            client.call(&call, GetOwnRole { hotel: id }),
-        );
-        let ManagedHotel { hotel, version, .. } = or_refusal(hotel)?.map_err(|_| PageError::NotFound)?;
-        // The services check the role in any case. Without an answer, the page is shown as for managers.
-        let role = role.ok().flatten().unwrap_or(HotelRole::Manager);
+        let ManagedHotel { hotel, version, .. } = context.find(&call, GetManagedHotel { hotel: id }).await?;
+        let user = principal(&call).ok_or(PageError::NotFound)?;
+        let role = contracts::role_at(&user, id).ok_or(PageError::NotFound)?;
         if !role.may(scope) {
             let start = format!("/desk/{id}");
             let own = match role {
@@ -102,10 +96,8 @@ impl Desk {
         }
         hotel_time::set_time(context, id).await;
         context.currency = hotel.currency;
-        let has_others = principal(&call).is_some_and(|user| {
-            contracts::may_at_all_hotels(&user, scope::HOTEL_READ)
-                || contracts::hotels_of(&user, scope::HOTEL_READ).len() > 1
-        });
+        let has_others = contracts::may_at_all_hotels(&user, scope::HOTEL_READ)
+            || contracts::hotels_of(&user, scope::HOTEL_READ).len() > 1;
         let today = business_date(&hotel, context.hotel_now);
         Ok(Self { call, hotel, version, today, role, has_others })
     }

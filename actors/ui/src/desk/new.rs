@@ -145,7 +145,7 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
     let companies = super::companies::choices(&context, &desk, None).await?;
     let (mut stay, request) = stay::read(&context, &desk, &fields, companies);
     let seal = &context.site.dependencies.offers;
-    let shown = seal.open::<(Quote, GetOffers)>(fields.sealed("offer"), context.now).ok();
+    let shown = seal.unpack(&offer::SEALED, fields.sealed("offer"));
     let offers = offers(&context, &desk, &mut stay, request.clone()).await?;
     let quotes = || offers.iter().map(|offer| &offer.quote);
     let current =

@@ -74,7 +74,9 @@ async fn hotels(
     let (mut found, mut after) = (Vec::new(), None);
     while found.len() <= SHOWN_MAX {
         let request = ListManagedHotels { after, limit: REPLY_MAX };
-        let replies = missing.note(context.client().call_available_shards(call, request).await?);
+        let replies =
+            use_cases::hotels::list_for_staff(context.client(), call, contracts::scope::HOTEL_READ, request);
+        let replies = missing.note(replies.await?);
         // After the earliest hotel at which a full reply ends, that shard may have others.
         let full = replies.iter().filter(|reply| reply.len() >= REPLY_MAX as usize);
         let known = full.filter_map(|reply| reply.last()).map(|last| last.hotel.id).min();

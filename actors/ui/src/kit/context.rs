@@ -38,6 +38,8 @@ const PATH_BYTES_MAX: usize = 8_000;
 pub(crate) struct PageContext {
     pub site: Arc<Site>,
     pub session: Session,
+    /// The request had no session cookie.
+    pub is_new_session: bool,
     pub locale: Locale,
     /// The languages of the visitor (ISO 639-1): that of the page, then those of the browser.
     pub languages: Vec<String>,
@@ -68,15 +70,26 @@ pub(crate) struct PageContext {
     set_cookie: bool,
 }
 
+/// For `edge::Server::session_user`: the id of the user who is signed in according to the request's cookie.
+pub fn session_user(site: &Site, request: &Request) -> Option<String> {
+    let session =
+        Session::of_header(&site.dependencies.sessions, &cookies(request), Timestamp::wall_clock())?;
+    Some(session.user?.user)
+}
+
+/// HTTP/2 sends each cookie in a header of its own (RFC 9113, 8.2.3).
+fn cookies(request: &Request) -> String {
+    let cookies = request.headers().get_all(header::COOKIE).iter().filter_map(|one| one.to_str().ok());
+    cookies.collect::<Vec<_>>().join("; ")
+}
+
 impl PageContext {
     /// The context of a request.
     pub fn of(site: &Arc<Site>, request: &Request) -> Self {
         let now = Timestamp::wall_clock();
         let text =
             |name: header::HeaderName| request.headers().get(name).and_then(|value| value.to_str().ok());
-        // HTTP/2 sends each cookie in a header of its own (RFC 9113, 8.2.3).
-        let cookies = request.headers().get_all(header::COOKIE).iter().filter_map(|one| one.to_str().ok());
-        let cookies = cookies.collect::<Vec<_>>().join("; ");
+        let cookies = cookies(request);
         let session = Session::of_header(&site.dependencies.sessions, &cookies, now);
         let choice = Choice::of(request.uri(), Some(&cookies), text(header::ACCEPT_LANGUAGE));
         let mut languages = text(header::ACCEPT_LANGUAGE).map(edge::accepted_languages).unwrap_or_default();
@@ -86,6 +99,7 @@ impl PageContext {
         Self {
             site: Arc::clone(site),
             set_cookie: false,
+            is_new_session: session.is_none(),
             session: session.unwrap_or_else(Session::new),
             locale: choice.locale,
             languages,

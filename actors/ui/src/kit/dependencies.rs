@@ -5,7 +5,6 @@ use std::sync::Arc;
 use contracts::reservations::BookingLink;
 use domain::ReservationId;
 use edge::csrf::Csrf;
-use edge::rate_limit::CardLimits;
 use futures::future::BoxFuture;
 use group::{Call, Client, Credentials};
 use language::{Language, Locale};
@@ -13,6 +12,7 @@ use quick_cache::sync::Cache;
 use render::{RenderError, Renderer};
 use serde::Serialize;
 use visitor::attempts::AttemptLimits;
+use visitor::limits::VisitorLimits;
 use visitor::sign_in::SignIns;
 
 use crate::kit::assets::{AssetUrls, assets, templates};
@@ -52,8 +52,6 @@ pub struct Dependencies {
     pub account_links: token::MacKey,
     /// Tags form tokens: `cluster_key.mac("ui-forms")`.
     pub forms: token::MacKey,
-    /// Hashes the addresses of visitors, as the REST API of reservations does: `cluster_key.mac("client-address")`.
-    pub addresses: token::MacKey,
     /// The public URL, for example `https://inn.example`. Links use it, never the `Host` header.
     pub public_url: String,
     /// The bank's settings for browsers.
@@ -66,8 +64,8 @@ pub struct Dependencies {
     pub attempts: AttemptLimits,
     /// Signs users in; shared with the pages for apps and devices.
     pub sign_ins: SignIns,
-    /// Limits the cards that guests try; as in the REST API of payments.
-    pub card_limits: CardLimits,
+    /// Limits visitors' cards and holds; shared with the REST APIs.
+    pub visitor_limits: VisitorLimits,
     /// The operator's terms, privacy policy and contact details.
     pub texts: OperatorTexts,
     /// How long personal data is kept.

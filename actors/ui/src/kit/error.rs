@@ -53,9 +53,12 @@ impl PageError {
             }
             // Never shown: the visitor is sent to another page.
             Self::OtherRole { .. } => (403, "error-not-found", "error-not-found-text"),
+            Self::TooManyRequests(_)
+            | Self::Unavailable(Unavailable { why: group::Why::TooMuchWork, .. }) => {
+                (429, "error-attempts", "error-attempts-text")
+            }
             Self::Unavailable(_) => (503, "error-unavailable", "error-unavailable-text"),
             Self::BadRequest => (400, "error-request", "error-request-text"),
-            Self::TooManyRequests(_) => (429, "error-attempts", "error-attempts-text"),
             Self::Internal(_) => (500, "error-internal", "error-internal-text"),
         }
     }

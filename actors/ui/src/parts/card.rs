@@ -2,12 +2,15 @@
 
 use std::time::Duration;
 
-use contracts::payments::{self, CancelPayment, ListReservationPayments, Payment, StartPayment};
-use contracts::reservations::{Awaited, Reservation, StayChange};
-use domain::{HotelId, Money, ReservationId};
+use contracts::payments::{
+    self, AwaitPayment, CancelPayment, ListReservationPayments, Milestone, NotPayable, Payment,
+};
+use contracts::reservations::{AwaitPaymentApplied, Awaited, Refusal, Reservation, StartPayment, StayChange};
+use domain::{HotelId, Money, PaymentId, ReservationId};
 use group::{Call, Failure};
 use serde::Serialize;
-use use_cases::payments::{CardFailure, pay_by_card};
+use tokio::time::Instant;
+use use_cases::payments::{StartFailure, pay_by_card};
 use use_cases::stripe_account;
 
 use crate::kit::dependencies::Bank;
@@ -68,10 +71,14 @@ pub(crate) fn token(locale: Locale, text: &str) -> Result<&str, String> {
 
 /// The result of starting a payment.
 pub(crate) enum Attempt {
-    /// A payment exists. The page `/paying` shows its result.
-    Started,
+    /// A payment exists, with its [`outcome`]. The page `/paying` shows the result.
+    Started(Option<Box<Payment>>),
+    /// Another amount is due by now.
+    AmountChanged,
     /// The bank does not accept the card.
     BadCard,
+    /// Another payment was open, so this card was not tried.
+    OtherOpen,
     /// The reservation can no longer be paid.
     TooLate,
     /// Too many cards were tried, by this guest, from this address or for this reservation. Explains the guest's options.
@@ -81,6 +88,12 @@ pub(crate) enum Attempt {
 /// Redirects to the payment page at `address`, which asks for another card.
 pub(crate) fn refused(context: &mut PageContext, address: &str) -> poem::Response {
     let (title, text) = (text!(context.locale, "pay-bad-card"), text!(context.locale, "failed-another-card"));
+    redirect_with_failure(context, address, &title, &text)
+}
+
+/// Redirects to the payment page at `address`, which shows the new amount.
+pub(crate) fn amount_changed(context: &mut PageContext, address: &str) -> poem::Response {
+    let (title, text) = (text!(context.locale, "failed-amount"), text!(context.locale, "failed-amount-text"));
     redirect_with_failure(context, address, &title, &text)
 }
 
@@ -140,17 +153,26 @@ pub(crate) async fn start(
         payer: None,
     };
     let call = call.with_key("ui pay", &reservation.to_string(), once);
-    let payer = (&dependencies.card_limits, context.address);
-    let refusal = match pay_by_card(context.client(), &call, payer, start, false).await {
+    let payer = (&dependencies.visitor_limits, context.address);
+    let refusal = match pay_by_card(context.client(), &call, payer, start).await {
+        Ok(payment) => {
+            return Ok(Attempt::Started(outcome(context, &call, payment).await.map(Box::new)));
+        }
         // The same form may have been submitted again with another card. The first card counts.
-        Ok(_) | Err(CardFailure::Payments(Failure::KeyReused)) => return Ok(Attempt::Started),
-        Err(CardFailure::Reservations(Failure::Refused(_))) => return Ok(Attempt::TooLate),
-        Err(CardFailure::Reservations(failure)) => return Err(failure.into()),
-        Err(CardFailure::Payments(Failure::Refused(refusal))) => refusal,
-        Err(CardFailure::Payments(failure)) => return Err(failure.into()),
+        Err(StartFailure::Reservations(Failure::KeyReused)) => return Ok(Attempt::Started(None)),
+        Err(StartFailure::Reservations(Failure::Refused(Refusal::NotPayable(NotPayable::WrongAmount {
+            ..
+        })))) => return Ok(Attempt::AmountChanged),
+        Err(StartFailure::Reservations(Failure::Refused(_))) => return Ok(Attempt::TooLate),
+        Err(StartFailure::Reservations(failure)) => return Err(failure.into()),
+        Err(StartFailure::Payments(Failure::Refused(refusal))) => refusal,
+        Err(StartFailure::Payments(failure)) => return Err(failure.into()),
     };
     Ok(match refusal {
-        payments::Refusal::PaymentOpen(_) => Attempt::Started,
+        payments::Refusal::PaymentOpen(other) => {
+            outcome(context, &call, other).await;
+            Attempt::OtherOpen
+        }
         payments::Refusal::Invalid(_) => Attempt::BadCard,
         payments::Refusal::TooManyCards { retry_after_secs } => {
             let minutes = retry_after_secs.div_ceil(60);
@@ -163,6 +185,29 @@ pub(crate) async fn start(
     })
 }
 
+/// Waits for the result of a payment, and until its reservation has that, for at most [`WAIT`]. `None` if it cannot be read by then.
+pub(crate) async fn outcome(context: &PageContext, call: &Call, payment: PaymentId) -> Option<Payment> {
+    let call = &waiting(call);
+    let found =
+        context.client().call(call, AwaitPayment { payment, until: Milestone::Outcome }).await.ok()??;
+    await_applied(context, call, &found).await;
+    Some(found)
+}
+
+/// Waits until the reservation has the result of a payment that has ended. Otherwise the next page would still show it as open.
+pub(crate) async fn await_applied(context: &PageContext, call: &Call, payment: &Payment) {
+    if !payment.is_open() {
+        let request = AwaitPaymentApplied { reservation: payment.reservation, payment: payment.id };
+        context.client().call(&waiting(call), request).await.ok();
+    }
+}
+
+/// The call of a long poll, which leaves time for the rest of the page.
+fn waiting(call: &Call) -> Call {
+    let deadline = (Instant::now() + WAIT).min(call.deadline - POLL_INTERVAL * 3);
+    Call { deadline, ..call.preliminary() }
+}
+
 /// Abandons the open payment of a reservation, so that another card can be used. Waits for the bank. Returns the payment as it
 /// is then, or `None` if there is none.
 pub(crate) async fn abandon(
@@ -173,7 +218,7 @@ pub(crate) async fn abandon(
     let payment = latest(context, call, reservation).await?;
     let Some(open) = payment.as_ref().filter(|payment| payment.is_open()) else { return Ok(payment) };
     context.attempt(call, CancelPayment { payment: open.id, expect: None }).await?.ok();
-    settled(context, call, reservation, |payment| payment.is_open()).await
+    Ok(outcome(context, call, open.id).await.or(payment))
 }
 
 /// The latest payment of a reservation.
@@ -189,22 +234,19 @@ pub(crate) async fn latest(
     }
 }
 
-/// Polls the latest payment while `waits`, or for at most [`WAIT`].
+/// Polls the latest payment while it is open, or for at most [`WAIT`].
 pub(crate) async fn settled(
     context: &PageContext,
     call: &Call,
     reservation: ReservationId,
-    waits: impl Fn(&Payment) -> bool,
 ) -> Result<Option<Payment>, PageError> {
-    let until = tokio::time::Instant::now() + WAIT;
-    loop {
-        let payment = latest(context, call, reservation).await?;
-        let done = payment.as_ref().is_some_and(|payment| !waits(payment));
-        if done || tokio::time::Instant::now() + POLL_INTERVAL >= until.min(call.deadline) {
-            return Ok(payment);
-        }
+    let until = call.deadline.min(Instant::now() + WAIT);
+    let mut payment = latest(context, call, reservation).await?;
+    while payment.as_ref().is_some_and(Payment::is_open) && Instant::now() + POLL_INTERVAL < until {
         tokio::time::sleep(POLL_INTERVAL).await;
+        payment = latest(context, call, reservation).await?;
     }
+    Ok(payment)
 }
 
 /// The title and text for a failed payment, as keys of messages, by the bank's error code.
@@ -222,11 +264,7 @@ pub(crate) fn failure_text(code: &str) -> (&'static str, &'static str) {
         "cancelled" => ("failed-cancelled", "failed-cancelled-text"),
         "bank_mismatch" => ("failed-wrong-amount", "failed-wrong-amount-text"),
         "bank_unavailable" => ("failed-bank", "failed-bank-text"),
-        "amount_changed" => ("failed-amount", "failed-amount-text"),
-        "amount_too_small" | "amount_too_large" | "amount_beyond_bank_limits" => {
-            ("failed-limit", "failed-limit-text")
-        }
-        "reservation_nothing_due" | "reservation_paid" => ("failed-nothing-due", "failed-nothing-due-text"),
+        "amount_too_small" | "amount_too_large" => ("failed-limit", "failed-limit-text"),
         "reservation_not_held" => ("failed-hold", "failed-hold-text"),
         _ => ("failed-other", "failed-other-text"),
     }

@@ -3,18 +3,18 @@
 //! With `room` in its address, the page changes only the room with that number.
 
 use contracts::reservations::{
-    CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, GetOffers, PreviewChange, Quote, Refusal, Reservation,
-    Status, Stay, StayChange, TimelineEvent, WithdrawChange,
+    CHANGE_OFFER_CHARS_MAX, ChangeStatus, GetOffers, PreviewChange, Quote, Refusal, Reservation, Status,
+    Stay, StayChange, TimelineEvent, WithdrawChange,
 };
 use domain::StayDates;
 use group::Failure;
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
-use use_cases::changes::{self, StayChangeOutcome};
+use use_cases::changes;
 
-use super::admission;
 use super::change_offers::{self, OfferCard};
+use super::checkout::busy_network_text;
 use super::lookup::{self, OpenedBooking, Visitor};
 use super::search::SearchForm;
 use crate::kit::form::redirect_with_failure;
@@ -229,7 +229,8 @@ async fn change(
 ) -> Result<Response, PageError> {
     let (reservation, href, locale) = (opened.reservation.id, opened.href(), context.locale);
     let (sealed, dependencies) = (choice.offer.unwrap_or_default(), &context.site.dependencies);
-    let offer = dependencies.offers.open::<(ChangeOffer, i64)>(&sealed, context.hotel_now).ok();
+    let offer = dependencies.offers.unpack(&super::change_offers::SEALED, &sealed);
+    let offer = offer.filter(|(offer, _)| offer.new_stay.expires_at > context.hotel_now);
     let Some((offer, difference)) = offer.filter(|(offer, _)| offer.change_of == reservation) else {
         return Ok(failed(context, address, "change-price-expired", "change-price-expired-text"));
     };
@@ -247,27 +248,25 @@ async fn change(
             request.keep_price = choice.keep_price;
             let (call, visitor) = (
                 opened.call.with_key("ui change", &sealed, &choice.once),
-                context.address.hashed(&dependencies.addresses),
+                (&dependencies.visitor_limits, context.address),
             );
             changes::change_stay(context.client(), &call, visitor, request, None).await
         }
         Err(failure) => Err(failure),
     };
     let (title, text) = match changed {
-        Ok(StayChangeOutcome::Accepted(changed))
-            if changed.change.status == ChangeStatus::AwaitingPayment =>
-        {
+        Ok(changed) if changed.change.status == ChangeStatus::AwaitingPayment => {
             return Ok(context.redirect(&format!("{href}/pay")));
         }
-        Ok(StayChangeOutcome::Accepted(_)) => {
+        Ok(_) => {
             return Ok(context.redirect_with(&href, "", text!(locale, "change-done")));
         }
         // Another tab, or the first of two clicks, has made this change.
         Err(Failure::Refused(Refusal::NothingChanges) | Failure::KeyReused) => {
             return Ok(context.redirect(&href));
         }
-        Ok(StayChangeOutcome::Later(seconds)) => {
-            ("checkout-busy-network", admission::later_text(locale, seconds, context.session.user.is_some()))
+        Err(Failure::Refused(Refusal::AddressLimitReached { retry_after_secs })) => {
+            ("checkout-busy-network", busy_network_text(context, retry_after_secs))
         }
         Err(Failure::Refused(refusal)) => ("change-failed", wording::for_guests(context.locale, &refusal)),
         Err(failure) => return Err(failure.into()),

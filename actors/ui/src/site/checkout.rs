@@ -8,13 +8,13 @@ use group::Failure;
 use input::{Input, Int, Text};
 use poem::{Response, handler};
 use serde::Serialize;
-use use_cases::booking::{self, NotHeld};
+use use_cases::booking;
 use use_cases::congestion::Channel;
 
 use super::card::{self, Attempt};
 use super::earlier::Earlier;
 use super::guest_form::{self, GuestForm};
-use super::{admission, choose_rooms, confirm, details, lookup, sealed_offer};
+use super::{choose_rooms, confirm, details, lookup, sealed_offer};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 use crate::parts::countdown::{Countdown, countdown};
 use crate::parts::schedule::{PaymentTerms, Schedule};
@@ -174,24 +174,34 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
         return checkout.retry(&mut context, form).await;
     }
     let keyed = context.as_visitor().await?.with_key("ui book", &context.session.form_subject(), &once);
-    let visitor = context.address.hashed(&context.site.dependencies.addresses);
+    let visitor = (&context.site.dependencies.visitor_limits, context.address);
     match booking::hold(context.client(), &keyed, Channel::Website, visitor, booking).await {
         Ok(held) => return pay(&mut context, &held, card, by_transfer, &once).await,
-        Err(NotHeld::Later(seconds)) => {
-            let text = admission::later_text(locale, seconds, context.session.user.is_some());
+        Err(Failure::Refused(Refusal::AddressLimitReached { retry_after_secs })) => {
+            let text = busy_network_text(&context, retry_after_secs);
             form.fail(text!(locale, "checkout-busy-network"), text);
         }
         // The same page was submitted before with other content. If that made a booking, the checkout shows it.
-        Err(NotHeld::Failed(Failure::KeyReused)) => {
+        Err(Failure::KeyReused) => {
             form.fail(text!(locale, "checkout-again"), text!(locale, "checkout-again-text"));
         }
-        Err(NotHeld::Failed(Failure::Refused(refusal @ Refusal::Invalid(_)))) => form.refuse(&refusal),
-        Err(NotHeld::Failed(Failure::Refused(refusal))) => {
+        Err(Failure::Refused(refusal @ Refusal::Invalid(_))) => form.refuse(&refusal),
+        Err(Failure::Refused(refusal)) => {
             return back_to_hotel(&mut context, quote, &refusal).await;
         }
-        Err(NotHeld::Failed(failure)) => return Err(failure.into()),
+        Err(failure) => return Err(failure.into()),
     }
     checkout.retry(&mut context, form).await
+}
+
+/// The options of a visitor whose address holds too many rooms.
+pub(super) fn busy_network_text(context: &PageContext, wait_secs: u32) -> String {
+    let key = if context.session.user.is_some() {
+        "checkout-busy-network-account"
+    } else {
+        "checkout-busy-network-guest"
+    };
+    text!(context.locale, key, minutes = wait_secs.div_ceil(60))
 }
 
 /// Starts the payment of a hold, or confirms one that needs none, and redirects to the result.
@@ -215,7 +225,8 @@ async fn pay(
         _ => return Ok(context.redirect(&confirm::next_step(held))),
     };
     match card::start(context, &call, &booking, card::Due::of(held, None), card, once).await? {
-        Attempt::Started => Ok(context.redirect(&format!("{booking}/paying"))),
+        Attempt::AmountChanged => Ok(card::amount_changed(context, &format!("{booking}/pay"))),
+        Attempt::Started(_) | Attempt::OtherOpen => Ok(context.redirect(&format!("{booking}/paying"))),
         Attempt::BadCard => Ok(card::refused(context, &format!("{booking}/pay"))),
         Attempt::TooManyCards(what_to_do) => {
             context.flash("failed", format!("{}. {what_to_do}", text!(context.locale, "pay-many-cards")));

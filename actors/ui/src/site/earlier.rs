@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use contracts::reservations::{Guest, Quote, Reservation, Status, merge_pages};
+use contracts::reservations::{Guest, ListBy, ListReservations, Quote, Reservation, Status};
 use group::Call;
 use poem::Response;
 use serde::Serialize;
@@ -13,7 +13,7 @@ use super::lookup;
 use crate::kit::{PageContext, PageError, template, text};
 use crate::parts::view::{HotelView, StaySummary};
 
-/// The list comes from all shards. One that is down must not stop the bookings of the others.
+/// The form is also shown while the hotel's shard has no leader.
 const WAIT: Duration = Duration::from_secs(2);
 /// The most bookings that are read at a time.
 const LIMIT: u32 = 100;
@@ -41,18 +41,23 @@ impl Earlier {
     /// Those of the account and of this browser. Without an answer there are none: the idempotency key still protects a form that
     /// is sent twice.
     pub async fn of(context: &mut PageContext, quote: &Quote) -> Result<Self, PageError> {
+        if context.is_new_session {
+            return Ok(Self(Vec::new()));
+        }
         let mut calls = Vec::from_iter(context.as_user().await?);
         calls.push(context.on_behalf_of(&context.session.guest).await?);
         let (check_in, until) = (Some(quote.stay.check_in()), tokio::time::Instant::now() + WAIT);
         let mut found = Vec::new();
         for call in calls {
-            let mut request = lookup::own_bookings(None, check_in, LIMIT);
+            let mut request = ListReservations {
+                by: ListBy::OwnerAt(quote.hotel),
+                ..lookup::own_bookings(None, check_in, LIMIT)
+            };
             let call = Call { deadline: call.deadline.min(until), ..call };
-            while let Ok(pages) = context.client().call_available_shards(&call, request.clone()).await {
-                let (page, next) = merge_pages(pages.replies, LIMIT as usize);
-                found.extend(page.into_iter().filter(|one| one.hotel == quote.hotel));
-                request.after = next;
-                if next.is_none() {
+            while let Ok(page) = context.client().call(&call, request.clone()).await {
+                found.extend(page.items.into_iter().map(|(_, booking)| booking));
+                request.after = page.scanned_to;
+                if request.after.is_none() {
                     break;
                 }
             }

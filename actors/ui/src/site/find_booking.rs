@@ -8,7 +8,7 @@ use serde::Serialize;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 
 /// How a booking number looks.
-const EXAMPLE: &str = "K7QM-X3RA";
+const EXAMPLE: &str = "K7QM-X3RN";
 
 #[derive(Clone, Input)]
 struct BookingQuery {

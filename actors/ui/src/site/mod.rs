@@ -1,7 +1,6 @@
 //! The pages, one file each, and their routes.
 
 mod account;
-mod admission;
 mod balance;
 mod booked_rooms;
 mod booking;

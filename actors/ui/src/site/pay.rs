@@ -125,7 +125,8 @@ pub(super) async fn submit(
         Err(why) => return Ok(redirect_with_failure(context, &address, &why, "")),
     };
     Ok(match card::start(context, &opened.call, &opened.href(), due, card, &form.once).await? {
-        Attempt::Started => context.redirect(&format!("{}/paying", opened.href())),
+        Attempt::AmountChanged => card::amount_changed(context, &address),
+        Attempt::Started(_) | Attempt::OtherOpen => context.redirect(&format!("{}/paying", opened.href())),
         Attempt::BadCard => card::refused(context, &address),
         Attempt::TooManyCards(advice) if takes_card(&opened.reservation) => {
             redirect_with_failure(context, &address, &text!(locale, "pay-many-cards"), &advice)

@@ -1,11 +1,8 @@
 //! The page between submitting a payment and its result: waits for the bank, redirects to 3-D Secure, and reloads
 //! itself, with or without JavaScript.
 
-use std::time::Duration;
-
 use contracts::payments::{GuestReturned, Payment, PaymentStatus};
-use contracts::reservations::{Awaited, GetReservation, Reservation, is_web_url};
-use group::Call;
+use contracts::reservations::{Awaited, GetReservation, is_web_url};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -15,10 +12,6 @@ use crate::kit::{Fields, PageContext, PageError, template, text};
 
 /// How often the page reloads itself, in seconds.
 const RELOAD_SECS: u32 = 3;
-
-/// How often, and at which interval, the reservation is polled until it has the result of the payment.
-const CONFIRMATION_POLLS: u32 = 10;
-const CONFIRMATION_POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 #[derive(Serialize)]
 struct BankPage {
@@ -46,28 +39,35 @@ pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<R
         return Ok(context.redirect(&booking));
     }
     let is_back = fields.has("back");
-    let mut payment = card::settled(&context, &call, id, is_processing).await?;
+    let mut payment = card::latest(&context, &call, id).await?;
     if is_back
         && let Some(waiting) =
             payment.as_ref().filter(|payment| payment.status == PaymentStatus::RequiresAction)
     {
         context.attempt(&call, GuestReturned { payment: waiting.id }).await?.ok();
-        payment = card::settled(&context, &call, id, |payment| payment.is_open()).await?;
+        payment = card::settled(&context, &call, id).await?;
     }
-    let Some(payment) = payment else { return Ok(context.redirect(&booking)) };
     let saves_card = opened.reservation.awaited() == Some(Awaited::Card);
     let again = format!("{booking}/paying");
+    let mut reservation = opened.reservation.clone();
+    if let Some(ended) =
+        payment.as_ref().filter(|one| !one.is_open() && reservation.open_payment == Some(one.id))
+    {
+        card::await_applied(&context, &call, ended).await;
+        reservation = context.client().call(&call, GetReservation { reservation: id }).await?;
+    }
+    // A new payment is on its way to payments, or a result to reservations.
+    if reservation.open_payment.is_some() && !payment.as_ref().is_some_and(Payment::is_open) {
+        return wait(&mut context, &again, 1, saves_card);
+    }
+    let Some(payment) = payment else { return Ok(context.redirect(&booking)) };
     match payment.status {
         // Includes a mistaken capture: it is refunded, and another attempt is allowed.
         _ if payment.failure.is_some() => Ok(context.redirect(&next_attempt(&opened, &payment))),
         PaymentStatus::Failed => Ok(context.redirect(&next_attempt(&opened, &payment))),
         PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded => Ok(context.redirect(&booking)),
-        // The reservation gets the result by an event shortly after.
-        PaymentStatus::Succeeded => match with_result(&context, &call, &payment).await? {
-            Some(_) if opened.hosted_at.is_some() => Ok(context.redirect(&booking)),
-            Some(reservation) => Ok(context.redirect(&confirm::next_step(&reservation))),
-            None => wait(&mut context, &again, 1, saves_card),
-        },
+        PaymentStatus::Succeeded if opened.hosted_at.is_some() => Ok(context.redirect(&booking)),
+        PaymentStatus::Succeeded => Ok(context.redirect(&confirm::next_step(&reservation))),
         PaymentStatus::Processing => wait(&mut context, &again, RELOAD_SECS, saves_card),
         PaymentStatus::RequiresAction => match payment.redirect_url.filter(|url| is_web_url(url)) {
             Some(url) => {
@@ -100,10 +100,6 @@ pub(super) async fn cancel(mut context: PageContext, fields: Fields) -> Result<R
     }
 }
 
-fn is_processing(payment: &Payment) -> bool {
-    payment.status == PaymentStatus::Processing && payment.failure.is_none()
-}
-
 /// The page on which a payment that has failed is tried again.
 fn next_attempt(opened: &OpenedBooking, failed: &Payment) -> String {
     let reservation = &opened.reservation;
@@ -111,23 +107,6 @@ fn next_attempt(opened: &OpenedBooking, failed: &Payment) -> String {
         reservation.pending_change().is_some() || reservation.changes.payment == Some(failed.id);
     let page = if reservation.was_confirmed() && !is_of_change { "balance?failed=1" } else { "pay" };
     format!("{}/{page}", opened.href())
-}
-
-/// Polls the reservation until the payment is no longer open there. `None` if that takes longer.
-async fn with_result(
-    context: &PageContext,
-    call: &Call,
-    payment: &Payment,
-) -> Result<Option<Reservation>, PageError> {
-    for _ in 0..CONFIRMATION_POLLS {
-        let request = GetReservation { reservation: payment.reservation };
-        let reservation = context.client().call(call, request).await?;
-        if reservation.open_payment != Some(payment.id) {
-            return Ok(Some(reservation));
-        }
-        tokio::time::sleep(CONFIRMATION_POLL_INTERVAL).await;
-    }
-    Ok(None)
 }
 
 fn wait(

@@ -8,7 +8,6 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::Opened;
-use super::money::await_report;
 use crate::desk::frame::Section;
 use crate::kit::format::money;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
@@ -94,19 +93,18 @@ async fn charge(
         Err(why) => return Ok(Err(why)),
     };
     let href = contracts::reservations::booking_path(reservation);
-    match card::start(context, call, &href, Due { reservation, amount }, token, &entry.once).await? {
-        Attempt::Started => {}
-        Attempt::BadCard => return Ok(Err(text!(locale, "pay-bad-card"))),
-        Attempt::TooLate => return Ok(Err(text!(context.locale, "desk-nothing-due"))),
-        Attempt::TooManyCards(_) => {
-            return Ok(Err(text!(context.locale, "desk-too-many-cards")));
-        }
-    }
-    let is_processing = |payment: &contracts::payments::Payment| {
-        payment.status == PaymentStatus::Processing && payment.failure.is_none()
-    };
     let payment =
-        card::settled(context, call, reservation, is_processing).await?.ok_or(PageError::NotFound)?;
+        match card::start(context, call, &href, Due { reservation, amount }, token, &entry.once).await? {
+            Attempt::Started(Some(payment)) => payment,
+            Attempt::Started(None) => return Ok(Ok(text!(locale, "desk-slow-answer"))),
+            Attempt::AmountChanged => return Ok(Err(text!(locale, "desk-amount-conflict"))),
+            Attempt::OtherOpen => return Ok(Err(text!(locale, "refused-payment-open"))),
+            Attempt::BadCard => return Ok(Err(text!(locale, "pay-bad-card"))),
+            Attempt::TooLate => return Ok(Err(text!(context.locale, "desk-nothing-due"))),
+            Attempt::TooManyCards(_) => {
+                return Ok(Err(text!(context.locale, "desk-too-many-cards")));
+            }
+        };
     Ok(match (payment.status, &payment.failure) {
         (_, Some(failure)) => Err(text!(locale, card::failure_text(&failure.code).0)),
         (PaymentStatus::RequiresAction, _) => {
@@ -114,9 +112,6 @@ async fn charge(
             Err(text!(context.locale, "desk-card-needs-authentication"))
         }
         (PaymentStatus::Processing, _) => Ok(text!(context.locale, "desk-slow-answer")),
-        _ => {
-            await_report(context, call, &opened.reservation, payment.id).await?;
-            Ok(text!(context.locale, "desk-payment-recorded", amount = money(locale, amount)))
-        }
+        _ => Ok(text!(context.locale, "desk-payment-recorded", amount = money(locale, amount))),
     })
 }

@@ -1,29 +1,22 @@
 //! The payments of one payer: payments at the hotel, refunds, and refunds that staff pays out.
 
-use std::time::Duration;
-
 use contracts::payments::{
-    AwaitPayment, Dispute, HotelMethod, Payment, PaymentStatus, RecordPayment, Refund, RefundReason,
-    RefundStatus, RequestRefund, SettleRefund,
+    Dispute, HotelMethod, Payment, PaymentStatus, Refund, RefundReason, RefundStatus, RequestRefund,
+    SettleRefund,
 };
-use contracts::reservations::{GetPayable, GetReservation, Payer, Reservation};
+use contracts::reservations::{Payer, RecordPayment};
 use domain::{InvoiceId, Money, PaymentId, RefundId};
-use group::Call;
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
-use use_cases::payments::{RefundFailure, check_payable};
+use use_cases::payments::{RefundFailure, StartFailure, pay_at_hotel};
 
 use super::Opened;
 use super::bill::{Bill, MayBeTicked, Tab, numbers};
 use crate::desk::outcome::redirect;
 use crate::kit::form::FormState;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
-
-/// How long a page waits until a payment is recorded.
-const WAIT: Duration = Duration::from_secs(5);
-/// The first pause before a reservation is read again. Each further one is that much longer.
-const REPORT_PAUSE: Duration = Duration::from_millis(3);
+use crate::parts::card;
 
 pub(super) type PositiveAmount = input::Money<1, 1_000_000_000_000>;
 
@@ -261,48 +254,22 @@ async fn record(
     // The booker can pay for the other guests too.
     let (amount, payer) =
         (Some(paid), Some(payer).filter(|payer| *payer != Payer::Booker || invoice.is_some()));
-    let checked =
-        check_payable(client, &call, GetPayable { reservation, amount, at_hotel: true, payer }, true).await;
-    if form.outcome(checked)?.is_none() {
-        return Ok(None);
-    }
     let (method, mode) =
         (HotelMethod::named(&method).ok_or(PageError::BadRequest)?, context.site.dependencies.bank.mode);
-    let request = RecordPayment { hotel: found.hotel, reservation, method, amount, mode, invoice, payer };
-    let Some(payment) = form.outcome(client.call(&call, request).await)? else { return Ok(None) };
-    let call =
-        Call { deadline: desk.call.deadline.min(tokio::time::Instant::now() + WAIT), ..desk.call.clone() };
-    Ok(match client.call(&call, AwaitPayment { payment, refund: None }).await?.status {
-        PaymentStatus::Failed => {
+    let request = RecordPayment { reservation, method, amount, mode, invoice, payer };
+    let payment = match pay_at_hotel(client, &call, request).await {
+        Ok(payment) => payment,
+        Err(StartFailure::Reservations(failure)) => return form.outcome(Err(failure)),
+        Err(StartFailure::Payments(failure)) => return form.outcome(Err(failure)),
+    };
+    Ok(match card::outcome(context, &desk.call, payment).await.map(|payment| payment.status) {
+        Some(PaymentStatus::Failed) => {
             form.reject("/amount", text!(locale, "desk-amount-not-due"));
             None
         }
-        PaymentStatus::Processing => Some(text!(locale, "desk-slow-answer")),
-        _ => {
-            await_report(context, &call, found, payment).await?;
-            Some(text!(locale, "desk-payment-recorded", amount = format::money(locale, paid)))
-        }
+        None => Some(text!(locale, "desk-slow-answer")),
+        Some(_) => Some(text!(locale, "desk-payment-recorded", amount = format::money(locale, paid))),
     })
-}
-
-/// Waits until reservations has the payment, which payments reports a moment later. Otherwise the next page would still show it as due.
-pub(super) async fn await_report(
-    context: &PageContext,
-    call: &Call,
-    reservation: &Reservation,
-    payment: PaymentId,
-) -> Result<(), PageError> {
-    let request = GetReservation { reservation: reservation.id };
-    let mut pause = REPORT_PAUSE;
-    while tokio::time::Instant::now() + 2 * pause < call.deadline {
-        let now = context.client().call(call, request.clone()).await?;
-        if now.payments.iter().any(|received| received.id == payment) {
-            break;
-        }
-        tokio::time::sleep(pause).await;
-        pause += REPORT_PAUSE;
-    }
-    Ok(())
 }
 
 /// Refunds a part or all of a payment.

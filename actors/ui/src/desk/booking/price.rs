@@ -154,7 +154,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
                 expect: Some(reservation.version),
                 quote: change.quote.clone(),
                 penalty: None,
-                admission: None,
+                address: None,
                 keep_price: false,
             };
             let result = context.client().call(&desk.call, command).await;

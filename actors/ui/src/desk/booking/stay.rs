@@ -23,6 +23,7 @@ use crate::parts::extras::{self, ExtraField};
 
 /// An offer, its request, the version of the reservation for which it was priced, and how.
 type Sealed = (Quote, GetOffers, u32, Pricing);
+const SEALED: token::Packed<Sealed> = token::Packed::named("desk-change");
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
 enum Pricing {
@@ -141,7 +142,7 @@ async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Resul
         request.extras = extras::chosen(&fields, price_list.0, &current, guests);
         extra_fields = extras::fields(locale, price_list, &current, request.extras.as_deref(), guests);
     }
-    let shown = context.site.dependencies.offers.open::<Sealed>(&form.value.offer, context.now).ok();
+    let shown = context.site.dependencies.offers.unpack(&SEALED, &form.value.offer);
     let plan = own.map_or(booked.rate_plan, |stay| stay.last_night().rate_plan);
     let chosen = shown.as_ref().map_or(plan, |(quote, ..)| quote.rate_plan);
     let mut offers: Vec<OfferRow> = Vec::new();
@@ -282,7 +283,11 @@ async fn row(
     };
     let changed = quote.changed_room.and(quote.changed_parts().next()).unwrap_or(&quote);
     Ok(OfferRow {
-        sealed: context.site.dependencies.offers.seal(&(&quote, request, reservation.version, pricing), None),
+        sealed: context
+            .site
+            .dependencies
+            .offers
+            .pack(&SEALED, &(quote.clone(), request.clone(), reservation.version, pricing)),
         room: changed.rooms_text(),
         plan: changed.plan_name.clone(),
         cost,
@@ -311,7 +316,7 @@ async fn send(
     }
     let (stay, keep_price) =
         (quote.changed_room.unwrap_or(before.lead_stay().number), pricing == Pricing::Kept);
-    let command = ChangeStay { reservation, expect, quote, penalty: None, admission: None, keep_price };
+    let command = ChangeStay { reservation, expect, quote, penalty: None, address: None, keep_price };
     let result = context.client().call(&call, command).await;
     if outcome(context, form, result)?.is_none() {
         return Ok(None);
