@@ -157,6 +157,7 @@ pub mod limits {
 /// Events and the entries of the security log are only ever removed.
 pub(crate) fn is_finished(key: &[u8], _value: &[u8]) -> bool {
     EVENTS.contains(key)
+        || DELIVERIES.contains(key)
         || SECURITY_ENTRIES.contains(key)
         || ENTRIES_BY_KIND.contains(key)
         || ENTRIES_BY_PARTY.contains(key)

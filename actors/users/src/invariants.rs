@@ -6,12 +6,13 @@ use contracts::users::Roles;
 use domain::UserId;
 use group::View;
 
-use crate::state::{ACCOUNTS, ADDRESSES, PASSKEYS, PENDING_ADDRESSES, USER_PASSKEYS, address_key};
+use crate::state::{ACCOUNTS, ADDRESSES, PASSKEYS, PENDING_ADDRESSES, STAFF, USER_PASSKEYS, address_key};
 
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     let mut violations = every_address_belongs_to_its_account(view);
     violations.extend(every_open_account_has_its_address(view));
     violations.extend(every_pending_address_is_listed(view));
+    violations.extend(every_member_of_staff_is_listed(view));
     violations.extend(every_account_with_roles_is_verified(view));
     violations.extend(every_second_factor_belongs_to_an_open_account(view));
     violations.extend(every_passkey_belongs_to_an_open_account(view));
@@ -40,6 +41,16 @@ fn every_pending_address_is_listed(view: &View<'_>) -> Vec<String> {
     let listed: BTreeSet<_> = view.all(&PENDING_ADDRESSES).map(|(key, ())| key).collect();
     let wrong = pending.symmetric_difference(&listed);
     wrong.map(|(_, user)| format!("the pending address of {user} is not the listed one")).collect()
+}
+
+fn every_member_of_staff_is_listed(view: &View<'_>) -> Vec<String> {
+    let staff: BTreeSet<_> = view
+        .all(&ACCOUNTS)
+        .flat_map(|(user, account)| account.roles.hotels.into_keys().map(move |hotel| (hotel, user)))
+        .collect();
+    let listed: BTreeSet<_> = view.all(&STAFF).map(|(key, ())| key).collect();
+    let wrong = staff.symmetric_difference(&listed);
+    wrong.map(|(hotel, user)| format!("the staff of {hotel} does not match the roles of {user}")).collect()
 }
 
 /// Anyone can register an address, so a role must not go to an account whose address is not verified.

@@ -319,8 +319,9 @@ impl Api {
         if after.is_none() {
             self.client.call(call, contracts::users::BeginAccountList).await.map_err(failed)?;
         }
+        let wanted = u16::try_from(limit.0.get()).ok().filter(|_| updated_since.is_none());
         let read = |after: Option<String>| async move {
-            let limit = Limit::MAX + 1;
+            let limit = wanted.unwrap_or(Limit::MAX) + 1;
             let found = self.client.call(call, ListAccounts { after, limit }).await?;
             let more = found.len() == usize::from(limit);
             Ok::<_, Failure<Refusal>>((found, more))

@@ -1,7 +1,7 @@
 //! The state machine.
 
 use contracts::users::{Answer, Command, Query, Refusal, Reply};
-use contracts::{role_at, scope, staff_may};
+use contracts::{scope, staff_may};
 use domain::UserId;
 use group::{Cost, Service, Turn, View};
 use protocol::{Principal, Timestamp};
@@ -239,7 +239,6 @@ impl Service for Users {
                 Ok(view.all(&ERASURES).map(|(_, erasure)| erasure).collect::<Vec<_>>().into())
             }
             Query::ListUnverified(request) => Ok(privacy::list_unverified(view, &request).into()),
-            Query::GetOwnRole(request) => Ok(role_at(caller, request.hotel).into()),
         }
     }
 
@@ -263,8 +262,7 @@ impl Service for Users {
             | Query::GetPasskey(_)
             | Query::ListPasskeys(_)
             | Query::GetStaffNames(_)
-            | Query::FindDataSubject(_)
-            | Query::GetOwnRole(_) => Cost::Disk,
+            | Query::FindDataSubject(_) => Cost::Disk,
         }
     }
 

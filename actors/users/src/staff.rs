@@ -9,18 +9,18 @@ use domain::{HotelId, UserId};
 use group::View;
 use protocol::{Principal, Timestamp};
 
-use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, INVITATIONS, address_key};
+use crate::state::{ACCOUNTS, ADDRESSES, INVITATIONS, STAFF, address_key};
 
-/// Reads all accounts: hotels look at their staff rarely, and the query runs beside others.
 pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListStaff) -> Result<Staff, Refusal> {
     let hotel = request.hotel;
     require_manager(caller, hotel)?;
-    let accounts = view.all(&ACCOUNTS).filter(|(_, account)| !account.closed);
-    let member = |(user, account): (UserId, AccountRecord)| {
+    let member = |user: UserId| {
+        let account = view.get(&ACCOUNTS, &user).filter(|account| !account.closed)?;
         let (role, two_step) = (*account.roles.hotels.get(&hotel)?, account.second_factor.is_some());
         Some(StaffMember { user, name: account.name, email: account.email, two_step, role })
     };
-    let mut members: Vec<_> = accounts.filter_map(member).collect();
+    let mut members: Vec<_> =
+        view.scan(&STAFF, &(hotel,)).filter_map(|((_, user), ())| member(user)).collect();
     members.sort_by(|one, other| (&one.name, one.user).cmp(&(&other.name, other.user)));
     let open = view.all(&INVITATIONS).filter(|((_, of), one)| *of == hotel && one.expires_at > view.now());
     Ok(Staff { members, invitations: open.map(|(_, invitation)| invitation).collect() })

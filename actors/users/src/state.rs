@@ -9,6 +9,7 @@
 //! | invitations | email address in lower case and hotel | [`Invitation`] |
 //! | erasures | id that grows with time | [`Erasure`] |
 //! | pending addresses | hash of a requested new address, and user | nothing |
+//! | staff | hotel and user | nothing |
 
 use contracts::privacy::{AddressHash, Retention};
 use contracts::users::{Account, Erasure, Invitation, Passkey, Refusal, Roles};
@@ -35,6 +36,8 @@ pub(crate) const ERASURES: Tree<u128, Erasure> = Tree::new(37, "erasures");
 pub(crate) const PENDING_ADDRESSES: Tree<(u128, UserId), ()> = Tree::new(38, "pending addresses");
 /// Under key 0, once an account has been an administrator: the set-up link is then void for ever.
 pub(crate) const HAD_ADMINISTRATOR: Tree<u8, ()> = Tree::new(39, "had an administrator");
+/// The accounts that have a role at a hotel.
+pub(crate) const STAFF: Tree<(HotelId, UserId), ()> = Tree::new(40, "staff");
 
 /// The key of a passkey: ids have different lengths.
 pub(crate) fn passkey_key(credential: &[u8]) -> u128 {

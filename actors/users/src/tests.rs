@@ -3,12 +3,11 @@
 use contracts::auth::UserChanged;
 use contracts::users::{
     AcceptInvitations, AddPasskey, ChangeEmail, ChangePassword, CloseAccount, CreateAdministrator,
-    DisableSecondFactor, EnableSecondFactor, GetGrants, GetOwnAccount, GetOwnRole, GetPasskey,
-    GetSecondFactor, GetStaffNames, GetUserInfo, Grants, InvalidField, InvitationLink, InviteStaff,
-    JoinStaff, ListPasskeys, ListStaff, MailLink, NewColleague, NewPasskey, Refusal, Register, RemovePasskey,
-    RemoveStaff, RequestPasswordReset, ResetPassword, ResetSecondFactor, RevokeInvitation, Roles,
-    SecondFactorProof, SetRoles, SetStaffRole, UpdateProfile, UsePasskey, UseSecondFactor, VerifyEmail,
-    VerifyPassword,
+    DisableSecondFactor, EnableSecondFactor, GetGrants, GetOwnAccount, GetPasskey, GetSecondFactor,
+    GetStaffNames, GetUserInfo, Grants, InvalidField, InvitationLink, InviteStaff, JoinStaff, ListPasskeys,
+    ListStaff, MailLink, NewColleague, NewPasskey, Refusal, Register, RemovePasskey, RemoveStaff,
+    RequestPasswordReset, ResetPassword, ResetSecondFactor, RevokeInvitation, Roles, SecondFactorProof,
+    SetRoles, SetStaffRole, UpdateProfile, UsePasskey, UseSecondFactor, VerifyEmail, VerifyPassword,
 };
 use contracts::{ALL_HOTELS, HotelRole, scope};
 use domain::{HotelId, UserId};
@@ -714,7 +713,7 @@ fn staff_has_the_role_of_its_invitation() {
 
     // Only managers manage the staff.
     let receptionist = Principal { subject: id.to_string(), resources: hotels(), ..manager.clone() };
-    assert_eq!(fixture.bench.call(&receptionist, GetOwnRole { hotel: inn }), Ok(Some(role)));
+    assert_eq!(contracts::role_at(&receptionist, inn), Some(role));
     let invite = InviteStaff { hotel: inn, email: "x@inn.example".into(), role };
     assert_eq!(fixture.bench.call(&receptionist, invite), Err(Refusal::NotYourHotel));
     let promote = SetStaffRole { hotel: inn, user: id, role: HotelRole::Manager };

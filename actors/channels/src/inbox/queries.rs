@@ -62,13 +62,13 @@ pub(crate) fn list(
     let keys: Vec<u128> = match status.map(|status| status as u8) {
         Some(status) => view
             .scan_after(&MESSAGES_BY_STATUS, &(hotel, status), &(hotel, status, after), true)
-            .map(|(_, key)| key)
             .take(limit + 1)
+            .map(|(_, key)| key)
             .collect(),
         None => view
             .scan_after(&MESSAGE_KEYS, &(hotel,), &(hotel, after), true)
-            .map(|(_, key)| key)
             .take(limit + 1)
+            .map(|(_, key)| key)
             .collect(),
     };
     let stored = keys.iter().take(limit).filter_map(|key| view.get(&MESSAGES, &(hotel, *key)));

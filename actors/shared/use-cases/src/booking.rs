@@ -3,9 +3,9 @@
 use contracts::privacy::AddressHash;
 use contracts::reservations::{Guest, GuestDetails, Hold, Quote, Refusal, Reservation};
 use contracts::users::HasVerifiedAddress;
-use edge::HashedAddress;
+use edge::ClientAddress;
 use group::{Call, Client, Failure};
-use visitor::admission::{self, Admitted};
+use visitor::limits::VisitorLimits;
 
 use crate::congestion::{Channel, InProgress};
 
@@ -21,52 +21,37 @@ pub struct NewBooking<'a> {
     pub return_url: Option<String>,
 }
 
-/// Why no rooms are held.
-#[derive(Debug)]
-pub enum NotHeld {
-    /// Too many unpaid rooms are held from the booker's address. The number of seconds to wait.
-    Later(u32),
-    Failed(Failure<Refusal>),
-}
-
 /// Holds the rooms of an offer. The booking counts towards the congestion of its channel while it is made, and towards the limits of
 /// its owner and its address unless it is refused.
 ///
 /// # Errors
-/// When the booking is not admitted, or the hold fails.
+/// Those of [`VisitorLimits::hold_rooms`] and [`Hold`].
 pub async fn hold(
     client: &Client,
     call: &Call,
     channel: Channel,
-    address: HashedAddress,
+    (limits, address): (&VisitorLimits, ClientAddress),
     booking: NewBooking<'_>,
-) -> Result<Reservation, NotHeld> {
+) -> Result<Reservation, Failure<Refusal>> {
     let NewBooking { quote, guest, requests, reference, details, guest_names, return_url } = booking;
     let shards = client.shards_of("reservations").unwrap_or(1);
     let mut in_progress = InProgress::begin(channel, quote.hotel.slot(), shards);
-    let admission = match admission::admit(client, call, address, quote).await.map_err(NotHeld::Failed)? {
-        Admitted::Yes(admission) => admission,
-        Admitted::Later(seconds) => return Err(NotHeld::Later(seconds)),
-    };
     let has_verified_account = quote.due_now() == 0 && has_verified_account(client, call, &guest.email).await;
-    let quote = quote.clone();
+    let (rooms, quote) = ((quote.hotel, quote.rooms), quote.clone());
     let hold = Hold {
         quote,
         guest,
         requests,
         reference,
-        admission,
+        address: Some(limits.hashed(address)),
         details,
         guest_names,
         has_verified_account,
         return_url,
     };
-    let held = client.call(call, hold).await;
+    let held = limits.hold_rooms(call, address, rooms, client.call(call, hold)).await;
     in_progress.is_answered = !matches!(held, Err(Failure::Unavailable(_)));
-    if matches!(held, Err(Failure::Refused(_))) {
-        admission::give_back(client, call, admission).await;
-    }
-    held.map_err(NotHeld::Failed)
+    held
 }
 
 /// Whether the caller is an account that has verified this address. `false` while that cannot be read.

@@ -1,37 +1,23 @@
 //! Changes the stay of a booking.
 
 use contracts::reservations::{ChangeStay, ChangedReservation, PreviewChange, Refusal};
-use edge::HashedAddress;
+use edge::ClientAddress;
 use group::{Call, Client, Failure};
-use visitor::admission::{self, Admitted};
+use visitor::limits::VisitorLimits;
 
-/// The reply of [`change_stay`].
-pub enum StayChangeOutcome {
-    Accepted(Box<ChangedReservation>),
-    /// Too many rooms are held from the address. The number of seconds to wait.
-    Later(u32),
-}
-
-/// Makes a change as it was previewed, if the rooms of the new stay are admitted.
+/// Makes a change as it was previewed. The rooms of the new stay count towards the limits of the address.
 ///
 /// # Errors
-/// Those of [`admission::admit`] and [`ChangeStay`].
+/// Those of [`VisitorLimits::hold_rooms`] and [`ChangeStay`].
 pub async fn change_stay(
     client: &Client,
     call: &Call,
-    address: HashedAddress,
+    (limits, from): (&VisitorLimits, ClientAddress),
     change: PreviewChange,
     expect: Option<u32>,
-) -> Result<StayChangeOutcome, Failure<Refusal>> {
+) -> Result<ChangedReservation, Failure<Refusal>> {
     let PreviewChange { reservation, quote, penalty, keep_price } = change;
-    let admission = match admission::admit(client, call, address, &quote).await? {
-        Admitted::Yes(admission) => admission,
-        Admitted::Later(seconds) => return Ok(StayChangeOutcome::Later(seconds)),
-    };
-    let changed =
-        client.call(call, ChangeStay { reservation, expect, quote, penalty, admission, keep_price }).await;
-    if matches!(changed, Err(Failure::Refused(_) | Failure::StaleSignIn)) {
-        admission::give_back(client, call, admission).await;
-    }
-    changed.map(|changed| StayChangeOutcome::Accepted(Box::new(changed)))
+    let (rooms, address) = ((quote.hotel, quote.rooms), Some(limits.hashed(from)));
+    let command = ChangeStay { reservation, expect, quote, penalty, address, keep_price };
+    limits.hold_rooms(call, from, rooms, client.call(call, command)).await
 }

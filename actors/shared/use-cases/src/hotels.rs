@@ -1,15 +1,40 @@
-//! Creates and changes hotels, for imports, REST and the desk.
+//! Lists, creates and changes hotels, for imports, REST and the desk.
 
 use contracts::reservations::{AddRoomType, GetManagedHotel, ManagedHotel, Precondition, PutHotel, Refusal};
 use domain::input::{HotelInput, ImportLine, RoomTypeInput};
 use domain::{HotelId, RoomTypeId};
-use group::{Call, Client, Failure, Replayed};
+use group::{Call, Client, Failure, Partial, Replayed};
 use input::Faults;
+use protocol::{Contract, Slot, Variant};
 
 /// How often an import reads and writes a hotel, if others change it in between.
 const ATTEMPTS: usize = 5;
 /// The same for a change. Of simultaneous ones, at least one succeeds in each round.
 const CHANGE_ATTEMPTS: usize = 200;
+
+/// Sends a query for a list that covers the hotels at which the caller has `scope`, to the shards of these hotels only.
+///
+/// # Errors
+/// Those of [`Client::call_shards_of`].
+pub async fn list_for_staff<M: Variant>(
+    client: &Client,
+    call: &Call,
+    scope: &str,
+    request: M,
+) -> Result<Partial<M::Reply>, Failure<<M::Contract as Contract>::Refusal>> {
+    // This only chooses the shards, which verify the token.
+    let caller = call.token.as_deref().and_then(token::unverified_principal);
+    let Some(caller) = caller.filter(|caller| !contracts::may_at_all_hotels(caller, scope)) else {
+        return client.call_available_shards(call, request).await;
+    };
+    let mut slots: Vec<Slot> =
+        contracts::hotels_of(&caller, scope).iter().map(|hotel| hotel.slot()).collect();
+    if slots.is_empty() {
+        // Any shard decides between an empty list and a refusal.
+        slots.push(Slot::default());
+    }
+    client.call_shards_of(call, &slots, request).await
+}
 
 /// Why a hotel was not stored.
 #[derive(Debug)]

@@ -14,6 +14,9 @@ pub mod connection;
 pub mod feeds;
 pub mod find_booking;
 pub mod hotels;
+pub mod offers;
 pub mod payments;
 pub mod photos;
 pub mod stripe_account;
+
+pub use visitor::limits::{HourlyLimits, VisitorLimits};

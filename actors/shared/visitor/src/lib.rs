@@ -3,12 +3,11 @@
 //!
 //! Deliberately absent: accounts (see `users`) and tokens (see `auth`).
 
-pub mod admission;
 pub mod attempts;
 pub mod browser_session;
-pub mod card_attempts;
 pub mod failures;
 pub mod language_choice;
+pub mod limits;
 pub mod mail_link;
 pub mod promo_codes;
 pub mod sign_in;

@@ -66,7 +66,7 @@ impl Coded for Refusal {
                 Code::new("refused-late-cancellation")
             }
             Self::TooLateToCancel { by: CancelledBy::Hotel, .. } => Code::new("refused-stay-over"),
-            Self::NotAdmitted => Code::new("refused-not-admitted"),
+            Self::AddressLimitReached { .. } => Code::new("refused-address-limit"),
             Self::CurrencyInUse { currency, used: CurrencyUse::OnSale } => {
                 code!(locale, "refused-currency-on-sale", currency)
             }

@@ -3,16 +3,18 @@
 mod jpeg;
 mod prepare;
 
+use std::sync::LazyLock;
+
 use contracts::search::{AddPhoto, ListPhotos, Photo, PhotoSubject, Refusal};
 use domain::{HotelId, PhotoId};
+use group::work::{FairQueue, Lane, Meter};
 use group::{Call, Client, Failure};
-use tokio::sync::Semaphore;
 use tokio::time::Instant;
 
 pub use self::prepare::{FILE_BYTES_MAX, PhotoError};
 
-/// One photo is prepared at a time: it takes a processor, and up to 450 MB.
-static PREPARING: Semaphore = Semaphore::const_new(1);
+/// One photo is prepared at a time: it takes a processor, and up to 450 MB. Hotels take turns.
+static PREPARING: LazyLock<FairQueue> = LazyLock::new(|| FairQueue::new(1, 1));
 
 /// A file and its description.
 #[allow(missing_debug_implementations, reason = "a file is not for logs")]
@@ -35,11 +37,12 @@ pub async fn add(
 ) -> Result<Result<Photo, PhotoError>, Failure<Refusal>> {
     let (Upload { hotel, file, alt_text, subject }, start) = (upload, Instant::now());
     let prepare = if subject == PhotoSubject::Logo { prepare::prepare_logo } else { prepare::prepare };
-    let (photo, files) = match in_turn(move || prepare(hotel, &file, alt_text)).await {
-        Some(Ok(prepared)) => prepared,
-        Some(Err(error)) => return Ok(Err(error)),
-        None => return Ok(Err(PhotoError::Damaged)),
-    };
+    let (photo, files) =
+        match in_turn(hotel, call.meter.clone(), move || prepare(hotel, &file, alt_text)).await {
+            Some(Ok(prepared)) => prepared,
+            Some(Err(error)) => return Ok(Err(error)),
+            None => return Ok(Err(PhotoError::Damaged)),
+        };
     let (mut id, call) = (photo.id, Call { deadline: call.deadline + start.elapsed(), ..call.clone() });
     // A file that is shown elsewhere, such as the bathroom of another room type, becomes a second photo.
     let known = client.call(&call, ListPhotos { hotel }).await?;
@@ -51,18 +54,23 @@ pub async fn add(
 }
 
 /// Prepares a photo on a thread of its own, when no other one is being prepared. `None` after a panic.
-async fn in_turn<T: Send + 'static>(prepare: impl FnOnce() -> T + Send + 'static) -> Option<T> {
-    let place = PREPARING.acquire().await.ok()?;
+async fn in_turn<T: Send + 'static>(
+    hotel: HotelId,
+    meter: Option<Meter>,
+    prepare: impl FnOnce() -> T + Send + 'static,
+) -> Option<T> {
+    let place = PREPARING.enter(meter.as_ref(), Lane::Own(Lane::key(hotel))).await;
     let preparing = tokio::task::spawn_blocking(move || {
         // The work goes on if the client disconnects, so its place stays taken.
         let _place = place;
-        prepare()
+        Meter::time(meter.as_ref(), prepare)
     });
     preparing.await.inspect_err(|error| tracing::error!(%error, "preparing a photo failed")).ok()
 }
 
 #[cfg(test)]
 mod tests {
+    use futures::FutureExt;
     use tokio::sync::oneshot;
 
     use super::*;
@@ -70,15 +78,18 @@ mod tests {
     #[tokio::test]
     async fn a_disconnect_does_not_let_a_second_photo_be_decoded() {
         let ((begin, begun), (end, ended)) = (oneshot::channel(), oneshot::channel::<()>());
-        let upload = tokio::spawn(in_turn(move || {
+        let upload = tokio::spawn(in_turn(HotelId(1), None, move || {
             begin.send(()).unwrap();
             ended.blocking_recv().is_ok()
         }));
         begun.await.unwrap();
         upload.abort();
         assert!(upload.await.is_err());
-        assert_eq!(PREPARING.available_permits(), 0, "another photo can be decoded beside the first");
+        assert!(
+            PREPARING.enter(None, Lane::Own(2)).now_or_never().is_none(),
+            "another photo can be decoded beside the first"
+        );
         drop(end);
-        assert!(in_turn(|| ()).await.is_some());
+        assert!(in_turn(HotelId(2), None, || ()).await.is_some());
     }
 }
