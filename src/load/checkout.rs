@@ -1,4 +1,4 @@
-//! A guest books through the pages. The hold is admitted twice: for the guest, and for the address.
+//! A guest books through the pages.
 
 use std::sync::Arc;
 

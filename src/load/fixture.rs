@@ -73,7 +73,7 @@ struct OfferItem {
 }
 
 impl Partner {
-    /// Creates a partner. One that manages the hotels needs no admission for its holds.
+    /// Creates a partner. One that manages the hotels has no limit of unpaid holds.
     pub async fn create(server: &ApiClient, manages_hotels: bool) -> anyhow::Result<Self> {
         let mut body = json!({"name": "auberge load", "scope": SCOPE, "grant_types": ["client_credentials"]});
         if manages_hotels {

@@ -87,7 +87,7 @@ pub struct Options {
     /// Open N streams of `GET /v1/events` as well, and measure the time until they get the event of a hold.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=SUBSCRIBERS_MAX))]
     subscribers: Option<u64>,
-    /// Book as N partners whose holds are admitted, up to the server's `client_unpaid_holds_default` each [default: as one that manages
+    /// Book as N partners whose holds are counted, up to the server's `client_unpaid_holds_default` each [default: as one that manages
     /// the hotels, and has no limit].
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=PARTNERS_MAX))]
     partners: Option<u64>,

@@ -183,6 +183,7 @@ fn settings(settings: &Settings, public_url: &str, data: &std::path::Path) -> ed
         deadline: settings.limits.request_timeout.0,
         requests: rate(settings.limits.requests_per_second),
         client_requests: rate(settings.limits.client_requests_per_second),
+        work_ms_per_second: settings.limits.work_ms_per_second,
         shutdown: SHUTDOWN_MAX,
     }
 }

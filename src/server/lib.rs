@@ -24,6 +24,7 @@ pub mod backups;
 pub mod bank;
 pub mod clock;
 pub mod cluster_node;
+pub mod conversion;
 pub mod data_dir;
 pub mod demo;
 pub mod doctor;
@@ -242,8 +243,7 @@ impl Server {
             bank_script_url: payment_settings.script_url,
             private_webhooks: settings.allows_private_addresses(),
             public_url,
-            card_attempts_max: settings.limits.card_attempts_max,
-            address_card_attempts_max: settings.limits.address_card_attempts_max,
+            visitor_limits: services::visitor_limits(&data.key, settings.hourly_limits()),
             staff_needs_second_factor: settings.accounts.staff_needs_second_factor,
             retention: settings.retention.periods(),
             #[cfg(feature = "ui")]

@@ -27,6 +27,7 @@ pub fn install() {
     );
     describe_counter!("auberge_webhook_deliveries_total", "Events that webhook endpoints accepted");
     describe_counter!("auberge_webhook_failures_total", "Attempts to deliver an event that failed");
+    describe_counter!("auberge_rows_read_total", "Rows that queries and commands fetched from the store");
     describe_counter!("auberge_link_failures_total", "Calls to other nodes that failed, by reason");
     describe_histogram!(
         "auberge_log_write_seconds",

@@ -293,7 +293,7 @@ pub(crate) fn store_of(data: &Path, group: &str) -> PathBuf {
     data.join("groups").join(group.replace('/', "-"))
 }
 
-fn service_of(group: &str) -> &str {
+pub(crate) fn service_of(group: &str) -> &str {
     group.rsplit_once('/').map_or(group, |(service, _)| service)
 }
 

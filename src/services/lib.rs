@@ -37,6 +37,7 @@ use replica::Launcher;
 use reservations::BookingLinks;
 use token::ClusterKey;
 use visitor::attempts::AttemptLimits;
+use visitor::limits::{HourlyLimits, VisitorLimits};
 #[cfg(any(feature = "auth", feature = "ui"))]
 use visitor::sign_in::SignIns;
 
@@ -112,10 +113,8 @@ pub struct ApiDependencies {
     pub bank_script_url: String,
     /// The prefix of links, without a slash at its end.
     pub public_url: String,
-    /// The most cards that a guest tries in an hour.
-    pub card_attempts_max: u32,
-    /// The same of all guests of an address.
-    pub address_card_attempts_max: u32,
+    /// Limits visitors' cards and holds: see [`visitor_limits`].
+    pub visitor_limits: VisitorLimits,
     /// Whether guests are invited to review their stays.
     pub review_invitations: bool,
     /// Whether webhook endpoints may be at private addresses.
@@ -140,7 +139,6 @@ mod purpose {
     pub const SESSIONS: &str = "ui-session";
     pub const FORMS: &str = "ui-forms";
     pub const ADDRESSES: &str = "client-address";
-    pub const CARD_ATTEMPTS: &str = "card-attempts";
     pub const CURSORS: &str = "cursors";
     pub const ATTEMPTS: &str = "attempts";
     /// The secrets of webhook endpoints.
@@ -292,7 +290,6 @@ pub fn site(
         links: apis.key.booking_link_mac(purpose::BOOKING_LINKS),
         account_links: apis.key.mac(purpose::ACCOUNT_LINK_SIGNATURES),
         forms: apis.key.mac(purpose::FORMS),
-        addresses: apis.key.mac(purpose::ADDRESSES),
         public_url: apis.public_url.clone(),
         bank: ui::Bank {
             mode: apis.bank.mode(),
@@ -315,7 +312,7 @@ pub fn site(
         }),
         attempts: attempts(client, credentials, &apis.key),
         sign_ins: sign_ins(client, credentials, apis),
-        card_limits: apis.card_limits(),
+        visitor_limits: apis.visitor_limits.clone(),
         texts: apis.texts.clone(),
         retention: apis.retention,
         map_tiles: apis.map_tiles.clone(),
@@ -327,9 +324,11 @@ pub fn site(
 pub fn mount_pages(server: edge::Server, site: ui::Site) -> edge::Server {
     let site = Arc::new(site);
     let (photos, photos_bytes_max) = ui::PHOTOS_FORM;
+    let sessions = Arc::clone(&site);
     server
         .body_limit(photos, photos_bytes_max)
         .pages(ui::routes(Arc::clone(&site)))
+        .session_user(move |request| ui::session_user(&sessions, request))
         .error_page(move |problem, request_id| ui::error_page(&site, problem, request_id))
 }
 
@@ -351,13 +350,12 @@ pub fn mount_apis(
         webhook_secret: apis.webhook_secret.clone(),
         public_url: apis.public_url.clone(),
         cursors: cursors(),
-        card_limits: apis.card_limits(),
+        visitor_limits: apis.visitor_limits.clone(),
         mode: apis.bank.mode(),
         publishable_key: apis.publishable_key.clone(),
         bank: apis.bank_client().ok(),
     };
     let offers = || apis.key.seal(purpose::OFFERS);
-    let addresses = apis.key.mac(purpose::ADDRESSES);
     #[cfg(feature = "auth")]
     let server = server
         .service(
@@ -406,7 +404,7 @@ pub fn mount_apis(
                 credentials(),
                 offers(),
                 apis.booking_links(),
-                addresses,
+                apis.visitor_limits.clone(),
                 cursors(),
                 limits,
             ),
@@ -472,6 +470,11 @@ pub fn cursors(key: &ClusterKey) -> Cursors {
     Cursors::new(key.seal(purpose::CURSORS))
 }
 
+/// New counters for the visitors of a process.
+pub fn visitor_limits(key: &ClusterKey, hourly: HourlyLimits) -> VisitorLimits {
+    VisitorLimits::new(key.mac(purpose::ADDRESSES), hourly)
+}
+
 impl ApiDependencies {
     /// Placeholders that suffice to describe the APIs.
     pub fn for_documents() -> Self {
@@ -489,8 +492,7 @@ impl ApiDependencies {
             publishable_key: String::new(),
             bank_script_url: String::new(),
             public_url: "http://127.0.0.1:8080".to_owned(),
-            card_attempts_max: 20,
-            address_card_attempts_max: 60,
+            visitor_limits: visitor_limits(&ClusterKey::random(), HourlyLimits::default()),
             private_webhooks: false,
             staff_needs_second_factor: false,
             retention: contracts::privacy::Retention::default(),
@@ -525,14 +527,6 @@ impl ApiDependencies {
     /// The sandbox, or a bank's test mode: pages, mails and PDFs are then marked TEST.
     fn is_test_mode(&self) -> bool {
         self.bank.mode().is_test()
-    }
-
-    fn card_limits(&self) -> edge::rate_limit::CardLimits {
-        edge::rate_limit::CardLimits {
-            addresses: self.key.mac(purpose::CARD_ATTEMPTS),
-            visitor_max: self.card_attempts_max,
-            address_max: self.address_card_attempts_max,
-        }
     }
 
     #[cfg(feature = "events")]

@@ -100,7 +100,9 @@ impl NodeClient for Tasks {
             let replicas = status.replicas.clone();
             let profile = NodeProfile { unconnected: unconnected(&board.nodes, name), ..profile(status) };
             // A node that is about to stop counts as down: it must take no new replicas.
-            Some((name.clone(), ObservedNode { profile, live: seen.live && !status.leaving, replicas }))
+            let live = seen.live && !status.leaving;
+            let (cpu_micros, has_clock_problem) = (status.cpu_micros, status.clock_problem.is_some());
+            Some((name.clone(), ObservedNode { profile, live, cpu_micros, has_clock_problem, replicas }))
         });
         Observed { nodes: seen.collect() }
     }

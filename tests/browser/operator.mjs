@@ -16,6 +16,15 @@ export async function leader() {
   await page.locator(".entries .pill", { hasText: "done" }).waitFor();
   await page.locator("summary", { hasText: "Audit log" }).click();
   await page.locator("td", { hasText: "users/0 (leadership)" }).first().waitFor();
+  await page.getByRole("button", { name: "Turn balancing off" }).click();
+  await page.getByText("Automatic balancing is off.").waitFor();
+  const unpin = page.getByRole("button", { name: "Unpin users/0" });
+  await unpin.click();
+  await unpin.waitFor({ state: "detached" });
+  await page.getByRole("button", { name: "Rebalance" }).click();
+  await page.locator(".panel tr", { hasText: /^n3\d+\.\d\d → \d+\.\d\d/ }).waitFor();
+  await shoot(page, "operate-rebalance");
+  await page.locator(".panel button", { hasText: "Close" }).click();
   await page.locator('button[aria-label="Drain n2"]').click();
   await page.locator(".panel h2", { hasText: "Drain n2" }).waitFor();
   await page.locator(".panel", { hasText: "Safe to stop, quorum 2/3" }).waitFor();

@@ -11,9 +11,9 @@ async fn send(admin: &Caller, name: &str, node: &str, change: impl FnOnce(&mut V
     let operation = Operation::named(name);
     let mut body = operation.documented["requestBody"]["content"]["application/json"]["example"].clone();
     change(&mut body);
+    let path = operation.path.replace("{node}", node).replace("{service}/{shard}", "reservations/0");
     let request = || {
-        let request =
-            admin.request(operation.method.clone(), &operation.path.replace("{node}", node)).key(name);
+        let request = admin.request(operation.method.clone(), &path).key(name);
         if body.is_null() { request } else { request.json(&body) }
     };
     let first = request().await.expect(operation.success().unwrap().0.parse().unwrap());
@@ -42,7 +42,9 @@ async fn the_examples_of_the_cluster_succeed() {
         (admin.get(begun.header("location")).await.json()["phase"] == "done").then_some(())
     })
     .await;
-    for name in ["drainNode", "uncordonNode", "rebalanceCluster", "decommissionNode"] {
+    for name in
+        ["setBalancing", "unpinGroup", "drainNode", "uncordonNode", "rebalanceCluster", "decommissionNode"]
+    {
         send(&admin, name, "n4", |_| {}).await;
     }
 }

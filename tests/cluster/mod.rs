@@ -5,9 +5,11 @@
 //! ([`linearizability`]). Every acknowledged reservation has to exist exactly once afterwards.
 
 mod backup;
+mod balancing;
 mod checks;
 mod clock;
 mod configure;
+mod conversion;
 mod cut_link;
 mod damage;
 mod disk;

@@ -6,7 +6,6 @@ use test_support::{Cluster, DEFAULT_SHARDS, Stay, eventually, hotel};
 use crate::cluster::text;
 
 const HOTELS: usize = 24;
-/// So many that the admissions of some are counted in a shard that is down.
 const PARTNERS: usize = 12;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -47,6 +47,7 @@ mod test_clocks;
 mod time;
 mod traces;
 mod webhooks;
+mod work;
 
 use serde_json::Value;
 

@@ -54,6 +54,8 @@ async fn a_single_server_refuses_moves() {
         ("nodes/n1/uncordon", json!({})),
         ("nodes/n1/decommission", json!({})),
         ("rebalance", json!({})),
+        ("balancing", json!({"enabled": false})),
+        ("groups/auth/0/unpin", json!({})),
         ("rebalance?dry_run=true", json!({})),
         ("groups/auth/0/recover", json!({"on": "n1", "accept_data_loss": true})),
     ];

@@ -8,7 +8,7 @@ use crate::journeys::sign_in::{Person, field, register, submit, verify};
 use crate::journeys::{privacy, text};
 
 /// An administrator, and the cookie of their browser.
-async fn administrator(server: &TestServer) -> (Person, String) {
+pub(super) async fn administrator(server: &TestServer) -> (Person, String) {
     let person = register(server, "owner@inn.example").await;
     verify(server, &person).await;
     server.operate(&["user", "grant", &person.email, "--administrator"]).done();

@@ -31,22 +31,26 @@ impl Person {
 
     /// Signs in with a scope, and returns the id of the app and the token response.
     pub async fn signed_in_to_app(&self, server: &TestServer, scope: &str) -> (String, Value) {
-        let client = public_client(server, scope).await;
-        let code = self.code(server, &client, scope).await.expect("the password was refused");
-        let issued = exchange(server, &client, &code).await.expect(200).json();
+        let client = public_client(&server.admin().await, scope).await;
+        let code = self.code(&server.anyone(), &client, scope).await.expect("the password was refused");
+        let issued = exchange(&server.anyone(), &client, &code).await.expect(200).json();
         (client, issued)
     }
 
     /// The token response, or `None` when the password is refused.
     pub async fn try_sign_in(&self, server: &TestServer, scope: &str) -> Option<Value> {
-        let client = public_client(server, scope).await;
-        let code = self.code(server, &client, scope).await?;
-        Some(exchange(server, &client, &code).await.expect(200).json())
+        self.sign_in_to_app_of(&server.admin().await, scope).await
+    }
+
+    /// The same with an app that this administrator registers.
+    pub async fn sign_in_to_app_of(&self, admin: &Caller, scope: &str) -> Option<Value> {
+        let (client, anyone) = (public_client(admin, scope).await, admin.signed_out());
+        let code = self.code(&anyone, &client, scope).await?;
+        Some(exchange(&anyone, &client, &code).await.expect(200).json())
     }
 
     /// The authorization code in the redirect of the user's browser, or `None` when the password is refused.
-    async fn code(&self, server: &TestServer, client: &str, scope: &str) -> Option<String> {
-        let anyone = server.anyone();
+    async fn code(&self, anyone: &Caller, client: &str, scope: &str) -> Option<String> {
         let page = anyone.get(&authorize(client, scope)).await.expect(200);
         let cookie = page.header("set-cookie").split(';').next().unwrap_or_default().to_owned();
         let html = page.text();
@@ -83,9 +87,9 @@ pub struct Session {
 
 impl Session {
     pub async fn begin(server: &TestServer, person: &Person, scope: &str) -> Self {
-        let client = public_client(server, scope).await;
-        let code = person.code(server, &client, scope).await.expect("the password was refused");
-        let issued = exchange(server, &client, &code).await.expect(200).json();
+        let client = public_client(&server.admin().await, scope).await;
+        let code = person.code(&server.anyone(), &client, scope).await.expect("the password was refused");
+        let issued = exchange(&server.anyone(), &client, &code).await.expect(200).json();
         Self { client, refresh_token: text(&issued["refresh_token"]).to_owned() }
     }
 
@@ -111,14 +115,14 @@ fn authorize(client: &str, scope: &str) -> String {
     )
 }
 
-async fn public_client(server: &TestServer, scope: &str) -> String {
+async fn public_client(admin: &Caller, scope: &str) -> String {
     let body = json!({"name": "An app", "scope": scope, "kind": "public", "redirect_uris": [BACK], "hotels": ["*"],
         "grant_types": ["authorization_code", "refresh_token", "urn:ietf:params:oauth:grant-type:device_code"]});
-    let made = server.admin().await.post("/v1/clients", &body).await.expect(200).json();
+    let made = admin.post("/v1/clients", &body).await.expect(200).json();
     text(&made["client_id"]).to_owned()
 }
 
-async fn exchange(server: &TestServer, client: &str, code: &str) -> Answer {
+async fn exchange(anyone: &Caller, client: &str, code: &str) -> Answer {
     let form = [
         ("grant_type", "authorization_code"),
         ("client_id", client),
@@ -126,7 +130,7 @@ async fn exchange(server: &TestServer, client: &str, code: &str) -> Answer {
         ("redirect_uri", BACK),
         ("code_verifier", VERIFIER),
     ];
-    server.anyone().form("/oauth/token", &form).await
+    anyone.form("/oauth/token", &form).await
 }
 
 /// Opens a page and submits its form to `action`, as a browser with this cookie. Returns the target of the redirect.
@@ -185,8 +189,8 @@ async fn codes_and_refresh_tokens_are_single_use() {
     let server = TestServer::open().await;
     let person = register(&server, "oauth@guest.example").await;
     let scope = "profile reservations:read";
-    let client = public_client(&server, scope).await;
-    let code = person.code(&server, &client, scope).await.unwrap();
+    let client = public_client(&server.admin().await, scope).await;
+    let code = person.code(&server.anyone(), &client, scope).await.unwrap();
 
     // An unknown code is refused; a valid code works once.
     let wrong = [
@@ -198,7 +202,7 @@ async fn codes_and_refresh_tokens_are_single_use() {
     ];
     let refused = server.anyone().form("/oauth/token", &wrong).await;
     assert_eq!((refused.status, text(&refused.json()["error"])), (400, "invalid_grant"));
-    let issued = exchange(&server, &client, &code).await.expect(200);
+    let issued = exchange(&server.anyone(), &client, &code).await.expect(200);
     assert!(issued.header("cache-control").contains("no-store"));
     let first = issued.json();
     assert_eq!(
@@ -223,7 +227,7 @@ async fn codes_and_refresh_tokens_are_single_use() {
     assert_eq!((reused.status, text(&reused.json()["error"])), (400, "invalid_grant"));
     let third = refresh(text(&second["refresh_token"])).await;
     assert_eq!((third.status, text(&third.json()["error"])), (400, "invalid_grant"));
-    let late = exchange(&server, &client, &code).await;
+    let late = exchange(&server.anyone(), &client, &code).await;
     assert_eq!((late.status, text(&late.json()["error"])), (400, "invalid_grant"));
     server.assert_invariants().await;
 }
@@ -231,7 +235,7 @@ async fn codes_and_refresh_tokens_are_single_use() {
 #[tokio::test]
 async fn invalid_authorization_requests_are_not_redirected_to_unregistered_uris() {
     let server = TestServer::open().await;
-    let client = public_client(&server, "profile").await;
+    let client = public_client(&server.admin().await, "profile").await;
     let anyone = server.anyone();
     let good = authorize(&client, "profile");
     for wrong in [good.replace("app.example", "evil.example"), good.replace(&client, "cli_unknown")] {
@@ -256,7 +260,7 @@ async fn invalid_authorization_requests_are_not_redirected_to_unregistered_uris(
     // A wrong password gets no code.
     let person = register(&server, "guessed@guest.example").await;
     let guess = Person::new(&person.email, "not the password");
-    assert!(guess.code(&server, &client, "profile").await.is_none());
+    assert!(guess.code(&server.anyone(), &client, "profile").await.is_none());
     // Authorization server metadata (RFC 8414).
     let about = anyone.get("/.well-known/oauth-authorization-server").await.expect(200).json();
     assert_eq!(text(&about["issuer"]), server.url);

@@ -50,11 +50,14 @@ async fn a_collector_gets_one_trace_from_the_request_to_the_bank_and_the_mail() 
     let parent_of = |span: &Span| found.get(&span.parent_span_id).map(|parent| parent.name.clone());
     let request = named("POST /v1/payments");
     assert_eq!(data_encoding::HEXLOWER.encode(&request.parent_span_id), "00f067aa0ba902b7");
-    let create = named("payments.StartPayment");
+    let create = named("reservations.StartPayment");
     assert_eq!(parent_of(create).as_deref(), Some("POST /v1/payments"));
     for effect in ["payments: CreateIntent", "payments: Confirm", "payments: MailReceipt"] {
         let span = named(effect);
-        assert!(parent_of(span).is_some_and(|parent| parent.starts_with("payments")), "{effect}");
+        assert!(
+            parent_of(span).is_some_and(|parent| parent == create.name || parent.starts_with("payments")),
+            "{effect}"
+        );
         assert!(span.start_time_unix_nano >= request.start_time_unix_nano && span.end_time_unix_nano > 0);
     }
     let bank: Vec<&Span> = found.values().filter(|span| span.name == "bank").collect();

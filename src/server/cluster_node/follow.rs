@@ -219,7 +219,10 @@ pub async fn run_reconciler(node: Arc<ClusterNode>, stop: CancellationToken) {
         name,
         key,
         changes,
-        ReconcilerOptions::default(),
+        ReconcilerOptions {
+            balance_after: node.server.settings.cluster.balance_after.0,
+            ..ReconcilerOptions::default()
+        },
     );
     stop.run_until_cancelled(running).await;
 }

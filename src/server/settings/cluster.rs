@@ -20,6 +20,8 @@ pub struct Cluster {
     pub replicas: u16,
     /// The replicas of a node that is down for this long are replaced on other nodes.
     pub replace_after: Duration,
+    /// Automatic balancing corrects an imbalance that has lasted this long.
+    pub balance_after: Duration,
     /// The interval between a leader's heartbeats. A node counts as lost after about four without a sign of life.
     pub heartbeat: Duration,
     /// Connections between nodes are neither encrypted nor authenticated. For one machine only.
@@ -33,6 +35,7 @@ impl Default for Cluster {
             seeds: Vec::new(),
             replicas: 3,
             replace_after: Duration::from_secs(300),
+            balance_after: Duration(directory::ReconcilerOptions::default().balance_after),
             heartbeat: Duration(replica::Limits::default().heartbeat),
             insecure: false,
         }

@@ -141,7 +141,7 @@ impl Default for Http {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Reservations {
-    /// Maximum number of unpaid holds of an account or a guest's session.
+    /// Maximum number of unpaid holds of an account or a guest's session at one property.
     pub unpaid_holds_max: u32,
     /// The same for OAuth clients, by client id. Users of these clients are not limited by address.
     pub client_unpaid_holds_max: BTreeMap<String, u32>,
@@ -153,10 +153,8 @@ pub struct Reservations {
     pub horizon_days: u32,
     /// Maximum number of unpaid holds of an OAuth client that is not named. Clients that manage a hotel have no limit there.
     pub client_unpaid_holds_default: u32,
-    /// Maximum number of rooms that visitors of one address hold unpaid. Those with an account are counted apart. All
+    /// Maximum number of rooms of a property that visitors of one address hold unpaid. Those with an account are counted apart. All
     /// addresses of an IPv6 /48 have four times as many.
-    pub address_rooms_max: u32,
-    /// The same for the rooms of one property.
     pub address_property_rooms_max: u32,
     /// Maximum number of rooms of a property that one email address, account or card has booked without paying anything.
     pub guest_unpaid_rooms_max: u32,
@@ -178,7 +176,6 @@ impl Default for Reservations {
             hold_extension: Duration::from_secs(default.hold_extension_secs.into()),
             horizon_days: default.horizon_days,
             client_unpaid_holds_default: default.client_unpaid_holds_default,
-            address_rooms_max: default.address_rooms_max,
             address_property_rooms_max: default.address_property_rooms_max,
             guest_unpaid_rooms_max: default.guest_unpaid_rooms_max,
             guest_unpaid_room_nights_max: default.guest_unpaid_room_nights_max,
@@ -197,7 +194,6 @@ impl From<Reservations> for contracts::reservations::Settings {
             hold_extension_secs: settings.hold_extension.secs(),
             horizon_days: settings.horizon_days,
             client_unpaid_holds_default: settings.client_unpaid_holds_default,
-            address_rooms_max: settings.address_rooms_max,
             address_property_rooms_max: settings.address_property_rooms_max,
             guest_unpaid_rooms_max: settings.guest_unpaid_rooms_max,
             guest_unpaid_room_nights_max: settings.guest_unpaid_room_nights_max,
@@ -271,6 +267,8 @@ pub struct Limits {
     pub requests_per_second: u32,
     /// Maximum rate of requests of an OAuth client with an access token of its own, from all addresses except loopback.
     pub client_requests_per_second: u32,
+    /// Maximum processing time for one address, except loopback, in milliseconds per second. A user or client gets four times as much.
+    pub work_ms_per_second: u32,
     /// Maximum number of HTTP connections, and at most half of the process's file descriptors: the log and the stores need
     /// the others. At the maximum, a new connection takes the place of one that has no request in progress.
     pub connections_max: usize,
@@ -294,6 +292,8 @@ pub struct Limits {
     pub card_attempts_max: u32,
     /// The same of all guests of an address, or of an IPv6 /64, except loopback.
     pub address_card_attempts_max: u32,
+    /// Maximum number of rooms that visitors of an address hold in an hour at all properties, except loopback.
+    pub address_rooms_per_hour: u32,
     /// How often each group is checked as `auberge check` does.
     pub check_every: Duration,
     /// How long a process that cannot write its log keeps retrying before it exits, so that its supervisor restarts it. It does
@@ -309,6 +309,7 @@ impl Default for Limits {
             calls_max: 4096,
             requests_per_second: 50,
             client_requests_per_second: 500,
+            work_ms_per_second: 250,
             connections_max: 10_000,
             connections_per_address_max: 200,
             header_timeout: Duration::from_secs(10),
@@ -321,6 +322,7 @@ impl Default for Limits {
             cache_mib: 32,
             card_attempts_max: 20,
             address_card_attempts_max: 60,
+            address_rooms_per_hour: 60,
             check_every: Duration::from_secs(24 * 60 * 60),
             log_failure_max: Duration::from_secs(60),
             clock_offset_max: Duration(protocol::clock::OFFSET_MAX),
@@ -351,6 +353,16 @@ impl Settings {
             (None, _) => format!("{}://{}", self.http.scheme(), self.http.address),
         };
         self.http.public_url.clone().unwrap_or_else(own).trim_end_matches('/').to_owned()
+    }
+
+    /// The limits of visitors across hotels.
+    pub fn hourly_limits(&self) -> use_cases::HourlyLimits {
+        use_cases::HourlyLimits {
+            guest_cards: self.limits.card_attempts_max,
+            address_cards: self.limits.address_card_attempts_max,
+            address_rooms: self.limits.address_rooms_per_hour,
+            exempt_clients: self.reservations.client_unpaid_holds_max.keys().cloned().collect(),
+        }
     }
 
     /// Whether webhooks and calendar feeds may have private addresses: by default, only if the site is for this machine alone.

@@ -27,6 +27,9 @@ pub(super) fn check_cluster(settings: &Settings, findings: &mut Findings<'_>) {
     if cluster.replace_after.secs() < 10 {
         findings.add("cluster", "replace_after", "must be at least 10s: a restart takes that long");
     }
+    if !(1..=3600).contains(&cluster.balance_after.secs()) {
+        findings.add("cluster", "balance_after", "must be from 1s to 1h");
+    }
     if !(100..=1000).contains(&cluster.heartbeat.0.as_millis()) {
         findings.add("cluster", "heartbeat", "must be from 100ms to 1s");
     }

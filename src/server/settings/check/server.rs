@@ -354,11 +354,9 @@ fn check_reservations(settings: &Settings, findings: &mut Findings<'_>) {
             "must be at least 1: without a hold nothing is booked",
         );
     }
-    let (of_address, of_property) = (reservations.address_rooms_max, reservations.address_property_rooms_max);
     for (key, max) in [
         ("client_unpaid_holds_default", reservations.client_unpaid_holds_default),
-        ("address_rooms_max", of_address),
-        ("address_property_rooms_max", of_property),
+        ("address_property_rooms_max", reservations.address_property_rooms_max),
     ] {
         if max == 0 {
             findings.add("reservations", key, "must be at least 1: without a hold nothing is booked");
@@ -366,13 +364,6 @@ fn check_reservations(settings: &Settings, findings: &mut Findings<'_>) {
     }
     if reservations.unguaranteed_rooms_percent > 100 {
         findings.add("reservations", "unguaranteed_rooms_percent", "must be 0 to 100");
-    }
-    if of_property > of_address {
-        findings.add(
-            "reservations",
-            "address_property_rooms_max",
-            "must be at most `address_rooms_max`, which counts the rooms of all properties",
-        );
     }
 }
 
@@ -407,6 +398,7 @@ fn check_limits(settings: &Settings, findings: &mut Findings<'_>) {
     };
     bounded("calls_max", limits.calls_max as u64, 1, 1_000_000);
     bounded("requests_per_second", limits.requests_per_second.into(), 1, 1_000_000);
+    bounded("work_ms_per_second", limits.work_ms_per_second.into(), 1, 1_000_000);
     bounded("client_requests_per_second", limits.client_requests_per_second.into(), 1, 1_000_000);
     bounded("connections_max", limits.connections_max as u64, 16, 1_000_000);
     bounded("connections_per_address_max", limits.connections_per_address_max as u64, 1, 1_000_000);
@@ -415,6 +407,7 @@ fn check_limits(settings: &Settings, findings: &mut Findings<'_>) {
     bounded("body_bytes_max", limits.body_bytes_max as u64, 1024, 1 << 30);
     bounded("card_attempts_max", limits.card_attempts_max.into(), 1, 1_000_000);
     bounded("address_card_attempts_max", limits.address_card_attempts_max.into(), 1, 1_000_000);
+    bounded("address_rooms_per_hour", limits.address_rooms_per_hour.into(), 1, 1_000_000);
     bounded("cache_mib", limits.cache_mib, 1, 65_536);
     if !is_within(limits.request_timeout, 1, REQUEST_TIMEOUT_SECS_MAX) {
         findings.add("limits", "request_timeout", "must be 1s to 1h");

@@ -146,7 +146,7 @@ impl Hotel {
             guest: Guest { name: "Grace Hopper".into(), email: "grace@example.org".into(), phone: None },
             requests: None,
             reference: None,
-            admission: None,
+            address: None,
             details: Default::default(),
             guest_names: Vec::new(),
             has_verified_account: false,
