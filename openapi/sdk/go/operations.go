@@ -957,7 +957,8 @@ func (params *RebalanceClusterParams) query() url.Values {
 
 // Rebalance: Balance groups and leaders over the nodes.
 //
-// The moves start at once and continue in the background, unless this is a dry run.
+// Evens out the measured CPU load, and then the numbers of replicas and leaders. Pinned groups may move too,
+// which unpins them. The moves start at once and continue in the background, unless this is a dry run.
 //
 // Scope: `cluster:manage`.
 func (group *ClusterAPI) Rebalance(ctx context.Context, params *RebalanceClusterParams, options ...Option) (*ClusterRebalanceResult, error) {
@@ -994,6 +995,20 @@ func (group *ClusterAPI) ReleaseParked(ctx context.Context, service string, shar
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/cluster/groups/{service}/{shard}/parked/{row}", service, shard, row),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// SetBalancing: Turn automatic balancing on or off.
+//
+// It is on in a new cluster. A move that has started continues.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) SetBalancing(ctx context.Context, body *ClusterBalancingUpdate, options ...Option) (*ClusterBalancing, error) {
+	return send[ClusterBalancing](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/balancing"),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -1037,6 +1052,19 @@ func (group *ClusterAPI) UncordonNode(ctx context.Context, node string, options 
 	return send[ClusterNode](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/cluster/nodes/{node}/uncordon", node),
+		keyed:  true,
+	}, options)
+}
+
+// UnpinGroup: Unpin a group.
+//
+// Automatic balancing does not undo an operator's move until its group is unpinned.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) UnpinGroup(ctx context.Context, service string, shard int32, options ...Option) (*ClusterBalancing, error) {
+	return send[ClusterBalancing](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/groups/{service}/{shard}/unpin", service, shard),
 		keyed:  true,
 	}, options)
 }
@@ -1843,7 +1871,8 @@ type ListPaymentsParams struct {
 	// Only payments on which staff has to act, see `attention`: a refund failed, the bank captured a wrong amount,
 	// or a dispute needs a response
 	NeedsAttention *bool
-	// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
+	// Only if changed at or after this instant. Without `reservation_id`, the latest change then comes first, and a
+	// page may have few items, or none, and still have a next page.
 	UpdatedSince time.Time
 	// The maximum number of items of the page.
 	Limit int32

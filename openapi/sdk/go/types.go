@@ -215,6 +215,15 @@ type Balance struct {
 	Currency string `json:"currency"`
 }
 
+// The state of automatic balancing.
+type BalancingState string
+
+const (
+	BalancingStateOn     BalancingState = "on"
+	BalancingStatePaused BalancingState = "paused"
+	BalancingStateOff    BalancingState = "off"
+)
+
 // A kind of bed.
 type Bed string
 
@@ -1483,6 +1492,8 @@ type Cluster struct {
 	Attention []string `json:"attention"`
 	// The state of scheduled backups; absent if they are turned off, and until a node has reported it
 	Backup *BackupStatus `json:"backup,omitempty"`
+	// The status of automatic balancing; absent on a single node, and while the directory does not answer
+	Balancing *ClusterBalancing `json:"balancing,omitempty"`
 	// Whether `auberge serve --nodes` runs the nodes, so that their processes can be killed and started to try out
 	// failures
 	CanKillNodes bool `json:"can_kill_nodes"`
@@ -1503,6 +1514,22 @@ type Cluster struct {
 	State ClusterState `json:"state"`
 	// Version of the program on the node that answers
 	Version string `json:"version"`
+}
+
+// The status of automatic balancing.
+type ClusterBalancing struct {
+	// The reason for a pause
+	Detail string `json:"detail,omitempty"`
+	// Groups that an operator has moved. Those moves are kept until `unpinGroup`
+	Pinned []string `json:"pinned"`
+	// Whether it makes moves
+	State BalancingState `json:"state"`
+}
+
+// A request to turn automatic balancing on or off.
+type ClusterBalancingUpdate struct {
+	// Whether the cluster balances itself
+	Enabled bool `json:"enabled"`
 }
 
 // The result of a check
@@ -1659,6 +1686,8 @@ type ClusterRebalanceResult struct {
 	DryRun bool `json:"dry_run"`
 	// The moves that were created
 	Moves []ReplicaMove `json:"moves"`
+	// The load of each node that is up and not drained, sorted by name
+	Nodes []PlannedNodeLoad `json:"nodes"`
 	// Planned moves, in the order in which they start; empty if the cluster is balanced
 	Plan []PlannedMove `json:"plan"`
 }
@@ -4082,6 +4111,16 @@ type NodeHistory struct {
 	Samples []NodeSample `json:"samples"`
 }
 
+// The load of a node.
+type NodeLoad struct {
+	// CPU use of its process, in cores
+	CpuCores float64 `json:"cpu_cores"`
+	// Number of groups that it leads
+	Leaders int32 `json:"leaders"`
+	// Number of replicas
+	Replicas int32 `json:"replicas"`
+}
+
 // A node's measurements over a few seconds.
 type NodeSample struct {
 	// When these seconds began
@@ -4792,6 +4831,16 @@ type PlannedMove struct {
 	Reason string `json:"reason"`
 	// Nodes that take a replica or leadership
 	Take []string `json:"take"`
+}
+
+// The effect of a plan on a node.
+type PlannedNodeLoad struct {
+	// The estimated load after the planned moves
+	After NodeLoad `json:"after"`
+	// The measured load. Moves in progress count as done
+	Before NodeLoad `json:"before"`
+	// The node's name
+	Node string `json:"node"`
 }
 
 // The address of a company or a person.

@@ -298,6 +298,15 @@ pub struct Balance {
 }
 
 crate::values::open_enum! {
+    /// The state of automatic balancing.
+    BalancingState {
+        On = "on",
+        Paused = "paused",
+        Off = "off",
+    }
+}
+
+crate::values::open_enum! {
     /// A kind of bed.
     Bed {
         King = "king",
@@ -2065,6 +2074,9 @@ pub struct Cluster {
     /// The state of scheduled backups; absent if they are turned off, and until a node has reported it
     #[serde(rename = "backup", skip_serializing_if = "Option::is_none")]
     pub backup: Option<models::BackupStatus>,
+    /// The status of automatic balancing; absent on a single node, and while the directory does not answer
+    #[serde(rename = "balancing", skip_serializing_if = "Option::is_none")]
+    pub balancing: Option<models::ClusterBalancing>,
     /// Whether `auberge serve --nodes` runs the nodes, so that their processes can be killed and started to try out
     /// failures
     #[serde(rename = "can_kill_nodes")]
@@ -2094,6 +2106,28 @@ pub struct Cluster {
     /// Version of the program on the node that answers
     #[serde(rename = "version")]
     pub version: String,
+}
+
+/// The status of automatic balancing.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterBalancing {
+    /// The reason for a pause
+    #[serde(rename = "detail", skip_serializing_if = "Option::is_none")]
+    pub detail: Option<String>,
+    /// Groups that an operator has moved. Those moves are kept until `unpinGroup`
+    #[serde(rename = "pinned")]
+    pub pinned: Vec<String>,
+    /// Whether it makes moves
+    #[serde(rename = "state")]
+    pub state: models::BalancingState,
+}
+
+/// A request to turn automatic balancing on or off.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterBalancingUpdate {
+    /// Whether the cluster balances itself
+    #[serde(rename = "enabled")]
+    pub enabled: bool,
 }
 
 /// The result of a check
@@ -2318,6 +2352,9 @@ pub struct ClusterRebalanceResult {
     /// The moves that were created
     #[serde(rename = "moves")]
     pub moves: Vec<models::ReplicaMove>,
+    /// The load of each node that is up and not drained, sorted by name
+    #[serde(rename = "nodes")]
+    pub nodes: Vec<models::PlannedNodeLoad>,
     /// Planned moves, in the order in which they start; empty if the cluster is balanced
     #[serde(rename = "plan")]
     pub plan: Vec<models::PlannedMove>,
@@ -6328,7 +6365,8 @@ pub struct ListPaymentsParams {
     /// or a dispute needs a response
     #[serde(rename = "needs_attention", skip_serializing_if = "Option::is_none")]
     pub needs_attention: Option<bool>,
-    /// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
+    /// Only if changed at or after this instant. Without `reservation_id`, the latest change then comes first, and a
+    /// page may have few items, or none, and still have a next page.
     #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
     pub updated_since: Option<String>,
     /// The maximum number of items of the page.
@@ -6901,6 +6939,20 @@ pub struct NodeHistory {
     /// Oldest first. While the node was down there are none
     #[serde(rename = "samples")]
     pub samples: Vec<models::NodeSample>,
+}
+
+/// The load of a node.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct NodeLoad {
+    /// CPU use of its process, in cores
+    #[serde(rename = "cpu_cores")]
+    pub cpu_cores: f64,
+    /// Number of groups that it leads
+    #[serde(rename = "leaders")]
+    pub leaders: i32,
+    /// Number of replicas
+    #[serde(rename = "replicas")]
+    pub replicas: i32,
 }
 
 /// A node's measurements over a few seconds.
@@ -7851,6 +7903,20 @@ pub struct PlannedMove {
     /// Nodes that take a replica or leadership
     #[serde(rename = "take")]
     pub take: Vec<String>,
+}
+
+/// The effect of a plan on a node.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PlannedNodeLoad {
+    /// The estimated load after the planned moves
+    #[serde(rename = "after")]
+    pub after: models::NodeLoad,
+    /// The measured load. Moves in progress count as done
+    #[serde(rename = "before")]
+    pub before: models::NodeLoad,
+    /// The node's name
+    #[serde(rename = "node")]
+    pub node: String,
 }
 
 /// The address of a company or a person.

@@ -548,7 +548,8 @@ impl Cluster<'_> {
 
     /// Balance groups and leaders over the nodes.
     ///
-    /// The moves start at once and continue in the background, unless this is a dry run.
+    /// Evens out the measured CPU load, and then the numbers of replicas and leaders. Pinned groups may move too,
+    /// which unpins them. The moves start at once and continue in the background, unless this is a dry run.
     ///
     /// Scope: `cluster:manage`.
     pub fn rebalance(
@@ -605,6 +606,15 @@ impl Cluster<'_> {
         .body(body)
     }
 
+    /// Turn automatic balancing on or off.
+    ///
+    /// It is on in a new cluster. A move that has started continues.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn set_balancing(&self, body: &ClusterBalancingUpdate) -> Request<models::ClusterBalancing> {
+        Request::new(self.0, Method::POST, "/v1/cluster/balancing", &[], json).keyed().body(body)
+    }
+
     /// Skip a log entry.
     ///
     /// For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A
@@ -640,6 +650,22 @@ impl Cluster<'_> {
     /// Scope: `cluster:manage`.
     pub fn uncordon_node(&self, node: &str) -> Request<models::ClusterNode> {
         Request::new(self.0, Method::POST, "/v1/cluster/nodes/{node}/uncordon", &[&node], json).keyed()
+    }
+
+    /// Unpin a group.
+    ///
+    /// Automatic balancing does not undo an operator's move until its group is unpinned.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn unpin_group(&self, service: &str, shard: i32) -> Request<models::ClusterBalancing> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/cluster/groups/{service}/{shard}/unpin",
+            &[&service, &shard],
+            json,
+        )
+        .keyed()
     }
 
     /// Remove erased data from the disks.

@@ -236,6 +236,20 @@ class Cluster(_Resource):
         )
         return response.model(models.Backup)
 
+    def set_balancing(
+        self, body: models.ClusterBalancingUpdate, *, idempotency_key: str | None = None
+    ) -> models.ClusterBalancing:
+        """Turn automatic balancing on or off.
+
+        It is on in a new cluster. A move that has started continues.
+
+        Scope: `cluster:manage`.
+        """
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/balancing"), body=body, idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.ClusterBalancing)
+
     def check(self, *, id: str | None = None, idempotency_key: str | None = None) -> models.ClusterCheck:
         """Check every invariant.
 
@@ -352,6 +366,22 @@ class Cluster(_Resource):
             )
         )
         return response.model(models.ClusterGroup)
+
+    def unpin_group(self, service: str, shard: int, *, idempotency_key: str | None = None) -> models.ClusterBalancing:
+        """Unpin a group.
+
+        Automatic balancing does not undo an operator's move until its group is unpinned.
+
+        Scope: `cluster:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/unpin", service, shard),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ClusterBalancing)
 
     def get_history(self, *, since: datetime | None = None, step_seconds: int | None = None) -> models.ClusterHistory:
         """Get the last hours of the nodes.
@@ -557,6 +587,7 @@ class Cluster(_Resource):
     ) -> models.ClusterRebalanceResult:
         """Balance groups and leaders over the nodes.
 
+        Evens out the measured CPU load, and then the numbers of replicas and leaders. Pinned groups may move too, which unpins them.
         The moves start at once and continue in the background, unless this is a dry run.
 
         Scope: `cluster:manage`.
@@ -1071,7 +1102,7 @@ class Payments(_Resource):
         - `hotel_id`: Only payments to this hotel
         - `status`: Only with this status
         - `needs_attention`: Only payments on which staff has to act, see `attention`: a refund failed, the bank captured a wrong amount, or a dispute needs a response
-        - `updated_since`: Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
+        - `updated_since`: Only if changed at or after this instant. Without `reservation_id`, the latest change then comes first, and a page may have few items, or none, and still have a next page.
         - `limit`: The maximum number of items of the page.
         """
         call = Call(

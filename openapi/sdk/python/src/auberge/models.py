@@ -955,6 +955,41 @@ class ClosureReservationCreate(Model):
     """
 
 
+class ClusterBalancing(Model):
+    """
+    The status of automatic balancing.
+
+    - `state`: Whether it makes moves
+    """
+
+    detail: str | None = None
+    """
+    The reason for a pause
+    """
+    pinned: list[str]
+    """
+    Groups that an operator has moved. Those moves are kept until `unpinGroup`
+    """
+    state: Literal["on", "paused", "off"] | str
+    """
+    The state of automatic balancing.
+    """
+
+
+class ClusterBalancingUpdate(Model):
+    """
+    A request to turn automatic balancing on or off.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    enabled: bool
+    """
+    Whether the cluster balances itself
+    """
+
+
 class ClusterCheck(Model):
     """
     The result of a check
@@ -2413,6 +2448,25 @@ class NodeDrain(Model):
     """
 
 
+class NodeLoad(Model):
+    """
+    The load of a node.
+    """
+
+    cpu_cores: float
+    """
+    CPU use of its process, in cores
+    """
+    leaders: int
+    """
+    Number of groups that it leads
+    """
+    replicas: int
+    """
+    Number of replicas
+    """
+
+
 class NodeSample(Model):
     """
     A node's measurements over a few seconds.
@@ -2922,6 +2976,22 @@ class PlannedMove(Model):
     take: list[str]
     """
     Nodes that take a replica or leadership
+    """
+
+
+class PlannedNodeLoad(Model):
+    """
+    The effect of a plan on a node.
+
+    - `after`: The estimated load after the planned moves
+    - `before`: The measured load. Moves in progress count as done
+    """
+
+    after: NodeLoad
+    before: NodeLoad
+    node: str
+    """
+    The node's name
     """
 
 
@@ -6591,6 +6661,10 @@ class ClusterRebalanceResult(Model):
     moves: list[ReplicaMove]
     """
     The moves that were created
+    """
+    nodes: list[PlannedNodeLoad]
+    """
+    The load of each node that is up and not drained, sorted by name
     """
     plan: list[PlannedMove]
     """
@@ -12781,6 +12855,7 @@ class Cluster(Model):
     The state of the whole cluster.
 
     - `backup`: The state of scheduled backups; absent if they are turned off, and until a node has reported it
+    - `balancing`: The status of automatic balancing; absent on a single node, and while the directory does not answer
     - `outage`: The impact of the outage, the parts that still work, and the nodes to start, while groups have no majority; absent
     otherwise
     - `state`: Overall state
@@ -12795,6 +12870,7 @@ class Cluster(Model):
     Conditions that need an operator, one sentence each; empty when there are none
     """
     backup: BackupStatus | None = None
+    balancing: ClusterBalancing | None = None
     can_kill_nodes: bool
     """
     Whether `auberge serve --nodes` runs the nodes, so that their processes can be killed and started to try out failures

@@ -326,6 +326,17 @@ export class ClusterResource extends Resource {
   }
 
   /**
+   * Turn automatic balancing on or off.
+   *
+   * It is on in a new cluster. A move that has started continues.
+   *
+   * Scope: `cluster:manage`.
+   */
+  setBalancing(body: types.ClusterBalancingUpdate, options?: CallOptions & KeyOption): Promise<types.ClusterBalancing> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/balancing`, body, takesKey: true }, options);
+  }
+
+  /**
    * Check every invariant.
    *
    * Checks the invariants of every group, and compares the states of its replicas as of the same log entry. Calls are
@@ -407,6 +418,17 @@ export class ClusterResource extends Resource {
    */
   recoverGroup(service: string, shard: number, body: types.GroupRecover, options?: CallOptions & KeyOption): Promise<types.ClusterGroup> {
     return this.transport.json({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/recover`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Unpin a group.
+   *
+   * Automatic balancing does not undo an operator's move until its group is unpinned.
+   *
+   * Scope: `cluster:manage`.
+   */
+  unpinGroup(service: string, shard: number, options?: CallOptions & KeyOption): Promise<types.ClusterBalancing> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/unpin`, takesKey: true }, options);
   }
 
   /**
@@ -562,6 +584,7 @@ export class ClusterResource extends Resource {
   /**
    * Balance groups and leaders over the nodes.
    *
+   * Evens out the measured CPU load, and then the numbers of replicas and leaders. Pinned groups may move too, which unpins them.
    * The moves start at once and continue in the background, unless this is a dry run.
    *
    * Scope: `cluster:manage`.

@@ -393,6 +393,11 @@ export type Balance = {
 };
 
 /**
+ * The state of automatic balancing.
+ */
+export type BalancingState = 'on' | 'paused' | 'off' | (string & {});
+
+/**
  * A kind of bed.
  */
 export type Bed = 'king' | 'queen' | 'double' | 'single' | 'bunk' | 'sofa' | (string & {});
@@ -2367,6 +2372,7 @@ export type ClosureReservationCreate = {
  * The state of the whole cluster.
  *
  * - `backup`: The state of scheduled backups; absent if they are turned off, and until a node has reported it
+ * - `balancing`: The status of automatic balancing; absent on a single node, and while the directory does not answer
  * - `outage`: The impact of the outage, the parts that still work, and the nodes to start, while groups have no majority; absent
  * otherwise
  * - `state`: Overall state
@@ -2381,6 +2387,7 @@ export type Cluster = {
      */
     attention: Array<string>;
     backup?: BackupStatus;
+    balancing?: ClusterBalancing;
     /**
      * Whether `auberge serve --nodes` runs the nodes, so that their processes can be killed and started to try out failures
      */
@@ -2411,6 +2418,33 @@ export type Cluster = {
      * Version of the program on the node that answers
      */
     version: string;
+};
+
+/**
+ * The status of automatic balancing.
+ *
+ * - `state`: Whether it makes moves
+ */
+export type ClusterBalancing = {
+    /**
+     * The reason for a pause
+     */
+    detail?: string;
+    /**
+     * Groups that an operator has moved. Those moves are kept until `unpinGroup`
+     */
+    pinned: Array<string>;
+    state: BalancingState;
+};
+
+/**
+ * A request to turn automatic balancing on or off.
+ */
+export type ClusterBalancingUpdate = {
+    /**
+     * Whether the cluster balances itself
+     */
+    enabled: boolean;
 };
 
 /**
@@ -2693,6 +2727,10 @@ export type ClusterRebalanceResult = {
      * The moves that were created
      */
     moves: Array<ReplicaMove>;
+    /**
+     * The load of each node that is up and not drained, sorted by name
+     */
+    nodes: Array<PlannedNodeLoad>;
     /**
      * Planned moves, in the order in which they start; empty if the cluster is balanced
      */
@@ -6668,6 +6706,24 @@ export type NodeHistory = {
 };
 
 /**
+ * The load of a node.
+ */
+export type NodeLoad = {
+    /**
+     * CPU use of its process, in cores
+     */
+    cpu_cores: number;
+    /**
+     * Number of groups that it leads
+     */
+    leaders: number;
+    /**
+     * Number of replicas
+     */
+    replicas: number;
+};
+
+/**
  * A node's measurements over a few seconds.
  */
 export type NodeSample = {
@@ -7707,6 +7763,21 @@ export type PlannedMove = {
      * Nodes that take a replica or leadership
      */
     take: Array<string>;
+};
+
+/**
+ * The effect of a plan on a node.
+ *
+ * - `after`: The estimated load after the planned moves
+ * - `before`: The measured load. Moves in progress count as done
+ */
+export type PlannedNodeLoad = {
+    after: NodeLoad;
+    before: NodeLoad;
+    /**
+     * The node's name
+     */
+    node: string;
 };
 
 /**
@@ -13351,7 +13422,8 @@ export type ListPaymentsQuery = {
      */
     needs_attention?: boolean;
     /**
-     * Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
+     * Only if changed at or after this instant. Without `reservation_id`, the latest change then comes first, and a page may have
+     * few items, or none, and still have a next page.
      */
     updated_since?: string;
     /**

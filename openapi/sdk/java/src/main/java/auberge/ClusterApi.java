@@ -518,7 +518,8 @@ public final class ClusterApi {
     /**
      * Balance groups and leaders over the nodes.
      *
-     * The moves start at once and continue in the background, unless this is a dry run.
+     * Evens out the measured CPU load, and then the numbers of replicas and leaders. Pinned groups may move too,
+     * which unpins them. The moves start at once and continue in the background, unless this is a dry run.
      *
      * Scope: {@code cluster:manage}.
      */
@@ -575,6 +576,22 @@ public final class ClusterApi {
     }
 
     /**
+     * Turn automatic balancing on or off.
+     *
+     * It is on in a new cluster. A move that has started continues.
+     *
+     * Scope: {@code cluster:manage}.
+     */
+    public ClusterBalancing setBalancing(ClusterBalancingUpdate body) {
+        return setBalancing(body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ClusterBalancing setBalancing(ClusterBalancingUpdate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/cluster/balancing", List.of(), null, body, true), options, ClusterBalancing.class);
+    }
+
+    /**
      * Skip a log entry.
      *
      * For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A
@@ -626,6 +643,23 @@ public final class ClusterApi {
     public ClusterNode uncordonNode(String node, RequestOptions options) {
         return transport.send(
                 new Call("POST", "/v1/cluster/nodes/{node}/uncordon", List.of(node), null, null, true), options, ClusterNode.class);
+    }
+
+    /**
+     * Unpin a group.
+     *
+     * Automatic balancing does not undo an operator's move until its group is unpinned.
+     *
+     * Scope: {@code cluster:manage}.
+     */
+    public ClusterBalancing unpinGroup(String service, Integer shard) {
+        return unpinGroup(service, shard, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ClusterBalancing unpinGroup(String service, Integer shard, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/cluster/groups/{service}/{shard}/unpin", List.of(service, shard), null, null, true),
+                options, ClusterBalancing.class);
     }
 
     /**

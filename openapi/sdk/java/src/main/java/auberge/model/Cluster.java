@@ -14,6 +14,8 @@ public final class Cluster {
 
     @JsonProperty("backup") private BackupStatus backup;
 
+    @JsonProperty("balancing") private ClusterBalancing balancing;
+
     @JsonProperty("can_kill_nodes") private boolean canKillNodes;
 
     @JsonProperty("epoch") private long epoch;
@@ -68,6 +70,19 @@ public final class Cluster {
     /** Sets {@link #backup()}. */
     public Cluster backup(BackupStatus backup) {
         this.backup = backup;
+        return this;
+    }
+
+    /**
+     * The status of automatic balancing; absent on a single node, and while the directory does not answer
+     */
+    public ClusterBalancing balancing() {
+        return balancing;
+    }
+
+    /** Sets {@link #balancing()}. */
+    public Cluster balancing(ClusterBalancing balancing) {
+        this.balancing = balancing;
         return this;
     }
 

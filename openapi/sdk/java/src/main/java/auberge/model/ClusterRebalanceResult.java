@@ -12,6 +12,8 @@ public final class ClusterRebalanceResult {
 
     @JsonProperty("moves") private List<ReplicaMove> moves;
 
+    @JsonProperty("nodes") private List<PlannedNodeLoad> nodes;
+
     @JsonProperty("plan") private List<PlannedMove> plan;
 
     /**
@@ -37,6 +39,19 @@ public final class ClusterRebalanceResult {
     /** Sets {@link #moves()}. */
     public ClusterRebalanceResult moves(List<ReplicaMove> moves) {
         this.moves = moves;
+        return this;
+    }
+
+    /**
+     * The load of each node that is up and not drained, sorted by name
+     */
+    public List<PlannedNodeLoad> nodes() {
+        return nodes;
+    }
+
+    /** Sets {@link #nodes()}. */
+    public ClusterRebalanceResult nodes(List<PlannedNodeLoad> nodes) {
+        this.nodes = nodes;
         return this;
     }
 

@@ -76,7 +76,8 @@ public final class ListPaymentsParams {
     }
 
     /**
-     * Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
+     * Only if changed at or after this instant. Without {@code reservation_id}, the latest change then comes first, and a
+     * page may have few items, or none, and still have a next page.
      */
     public Instant updatedSince() {
         return updatedSince;
