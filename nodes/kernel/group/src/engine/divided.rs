@@ -171,7 +171,9 @@ impl<'a> Division<'a> {
             if VACUUM.decode_value(&value)?.is_pending() {
                 let requested =
                     protocol::codec::encode(&super::Vacuum::default().requested(Default::default()));
-                to_each(&heirs, &key, &requested, put)?;
+                for heir in heirs {
+                    self.last[usize::from(heir)].combined.insert(key.clone(), requested.clone());
+                }
             }
         } else if is_of(&key, &BUCKETS) {
             let (hour, _) = BUCKETS.decode_key(&key)?;
