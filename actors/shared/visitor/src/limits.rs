@@ -11,7 +11,7 @@ use contracts::reservations::{PaymentOpening, Refusal, VisitorAddress, is_visito
 use contracts::{payments, scope, staff_may};
 use domain::HotelId;
 use edge::{ClientAddress, HashedAddress};
-use group::{Call, Failure};
+use group::{Call, Failure, Unavailable, Why};
 use protocol::{Principal, codec};
 use quick_cache::unsync::Cache;
 use token::MacKey;
@@ -85,15 +85,28 @@ impl VisitorLimits {
         command: impl Future<Output = Result<PaymentOpening, Failure<Refusal>>>,
     ) -> Result<PaymentOpening, Failure<Refusal>> {
         let subject = call.token.as_deref().and_then(token::unverified_subject);
+        let request = request_key(call, subject.as_deref().unwrap_or_default(), 0);
         let limits = self.card_limits(subject.as_deref(), address);
-        if let Err(retry_after_secs) = self.take(&limits, 1, Instant::now()) {
+        if limits.is_empty() || self.is_counted(request) {
+            return command.await;
+        }
+        // The guest is counted once the command has verified the token. Otherwise a forged one could use up their cards.
+        let ((of_guest, of_address), now) = (limits.split_at(1), Instant::now());
+        if let Err(retry_after_secs) =
+            self.take(of_guest, 0, now).and_then(|()| self.take(of_address, 1, now))
+        {
             return Ok(PaymentOpening::Refused(payments::Refusal::TooManyCards { retry_after_secs }));
         }
-        let opening = command.await.inspect_err(|failure| self.give_back(&limits, 1, failure))?;
-        if !matches!(opening, PaymentOpening::Opened(_)) {
-            self.give_back(&limits, 1, &Failure::Refused(()));
+        let opening = command.await;
+        match &opening {
+            Ok(PaymentOpening::Opened(_)) => {
+                self.take(of_guest, 1, now).ok();
+                self.set_counted(request);
+            }
+            Err(failure) if may_be_applied(failure) => self.set_counted(request),
+            Ok(_) | Err(_) => self.give_back(of_address, 1),
         }
-        Ok(opening)
+        opening
     }
 
     /// Runs a command that holds rooms of a hotel, and counts them unless the command is rejected.
@@ -109,14 +122,35 @@ impl VisitorLimits {
     ) -> Result<T, Failure<Refusal>> {
         // A forged token gains nothing: the command verifies it.
         let caller = call.token.as_deref().filter(|_| !address.local).and_then(token::unverified_principal);
+        let request =
+            caller.as_ref().and_then(|caller| request_key(call, caller.effective_subject(), hotel.0));
         let limits = caller.map_or_else(Vec::new, |caller| self.room_limits(&caller, address, hotel));
+        if limits.is_empty() || self.is_counted(request) {
+            return command.await;
+        }
         self.take(&limits, rooms, Instant::now()).map_err(|retry_after_secs| {
             Failure::Refused(Refusal::AddressLimitReached { retry_after_secs })
         })?;
-        command.await.inspect_err(|failure| self.give_back(&limits, rooms, failure))
+        let held = command.await;
+        match &held {
+            Err(failure) if !may_be_applied(failure) => self.give_back(&limits, rooms),
+            Ok(_) | Err(_) => self.set_counted(request),
+        }
+        held
     }
 
-    /// The cards of an OAuth client's guests come from the client's servers, and are not counted.
+    /// A retry is not counted again, and gets its first reply even at the limit.
+    fn is_counted(&self, request: Option<u128>) -> bool {
+        request.is_some_and(|key| self.counters().get(&key).is_some_and(|(_, until)| Instant::now() < *until))
+    }
+
+    fn set_counted(&self, request: Option<u128>) {
+        if let Some(key) = request {
+            self.counters().insert(key, (1, Instant::now() + WINDOW));
+        }
+    }
+
+    /// The guest's limit, and then that of the address. The cards of an OAuth client's guests come from the client's servers, and are not counted.
     fn card_limits(&self, subject: Option<&str>, address: ClientAddress) -> Vec<Limit> {
         if subject.is_some_and(|subject| !is_visitor(subject)) {
             return Vec::new();
@@ -148,17 +182,13 @@ impl VisitorLimits {
             }
             raised.push((*key, (used.saturating_add(amount), until)));
         }
-        for (key, counter) in raised {
+        for (key, counter) in raised.into_iter().filter(|_| amount > 0) {
             counters.insert(key, counter);
         }
         Ok(())
     }
 
-    fn give_back<R>(&self, limits: &[Limit], amount: u32, failure: &Failure<R>) {
-        // A command without a reply may have been applied.
-        if failure.is_outage() {
-            return;
-        }
+    fn give_back(&self, limits: &[Limit], amount: u32) {
         let mut counters = self.counters();
         for (key, _) in limits {
             // Empty counters are removed, so that forged tokens cannot displace the others.
@@ -172,6 +202,17 @@ impl VisitorLimits {
     fn counters(&self) -> MutexGuard<'_, Cache<u128, (u32, Instant)>> {
         self.0.counters.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+/// Identifies a request under an idempotency key. The same key is another request at another hotel, or with other content.
+fn request_key(call: &Call, subject: &str, hotel: u128) -> Option<u128> {
+    let digest = call.keyed.as_ref().map(|keyed| keyed.digest);
+    Some(codec::hash128(&[b"request", &codec::encode(&(call.key?, digest, subject, hotel))]))
+}
+
+/// A command without a reply may have been applied, unless it has found no leader.
+fn may_be_applied(failure: &Failure<Refusal>) -> bool {
+    failure.is_outage() && !matches!(failure, Failure::Unavailable(Unavailable { why: Why::NoLeader, .. }))
 }
 
 #[cfg(test)]
@@ -212,6 +253,26 @@ mod tests {
     }
 
     #[test]
+    fn retries_outages_and_abandoned_requests_use_up_no_cards_of_a_guest() {
+        use std::task::{Context, Poll, Waker};
+
+        let limits = limits();
+        let attempt = |key: u32, ip: &str, result: Poll<Result<PaymentOpening, Failure<Refusal>>>| {
+            let call = Call::anonymous(WINDOW).with_key("pay", "", &key.to_string());
+            let tried =
+                std::pin::pin!(limits.try_card(&call, at(ip), std::future::poll_fn(|_| result.clone())));
+            tried.poll(&mut Context::from_waker(Waker::noop())) == result
+        };
+        let opened = || Poll::Ready(Ok(PaymentOpening::Opened(domain::PaymentId(1))));
+        for key in 10..15 {
+            assert!(attempt(key, "192.0.2.9", Poll::Pending));
+            assert!(attempt(key, "192.0.2.7", Poll::Ready(Err(Unavailable::new(Why::NoLeader).into()))));
+        }
+        let passes = [1, 1, 2, 3, 4, 3].map(|key| attempt(key, "192.0.2.7", opened()));
+        assert_eq!(passes, [true, true, true, true, false, true]);
+    }
+
+    #[test]
     fn rooms_are_limited_for_visitors_only_and_refused_ones_do_not_count() {
         let (limits, now) = (limits(), Instant::now());
         let of = |subject: &str, client: &str, scopes: &[&str]| {
@@ -226,7 +287,7 @@ mod tests {
         };
         let (ann, bob) = (of("usr_ann", "cli_app", &[]), of("usr_bob", "cli_app", &[]));
         assert_eq!(limits.take(&ann, 4, now), Ok(()));
-        limits.give_back(&ann, 4, &Failure::Refused(()));
+        limits.give_back(&ann, 4);
         assert_eq!(limits.take(&ann, 4, now), Ok(()));
         assert_eq!(limits.take(&bob, 1, now), Err(3600));
         assert!(of("usr_bob", "cli_listed", &[]).is_empty() && of("cli_app", "cli_app", &[]).is_empty());

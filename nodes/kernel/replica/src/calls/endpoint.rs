@@ -28,8 +28,8 @@ use crate::cpu::CpuMeter;
 use crate::delivery_pause::DeliveryPause;
 use crate::limits::Limits;
 
-/// A heavy command is charged the time until it is applied, up to this. Any more is due to an outage.
-const COMMAND_CHARGE_MAX: Duration = Duration::from_secs(1);
+/// The most that a heavy command is charged. Its time includes waiting for disks, peers and other turns, which is not work.
+const COMMAND_CHARGE_MAX: Duration = Duration::from_millis(20);
 
 /// The failure of a request that is not accepted before an upgrade is complete.
 pub(super) fn upgrading() -> Unavailable {
