@@ -70,8 +70,8 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         let server = arguments.target.sign_in().await?;
         let _: Value = server.post("/v1/cluster/release-effects", &Value::Null).await?;
         println!(
-            "emails and payments are released. An original with the same account at the bank or the same target of backups stops within \
-             30 s; any other cannot notice that it was replaced: stop it"
+            "emails and payments are released. An original with the same account at the bank stops within 15 minutes, and one with the \
+             same target of backups within 30 s; any other cannot notice that it was replaced: stop it"
         );
         return Ok(());
     }
