@@ -162,6 +162,28 @@ fn the_night_audit_lists_a_guest_in_the_house_whom_the_portal_has_cancelled() {
     assert_eq!(tasks(), []);
 }
 
+#[test]
+fn a_full_timeline_still_records_that_the_portal_has_cancelled_or_reinstated_a_stay() {
+    let (bench, clerk) = (open(), staff(hotel().id));
+    let deliver = |revision, status| {
+        revise(&bench, external(portal("A", revision), status, nights("2026-11-24", 2), 9_000, 0))
+    };
+    let reservation = deliver(1, ExternalStatus::Confirmed).reservation.unwrap();
+    bench.set_now(at("2026-11-24T15:00:00Z"));
+    bench.call(&clerk, CheckIn::all(reservation)).unwrap();
+    let tasks = || bench.call(&clerk, GetNightAudit { hotel: hotel().id }).unwrap().tasks;
+    for (revisions, status, entries, expected) in [
+        (2..62, ExternalStatus::Confirmed, 60, vec![]),
+        (62..64, ExternalStatus::Cancelled, 61, vec![(AuditTask::CancelledAtPortal, reservation, None)]),
+        (64..66, ExternalStatus::Confirmed, 62, vec![]),
+    ] {
+        for revision in revisions {
+            deliver(revision, status);
+        }
+        assert_eq!((read(&bench, &clerk, reservation).unwrap().timeline.len(), tasks()), (entries, expected));
+    }
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(24))]
 

@@ -1,34 +1,38 @@
 //! Day use.
 
 use contracts::reservations::{
-    BookForGuest, CheckIn, CheckOut, DeskPayment, GetReport, InvalidField, Nights, Refusal,
+    BookForGuest, CheckIn, CheckOut, DeskPayment, GetReport, InvalidField, NewLine, Nights, PostLine,
+    Refusal, Reservation,
 };
+use domain::Percent;
 
 use crate::common::*;
 use crate::rooms::clerk;
 
+fn day_use(bench: &ReservationBench, length: i32) -> Result<Reservation, Refusal> {
+    let request = BookForGuest {
+        quote: quote(bench, nights("2026-12-24", length), 1),
+        guest: guest(),
+        requests: None,
+        reference: None,
+        payment: DeskPayment::AtHotel,
+        details: Default::default(),
+        terms: Default::default(),
+        guest_names: Vec::new(),
+        agreed_price: Some(5_000),
+        override_reason: None,
+        is_day_use: true,
+        guest_id: None,
+        room: None,
+        company: None,
+    };
+    bench.call(&clerk(), request)
+}
+
 #[test]
 fn a_day_use_has_no_night_and_frees_its_room_at_check_out() {
     let (bench, day) = (open(), date("2026-12-24"));
-    let book = |length| {
-        let request = BookForGuest {
-            quote: quote(&bench, nights("2026-12-24", length), 1),
-            guest: guest(),
-            requests: None,
-            reference: None,
-            payment: DeskPayment::AtHotel,
-            details: Default::default(),
-            terms: Default::default(),
-            guest_names: Vec::new(),
-            agreed_price: Some(5_000),
-            override_reason: None,
-            is_day_use: true,
-            guest_id: None,
-            room: None,
-            company: None,
-        };
-        bench.call(&clerk(), request)
-    };
+    let book = |length| day_use(&bench, length);
     assert_eq!(book(2), Err(Refusal::Invalid(InvalidField::DayUse)));
     assert_eq!(cancel(&bench, &clerk(), book(1).unwrap().id).unwrap().folio.balance(), 0);
     let booked = book(1).unwrap();
@@ -44,5 +48,19 @@ fn a_day_use_has_no_night_and_frees_its_room_at_check_out() {
     // It is room revenue, but no room is sold for the night.
     let net: i64 = left.folio.lines.iter().map(contracts::reservations::FolioLine::net).sum();
     assert_eq!((report.days[0].1.rooms_sold, report.days[0].1.room_revenue), (0, net));
+    assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
+fn a_cancelled_day_use_keeps_its_other_incidentals() {
+    let (bench, desk) = (open(), staff(hotel().id));
+    let booked = day_use(&bench, 1).unwrap();
+    let line = NewLine::Charge {
+        description: "Flowers".into(),
+        amount: 1_190,
+        tax: Percent::from_basis_points(1_900),
+    };
+    bench.call(&desk, PostLine::new(booked.id, line)).unwrap();
+    assert_eq!(cancel(&bench, &desk, booked.id).unwrap().folio.balance(), 1_190);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }

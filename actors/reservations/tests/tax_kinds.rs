@@ -1,6 +1,8 @@
 //! The taxes of posted charges and of fees.
 
-use contracts::reservations::{ExternalStatus, FolioItem, NewLine, PostLine, Reservation, Source};
+use contracts::reservations::{
+    CheckIn, CheckOut, ExternalStatus, FolioItem, NewLine, PostLine, Reservation, Source,
+};
 use domain::{Hotel, Percent, PricePart, TaxBase, TaxKind, TaxRule};
 
 use crate::common::*;
@@ -83,6 +85,18 @@ fn a_fee_keeps_its_service_charge_and_never_the_vat_on_a_tourist_tax() {
         let paid = confirmed(&bench, &ann, nights("2026-12-24", 2));
         bench.set_now(at("2026-12-23T20:00:00Z"));
         assert_eq!(fees(&cancel(&bench, &ann, paid.id).unwrap()), expected);
+        assert_eq!(bench.violations(), [] as [String; 0]);
+    }
+}
+
+#[test]
+fn the_fee_of_an_early_departure_leaves_out_a_tourist_tax_like_that_of_a_cancellation() {
+    for (included, expected) in [(false, (17_120, vec![1_120])), (true, (15_238, vec![997]))] {
+        let (bench, clerk) = (with_vat_on(TaxKind::Tourist, [500, 700], included, true), staff(hotel().id));
+        let paid = confirmed(&bench, &user("ann"), nights("2026-12-24", 2));
+        bench.set_now(at("2026-12-24T17:00:00Z"));
+        bench.call(&clerk, CheckIn::all(paid.id)).unwrap();
+        assert_eq!(fees(&bench.call(&clerk, CheckOut::all(paid.id)).unwrap()), expected);
         assert_eq!(bench.violations(), [] as [String; 0]);
     }
 }

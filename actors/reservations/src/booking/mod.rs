@@ -39,6 +39,9 @@ use crate::{Effect, Occasion, Recipient, Reservations, access, changes, guests};
 /// without bound.
 const TIMELINE_MAX: usize = 60;
 
+/// The same for a portal that keeps cancelling and reinstating a stay that has begun.
+const PORTAL_TIMELINE_MAX: usize = 1000;
+
 pub(crate) fn find(turn: &Turn<'_, Reservations>, id: ReservationId) -> Option<Reservation> {
     turn.get(&RESERVATIONS, &id)
 }
@@ -82,17 +85,19 @@ fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
 fn record_for(reservation: &mut Reservation, stay: Option<u16>, now: Timestamp, event: TimelineEvent) {
     let at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
     let changes_status = match event {
+        // These begin and end a task of the night audit.
+        TimelineEvent::RevisionNotApplied => {
+            !is_cancelled_at_portal(reservation) && reservation.timeline.len() < PORTAL_TIMELINE_MAX
+        }
+        TimelineEvent::Changed | TimelineEvent::StayChanged => is_cancelled_at_portal(reservation),
         TimelineEvent::PaymentStarted
         | TimelineEvent::PaymentFailed
-        | TimelineEvent::Changed
-        | TimelineEvent::StayChanged
         | TimelineEvent::PaidLater
         | TimelineEvent::CardSaved
         | TimelineEvent::PaymentRequested
         | TimelineEvent::FeesWaived
         | TimelineEvent::RoomAssigned
         | TimelineEvent::Registered
-        | TimelineEvent::RevisionNotApplied
         | TimelineEvent::Offered
         | TimelineEvent::LinkReplaced => false,
         TimelineEvent::Held
@@ -119,6 +124,13 @@ fn record_for(reservation: &mut Reservation, stay: Option<u16>, now: Timestamp, 
     if changes_status || reservation.timeline.len() < TIMELINE_MAX {
         reservation.timeline.push(TimelineEntry { at, event, by: None, stay });
     }
+}
+
+/// Until a later revision, or a change by staff, shows that the stay goes on.
+pub(crate) fn is_cancelled_at_portal(found: &Reservation) -> bool {
+    use TimelineEvent::{Changed, RevisionNotApplied, StayChanged};
+    let is_decisive = |event: &TimelineEvent| matches!(event, Changed | RevisionNotApplied | StayChanged);
+    found.events().rfind(is_decisive) == Some(RevisionNotApplied)
 }
 
 /// Writes a changed reservation as its next version. `now` is the time at the hotel.

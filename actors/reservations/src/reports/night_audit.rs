@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use contracts::reservations::{
     AuditTask, CALENDAR_NIGHTS_MAX, Day, DayList, GetDay, GetNightAudit, ListedStay, Night, NightAudit,
-    Nights, Overbooking, Refusal, Reservation, StayStatus, TASKS_LISTED_MAX, TimelineEvent,
+    Nights, Overbooking, Refusal, StayStatus, TASKS_LISTED_MAX,
 };
 use contracts::scope;
 use domain::{Date, Hotel, ReservationId};
@@ -12,6 +12,7 @@ use group::View;
 use protocol::Principal;
 
 use crate::access;
+use crate::booking::is_cancelled_at_portal;
 use crate::booking::lists::day_list::{self, Reader};
 use crate::booking::lists::deadlines;
 use crate::booking::lists::stay_index::{ANY_DATE, with_status};
@@ -122,11 +123,4 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
     let feed_tasks = crate::feeds::tasks::of_hotel(view, hotel, &fed, today);
     let waiting_messages = view.scan(&crate::state::WAITING_MESSAGES, &prefix).count() as u32;
     NightAudit { today, waiting_messages, tasks: tasks.into_iter().collect(), overbookings, feed_tasks }
-}
-
-/// Until a later revision, or a change by staff, shows that the stay goes on.
-fn is_cancelled_at_portal(found: &Reservation) -> bool {
-    use TimelineEvent::{Changed, RevisionNotApplied, StayChanged};
-    let is_decisive = |event: &TimelineEvent| matches!(event, Changed | RevisionNotApplied | StayChanged);
-    found.events().rfind(is_decisive) == Some(RevisionNotApplied)
 }

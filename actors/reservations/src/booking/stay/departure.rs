@@ -3,11 +3,13 @@
 //! After the booked departure, staff first extends the stay, or states that the nights since cost nothing.
 
 use contracts::reservations::{
-    CheckOut, FeeKind, InvalidField, Refusal, Reservation, Settlement, Status, StayState, TimelineEvent,
+    BookedPart, CheckOut, FeeKind, FolioItem, InvalidField, Refusal, Reservation, Settlement, Status,
+    StayState, TimelineEvent, tourist_taxes_with_vat,
 };
 use contracts::scope;
+use domain::Date;
 use group::{Turn, View};
-use protocol::Principal;
+use protocol::{Principal, Timestamp};
 
 use super::arrival::{follow_settlement, settle};
 use super::choice::{Hours, choose, each, find_for_desk, record_each};
@@ -74,7 +76,7 @@ fn checked_out(
     split::before_ending(&mut reservation, &stays);
     let difference = reservation.folio.nights_of(&stays).nights_from(date);
     let fee = match (request.penalty, request.keep_price) {
-        (None, false) => reservation.departure_fee(&stays, date, now),
+        (None, false) => fee_of_policy(&reservation, &stays, date, now),
         (None, true) => difference,
         (Some(_), false) => checked_fee(
             &reservation,
@@ -103,4 +105,20 @@ fn checked_out(
         }
     }
     Ok(reservation)
+}
+
+/// [`Reservation::departure_fee`] without its share of the tourist taxes that the prices include, as in a cancellation.
+fn fee_of_policy(reservation: &Reservation, stays: &[u16], departure: Date, now: Timestamp) -> i64 {
+    let fee_of = |part: &BookedPart| {
+        let own: Vec<_> =
+            reservation.stays_of(part).map(|stay| stay.number).filter(|stay| stays.contains(stay)).collect();
+        let nights = reservation.folio.nights_of(&own);
+        let taxes =
+            nights.taxes_on(|date| date >= departure, |item| matches!(item, FolioItem::RoomNight { .. }));
+        let lapsing: i64 =
+            tourist_taxes_with_vat(&taxes, reservation.currency).iter().map(|tax| tax.amount).sum();
+        reservation.quote_of(part).fee_for(nights.nights_from(departure) - lapsing, now)
+    };
+    let fee: i64 = reservation.parts.iter().map(fee_of).sum();
+    fee.min(reservation.departure_fee(stays, departure, now))
 }
