@@ -28,6 +28,8 @@ async fn a_killed_machine_becomes_a_cluster_with_every_booking_and_token() {
     // This one is usually in the log only.
     let held = booker.hold(&offer, "byron@example.org").await;
     server.kill();
+    let refused = server.auberge(&convert).refused();
+    assert!(refused.contains("auberge bank --data"), "{refused}");
     let mut cluster =
         Cluster::plan(3).settings("[services.reservations]\nshards = 3\n").converted(&server).open().await;
     for refused in [server.try_start().await.unwrap_err(), server.auberge(&convert).refused()] {

@@ -42,10 +42,20 @@ pub fn run(arguments: Convert) -> anyhow::Result<()> {
     let data =
         data.with_context(|| format!("name a new directory as `data` in [nodes.{name}], or with --data"))?;
     let single = conversion::open(&from)?;
+    let has_sandbox = single.metadata().bank == Some(BankMode::Sandbox);
+    if has_sandbox && settings.payments.base_url.is_none() && settings.payments.replaces.is_none() {
+        bail!(
+            "the nodes need this store's sandbox bank: run `auberge bank --data {} --url {}`, and copy the settings that it prints to {}",
+            from.display(),
+            settings.public_url(),
+            config.display()
+        );
+    }
     restore::check_is_empty(&data)?;
     certify(&authority, &settings, &single)?;
     let shards = conversion::convert(&single, &data, &settings, &admin_client::progress::bar(0, "bytes"))?;
 
+    let except = if has_sandbox { ", except its folder `bank`" } else { "" };
     let (from, config, data, authority) =
         (from.display(), config.display(), data.display(), authority.display());
     println!(
@@ -58,13 +68,8 @@ pub fn run(arguments: Convert) -> anyhow::Result<()> {
     println!("  2. Start this node: auberge node --config {config} --name {name} --data {data}");
     println!("  3. Start the others with empty directories. They join and get their replicas automatically.");
     println!(
-        "  4. When `auberge cluster status --admin {data}/admin.json` is healthy, delete {from}: no erasure reaches it."
+        "  4. When `auberge cluster status --admin {data}/admin.json` is healthy, delete {from}{except}: no erasure reaches it."
     );
-    if single.metadata().bank == Some(BankMode::Sandbox) {
-        println!(
-            "Keep {from}/bank, which has the test payments. The nodes need that bank: `auberge bank --data {from}` prints its settings."
-        );
-    }
     Ok(())
 }
 
