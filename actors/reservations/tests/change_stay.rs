@@ -134,7 +134,14 @@ fn a_hold_takes_the_new_stay_and_total() {
     assert_eq!((reservation.booked_total(), reservation.hold_expires_at()), (63_000, held.hold_expires_at()));
     assert_eq!((made.total_before, made.refund, made.payable), (21_000, 0, 0));
     assert_eq!(taken_on(&bench, DAY, 5), [0, 2, 2, 2, 0]);
-    assert_eq!(bench.sent::<Payments>(), [CancelPayment { payment: PaymentId(7), expect: None }.into()]);
+    let payment = PaymentId(7);
+    assert_eq!(
+        bench.sent::<Payments>(),
+        [
+            CancelPayment { payment, expect: None }.into(),
+            payments::CheckOpenPayment { payment, reservation: held.id }.into()
+        ]
+    );
     check(&bench);
     // The bank had charged the former total: it goes back, and the hold waits for the new one.
     pay_sum(&bench, &held, 7, money(21_000));
