@@ -41,7 +41,7 @@ pub struct ReplicaStatus {
     pub busy: usize,
     /// Recent rate of accepted calls.
     pub calls_per_second: u32,
-    /// Recent CPU time of its turns, queries, calls from other nodes and outbox, in microseconds per second.
+    /// Recent CPU time of its turns, queries to the leader, calls from other nodes and outbox, in microseconds per second.
     pub cpu_micros: u32,
     /// Rows in the outbox, counted up to a limit.
     pub outbox: usize,

@@ -25,12 +25,13 @@ pub(super) async fn answer<S: Service>(
     query: Query<S>,
 ) -> Result<Answer<S>, Failure<Refusal<S>>> {
     let core = &open.core;
-    wait_until_recent::<S>(core, &query).await?;
+    let consistency = S::Contract::query_consistency(&query);
+    wait_until_recent(core, consistency).await?;
     let (cost, slot) = (S::cost(&query), slot_of(S::Contract::route_query(&query)));
     let kind = (S::Contract::query_name(&query), slot);
     // A burst of wide searches would occupy the workers with its attempts alone.
     if cost == Cost::Memory && !call.meter.as_ref().is_some_and(|meter| open.heavy.has_jobs_of(meter)) {
-        let tried = run::<S, _>(core, |engine, now| {
+        let tried = run::<S, _>(core, consistency, |engine, now| {
             engine.read(now, |view| engine.service().try_query(view, caller, &query))
         });
         if let Some(answer) = tried? {
@@ -38,7 +39,7 @@ pub(super) async fn answer<S: Service>(
         }
     }
     let answer = move |core: &Core, caller: &Principal| {
-        let read = || run::<S, _>(core, |engine, now| engine.query(caller, now, query));
+        let read = || run::<S, _>(core, consistency, |engine, now| engine.query(caller, now, query));
         let answer = if cost == Cost::Disk { core.slow_reads.time(kind, read) } else { read() };
         answer?.map_err(Failure::Refused)
     };
@@ -69,16 +70,22 @@ pub(super) fn slot_of(route: Route) -> Option<Slot> {
 
 fn run<S: Service, T>(
     core: &Core,
+    consistency: ReadConsistency,
     read: impl FnOnce(&Engine<S>, Timestamp) -> Result<T, Halt>,
 ) -> Result<T, Unavailable> {
     let engine = core.engine::<S>()?;
-    let answer = core.cpu.run(|| read(engine, Timestamp::wall_clock()));
+    let read = || read(engine, Timestamp::wall_clock());
+    let answer = match consistency {
+        ReadConsistency::Leader => core.cpu.run(read),
+        // This load is the node's: it arises where the requests arrive, and would not move with the leader.
+        ReadConsistency::BoundedStaleness => read(),
+    };
     answer.map_err(|halt| core.read_failure(&halt))
 }
 
-/// Waits until the state is as recent as the consistency of the query requires.
-async fn wait_until_recent<S: Service>(core: &Core, query: &Query<S>) -> Result<(), Unavailable> {
-    let nearby = match S::Contract::query_consistency(query) {
+/// Waits until the state is as recent as `consistency` requires.
+async fn wait_until_recent(core: &Core, consistency: ReadConsistency) -> Result<(), Unavailable> {
+    let nearby = match consistency {
         ReadConsistency::Leader => false,
         ReadConsistency::BoundedStaleness => core.consensus.is_fresh(NEARBY_SILENCE_MAX, NEARBY_LAG_MAX),
     };
