@@ -3,13 +3,15 @@
 use contracts::HotelRole;
 use contracts::events::{self, Events, RecordSecurityEntry};
 use contracts::reservations::{
-    Cancel, CheckIn, CheckOut, Guest, Modify, NewLine, PostLine, Refusal, Reservation, RetryCharge,
+    Cancel, CheckIn, CheckOut, Guest, Modify, NewLine, PostLine, Refusal, Reservation, RetryCharge, Status,
 };
 use domain::{Currency, Money, Percent};
 use protocol::Principal;
 
 use crate::change_stay::{change, change_to, offer, pay_change};
-use crate::collection::{DEPOSIT, GUARANTEE, agency, booked_with, charged, charges, go_to, now};
+use crate::collection::{
+    DEPOSIT, GUARANTEE, agency, booked_with, charged, charges, give_card, go_to, hotel_with, now,
+};
 use crate::common::*;
 
 const DAY: &str = "2026-12-24";
@@ -135,12 +137,18 @@ fn a_fee_is_charged_as_far_as_the_agreed_policy_sets_it() {
 
 #[test]
 fn a_link_that_staff_has_sent_to_another_address_cannot_raise_the_limit() {
-    for (is_redirected, rest) in [(false, 29_400), (true, 14_700)] {
-        let (bench, booked) = booked_with(DEPOSIT);
-        if is_redirected {
-            let guest = Some(Guest { email: "desk@example.org".into(), ..guest() });
-            bench.call(&receptionist(), Modify { guest, ..Modify::new(booked.id) }).unwrap();
-        }
+    for (when, rest) in [(None, 29_400), (Some(Status::Held), 14_700), (Some(Status::Confirmed), 14_700)] {
+        let bench = open_with(hotel_with(DEPOSIT));
+        let redirect = |found: &Reservation| {
+            if when == Some(found.status()) {
+                let guest = Some(Guest { email: "desk@example.org".into(), ..guest() });
+                bench.call(&receptionist(), Modify { guest, ..Modify::new(found.id) }).unwrap();
+            }
+        };
+        let held = hold(&bench, &agency(), quote(&bench, nights(DAY, 2), 1)).unwrap();
+        redirect(&held);
+        let booked = give_card(&bench, &held);
+        redirect(&booked);
         let bearer = guest_session(&now(&bench, &booked).link().subject());
         let longer = offer(&bench, &bearer, &booked, nights(DAY, 4), 1, 0).unwrap();
         pay_change(&bench, booked.id, &change_to(&bench, &bearer, &booked, longer, None).unwrap().change, 2);

@@ -39,6 +39,10 @@ pub(in crate::booking) fn stay_changed(turn: &Turn<'_, Reservations>, reservatio
 /// The secret link goes to another address.
 pub(in crate::booking) fn address_changed(turn: &Turn<'_, Reservations>, reservation: &mut Reservation) {
     let is_redirected = !is_by_owner(turn, reservation);
+    if is_redirected && !reservation.was_confirmed() {
+        // The guest may still enter a card. Without one, a mandate allows no charge.
+        reservation.mandate.get_or_insert_default();
+    }
     if let Some(mandate) = &mut reservation.mandate {
         mandate.is_link_redirected = is_redirected;
     }
