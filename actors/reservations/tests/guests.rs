@@ -4,7 +4,7 @@ use contracts::reservations::{
     BookForGuest, CheckIn, CheckOut, DeskPayment, GetReport, InvalidField, NewLine, Nights, PostLine,
     Refusal, Reservation,
 };
-use domain::Percent;
+use domain::{Money, Percent};
 
 use crate::common::*;
 use crate::rooms::clerk;
@@ -63,4 +63,15 @@ fn a_cancelled_day_use_keeps_its_other_incidentals() {
     bench.call(&desk, PostLine::new(booked.id, line)).unwrap();
     assert_eq!(cancel(&bench, &desk, booked.id).unwrap().folio.balance(), 1_190);
     assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
+fn a_prepaid_day_use_is_promised_the_refund_that_it_gets() {
+    let (bench, desk) = (open(), staff(hotel().id));
+    let booked = day_use(&bench, 1).unwrap();
+    pay_sum(&bench, &booked, 1, Money::new(5_000, booked.currency));
+    let promised = read(&bench, &desk, booked.id).unwrap().refund_with(0);
+    cancel(&bench, &desk, booked.id).unwrap();
+    let refunded: i64 = refunds_ordered(&bench).iter().map(|(_, amount, _)| amount).sum();
+    assert_eq!((promised, refunded), (5_000, 5_000));
 }

@@ -207,9 +207,7 @@ impl Posting {
             // Another system can have taken a discount back by a positive one.
             line.item.is_of_stay()
                 || (line.item.is_discount() && line.amount > 0)
-                || (is_day_cancelled
-                    && line.item.is_incidental()
-                    && line.revenue_kind == Some(RevenueKind::Rooms))
+                || (is_day_cancelled && line.is_day_price())
         });
         self.fee(reservation, kind, fee, since);
         self.refit(reservation, since, Cause::Void);

@@ -107,7 +107,9 @@ fn checked_out(
     Ok(reservation)
 }
 
-/// [`Reservation::departure_fee`] without its share of the tourist taxes that the prices include, as in a cancellation.
+/// The fee of the cancellation policies at `now` for the nights of some stays from `departure` on, in minor units. As in a cancellation,
+/// tourist taxes that the prices include do not count. Unless the fee is owed in full, it is owed as far as it is paid, and payments cover
+/// the nights stayed first.
 fn fee_of_policy(reservation: &Reservation, stays: &[u16], departure: Date, now: Timestamp) -> i64 {
     let fee_of = |part: &BookedPart| {
         let own: Vec<_> =
@@ -120,5 +122,10 @@ fn fee_of_policy(reservation: &Reservation, stays: &[u16], departure: Date, now:
         reservation.quote_of(part).fee_for(nights.nights_from(departure) - lapsing, now)
     };
     let fee: i64 = reservation.parts.iter().map(fee_of).sum();
-    fee.min(reservation.departure_fee(stays, departure, now))
+    if reservation.owes_fees_in_full() {
+        return fee;
+    }
+    let (given_up, totals) =
+        (reservation.folio.nights_of(stays).nights_from(departure), reservation.totals());
+    fee.min(totals.fee_max).min((given_up - totals.due_for_stay).max(0))
 }

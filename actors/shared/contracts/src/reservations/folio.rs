@@ -205,6 +205,11 @@ impl FolioItem {
 }
 
 impl FolioLine {
+    /// Whether it has the form of a day use's price: an incidental that is room revenue.
+    pub fn is_day_price(&self) -> bool {
+        self.item.is_incidental() && self.revenue_kind == Some(RevenueKind::Rooms)
+    }
+
     /// A line of the booker for the whole booking, without taxes.
     pub const fn new(posted_at: Timestamp, date: Date, item: FolioItem, amount: i64) -> Self {
         Self {
@@ -438,21 +443,5 @@ impl Reservation {
     /// The first of [`Self::refunds`].
     pub fn refund(&self) -> Option<Refund> {
         self.refunds().next()
-    }
-
-    /// The fee of the cancellation policies at `now` for the nights of some stays from `departure` on, in minor units. Unless it
-    /// is [owed in full](Self::owes_fees_in_full), it is owed as far as it is paid, and payments cover the nights stayed first.
-    pub fn departure_fee(&self, stays: &[u16], departure: Date, now: Timestamp) -> i64 {
-        let fee_of = |part| {
-            let own: Vec<_> =
-                self.stays_of(part).map(|stay| stay.number).filter(|stay| stays.contains(stay)).collect();
-            self.quote_of(part).fee_for(self.folio.nights_of(&own).nights_from(departure), now)
-        };
-        let (fee, totals): (i64, _) = (self.parts.iter().map(fee_of).sum(), self.totals());
-        if self.owes_fees_in_full() {
-            return fee;
-        }
-        let given_up = self.folio.nights_of(stays).nights_from(departure);
-        fee.min(totals.fee_max).min((given_up - totals.due_for_stay).max(0))
     }
 }

@@ -10,14 +10,14 @@ const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 /// The number of characters without the check character.
 const LENGTH: u32 = 7;
 
-/// The number of a booking: `K7QM-X3RA`. It is derived from the id, and the last character shows typing errors. Two bookings can
+/// The number of a booking: `K7QM-X3RN`. It is derived from the id, and the last character shows typing errors. Two bookings can
 /// have the same number, so it always comes with the guest's mail address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct BookingNumber(pub u64);
 
 /// The text is not a booking number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("not a booking number: it has 8 letters and digits, like K7QM-X3RA")]
+#[error("not a booking number: it has 8 letters and digits, like K7QM-X3RN")]
 pub struct NotABookingNumber;
 
 impl From<ReservationId> for BookingNumber {

@@ -412,7 +412,8 @@ impl Reservation {
     /// The refund of a cancellation with this fee, in minor units. Fees of earlier changes and incidentals stay.
     pub fn refund_with(&self, fee: i64) -> i64 {
         let (folio, totals) = (&self.folio, self.totals());
-        let incidentals = self.paid_for_due_at_hotel().min(folio.net_of_guests(FolioItem::is_incidental));
+        let kept = folio.net_of_guests(FolioItem::is_incidental) - self.day_price_of_guests();
+        let incidentals = self.paid_for_due_at_hotel().min(kept);
         // A company that pays all nights pays their fee too.
         let is_of_company = folio.sum_of_guests(FolioItem::is_in_room_price) == 0
             && folio.sum(FolioItem::is_in_room_price) > 0;
@@ -420,6 +421,17 @@ impl Reservation {
             + if is_of_company { 0 } else { fee };
         let withheld = totals.overpaid - totals.refundable;
         (totals.paid - withheld - incidentals - fees.max(folio.paid_elsewhere())).max(0)
+    }
+
+    /// The price of a day use after discounts, unless a company pays it. This incidental lapses with a cancellation.
+    fn day_price_of_guests(&self) -> i64 {
+        if !self.is_day_use {
+            return 0;
+        }
+        let rests = self.folio.rests();
+        let prices =
+            self.folio.standing().filter(|(_, line)| line.is_day_price() && line.payer.company().is_none());
+        prices.filter_map(|(number, _)| rests.get(&number)).sum()
     }
 
     /// The refund of a cancellation by the guest at `now`: 0 if nothing is paid or the guest cannot cancel any more.
