@@ -100,7 +100,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         println!("emails and payments are released; {warning}");
     } else if !arguments.nodes {
         println!(
-            "Updates of portals, emails and payments are paused until you start it with `auberge serve --take-over`; {warning}"
+            "Updates of portals, backups, emails and payments are paused until you start it with `auberge serve --take-over`; {warning}"
         );
     }
     let recovery = source.and_then(|source| source.recovery);

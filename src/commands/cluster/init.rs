@@ -15,7 +15,7 @@ use server::data_dir::{self, ClusterNodeMetadata};
 use server::settings;
 
 /// A hint about a restored cluster.
-pub const RESTORED_HINT: &str = "updates of portals, emails and payments are paused: release them with `auberge restore --take-over --running`; \
+pub const RESTORED_HINT: &str = "updates of portals, backups, emails and payments are paused: release them with `auberge restore --take-over --running`; \
                         the administrator is unchanged: use the admin.json of the backup";
 /// Timeout of the request: longer than every timeout of the node.
 const TIMEOUT: Duration = Duration::from_secs(180);

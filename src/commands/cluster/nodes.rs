@@ -151,8 +151,10 @@ fn outcome(node: &NodeResponse) -> String {
     match &node.unsafe_because {
         None if node.groups == 0 => format!("{} is {state}: it is empty and safe to stop", node.name),
         None => format!(
-            "{} is {state}: {} replicas stay, and it is safe to stop ({})",
-            node.name, node.groups, node.quorum
+            "{} is {state}: it keeps {}, and is safe to stop ({})",
+            node.name,
+            format::count(node.groups as usize, "replica"),
+            node.quorum
         ),
         Some(why) => format!("{} is {state}; do not stop it: {why}", node.name),
     }

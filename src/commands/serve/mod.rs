@@ -151,7 +151,7 @@ async fn announce(server: &Server, begun: Instant) {
     banner.add("TLS", problem().filter(|_| is_awaited()));
     banner.add("clock", replica::clock_problem());
     let paused = format!(
-        "updates of portals, emails and payments of this restored or copied store: restart it with --take-over;\n            {}",
+        "updates of portals, backups, emails and payments of this restored or copied store: restart it with --take-over;\n            {}",
         server::take_over::warning(&data.path)
     );
     banner.add("paused", data.metadata().effects_held.then_some(paused));
