@@ -140,7 +140,10 @@ async function books({ server, large: { id, property } }) {
     invoices += items.length;
   }
   await server.api("POST", "/v1/test-clocks", { hotel_id: id });
-  await server.api("POST", `/v1/test-clocks/${id}/advance`, { now: new Date(Date.now() + days * 86_400_000).toISOString() });
+  // A month at once can exceed the request's deadline.
+  for (let day = 1; day <= days; day++) {
+    await server.api("POST", `/v1/test-clocks/${id}/advance`, { now: new Date(Date.now() + day * 86_400_000).toISOString() });
+  }
   await until("the month to be closed", async () => (await server.api("GET", `${property}/books`)).open_day >= inDays(days));
   await server.untilIdle();
   const download = () => server.send("GET", `${property}/books.zip?from=${inDays(0)}&to=${inDays(days - 1)}&without_pdfs=true`);
