@@ -101,6 +101,8 @@ pub(crate) struct Room {
     pub id: RoomTypeId,
     /// Its compulsory charges.
     charges: Box<[Extra]>,
+    /// Its lowest price in each month. `None` after its prices have changed, until [`IndexedHotel::update_floors`].
+    floors: Option<Box<[i64; 12]>>,
 }
 
 /// A rate plan that is sold.
@@ -258,15 +260,15 @@ impl IndexedHotel {
     /// Sets a night. Returns whether its prices have changed. Ignored for room types that are not sold.
     pub fn set_night(&mut self, room_type: RoomTypeId, date: Date, night: &Night) -> bool {
         let currency = self.currency;
-        self.room(room_type).is_some_and(|room| room.set_night(date, night, currency))
+        self.change_room(room_type, |room| room.set_night(date, night, currency))
     }
 
     /// Removes past nights. Returns whether prices have changed.
     pub fn forget(&mut self, room_type: RoomTypeId, before: Date) -> bool {
-        self.room(room_type).is_some_and(|room| room.forget(before))
+        self.change_room(room_type, |room| room.forget(before))
     }
 
-    /// Computes [`IndexedHotel::floors`].
+    /// Computes [`IndexedHotel::floors`]. It reads the prices of only those room types that have changed.
     pub fn update_floors(&mut self) {
         // Without compulsory charges, tourist taxes and taxes that are not flat, which only make a stay dearer. Rounded down here, while taxes are rounded half up on the sum: see `ROUNDING` in `city`.
         let flat = self.taxes.iter().filter(|tax| !tax.included && tax.is_flat());
@@ -274,17 +276,27 @@ impl IndexedHotel {
         let taxed = |floor: i64| {
             i64::try_from(i128::from(floor) * (Percent::WHOLE + rate) / Percent::WHOLE).unwrap_or(i64::MAX)
         };
+        for room in self.rooms.iter_mut().filter(|room| room.floors.is_none()) {
+            let mut floors = [i64::MAX; 12];
+            room.lower(&mut floors, self.currency);
+            room.floors = Some(Box::new(floors));
+        }
         for (floors, sleeps) in self.floors.iter_mut().zip(1..) {
-            *floors = [i64::MAX; 12];
-            for room in self.rooms.iter().filter(|room| room.sleeps + u32::from(room.cots) >= sleeps) {
-                room.lower(floors, self.currency);
-            }
-            *floors = floors.map(taxed);
+            *floors = std::array::from_fn(|month| {
+                let fitting = self.rooms.iter().filter(|room| room.sleeps + u32::from(room.cots) >= sleeps);
+                taxed(fitting.filter_map(|room| Some(room.floors.as_ref()?[month])).min().unwrap_or(i64::MAX))
+            });
         }
     }
 
-    fn room(&mut self, room_type: RoomTypeId) -> Option<&mut Room> {
-        self.rooms.iter_mut().find(|room| room.id == room_type)
+    /// Applies `change` to a room type, if it is sold. Both return whether its prices have changed.
+    fn change_room(&mut self, room_type: RoomTypeId, change: impl FnOnce(&mut Room) -> bool) -> bool {
+        let Some(room) = self.rooms.iter_mut().find(|room| room.id == room_type) else { return false };
+        let is_repriced = change(room);
+        if is_repriced {
+            room.floors = None;
+        }
+        is_repriced
     }
 }
 
@@ -323,6 +335,7 @@ impl Room {
             rules,
             calendar: Calendar::new(profile.inventory()),
             charges: hotel.compulsory_charges(&profile.name).cloned().collect(),
+            floors: None,
         })
     }
 
