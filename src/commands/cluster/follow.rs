@@ -5,7 +5,7 @@ use std::io::IsTerminal;
 use std::time::{Duration, Instant};
 
 use anyhow::bail;
-use cluster_model::{Configure, Configured, MovePhase, MoveResponse, NodeResponse, NodeState};
+use cluster_model::{Configure, Configured, MovePhase, MoveResponse, NodeResponse, NodeState, NodeWork};
 use directory::MoveId;
 use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressStyle};
 
@@ -74,7 +74,7 @@ pub enum Emptied {
 /// As [`to_the_end`].
 pub async fn until_emptied(
     client: &mut RetryingClient<'_>,
-    begun: Vec<MoveResponse>,
+    begun: NodeWork,
     node: &str,
     reached: impl Fn(NodeState) -> bool,
 ) -> anyhow::Result<Emptied> {
@@ -84,13 +84,13 @@ pub async fn until_emptied(
     let leaves = |one: &MoveResponse| one.leave.iter().any(|leaves| leaves == node);
     let (mut stall, mut held) = (Stall::default(), (0, 0, Instant::now()));
     let following = async {
-        let mut all = by_id(begun);
+        let mut all = by_id(begun.moves);
         let mut now: NodeResponse = get_node(client, node).await?;
         loop {
             all.values().for_each(|one| progress.show(one));
             if reached(now.state) && all.values().all(|one| one.phase.is_final()) {
                 // The event of the node's state may have been sent before the last move ended.
-                now = get_node(client, node).await?;
+                now = settled_node(client, node, begun.stays.len()).await?;
                 if reached(now.state) {
                     return Ok(Emptied::Reached(all.into_values().collect(), Box::new(now)));
                 }
@@ -130,6 +130,22 @@ pub async fn until_emptied(
         _ = tokio::signal::ctrl_c() => {
             bail!("interrupted; the operation continues: follow it with `auberge cluster watch`")
         }
+    }
+}
+
+/// The node after its moves have ended. Its count of replicas comes from reports, which take a moment to fall to `staying`.
+async fn settled_node(
+    client: &mut RetryingClient<'_>,
+    node: &str,
+    staying: usize,
+) -> anyhow::Result<NodeResponse> {
+    let until = Instant::now() + Duration::from_secs(3);
+    loop {
+        let now = get_node(client, node).await?;
+        if now.groups as usize <= staying || Instant::now() > until {
+            return Ok(now);
+        }
+        tokio::time::sleep(Duration::from_millis(100)).await;
     }
 }
 

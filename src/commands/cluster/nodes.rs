@@ -90,7 +90,7 @@ async fn empty(arguments: Drain, what: &str, reached: impl Fn(NodeState) -> bool
         println!("{node}: {}", begun.detail);
         return Ok(());
     }
-    let emptied = follow::until_emptied(&mut client, begun.moves, &node, reached).await;
+    let emptied = follow::until_emptied(&mut client, begun, &node, reached).await;
     let (ended, now) = match emptied? {
         Emptied::Reached(ended, now) => (ended, *now),
         Emptied::Stuck => {
