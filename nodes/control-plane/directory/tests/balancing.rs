@@ -131,7 +131,8 @@ async fn the_preview_has_the_measured_load_and_predicts_the_result() {
 async fn noise_bursts_swings_and_one_dominant_group_move_nothing() {
     /// The cost of a leader, by the second, the number of its node, and its number on that node.
     type Cost = fn(u32, u32, u32) -> u32;
-    let cases: [(&str, Cost); 4] = [
+    let cases: [(&str, Cost); 5] = [
+        ("background work", |_, node, _| if node == 2 { 30 } else { 0 }),
         ("noise", |second, node, nth| 20 + (second * 31 + node * 17 + nth * 7).pow(2) % 163),
         ("bursts", |second, node, _| if node == 2 && second % 100 < 30 { 900 } else { 50 }),
         ("swings", |second, node, _| if second / 30 % 2 + 2 == node { 400 } else { 0 }),
@@ -239,6 +240,19 @@ async fn an_operators_moves_stay_until_their_groups_are_unpinned() {
         run(&cluster, 90).await;
         assert_ne!(on_n2(), wanted);
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_pinned_leader_returns_after_its_node_was_away() {
+    let cluster = cluster(3, 7).await;
+    (0..7).for_each(|shard| _ = cluster.start(&format!("s/{shard}"), None, "n2", true));
+    run(&cluster, 5).await;
+    cluster.act(DrainNode { node: name("n2"), force: false }).unwrap();
+    run(&cluster, 20).await;
+    assert_eq!(led_by(&cluster, "n2").len(), 0);
+    cluster.act(UncordonNode { node: name("n2") }).unwrap();
+    run(&cluster, 180).await;
+    assert_eq!(led_by(&cluster, "n2").len(), 7);
 }
 
 #[tokio::test(start_paused = true)]

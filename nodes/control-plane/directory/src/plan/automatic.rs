@@ -2,13 +2,18 @@
 
 use super::balancer::{Balancer, Candidate, node_loads};
 use super::quorum::is_reachable;
+use super::relocate::relocate;
 use crate::contract::GROUP;
-use crate::records::{Imbalance, Lifecycle, Load, NodeProfile, Pause, PlannedMove, State};
+use crate::records::{
+    GroupRecord, Imbalance, Lifecycle, Load, MoveCause, NodeProfile, Pause, PlannedMove, State,
+};
 
 /// A group does not return to a node for this long after balancing has moved it away, in seconds.
 const COOLDOWN_SECS: i64 = 60 * 60;
 /// An imbalance is lasting if this share of the samples shows it.
 const LASTING_PERCENT: usize = 75;
+/// A node with less load is not relieved: the background work of idle nodes differs too.
+const RELIEVED_MILLICORES_MIN: i64 = 100;
 
 /// Why automatic balancing has to wait, if it does. A node that is down stops counting once its replicas are replaced.
 pub fn pause(state: &State) -> Option<Pause> {
@@ -42,6 +47,9 @@ pub fn next_automatic(state: &State, samples: &[Load]) -> Option<PlannedMove> {
     }
     let mean = Load::mean(samples);
     let balancer = Balancer::new(state, &mean);
+    if let Some(planned) = balancer.movable.iter().find_map(|group| to_pinned_leader(state, group)) {
+        return Some(planned);
+    }
     // The past load under the current placement: an imbalance that earlier moves have corrected is not corrected again.
     let past: Vec<_> = samples.iter().map(|sample| node_loads(state, sample)).collect();
     let is_lasting = |from: &str, to: &str| {
@@ -51,10 +59,27 @@ pub fn next_automatic(state: &State, samples: &[Load]) -> Option<PlannedMove> {
     balancer.best(|candidate, imbalance| {
         // The samples are in the memory of the directory's leader.
         let loses_samples = candidate.group.group == GROUP && candidate.moves_leader();
-        let is_brief =
-            matches!(imbalance, Imbalance::Cpu { .. }) && !is_lasting(candidate.from, candidate.to);
-        !(loses_samples || is_brief || is_pinned(candidate) || is_cooling_down(state, candidate))
+        let is_slight = match imbalance {
+            Imbalance::Cpu { from, .. } => {
+                from < RELIEVED_MILLICORES_MIN || !is_lasting(candidate.from, candidate.to)
+            }
+            _ => false,
+        };
+        !(loses_samples || is_slight || is_pinned(candidate) || is_cooling_down(state, candidate))
     })
+}
+
+/// The move that returns a group's leadership to where an operator has put it.
+fn to_pinned_leader(state: &State, group: &GroupRecord) -> Option<PlannedMove> {
+    let (from, to) = (group.leader.as_deref()?, group.pins.leader.as_deref()?);
+    if from == to
+        || !group.is_on(to)
+        || is_cooling_down(state, &Candidate { group, from, to, leader_only: true })
+    {
+        return None;
+    }
+    let planned = relocate(state, &group.group, None, to, true).ok()?;
+    Some(PlannedMove { cause: MoveCause::Balancing(Imbalance::PinnedLeader), ..planned })
 }
 
 fn is_pinned(candidate: &Candidate<'_>) -> bool {

@@ -22,6 +22,8 @@ pub enum Imbalance {
         from: u32,
         to: u32,
     },
+    /// An operator has made the new node the leader, and an election or a drain has undone that.
+    PinnedLeader,
 }
 
 impl fmt::Display for Imbalance {
@@ -33,6 +35,7 @@ impl fmt::Display for Imbalance {
             }
             Self::Replicas { from, to } => write!(f, "{from} replicas against {to}"),
             Self::Leaders { from, to } => write!(f, "{from} leaders against {to}"),
+            Self::PinnedLeader => f.write_str("an operator has pinned the leader there"),
         }
     }
 }
