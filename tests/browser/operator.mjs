@@ -46,14 +46,6 @@ export async function leader() {
   await context.close();
 }
 
-// A restarted node is up a moment before it has the signing keys, which its part of a backup needs.
-async function untilFirstNodeHasKeys(page) {
-  const token = await page.evaluate(() => JSON.parse(sessionStorage.getItem("operate-token")).token);
-  const port = Number(new URL(process.env.SERVER_URL).port) - 1;
-  const accepts = () => fetch(`http://127.0.0.1:${port}/v1/cluster`, { headers: { authorization: `Bearer ${token}` } }).then(({ ok }) => ok, () => false);
-  while (!await accepts()) await page.waitForTimeout(250);
-}
-
 // `auberge serve --nodes 3`, seen from n2: a group gets another leader, n3 is drained and used again, n1 is killed and started again; a
 // backup is created, verified and downloaded. The audit log has all of it.
 export async function failover() {
@@ -82,7 +74,6 @@ export async function failover() {
   await page.locator(".overview button", { hasText: "Start n1" }).click();
   await page.locator('th[data-node="n1"] .pill', { hasText: "up" }).waitFor();
   await page.locator(".overview .pill", { hasText: "healthy" }).waitFor();
-  await untilFirstNodeHasKeys(page);
 
   await page.locator("summary", { hasText: "Archives" }).click();
   // On a busy machine a group may still have no leader after the failure. A backup fails then, and says so.

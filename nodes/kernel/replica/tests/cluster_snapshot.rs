@@ -224,3 +224,21 @@ async fn a_pin_is_released_as_soon_as_its_node_responds_again() {
         member.stop().await;
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn a_snapshot_waits_for_a_node_that_has_no_signing_keys_yet() {
+    let mut cluster = TestCluster::new();
+    let members = cluster.three().await;
+    bootstrap_group(&members).await;
+    let (starting, from) = (leader(&members).unwrap(), follower(&members));
+    starting.verifier.replace_keys(token::PublicKeys::default());
+    let (snapshot, ()) = tokio::join!(from.node.take_snapshot(group()), async {
+        // Longer than the attempts after other failures.
+        tokio::time::sleep(Duration::from_secs(3)).await;
+        starting.verifier.replace_keys(cluster.keys.public());
+    });
+    pinned(&snapshot.unwrap(), GROUP).await.unwrap();
+    for member in members {
+        member.stop().await;
+    }
+}

@@ -28,7 +28,7 @@ async fn a_disk_that_was_full_for_a_while_is_used_again_without_a_restart() {
     let (data, keys) = (tempfile::tempdir().unwrap(), Keys::new());
     let storage = Arc::new(MemoryLogStorage::new());
     let log = NodeLog::with_storage(storage.clone(), LogSettings::default()).unwrap();
-    let node = keys.node_with(data.path(), Arc::clone(&log), limits());
+    let node = keys.node_with(data.path(), Arc::clone(&log), keys.verifier(), limits());
     node.host(0, 1, replica::Launcher::new(Tally::default, NoEffects)).await.unwrap();
     let put = async |number| {
         let call = keys.call("usr_1", "tally:write", Duration::from_secs(2));

@@ -28,7 +28,7 @@ type Leaders = BTreeMap<String, Vec<String>>;
 pub(super) enum AttemptError {
     /// Another attempt would fail as well.
     Permanent(SnapshotError),
-    /// Other snapshots are being taken or read.
+    /// Other snapshots are being taken or read, or a node is starting.
     Busy(SnapshotError),
     /// Another attempt may succeed.
     Transient(SnapshotError),
@@ -39,6 +39,7 @@ impl AttemptError {
         match error {
             StepError::InProgress => Self::Busy(SnapshotError::InProgress),
             StepError::TooMany => Self::Busy(SnapshotError::TooMany),
+            StepError::Starting => Self::Busy(SnapshotError::Failed(format!("{node} is starting"))),
             StepError::NotLeader(group) => Self::Transient(SnapshotError::NoLeader(group)),
             StepError::Failed(why) if node == SINGLE_NODE => Self::Transient(SnapshotError::Failed(why)),
             StepError::Failed(why) => Self::Transient(SnapshotError::Failed(format!("{node}: {why}"))),

@@ -154,7 +154,7 @@ impl Drop for ClusterSnapshot {
 
 impl Node {
     /// Takes a snapshot of these groups. Runs to its end, also when the caller stops waiting. While another snapshot is
-    /// being taken, waits for at most 15 s.
+    /// being taken or a node is starting, waits for at most 15 s.
     ///
     /// # Errors
     /// When a group has no leader, other snapshots take too long, deliveries do not end, or leaders change repeatedly.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use consensus::LogPosition;
 use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};
+use token::Rejected;
 
 use super::{DIRECTORY, Extent, LogPart};
 use crate::node::Node;
@@ -87,6 +88,9 @@ pub(super) enum StepError {
     /// The node has the maximum number of pins.
     #[error("{PINS_MAX} other backups are being read")]
     TooMany,
+    /// The node cannot verify tokens yet.
+    #[error("the node is starting")]
+    Starting,
     /// The node does not lead the group, or no majority confirms it.
     #[error("the node does not lead {0} any more")]
     NotLeader(String),
@@ -113,19 +117,25 @@ impl Node {
             Ok((snapshot, step)) => tokio::spawn(Arc::clone(self).execute_step(snapshot, step))
                 .await
                 .unwrap_or_else(|_| Err("the step panicked".into())),
-            Err(why) => Err(why.into()),
+            Err(why) => Err(why),
         };
         codec::encode(&output)
     }
 
     /// As for [`crate::Task`]s, a session between nodes does not authorize a step.
-    fn authorize_step(&self, bytes: &[u8]) -> Result<(u128, Step), String> {
+    fn authorize_step(&self, bytes: &[u8]) -> Result<(u128, Step), StepError> {
         let request: StepRequest = codec::decode(bytes).map_err(|unreadable| unreadable.to_string())?;
         let verified = self.options.verifier.verify(&request.token, Timestamp::wall_clock());
-        let caller = verified.map_err(|rejected| format!("not allowed: {rejected}"))?;
+        let caller = verified.map_err(|rejected| {
+            if rejected == Rejected::NoKeys {
+                StepError::Starting
+            } else {
+                format!("not allowed: {rejected}").into()
+            }
+        })?;
         match caller.as_service() {
             Some(DIRECTORY) => Ok((request.snapshot, request.step)),
-            Some(_) | None => Err("not allowed".to_owned()),
+            Some(_) | None => Err("not allowed".into()),
         }
     }
 

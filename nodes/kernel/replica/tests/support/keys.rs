@@ -21,9 +21,13 @@ impl Keys {
         Arc::new(Self { cluster: ClusterKey::random(), signing: SigningKey::generate() })
     }
 
+    pub fn public(&self) -> PublicKeys {
+        PublicKeys::from_paserk([self.signing.public().paserk()])
+    }
+
     pub fn verifier(&self) -> Arc<Verifier> {
         let verifier = Verifier::new(ISSUER, &self.cluster);
-        verifier.replace_keys(PublicKeys::from_paserk([self.signing.public().paserk()]));
+        verifier.replace_keys(self.public());
         Arc::new(verifier)
     }
 
@@ -62,16 +66,22 @@ impl Keys {
     /// A node whose services sign with these keys, and its log, which must be closed after it.
     pub fn node(self: &Arc<Self>, data: &Path, limits: Limits) -> (Arc<Node>, Arc<store::NodeLog>) {
         let log = store::NodeLog::open(&data.join("log"), store::LogSettings::default()).unwrap();
-        (self.node_with(data, Arc::clone(&log), limits), log)
+        (self.node_with(data, Arc::clone(&log), self.verifier(), limits), log)
     }
 
     /// The same, with a log that is open already.
-    pub fn node_with(self: &Arc<Self>, data: &Path, log: Arc<store::NodeLog>, limits: Limits) -> Arc<Node> {
+    pub fn node_with(
+        self: &Arc<Self>,
+        data: &Path,
+        log: Arc<store::NodeLog>,
+        verifier: Arc<Verifier>,
+        limits: Limits,
+    ) -> Arc<Node> {
         let node = Node::new(NodeOptions {
             data: data.to_owned(),
             volume: Arc::new(store::LocalVolume),
             log,
-            verifier: self.verifier(),
+            verifier,
             network: Arc::new(consensus::NoNetwork),
             limits,
             epoch: 1,

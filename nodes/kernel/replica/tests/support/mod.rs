@@ -37,6 +37,7 @@ pub struct TestNode {
     pub unresponsive: Arc<AtomicBool>,
     /// The disk of its log.
     pub disk: Arc<HangingDisk>,
+    pub verifier: Arc<token::Verifier>,
     log: Arc<store::NodeLog>,
 }
 
@@ -87,7 +88,9 @@ impl TestCluster {
         let data = data.unwrap_or_else(|| tempfile::tempdir().unwrap());
         let disk = Arc::new(HangingDisk::open(&data.path().join("log")));
         let log = store::NodeLog::with_storage(disk.clone(), store::LogSettings::default()).unwrap();
-        let node = self.keys.node_with(data.path(), Arc::clone(&log), self.limits.clone());
+        let verifier = self.keys.verifier();
+        let node =
+            self.keys.node_with(data.path(), Arc::clone(&log), Arc::clone(&verifier), self.limits.clone());
         register(&node);
         let known = self.seeds.iter().find(|seed| seed.name.as_deref() == Some(name));
         let listen = known.map_or_else(|| ([127, 0, 0, 1], 0).into(), |seed| seed.address.parse().unwrap());
@@ -114,7 +117,17 @@ impl TestCluster {
             NodeInfo { zone: name.to_owned(), ..NodeInfo::default() },
             self.keys.cluster.clone(),
         );
-        TestNode { name: name.to_owned(), data, client: node.client(), node, mesh, unresponsive, disk, log }
+        TestNode {
+            name: name.to_owned(),
+            data,
+            client: node.client(),
+            node,
+            mesh,
+            unresponsive,
+            disk,
+            verifier,
+            log,
+        }
     }
 
     /// Three nodes that are connected with each other.
