@@ -3,8 +3,8 @@
 //! leave (see [`simulated_disk`]). The log and the state are opened with each of them, and must contain everything that was
 //! acknowledged, and nothing that was removed.
 //!
-//! `tests/run all-power-cuts` runs 10,000 cuts. A failure names its seed and its cut;
-//! `POWER_CUT=SEED/CUT` runs that one alone, and keeps its files.
+//! `tests/run all-power-cuts` runs 10,000 cuts in each test. The engines' threads make each record different, so a seed does not
+//! repeat a failure. A test therefore stops at the first record with one, and keeps that record and the files of its failed cuts.
 
 mod random;
 mod simulated_disk;
@@ -35,7 +35,7 @@ const OPEN_MAX: Duration = Duration::from_secs(120);
 
 /// The files after a power cut, and what they must contain.
 struct Image {
-    name: String,
+    cut: u64,
     dir: PathBuf,
     /// The log and the state as acknowledged, or as of the step that was not.
     entries: [Entries; 2],
@@ -71,10 +71,6 @@ fn nothing_acknowledged_is_lost_where_the_file_system_lacks_synchronous_updates(
 
 /// Records processes whose files are in `place`, with seeds from `first` on, and cuts their power.
 fn cut_power_often(place: &Path, first: u64) {
-    let only = std::env::var("POWER_CUT").ok().map(|cut| {
-        let (seed, cut) = cut.split_once('/').expect("SEED/CUT");
-        (seed.parse::<u64>().unwrap(), cut.parse::<u64>().unwrap())
-    });
     let cuts: u64 = std::env::var("POWER_CUTS").map_or(CUTS, |cuts| cuts.parse().unwrap());
     let scratch = tempfile::tempdir_in(place).unwrap();
     let recorder = scratch.path().join("record.so");
@@ -82,24 +78,13 @@ fn cut_power_often(place: &Path, first: u64) {
     let built =
         Command::new("cc").args(["-shared", "-fPIC", "-O1", "-o"]).args([&recorder, &source]).status();
     assert!(built.expect("a C compiler").success());
-    let mut failures = Vec::new();
     for trace in 0..cuts.div_ceil(CUTS_PER_TRACE) {
-        let seed = first + trace;
-        if only.is_some_and(|(only, _)| only != seed) {
-            continue;
-        }
-        let count = CUTS_PER_TRACE.min(cuts - trace * CUTS_PER_TRACE);
-        failures.extend(cut(scratch.path(), &recorder, seed, count, only.map(|(_, cut)| cut)));
+        cut(scratch.path(), &recorder, first + trace, CUTS_PER_TRACE.min(cuts - trace * CUTS_PER_TRACE));
     }
-    failures.iter().for_each(|failure| println!("{failure}"));
-    if only.is_some() {
-        println!("files: {}", scratch.keep().display());
-    }
-    assert!(failures.is_empty(), "{} of {cuts} power cuts lost data", failures.len());
 }
 
-/// Records a process, cuts its power `count` times, and returns the failures.
-fn cut(scratch: &Path, recorder: &Path, seed: u64, count: u64, only: Option<u64>) -> Vec<String> {
+/// Records a process, cuts its power `count` times, and checks the files.
+fn cut(scratch: &Path, recorder: &Path, seed: u64, count: u64) {
     let root = scratch.join(format!("recorded-{seed}"));
     std::fs::create_dir(&root).unwrap();
     let root = root.canonicalize().unwrap();
@@ -121,12 +106,7 @@ fn cut(scratch: &Path, recorder: &Path, seed: u64, count: u64, only: Option<u64>
     println!("seed {seed}: {} calls, {} MB", calls.len(), trace.len() >> 20);
     // Memory, where there is enough of it: nothing here needs to survive.
     let shared = Path::new("/dev/shm");
-    let images = if only.is_none() && shared.is_dir() {
-        tempfile::tempdir_in(shared)
-    } else {
-        tempfile::tempdir_in(scratch)
-    };
-    let images = images.unwrap();
+    let images = tempfile::tempdir_in(if shared.is_dir() { shared } else { scratch }).unwrap();
     let failures = Mutex::new(Vec::new());
     let (sender, receiver) = mpsc::sync_channel::<Image>(2);
     let receiver = Mutex::new(receiver);
@@ -139,36 +119,35 @@ fn cut(scratch: &Path, recorder: &Path, seed: u64, count: u64, only: Option<u64>
                 loop {
                     let Ok(image) = receiver.lock().unwrap().recv() else { return };
                     if let Err(why) = check(&image) {
-                        failures.lock().unwrap().push(format!("{}: {why}", image.name));
+                        failures.lock().unwrap().push((image.cut, why));
                     }
-                    if only.is_none() {
-                        std::fs::remove_dir_all(&image.dir).unwrap();
-                    }
+                    std::fs::remove_dir_all(&image.dir).unwrap();
                 }
             });
         }
-        images_of(&calls, &root, images.path(), seed, count, only, |image| sender.send(image).unwrap());
+        images_of(&calls, &root, images.path(), seed, 0..count, |image| sender.send(image).unwrap());
     });
-    if only.is_some() {
-        let _ = images.keep();
+    let failures = failures.into_inner().unwrap();
+    if !failures.is_empty() {
+        // Made again, because the checks have changed them.
+        let kept = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap().keep();
+        images_of(&calls, &root, &kept, seed, failures.iter().map(|(cut, _)| *cut), drop);
+        std::fs::copy(&file, kept.join("trace")).unwrap();
+        panic!("seed {seed}: these cuts lost data, and are in {}: {failures:#?}", kept.display());
     }
-    failures.into_inner().unwrap()
 }
 
-/// Produces the files after `count` power cuts.
+/// Produces the files after each of the power cuts with these numbers.
 fn images_of(
     calls: &[Call<'_>],
     root: &Path,
     images: &Path,
     seed: u64,
-    count: u64,
-    only: Option<u64>,
+    cuts: impl Iterator<Item = u64>,
     mut emit: impl FnMut(Image),
 ) {
-    let mut places: Vec<(u64, u64)> = (0..count)
-        .filter(|cut| only.is_none_or(|only| only == *cut))
-        .map(|cut| (place(calls, &mut Random::new(seed, cut)), cut))
-        .collect();
+    let mut places: Vec<(u64, u64)> =
+        cuts.map(|cut| (place(calls, &mut Random::new(seed, cut)), cut)).collect();
     places.sort_unstable();
     let mut disk = SimulatedDisk::new(root);
     let mut acknowledged = None;
@@ -184,13 +163,7 @@ fn images_of(
                 matches!(call, Call::Write { inode, .. } if Some(*inode) == acknowledged);
             let next = if is_acknowledgement { &Call::Sync { inode: 0 } } else { call };
             disk.cut_power(next, &mut Random::new(seed, cut + (1 << 40)), &dir);
-            emit(Image {
-                name: format!("{seed}/{cut}"),
-                dir,
-                entries: entries.clone(),
-                rows: rows.clone(),
-                seed,
-            });
+            emit(Image { cut, dir, entries: entries.clone(), rows: rows.clone(), seed });
         }
         match call {
             Call::CreateFile { path, inode } if path.ends_with(workload::ACKNOWLEDGED) => {
