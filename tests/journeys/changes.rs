@@ -139,6 +139,7 @@ async fn a_booking_number_and_the_address_find_the_booking_by_mail_only() {
     let mail = server.mail("jan@guest.example", "Your booking at").await;
     let link = mail.link(&format!("{}/bookings/", server.url)).expect("the mail has no link");
     anyone.get(link.strip_prefix(&server.url).unwrap()).await.expect(200);
+    anyone.post(path, &find(number, "jan.guest.example")).await.expect(400);
     let mistyped = format!("{}{}", &number[..8], if number.ends_with('2') { '3' } else { '2' });
     anyone.post(path, &find(&mistyped, "jan@guest.example")).await.problem(422, "unprocessable");
     server.wait_until_outboxes_empty().await;

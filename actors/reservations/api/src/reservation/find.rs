@@ -1,6 +1,7 @@
 //! Finds a booking for a guest who has its number.
 
 use contracts::reservations::BookingNumber;
+use contracts::users::check_email;
 use edge::{ApiError, Caller, ClientAddress, Json, NoContent};
 use group::Call;
 use poem_openapi::{Object, OpenApi};
@@ -39,6 +40,7 @@ impl Api {
         let number: BookingNumber = booking_number.parse().map_err(|_| {
             ApiError::unprocessable("/booking_number", "not a booking number: check it again")
         })?;
+        check_email(email.trim()).map_err(|_| ApiError::invalid("/email", "not a valid email address"))?;
         self.0.attempts.mail(ClientAddress::of(request)).await?;
         let call = self.0.service_call().await?;
         // The key is not on the command that mails the link: a replayed response would show that there is a booking.
