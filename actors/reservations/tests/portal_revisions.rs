@@ -167,6 +167,19 @@ fn a_cancellation_on_one_side_clashes_with_new_nights_on_the_other() {
 }
 
 #[test]
+fn a_cancellation_after_one_room_s_arrival_does_not_clash_with_the_other() {
+    let (bench, one) = (open(), room(nights(DAY, 1), 10_000));
+    let found = applied(&bench, booking(1, [one.clone()]));
+    bench.set_now(at("2026-12-24T16:00:00Z"));
+    bench.call(&clerk(), CheckIn::all(found.id)).unwrap();
+    let found = applied(&bench, booking(2, [one.clone(), one]));
+    work_at_desk(&bench, &found, 1, 2);
+    let outcome = send(&bench, cancellation(3, None));
+    let lengths: Vec<_> = reservation(&bench, &outcome).stays.iter().map(|stay| stay.nights.len()).collect();
+    assert_eq!((outcome.problems, outcome.is_too_late, lengths), (vec![], true, vec![2, 2]));
+}
+
+#[test]
 fn the_desk_s_contact_details_stay() {
     let bench = open();
     let entered = Guest { email: "own@example.org".into(), phone: Some("+49 89 123456".into()), ..guest() };

@@ -66,6 +66,11 @@ impl Revision<'_> {
         wanted: Vec<Wanted>,
     ) -> Result<Plan, InvalidField> {
         let (mut plan, is_cancellation) = (Plan::default(), wanted.is_empty());
+        let mut stays = record.stays.iter().filter_map(|base| present(reservation, base));
+        // No room is cancelled then, so staff have nothing to decide about the others.
+        if is_cancellation && stays.any(|stay| stay.state != StayState::Expected) {
+            return Ok(Plan { base: record.stays.clone(), is_too_late: true, ..plan });
+        }
         let mut dropped: Vec<_> = record.stays.iter().collect();
         for (base, wanted) in pair(&mut dropped, &wanted).into_iter().zip(wanted) {
             if wanted.is_mapped {
