@@ -17,7 +17,7 @@ use crate::problem::{Problem, ProblemJson, ProblemType, problem_types};
 pub struct ApiError(Box<Problem>);
 
 /// The error statuses in the document of each operation.
-pub(crate) const DOCUMENTED: [(u16, &str); 13] = [
+pub(crate) const DOCUMENTED: [(u16, &str); 14] = [
     (400, "The request is malformed, or some of its fields are invalid"),
     (401, "The access token is missing or invalid"),
     (403, "The access token does not allow this"),
@@ -26,6 +26,7 @@ pub(crate) const DOCUMENTED: [(u16, &str); 13] = [
     (410, "The resource is no longer available"),
     (412, "The resource has changed since the version in `If-Match`"),
     (413, "The request body is too large"),
+    (414, "The URI is too long"),
     (415, "The media type is not supported"),
     (422, "The request is well-formed but cannot be processed"),
     (429, "Too many requests"),

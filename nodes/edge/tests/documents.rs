@@ -261,7 +261,7 @@ fn types_are_written_as_generators_understand_them() {
         json!({ "room_id": "rom_7", "kind": "single", "size": { "length": 0 }, "last_guest": "Ann", "beds": 2 })
     );
     assert_eq!(success["headers"]["RateLimit"]["$ref"], "#/components/headers/RateLimit");
-    for status in ["400", "401", "403", "429", "500", "503"] {
+    for status in ["400", "401", "403", "414", "429", "500", "503"] {
         assert!(operation["responses"][status]["$ref"].is_string(), "{status}");
     }
 }

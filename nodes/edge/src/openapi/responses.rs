@@ -8,7 +8,7 @@ use crate::error::DOCUMENTED;
 use crate::problem::{ProblemJson, problem_types};
 
 /// Responses that the server may send before an operation is called, or if it fails: always a problem.
-const ALWAYS: [u16; 4] = [400, 429, 500, 503];
+const ALWAYS: [u16; 5] = [400, 414, 429, 500, 503];
 
 /// Adds the errors that every operation may return. `has_problems` is whether the document has the schema of problems.
 pub(super) fn add_errors(operation: &mut Value, has_problems: bool) {
