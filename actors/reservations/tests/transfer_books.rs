@@ -253,6 +253,8 @@ proptest! {
     ) {
         let inn = Inn::after(is_vat_included, &steps);
         let new = successor(&inn.bench);
+        // The two stores would make the same ids.
+        new.advance_secs(1);
         import(&inn.bench, &new);
         inn.assert_equal(&new);
     }
