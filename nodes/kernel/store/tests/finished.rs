@@ -41,7 +41,8 @@ proptest! {
 
     #[test]
     fn reads_are_the_same_wherever_a_row_is(steps in prop::collection::vec(step(), 150)) {
-        let dir = tempfile::tempdir().unwrap();
+        // In memory where possible: on a disk, the syncs of 1,000 cases take over an hour.
+        let dir = tempfile::tempdir_in("/dev/shm").or_else(|_| tempfile::tempdir()).unwrap();
         let (mut disk, mut model) = (open(dir.path()).unwrap(), BTreeMap::new());
         for step in steps {
             match step {
