@@ -264,9 +264,14 @@ async fn a_recovered_sole_voter_has_all_entries_of_its_log() {
         leading.replica.propose(format!("{key:06}").into_bytes()).await.unwrap();
     }
     // A replica with all entries: a majority has them, so one of the followers does.
-    let last = leading.replica.status().last_log;
-    let survivor =
-        nodes.iter().find(|node| id(node) != id(leading) && node.replica.status().last_log == last).unwrap();
+    let survivor = loop {
+        let last = leading.replica.status().last_log;
+        match nodes.iter().find(|node| id(node) != id(leading) && node.replica.status().last_log == last) {
+            Some(node) => break node,
+            // A status is published after the acknowledgement.
+            None => tokio::task::yield_now().await,
+        }
+    };
     for node in &nodes {
         network.leave(GROUP, id(node));
         node.replica.shutdown().await.unwrap();
