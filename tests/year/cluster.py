@@ -9,6 +9,7 @@ import shutil
 import signal
 import socket
 import subprocess
+from collections import Counter
 from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
@@ -85,6 +86,30 @@ class Cluster:
             return not status["moves"] and all(group["state"] == "healthy" for group in status["groups"])
 
         wait_for("all replicas to be up", is_complete)
+
+    def add_node(self) -> None:
+        """Starts one more node, and leaves it to the cluster to fill it. It gets no requests from clients."""
+        node, authority = f"n{len(self.nodes) + 1}", self.data / "authority"
+        result = self._run("cert", "node", node, "--dir", authority, "--address", "127.0.0.1")
+        if result.returncode:
+            raise Failure(f"no certificate for {node}: {result.stderr}")
+        link, http = (f"127.0.0.1:{port}" for port in _free_ports(2))
+        table = {"link": link, "http": http, "certificates": authority / node, "data": self.data / node}
+        lines = [self._settings.read_text(), f"[nodes.{node}]", *(f'{key} = "{value}"' for key, value in table.items())]
+        settings = self.data / f"{node}.toml"
+        settings.write_text("\n".join(lines))
+        self._spawn("node", "--config", settings, "--name", node)
+        wait_for(f"{node} to join", lambda: len(self.status()["nodes"]) > len(self.nodes))
+
+    def wait_until_filled(self) -> None:
+        """Until each node has at least half the replicas of the fullest."""
+
+        def is_filled() -> bool:
+            status = self.status()
+            held = Counter(replica["node"] for group in status["groups"] for replica in group["replicas"])
+            return len(held) == len(status["nodes"]) and 2 * min(held.values()) >= max(held.values())
+
+        wait_for("the new node to be filled", is_filled)
 
     def kill(self, node: str) -> None:
         self.killed = node

@@ -54,6 +54,7 @@ def parse() -> argparse.Namespace:
     )
     add("--seed", type=int, default=1, metavar="N", help="(default: %(default)s)")
     add("--faults", action="store_true", help="kill nodes, move replicas and restore from the backup")
+    add("--join", action="store_true", help="start one more node halfway, which the cluster has to fill by itself")
     add(
         "--nodes",
         type=int,
@@ -80,6 +81,8 @@ def parse() -> argparse.Namespace:
     options = parser.parse_args()
     if options.faults and options.nodes == 1:
         parser.error("--faults needs several nodes")
+    if options.join and (options.faults or options.nodes == 1):
+        parser.error("--join needs several nodes, and no --faults")
     options.beds24 = (options.beds24 or options.binary.with_name("beds24-stand-in")).resolve()
     if not options.beds24.exists():
         parser.error(f"{options.beds24} is missing: build the package beds24-stand-in, or pass --beds24")
@@ -135,6 +138,8 @@ def run(play: Play, selection: Selection, written: list[stories.Story], options:
         entries = play.script.card_entries()
         planned = faults.plan(options.seed, {day: entries[day] for day in selection.arrival_days[1:]})
     for number, day in enumerate(selection.days, start=1):
+        if options.join and number == len(selection.days) // 2:
+            play.site.cluster.add_node()
         try:
             differences = play.day(day, planned.get(day), (len(selection.days) - number) % options.compare_every)
         except (AubergeError, Failure) as error:
@@ -152,6 +157,8 @@ def run(play: Play, selection: Selection, written: list[stories.Story], options:
             print(f"{day}: {play.counts.total()} steps, {count} differences, {time.monotonic() - began:.0f} s")
 
     print(f"{play.counts.total()} steps: {listing(play.counts)}")
+    if options.join:
+        play.site.cluster.wait_until_filled()
     for difference in final_audit.differences(play.site, play.ledger, play.auditor.books):
         print(f"the final audit: {difference}")
         count += 1
