@@ -12,7 +12,8 @@ const tones = { up: "good", healthy: "good", degraded: "heed", draining: "heed",
 
 function drawMap() {
   const nodes = cluster.nodes.filter((node) => node.state !== "decommissioned" && (subject.node ?? node.name) === node.name);
-  const groups = cluster.groups.filter((group) => (subject.group ?? group.group) === group.group);
+  const groups = cluster.groups.filter((group) => (subject.group ?? group.group) === group.group)
+    .sort((a, b) => a.group.localeCompare(b.group, "en", { numeric: true }));
   const next = JSON.stringify([nodes.map((node) => [node.name, node.zone]), groups.map((group) => group.group)]);
   if (next !== shape) {
     shape = next;
