@@ -49,7 +49,7 @@ fn every_lint_error_is_reported() {
                     "parameters": [{ "name": "q", "in": "query" }],
                     "responses": { "200": { "description": "ok" }, "201": { "description": "ok" } } },
                 "post": { "operationId": "x", "summary": "S", "tags": ["T"], "responses": {
-                    "400": { "description": "a", "content": { "application/problem+json": { "schema": { "$ref": "A" } } } },
+                    "400": { "description": "a", "content": { "application/problem+json": { "schema": { "$ref": "#/components/schemas/Problem" } } } },
                     "409": { "description": "", "content": { "application/json": { "schema": { "$ref": "B" } } } } } },
                 "put": { "responses": {} },
             },

@@ -61,12 +61,11 @@ fn check_responses(document: &Value, operation: &Value) -> impl Iterator<Item = 
             successes += 1;
         } else if !status.starts_with('3') {
             for (media_type, content) in response["content"].as_object().into_iter().flatten() {
-                // The server answers with problems before it calls an operation.
-                if media_type != ProblemJson::MEDIA_TYPE
-                    || content["schema"]["$ref"] != format!("{SCHEMAS}Problem")
-                {
-                    schemas.insert(format!("{media_type} {}", content["schema"]));
-                }
+                // Pages and problems count as one, since the server answers with problems before it calls an operation.
+                let is_problem = media_type == ProblemJson::MEDIA_TYPE
+                    && content["schema"]["$ref"] == format!("{SCHEMAS}Problem");
+                let is_own = !is_problem && !media_type.starts_with("text/html");
+                schemas.insert(is_own.then(|| format!("{media_type} {}", content["schema"])));
             }
         }
     }

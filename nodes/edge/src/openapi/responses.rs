@@ -13,7 +13,12 @@ const ALWAYS: [u16; 5] = [400, 414, 429, 500, 503];
 /// Adds the errors that every operation may return. `has_problems` is whether the document has the schema of problems.
 pub(super) fn add_errors(operation: &mut Value, has_problems: bool) {
     let Some(responses) = operation["responses"].as_object_mut().filter(|_| has_problems) else { return };
+    // Generated clients read all errors of an operation as one type. OAuth's endpoints have their own, and no parameters in the URI.
+    let has_own_type = responses.get("400").is_some_and(|own| own["content"]["application/json"].is_object());
     for (status, description) in DOCUMENTED.iter().filter(|(status, _)| ALWAYS.contains(status)) {
+        if *status == 414 && has_own_type {
+            continue;
+        }
         let content =
             json!({ ProblemJson::MEDIA_TYPE: { "schema": { "$ref": format!("{SCHEMAS}Problem") } } });
         let response = responses.entry(status.to_string());
