@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use contracts::auth::{IssueServiceToken, access_token_id};
+use contracts::auth::{IssueServiceToken, Refusal, access_token_id};
 use futures::future::BoxFuture;
 use group::{Call, Client, Credentials, Failure, Unavailable, Why};
 use protocol::Timestamp;
@@ -62,6 +62,10 @@ impl ServiceTokens {
                 Ok(token)
             }
             Err(Failure::Unavailable(unavailable)) => Err(unavailable),
+            Err(Failure::Refused(Refusal::NoKey)) => {
+                tracing::warn!(service, "no usable signing key, which is normal while a new cluster starts");
+                Err(Unavailable { why: Why::NoService("auth".into()), retry_after_secs: 1 })
+            }
             Err(failure) => {
                 // Caused by a bug or by the key of another cluster. Retrying soon does not help.
                 tracing::error!(service, %failure, "failed to get a service token");
