@@ -20,7 +20,7 @@ pub struct Cluster {
     pub replicas: u16,
     /// The replicas of a node that is down for this long are replaced on other nodes.
     pub replace_after: Duration,
-    /// Automatic balancing corrects an imbalance that has lasted this long.
+    /// Automatic balancing corrects an uneven load that has lasted this long.
     pub balance_after: Duration,
     /// The interval between a leader's heartbeats. A node counts as lost after about four without a sign of life.
     pub heartbeat: Duration,
