@@ -8,7 +8,7 @@ use domain::{HotelId, PaymentId, RefundId};
 use payments::{Effect, limits};
 use protocol::{Principal, Timestamp};
 
-fn refund(
+pub fn refund(
     bench: &PaymentBench,
     who: &Principal,
     payment: PaymentId,

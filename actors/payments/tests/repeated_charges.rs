@@ -8,6 +8,8 @@ use protocol::Timestamp;
 
 use crate::common::bench::*;
 use crate::common::*;
+use crate::lost_bookings::refund;
+use crate::reconciliation::{LOST, lost};
 
 #[tokio::test]
 async fn a_charge_whose_key_or_id_the_bank_has_is_not_made_again() {
@@ -37,19 +39,41 @@ async fn a_charge_whose_key_or_id_the_bank_has_is_not_made_again() {
     }
 }
 
+/// The payment that has saved a card for the first reservation.
+fn saved_card(bench: &PaymentBench) -> PaymentId {
+    let payable = Payable { saves_card: true, ..payable(euros(100)) };
+    let card = deliver(bench, BeginPayment { payable, ..by_card(&guest(), 1, 100) });
+    created(bench, card);
+    let saved = BankCard { customer: "cus_1".into(), payment_method: "pm_1".into(), fingerprint: None };
+    report(
+        bench,
+        card,
+        BankReport::Intent(IntentSnapshot { card: Some(saved), ..seen(IntentState::Succeeded, 100) }),
+    );
+    card
+}
+
+#[test]
+fn no_card_is_charged_while_the_hotel_has_money_that_the_booking_lacks() {
+    let (bench, reservation) = (bench(), reservation(1));
+    let card = saved_card(&bench);
+    bench.call(&own(), lost(1, IntentState::Succeeded, None)).expect("an unmatched charge");
+    let is_started = |payment| {
+        let charge = opened(payment, reservation, 50, Tender::SavedCard { card, key: 2 });
+        bench.call(&from_reservations(), charge).expect("an event");
+        bench.call(&own(), GetPayment { payment }).is_ok()
+    };
+    assert!(!is_started(PaymentId(1)));
+    refund(&bench, &admin(), LOST, None).expect("a refund");
+    assert!(is_started(PaymentId(2)));
+    assert_invariants(&bench);
+}
+
 #[test]
 fn a_shard_that_was_set_back_postpones_charges_until_a_pass_has_caught_up() {
     let bench = bench();
     let reservation = reservation(1);
-    let payable = Payable { saves_card: true, ..payable(euros(100)) };
-    let card = deliver(&bench, BeginPayment { payable, ..by_card(&guest(), 1, 100) });
-    created(&bench, card);
-    let saved = BankCard { customer: "cus_1".into(), payment_method: "pm_1".into(), fingerprint: None };
-    report(
-        &bench,
-        card,
-        BankReport::Intent(IntentSnapshot { card: Some(saved), ..seen(IntentState::Succeeded, 100) }),
-    );
+    let card = saved_card(&bench);
     let is_postponed = |payment| {
         let postponed: reservations::Command = ChargePostponed { reservation, payment }.into();
         bench.sent::<Reservations>().contains(&postponed)

@@ -3,7 +3,7 @@
 use contracts::reservations::{CardSaved, ChargePostponed, PaymentFailed, SavedCard};
 use domain::PaymentId;
 
-use super::{T, fail, pass, save};
+use super::{T, fail, pass, save, unmatched};
 use crate::state::{OPEN, PAYMENTS, Record, Stage, TimelineEvent};
 
 /// Reports the card of a payment that has succeeded, if it was to be saved and the bank has saved it.
@@ -55,7 +55,7 @@ pub(super) fn charge(
         return None;
     }
     let Some(Record { card: Some(card), owner, method, account, .. }) =
-        saved.filter(|_| !turn.has(&OPEN, &reservation))
+        saved.filter(|_| !turn.has(&OPEN, &reservation) && !unmatched::has_money(turn, reservation))
     else {
         turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
         return None;

@@ -3,10 +3,10 @@
 
 use contracts::payments::{FindingKind, FindingOutcome, IntentSnapshot, PaymentUnmatched};
 use contracts::reservations::PaymentFailed;
-use domain::{Currency, Money};
+use domain::{Currency, Money, ReservationId};
 
 use super::{T, finding, save};
-use crate::state::{FINDINGS, PAYMENTS, Record, Stage, TimelineEvent};
+use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS, Record, Stage, TimelineEvent};
 
 /// From reservations.
 pub(super) fn payment_unmatched(turn: &mut T<'_>, request: PaymentUnmatched) {
@@ -34,6 +34,13 @@ pub(super) fn captured(turn: &mut T<'_>, mut record: Record, intent: &IntentSnap
         PaymentFailed { reservation: record.reservation, payment: record.id, needs_authentication: false },
     );
     leave_to_staff(turn, record);
+}
+
+/// Whether the guest has paid money that the reservation does not count. A charge of the saved card might take it again.
+pub(super) fn has_money(turn: &T<'_>, reservation: ReservationId) -> bool {
+    let ids = turn.scan(&OF_RESERVATION, &reservation, usize::MAX);
+    let mut records = ids.iter().filter_map(|((_, id), ())| turn.get(&PAYMENTS, id));
+    records.any(|record| record.unmatched && record.left() > 0)
 }
 
 /// Ends the finding of an unmatched payment once all of it is being refunded. A refund that fails is listed for staff by itself.
