@@ -74,10 +74,9 @@ def _refund_lost_booking(site: Installation, account: Account, patience: float) 
 
 
 def _repeat_change(site: Installation, entry: Entry) -> None:
-    """Without the change, its payment may pay for nothing. It is then refunded, and made again."""
+    """Without the change, its payment or a later charge may pay for nothing. It is then refunded, and made again."""
     reference = entry.after.booking.reference
-    if entry.after.card_charges > entry.before.card_charges:
-        site.paid_again[reference] += _refund_unmatched(site, reference)
+    site.paid_again[reference] += _refund_unmatched(site, reference)
     operations.send(site, entry)
 
 

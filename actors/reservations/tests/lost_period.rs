@@ -171,6 +171,24 @@ fn after_a_lost_change_the_card_is_charged_only_when_the_change_is_made_again() 
 }
 
 #[test]
+fn a_charge_that_has_waited_for_a_lost_change_follows_it() {
+    let changes: [fn(&ReservationBench, &Reservation); 2] = [
+        |bench, of| drop(change(bench, &agency(), of, nights(DAY, 1), 1).unwrap()),
+        |bench, of| drop(receive(bench, of, 9, HotelMethod::Cash, 10_500)),
+    ];
+    for enter_again in changes {
+        let (bench, booked) = restored();
+        enter(&bench, &booked, MarkKind::Changed { number: 1 });
+        catch_up(&bench);
+        go_to(&bench, "2026-12-17T16:00:00Z");
+        assert_eq!(charges(&bench), []);
+        enter_again(&bench, &booked);
+        bench.advance_secs(0);
+        charged(&bench, 10_500 - 6_300);
+    }
+}
+
+#[test]
 fn a_card_is_not_charged_for_what_the_desk_has_settled_in_the_lost_period() {
     let settlements: [fn(&ReservationBench, &Reservation); 2] = [
         |bench, of| drop(receive(bench, of, 9, HotelMethod::Cash, 14_700)),

@@ -19,7 +19,7 @@ use crate::booking::dues::collect;
 use crate::booking::{cancel_open_payment, find, record, release_rooms, save, set_state};
 use crate::folio::agreement::{Difference, difference};
 use crate::folio::{Posting, refund};
-use crate::state::{PAID, RECONCILED, RESERVATIONS};
+use crate::state::{PAID, RECONCILED, RESERVATIONS, Timer};
 use crate::{Reservations, clock};
 
 pub(crate) fn compare_captured(view: &View<'_>, request: &CompareCaptured) -> Compared {
@@ -86,6 +86,10 @@ pub(in crate::booking) fn leave_mark(
         State::Cancelled { .. } => return,
         _ if card.is_some() && is_hidden_from_bank(before, after) => {
             after.marked_changes = after.marked_changes.saturating_add(1).min(u16::MAX - 1);
+            // The last lost change is entered again. A charge may have become due meanwhile.
+            if after.marked_changes == after.lost_change {
+                turn.schedule(turn.now(), Timer::Collect(after.id));
+            }
             MarkKind::Changed { number: after.marked_changes }
         }
         _ => return,
