@@ -57,7 +57,8 @@ pub(crate) const PAID: Tree<(Timestamp, ReservationId), ()> = Tree::new(42, "pai
 /// Under key 0: how far this shard was compared with payments.
 pub(crate) const RECONCILED: Tree<u8, Reconciled> = Tree::new(43, "reconciled");
 
-/// The reservations whose collection waits until the reconciliation has caught up with the bank.
+/// The reservations whose collection waits until the reconciliation has caught up with the bank, and the holds that got a card
+/// in that time.
 pub(crate) const POSTPONED: Tree<ReservationId, ()> = Tree::new(70, "postponed collections");
 
 /// The test clocks of hotels, which only stores with the sandbox bank have.

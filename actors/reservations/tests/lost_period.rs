@@ -4,14 +4,17 @@ use contracts::payments::{
     self, CapturedPayment, FindingKind, FindingOutcome, HotelMethod, Mark, MarkKind, Payments, RefundSums,
 };
 use contracts::reservations::{
-    BeginPass, ChargePostponed, DeskAction, NewLine, NoShow, PaymentFailed, PostLine, ReconcileMark,
-    ReconcilePayment, Refusal, Reservation, ResumeCharges, RetryCharge, Status, Undo, WaiveFees,
+    BeginPass, ChargePostponed, DeskAction, GetBookingStates, NewLine, NoShow, PaymentFailed, PostLine,
+    ReconcileMark, ReconcilePayment, Refusal, Reservation, ResumeCharges, RetryCharge, Status, Undo,
+    WaiveFees,
 };
 use domain::{Money, PaymentId};
 use protocol::Timestamp;
 
 use crate::change_stay::change;
-use crate::collection::{DAY, DEPOSIT, GUARANTEE, agency, booked_with, charged, charges, go_to, now};
+use crate::collection::{
+    DAY, DEPOSIT, GUARANTEE, agency, booked_with, charged, charges, give_card, go_to, hotel_with, now,
+};
 use crate::common::*;
 use crate::invoices::receive;
 
@@ -105,6 +108,26 @@ fn a_charge_that_the_loss_has_interrupted_keeps_its_key_and_mails_no_link() {
         catch_up(&bench);
         let second = charged(&bench, 14_700);
         assert_eq!((second.key, second.payment == payment, bench.effects()), (first.key, false, vec![]));
+    }
+}
+
+#[test]
+fn the_card_of_a_hold_counts_only_if_it_came_after_the_loss() {
+    for is_after_loss in [true, false] {
+        let bench = open_with(hotel_with(GUARANTEE));
+        let held = hold(&bench, &guest_session("gst_1"), quote(&bench, nights(DAY, 2), 1)).unwrap();
+        if is_after_loss {
+            bench.begin_generation();
+        }
+        give_card(&bench, &held);
+        if !is_after_loss {
+            bench.begin_generation();
+        }
+        for status in [Status::Held, Status::Expired] {
+            let states = bench.call(&payments(), GetBookingStates { reservations: vec![held.id] }).unwrap();
+            assert_eq!(states[0].map(|state| (state.status, state.has_card)), Some((status, is_after_loss)));
+            bench.advance_secs(86_400);
+        }
     }
 }
 

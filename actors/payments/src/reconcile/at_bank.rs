@@ -164,9 +164,9 @@ impl Reconciliation<'_> {
 /// Whether a hold whose card the bank has saved may have been confirmed after `since`, in a period that was lost.
 fn was_maybe_confirmed(state: BookingState, since: Timestamp) -> bool {
     match state.status {
-        _ if state.was_confirmed => false,
-        // With a card it waits for the guest's code.
-        Status::Held => !state.has_card,
+        // It has waited for the guest's code only since the loss.
+        _ if state.was_confirmed || state.has_card => false,
+        Status::Held => true,
         status => status == Status::Expired && state.updated_at >= since,
     }
 }

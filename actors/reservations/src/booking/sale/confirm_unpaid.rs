@@ -82,6 +82,7 @@ pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) 
     if is_wanted && reservation.erased_at.is_none() && reservation.card.as_ref() != Some(&card) {
         reservation.card = Some(card);
         crate::booking::dues::mandate::agree(&mut reservation);
+        crate::booking::dues::collect::card_saved(turn, &reservation);
         record(&mut reservation, now, TimelineEvent::CardSaved);
         if ends_payment {
             advance(turn, &mut reservation, now);
