@@ -3,17 +3,21 @@
 
 use std::collections::BTreeMap;
 
+use contracts::payments::{FindingKind, ListFindings, PAGE_MAX, ResolveFinding};
+use contracts::reservations::{TimelineEntry, TimelineEvent};
 use group::engine::{Contents, Division, Engine, begin_epoch};
 use group::{Distribution, Service};
 use payments::Payments;
+use protocol::Timestamp;
 use reservations::Reservations;
 use store::{Batch, Fault, Memory, Row, State};
 use token::ClusterKey;
 use ui::Ui;
 
 use crate::cluster::{Archive, rows_of};
+use crate::workload::fixtures::administrator;
 use crate::world::World;
-use crate::{Violation, invariants, trace};
+use crate::{Violation, invariants, machine, trace};
 
 /// The most shards that a service gets.
 const SHARDS_MAX: usize = 9;
@@ -30,13 +34,37 @@ pub fn play(world: &mut World, steps: usize) -> Result<(), Violation> {
     world.is_calm = true;
     world.take_steps(calm_from..restored_at)?;
     world.restore()?;
+    let (restored, time) = (world.known.reservations.len(), machine::now());
     world.is_calm = false;
     world.take_steps(restored_at..steps)?;
     world.finish()?;
+    world.resolve_holds_in_doubt(restored, time)?;
     invariants::check_when_idle(world)
 }
 
 impl World {
+    /// The cluster cannot know that this restore has lost nothing: a hold of the backup whose card was saved might have been confirmed.
+    /// Staff asks the guest. The backup had the first `restored` reservations.
+    fn resolve_holds_in_doubt(&mut self, restored: usize, time: Timestamp) -> Result<(), Violation> {
+        let open = ListFindings { open: true, after: None, limit: PAGE_MAX };
+        for finding in self.every_shard::<Payments, _>(&administrator(), open)?.concat() {
+            let (id, payment) = (finding.reservation, finding.payment);
+            let is_confirmation =
+                |entry: &TimelineEntry| entry.event == TimelineEvent::Confirmed && entry.at < time;
+            if finding.kind == FindingKind::BookingLost
+                && self.known.reservations[..restored].iter().any(|(known, _)| *known == id)
+                && !self.reservation(id)?.timeline.iter().any(is_confirmation)
+                && !self.bank.succeeded().iter().any(|intent| intent.payment == payment && intent.amount > 0)
+            {
+                trace::note(format_args!("staff asks the guest of {id}"));
+                let request = ResolveFinding { payment, note: "Nothing was lost".to_owned() };
+                self.call::<Payments, _>(&administrator(), request)?
+                    .map_err(|refused| refused.to_string())?;
+            }
+        }
+        Ok(())
+    }
+
     fn restore(&mut self) -> Result<(), Violation> {
         // No node runs meanwhile, so the replicas that are furthest ahead are a consistent cut.
         let mut archive = Archive::new();
