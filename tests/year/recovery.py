@@ -2,6 +2,7 @@
 
 from auberge import ProblemError, models
 
+import channels
 import operations
 import steps
 from bank import Charge
@@ -77,7 +78,13 @@ def _repeat_change(site: Installation, entry: Entry) -> None:
     """Without the change, its payment or a later charge may pay for nothing. It is then refunded, and made again."""
     reference = entry.after.booking.reference
     site.paid_again[reference] += _refund_unmatched(site, reference)
-    operations.send(site, entry)
+    before, after, free_days = entry.before, entry.after, entry.after.booking.terms.free_days_before
+    is_late = free_days is not None and site.now() >= before.stay.days_before(free_days)
+    if is_late and after.rooms < before.rooms and after.fees == before.fees:
+        # It was free when the guest made it. Now only the desk can enter it without a fee.
+        channels.Desk().change(site, after, site.ids[reference])
+    else:
+        operations.send(site, entry)
 
 
 def _wait_for_cancellation(site: Installation, account: Account, patience: float) -> None:
