@@ -79,6 +79,7 @@ pub struct BookingState {
     pub was_confirmed: bool,
     /// Also if a portal has reinstated it since, or its lost cancellation was left to staff.
     pub was_cancelled: bool,
+    /// Not for a hold with a card from before a loss, whose guest may have confirmed it since.
     pub has_card: bool,
     /// The number of the latest change that was made, or found to be lost.
     pub change: u16,
