@@ -13,6 +13,7 @@ use serde_json::json;
 
 use crate::book_for_guest::booking;
 use crate::common::*;
+use crate::erasure::erase_person;
 use crate::front_desk_api::{opened, paid};
 use crate::guest_search::found;
 use crate::rooms::clerk;
@@ -251,4 +252,18 @@ async fn staff_lists_the_records_by_rest_and_the_bookings_are_a_file() {
         let refused = api.get(&clerk, &format!("{list}?{query}")).await;
         assert!([400, 422].contains(&refused.status), "{query}: {}", refused.text);
     }
+}
+
+#[test]
+fn the_erasure_of_another_guest_leaves_a_stored_reply_alone() {
+    let bench = open();
+    let [anna, ben] = ["anna", "ben"].map(|name| create(&bench, name, &format!("{name}@example.org")).id);
+    let request = AddGuestNote { hotel: hotel().id, guest: anna, text: "A firm pillow".into(), expect: None };
+    let send = || bench.command_under(Some(7), &clerk(), request.clone().into());
+    let first = send();
+    note(&bench, anna, "No feathers").unwrap();
+    erase_person(&bench, Some("ben@example.org"), None);
+    assert!(get(&bench, ben).is_err());
+    markers::vacuum(&bench, bench.service().clone());
+    assert_eq!(send(), first);
 }

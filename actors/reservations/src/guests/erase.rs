@@ -52,9 +52,15 @@ pub(crate) fn remove_unused(turn: &mut Turn<'_, Reservations>, hotel: HotelId, i
     }
 }
 
-/// Replaces the record in a stored reply by the present one, which lacks all that has been erased since.
+/// Replaces the record in a stored reply by the present one, if that lacks any of its data: it may have been erased.
 pub(crate) fn redact(turn: &Turn<'_, Reservations>, stored: &mut GuestRecord) {
+    let has_all = |present: &GuestRecord| {
+        present.details == stored.details
+            && stored.notes.iter().all(|note| present.notes.contains(note))
+            && stored.aliases.iter().all(|alias| present.aliases.contains(alias))
+    };
     match find(turn, stored.hotel, stored.id) {
+        Some(present) if has_all(&present) => {}
         Some(present) => *stored = present,
         None => stored.erase(),
     }
