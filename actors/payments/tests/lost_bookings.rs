@@ -145,3 +145,18 @@ fn no_number_is_given_to_two_documents_however_often_a_state_is_set_back() {
     };
     assert_eq!(issued, ["20270601093100", "20270601093200", "20270601093300"].map(series).concat());
 }
+
+#[test]
+fn a_lost_payment_follows_the_intent_that_can_still_charge() {
+    let bench = bench();
+    let mut unused = lost(1, IntentState::Unconfirmed, None);
+    unused.intent.intent = "pi_0".into();
+    let waiting = lost(1, IntentState::RequiresAction { redirect_url: None }, None);
+    for request in [unused.clone(), waiting, unused] {
+        bench.call(&own(), request).expect("it is entered");
+    }
+    assert!(bench.effects().contains(&Effect::Cancel { payment: LOST, intent: "pi_1".into() }));
+    report(&bench, LOST, BankReport::Intent(seen(IntentState::Succeeded, 100)));
+    assert_eq!(findings(&bench, true), [(LOST, FindingKind::BookingLost, None)]);
+    assert_invariants(&bench);
+}

@@ -20,6 +20,7 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
         return;
     }
     let is_charged = intent.state == IntentState::Succeeded;
+    let awaits_guest = matches!(intent.state, IntentState::RequiresAction { .. });
     let mut record = match turn.get(&PAYMENTS, &payment) {
         None => {
             let owner = payable.as_ref().map(|payable| payable.owner.clone()).unwrap_or_default();
@@ -32,6 +33,8 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
             }
             return;
         }
+        // Of two intents, the one that the guest can still authenticate has to be followed. No later pass would list it.
+        Some(record) if record.stage == Stage::Failed && awaits_guest => record,
         // An open payment is compared again once it has ended.
         Some(record) if record.stage.is_open() || !is_charged => return,
         Some(record) if record.captured > 0 => {
