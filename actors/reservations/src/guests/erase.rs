@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use contracts::privacy::{AddressHash, Retention};
-use contracts::reservations::{EraseGuestRecord, ErasureCause, GuestRecord, RetentionPosition};
+use contracts::reservations::{
+    ContactDetails, EraseGuestRecord, ErasureCause, GuestRecord, RetentionPosition,
+};
 use domain::{GuestId, HotelId};
 use group::Turn;
 use protocol::{Personal, Timestamp};
@@ -55,7 +57,8 @@ pub(crate) fn remove_unused(turn: &mut Turn<'_, Reservations>, hotel: HotelId, i
 /// Replaces the record in a stored reply by the present one, if that lacks any of its data: it may have been erased.
 pub(crate) fn redact(turn: &Turn<'_, Reservations>, stored: &mut GuestRecord) {
     let has_all = |present: &GuestRecord| {
-        present.details == stored.details
+        let mut pairs = texts(&stored.details).into_iter().zip(texts(&present.details));
+        pairs.all(|(old, new)| old.is_none() || old == new)
             && stored.notes.iter().all(|note| present.notes.contains(note))
             && stored.aliases.iter().all(|alias| present.aliases.contains(alias))
     };
@@ -64,6 +67,12 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, stored: &mut GuestRecord) {
         Some(present) => *stored = present,
         None => stored.erase(),
     }
+}
+
+fn texts(details: &ContactDetails) -> Vec<Option<&String>> {
+    let ContactDetails { name, email, phone, address, postcode, city, country, language } = details;
+    let optional = [email, phone, address, postcode, city, country, language].map(Option::as_ref);
+    optional.into_iter().chain([Some(name)]).collect()
 }
 
 /// Keeps [`GUESTS_BY_PERSON`] and [`RETENTION`] in step with a record that is written or removed.
