@@ -156,6 +156,31 @@ async fn a_leader_whose_disk_hangs_is_replaced() {
     }
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn a_replica_that_waits_for_its_disk_is_deleted_only_once_it_has_stopped() {
+    let cluster = TestCluster::new();
+    let members = cluster.three().await;
+    bootstrap_group(&members).await;
+    let leading = leader(&members).unwrap();
+    let hanging = members.iter().find(|member| member.name != leading.name).unwrap();
+    until("all entries", || hanging.status().applied == leading.status().applied).await;
+    hanging.disk.hang(true);
+    leading.put(&cluster.call(LONG), 0).await.unwrap();
+    until("a write", || hanging.log.stalled_for() > Duration::from_secs(1)).await;
+
+    let id = hanging.status().id;
+    // Longer than a node waits for a replica to close, and then for its readers.
+    let _ = tokio::time::timeout(Duration::from_secs(22), hanging.node.delete_replica(GROUP, id)).await;
+    let was_kept = hanging.log.contains_group(GROUP);
+    hanging.disk.hang(false);
+    assert!(was_kept, "what the replica still writes would stay in the log");
+    hanging.node.delete_replica(GROUP, id).await.unwrap();
+    assert_ne!(hanging.node.open(GROUP, StartMode::Join).await.unwrap(), id);
+    for member in members {
+        member.stop().await;
+    }
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_single_node_reports_that_it_does_not_commit() {
     let mut cluster = TestCluster::new();

@@ -102,8 +102,10 @@ impl ReplicaHandle {
         let _ = self.supervisor.call(SupervisorMessage::Close, Some(CLOSE_MAX)).await;
     }
 
-    /// Waits until no reader holds the store of this closed replica open any more.
+    /// Waits until this closed replica has stopped, and no reader holds its store open any more.
     pub async fn released(self) {
+        // Without a limit: a replica that waits for a hanging disk still writes to the log when the disk returns.
+        let _ = self.supervisor.wait(None).await;
         let state = self.state.clone();
         drop(self);
         let begun = Instant::now();

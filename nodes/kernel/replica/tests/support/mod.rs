@@ -38,7 +38,7 @@ pub struct TestNode {
     /// The disk of its log.
     pub disk: Arc<HangingDisk>,
     pub verifier: Arc<token::Verifier>,
-    log: Arc<store::NodeLog>,
+    pub log: Arc<store::NodeLog>,
 }
 
 struct TestHandler {
