@@ -65,3 +65,4 @@ pub use start::StartError;
 pub use state_machine::{Entry, StateMachine};
 pub use status::Status;
 pub use types::{ApplyResult, RaftNode};
+pub use write_permit::WritePermits;

@@ -5,6 +5,8 @@ use std::time::Duration;
 
 use openraft::{Config, SnapshotPolicy};
 
+use crate::write_permit::WritePermits;
+
 /// Length of a leader's lease, in heartbeat intervals.
 const LEASE_HEARTBEATS: u64 = 3;
 
@@ -21,12 +23,20 @@ pub struct Options {
     /// A sole voter is elected when it starts, instead of after the timeout of an election. Not after a failure: on a
     /// full disk the vote could not be written either, and the replica, which answers reads meanwhile, would stop again.
     pub elect_at_once: bool,
+    /// Shared by the replicas of a node.
+    pub write_permits: WritePermits,
 }
 
 impl Options {
     /// Options with default settings.
     pub fn new(group: &str, id: u64) -> Self {
-        Self { group: group.into(), id, settings: Settings::default(), elect_at_once: true }
+        Self {
+            group: group.into(),
+            id,
+            settings: Settings::default(),
+            elect_at_once: true,
+            write_permits: WritePermits::default(),
+        }
     }
 }
 

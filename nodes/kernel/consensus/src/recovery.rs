@@ -38,7 +38,13 @@ pub async fn recover_as_sole_voter(
     payload: &[u8],
 ) -> Result<BTreeSet<u64>, StartError> {
     log.health()?;
-    let shared = Arc::new(Shared::new(Arc::clone(group), Arc::clone(log), Arc::clone(state), None));
+    let shared = Arc::new(Shared::new(
+        Arc::clone(group),
+        Arc::clone(log),
+        Arc::clone(state),
+        Default::default(),
+        None,
+    ));
     let store_error = |error: std::io::Error| StartError::after_stop(&shared, &error);
     let mut own = Log::new(Arc::clone(&shared), usize::MAX);
     let log_state = own.get_log_state().await.map_err(store_error)?;

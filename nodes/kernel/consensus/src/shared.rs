@@ -12,7 +12,7 @@ use crate::error::{StateError, StopReason};
 use crate::hibernation::Hibernation;
 use crate::outgoing::OutgoingSnapshots;
 use crate::types::LogId;
-use crate::write_permit::WritePermit;
+use crate::write_permit::{WritePermit, WritePermits};
 
 /// Unflushed bytes at which an early flush is triggered.
 const FLUSH_AT_BYTES: usize = 8 << 20;
@@ -28,6 +28,7 @@ pub(crate) struct Shared {
     pub group: Arc<str>,
     pub log: Arc<NodeLog>,
     pub state: Arc<dyn State>,
+    pub write_permits: WritePermits,
     /// Term of the last applied entry. 0 if there is none.
     pub applied_term: watch::Sender<u64>,
     /// The first stop reason. It is never replaced.
@@ -58,12 +59,14 @@ impl Shared {
         group: Arc<str>,
         log: Arc<NodeLog>,
         state: Arc<dyn State>,
+        write_permits: WritePermits,
         applied: Option<&LogId>,
     ) -> Self {
         Self {
             group,
             log,
             state,
+            write_permits,
             applied_term: watch::Sender::new(applied.map_or(0, |applied| applied.leader_id.term)),
             stopped: watch::Sender::new(None),
             applied_next: AtomicU64::new(applied.map_or(0, |applied| applied.index + 1)),
@@ -104,7 +107,7 @@ impl Shared {
     /// Flushes the log and then the state, so that the state on disk is never ahead of the log on disk.
     pub(crate) async fn flush(&self) -> Result<(), Fault> {
         // Before the barrier: entries that are applied while this waits must be in the log on disk, too.
-        let permit = WritePermit::acquire().await;
+        let permit = self.write_permits.acquire().await;
         barrier(&self.log).await?;
         self.write(permit, |state| state.flush()).await
     }

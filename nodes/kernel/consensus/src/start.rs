@@ -25,7 +25,7 @@ use crate::state_machine::{Applier, StateMachine};
 use crate::types::{LogId, Types};
 use crate::vote_pause::VotePause;
 use crate::wire::RpcHandler;
-use crate::write_permit::WritePermit;
+use crate::write_permit::WritePermits;
 
 /// Why a replica cannot start.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -109,10 +109,16 @@ impl Replica {
         machine: Arc<dyn StateMachine>,
         network: Arc<dyn Network>,
     ) -> Result<Self, StartError> {
-        let Options { group, id, settings, elect_at_once } = options;
+        let Options { group, id, settings, elect_at_once, write_permits } = options;
         let config = settings.config(&group).map_err(|error| StartError::Refused(error.to_string()))?;
-        let applied = verify_identity(&group, id, &log, &state).await?;
-        let shared = Arc::new(Shared::new(Arc::clone(&group), Arc::clone(&log), state, applied.as_ref()));
+        let applied = verify_identity(&group, id, &log, &state, &write_permits).await?;
+        let shared = Arc::new(Shared::new(
+            Arc::clone(&group),
+            Arc::clone(&log),
+            state,
+            write_permits,
+            applied.as_ref(),
+        ));
         let storage = Log::new(Arc::clone(&shared), settings.message_bytes_max);
         let log = storage.clone();
         let applier = Applier::open(Arc::clone(&shared), Arc::clone(&machine))?;
@@ -193,12 +199,13 @@ async fn verify_identity(
     id: u64,
     log: &NodeLog,
     state: &Arc<dyn State>,
+    permits: &WritePermits,
 ) -> Result<Option<LogId>, StartError> {
     log.health()?;
     let state = Arc::clone(state);
     let known = log.contains_group(group);
     let group = group.to_owned();
-    let claimed = WritePermit::acquire().await.run(move || {
+    let claimed = permits.acquire().await.run(move || {
         let (applied, _) = applied_state(&*state)?;
         match read_row::<Identity>(&*state, IDENTITY)? {
             Some(found) if found.group != group || found.replica != id => {

@@ -5,7 +5,6 @@ use std::time::{Duration, Instant};
 use store::Fault;
 
 use crate::replica::Replica;
-use crate::write_permit::WritePermit;
 
 const POLL: Duration = Duration::from_millis(50);
 /// A leader waits this long for its peers. Those that still lack entries then receive a snapshot.
@@ -57,7 +56,7 @@ impl Replica {
         // The state on disk must not get ahead of the log on disk.
         shared.flush().await?;
         while shared.stop_reason().is_none() {
-            let (permit, begun) = (WritePermit::acquire().await, Instant::now());
+            let (permit, begun) = (shared.write_permits.acquire().await, Instant::now());
             if !shared.write(permit, move |state| state.vacuum(is_first_step)).await? {
                 return Ok(());
             }

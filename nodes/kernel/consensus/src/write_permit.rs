@@ -1,24 +1,36 @@
-//! Limits how many states of this process are written at the same time.
+//! Limits how many states of a node are written at the same time.
 //!
 //! Each write takes a thread, and each thread keeps memory of its own. Hundreds of groups flush at the same moment after they are
 //! created, and after each command that all shards get. They share one disk, so more threads would not finish sooner.
 
-use tokio::sync::{Semaphore, SemaphorePermit};
+use std::sync::Arc;
+
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinError;
 
 const AT_ONCE: usize = 8;
 
-static PERMITS: Semaphore = Semaphore::const_new(AT_ONCE);
+/// The permits to write states to one disk. Clones share them.
+#[derive(Debug, Clone)]
+pub struct WritePermits(Arc<Semaphore>);
+
+impl Default for WritePermits {
+    fn default() -> Self {
+        Self(Arc::new(Semaphore::new(AT_ONCE)))
+    }
+}
+
+impl WritePermits {
+    /// Permits are given in the order of the calls.
+    pub(crate) async fn acquire(&self) -> WritePermit {
+        WritePermit(Arc::clone(&self.0).acquire_owned().await.expect("the semaphore is never closed"))
+    }
+}
 
 /// Allows one write. Its holder must not wait for another one.
-pub(crate) struct WritePermit(SemaphorePermit<'static>);
+pub(crate) struct WritePermit(OwnedSemaphorePermit);
 
 impl WritePermit {
-    /// Permits are given in the order of the calls.
-    pub(crate) async fn acquire() -> Self {
-        Self(PERMITS.acquire().await.expect("the semaphore is never closed"))
-    }
-
     /// Runs `write` on a thread that may block.
     ///
     /// # Errors
@@ -49,8 +61,9 @@ mod tests {
     #[tokio::test(flavor = "multi_thread")]
     async fn few_writes_run_at_once_and_those_that_panic_return_their_permits() {
         static RUNNING: AtomicUsize = AtomicUsize::new(0);
+        let permits = &WritePermits::default();
         for _ in 0..AT_ONCE {
-            assert!(WritePermit::acquire().await.run::<()>(|| panic!("requested panic")).await.is_err());
+            assert!(permits.acquire().await.run::<()>(|| panic!("requested panic")).await.is_err());
         }
         let write = || {
             let running = RUNNING.fetch_add(1, Ordering::SeqCst) + 1;
@@ -58,7 +71,7 @@ mod tests {
             RUNNING.fetch_sub(1, Ordering::SeqCst);
             running
         };
-        let writes = (0..4 * AT_ONCE).map(|_| async move { WritePermit::acquire().await.run(write).await });
+        let writes = (0..4 * AT_ONCE).map(|_| async move { permits.acquire().await.run(write).await });
         for running in join_all(writes).await {
             assert!(running.unwrap() <= AT_ONCE);
         }

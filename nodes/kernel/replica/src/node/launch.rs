@@ -106,7 +106,7 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
         shard: group::Shard::of_group(&group, node.shards_of(service).unwrap_or(1)),
         open: Arc::clone(&launcher.open),
         effects: Arc::clone(&launcher.effects),
-        options,
+        options: consensus::Options { write_permits: node.write_permits.clone(), ..options },
         log: Arc::clone(&node.options.log),
         state,
         network,

@@ -110,6 +110,7 @@ pub struct Node {
     check_permit: Arc<ReadPermit>,
     /// Limits how many states are opened at the same time.
     opening: Arc<Semaphore>,
+    write_permits: consensus::WritePermits,
     /// The versions that the services have activated. Their groups may be on other nodes.
     active_services: watch::Sender<ActiveServices>,
     /// Set once the task that updates `active_services` runs.
@@ -194,6 +195,7 @@ impl Node {
             checks_scheduled: OnceLock::new(),
             check_permit: Arc::default(),
             opening: Arc::new(Semaphore::new(OPENED_AT_ONCE)),
+            write_permits: consensus::WritePermits::default(),
             active_services: watch::Sender::new(ActiveServices::default()),
             follows_active_services: OnceLock::new(),
             watches_progress: OnceLock::new(),
