@@ -57,9 +57,11 @@ pub(crate) const PAID: Tree<(Timestamp, ReservationId), ()> = Tree::new(42, "pai
 /// Under key 0: how far this shard was compared with payments.
 pub(crate) const RECONCILED: Tree<u8, Reconciled> = Tree::new(43, "reconciled");
 
-/// The reservations whose collection waits until the reconciliation has caught up with the bank, and the holds that got a card
-/// in that time.
+/// The reservations whose collection waits until the reconciliation has caught up with the bank.
 pub(crate) const POSTPONED: Tree<ReservationId, ()> = Tree::new(70, "postponed collections");
+
+/// The [generation](group::Turn::generation) in which a hold got its card, if that did not confirm it. Absent means 0.
+pub(crate) const CARD_GENERATIONS: Tree<ReservationId, u32> = Tree::new(71, "card generations");
 
 /// The test clocks of hotels, which only stores with the sandbox bank have.
 pub(crate) const TEST_CLOCKS: Tree<HotelId, TestClockRow> = Tree::new(44, "test clocks");

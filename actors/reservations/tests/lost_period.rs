@@ -113,7 +113,8 @@ fn a_charge_that_the_loss_has_interrupted_keeps_its_key_and_mails_no_link() {
 
 #[test]
 fn the_card_of_a_hold_counts_only_if_it_came_after_the_loss() {
-    for is_after_loss in [true, false] {
+    // The pass of a hotel's own account may come after the server's has caught up.
+    for (is_after_loss, is_late) in [(true, false), (false, false), (true, true), (false, true)] {
         let bench = open_with(hotel_with(GUARANTEE));
         let held = hold(&bench, &guest_session("gst_1"), quote(&bench, nights(DAY, 2), 1)).unwrap();
         if is_after_loss {
@@ -122,6 +123,9 @@ fn the_card_of_a_hold_counts_only_if_it_came_after_the_loss() {
         give_card(&bench, &held);
         if !is_after_loss {
             bench.begin_generation();
+        }
+        if is_late {
+            catch_up(&bench);
         }
         for status in [Status::Held, Status::Expired] {
             let states = bench.call(&payments(), GetBookingStates { reservations: vec![held.id] }).unwrap();

@@ -19,7 +19,7 @@ use crate::booking::dues::collect;
 use crate::booking::{cancel_open_payment, find, record, release_rooms, save, set_state};
 use crate::folio::agreement::{Difference, difference};
 use crate::folio::{Posting, refund};
-use crate::state::{PAID, POSTPONED, RECONCILED, RESERVATIONS, Timer};
+use crate::state::{CARD_GENERATIONS, PAID, RECONCILED, RESERVATIONS, Timer};
 use crate::{Reservations, clock};
 
 pub(crate) fn compare_captured(view: &View<'_>, request: &CompareCaptured) -> Compared {
@@ -55,11 +55,11 @@ pub(crate) fn list_paid(view: &View<'_>, request: &ListPaid) -> Vec<PaidReservat
 
 pub(crate) fn booking_states(view: &View<'_>, request: &GetBookingStates) -> Vec<Option<BookingState>> {
     let ids = request.reservations.iter().take(PAGE_MAX as usize);
-    let is_set_back = view.get(&RECONCILED, &0).unwrap_or_default().is_set_back(view.generation());
+    let generation = view.generation();
     let state = |found: Reservation| {
         // With a card from before a loss, the guest may have entered the code in the lost period.
-        let is_current = found.status() == Status::Held && !is_set_back;
-        let has_card = found.card.is_some() && (is_current || view.get(&POSTPONED, &found.id).is_some());
+        let has_card =
+            found.card.is_some() && view.get(&CARD_GENERATIONS, &found.id).unwrap_or(0) == generation;
         BookingState { has_card, ..booking_state(&found) }
     };
     ids.map(|id| view.get(&RESERVATIONS, id).map(state)).collect()

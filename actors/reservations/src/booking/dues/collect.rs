@@ -108,13 +108,6 @@ fn is_set_back(turn: &Turn<'_, Reservations>) -> bool {
     turn.get(&RECONCILED, &0).unwrap_or_default().is_set_back(turn.generation())
 }
 
-/// A hold that gets its card after a loss was not confirmed before it. The reconciliation has to know that, however late it comes.
-pub(in crate::booking) fn card_saved(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
-    if reservation.status() == Status::Held && is_set_back(turn) {
-        turn.put(&POSTPONED, &reservation.id, &());
-    }
-}
-
 /// After a lost change, the amount that is due is unknown. After a lost cancellation, its fee may have been waived or paid in cash.
 fn is_left_to_staff(reservation: &Reservation) -> bool {
     reservation.marked_changes < reservation.lost_change

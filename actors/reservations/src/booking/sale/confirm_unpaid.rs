@@ -13,6 +13,7 @@ use crate::access::require_version;
 use crate::booking::{
     cancel_open_payment, confirm, extend_hold, find, find_visible, mail_guest, record, save,
 };
+use crate::state::CARD_GENERATIONS;
 use crate::{Occasion, Reservations, access, clock};
 
 /// The least time between two mails with the same code, in seconds.
@@ -82,10 +83,12 @@ pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) 
     if is_wanted && reservation.erased_at.is_none() && reservation.card.as_ref() != Some(&card) {
         reservation.card = Some(card);
         crate::booking::dues::mandate::agree(&mut reservation);
-        crate::booking::dues::collect::card_saved(turn, &reservation);
         record(&mut reservation, now, TimelineEvent::CardSaved);
         if ends_payment {
             advance(turn, &mut reservation, now);
+        }
+        if reservation.status() == Status::Held && turn.generation() > 0 {
+            turn.put(&CARD_GENERATIONS, &id, &turn.generation());
         }
     }
     if reservation != before {
