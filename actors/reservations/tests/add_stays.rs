@@ -1,8 +1,8 @@
 //! Staff adds rooms to a reservation.
 
 use contracts::reservations::{
-    AddStays, CalendarChange, CheckIn, ExtraChoice, GetOffers, InvalidField, Nights, Quote, Refusal,
-    Reservation, SetCalendar, Status,
+    AddStays, CalendarChange, CheckIn, CheckOut, DeskAction, ExtraChoice, GetOffers, InvalidField, MoveLines,
+    NewLine, Nights, Payer, PostLine, Quote, Refusal, Reservation, SetCalendar, Status, Undo,
 };
 use domain::{Extra, ExtraId, ExtraUnit, StayDates};
 use protocol::Principal;
@@ -171,6 +171,36 @@ fn adding_a_room_replaces_no_line_of_an_extra() {
             assert_eq!(bench.violations(), [] as [String; 0]);
         }
     }
+}
+
+#[test]
+fn an_undone_departure_gives_an_extra_that_has_passed_to_a_stay_its_discount_and_payer_back() {
+    let (bench, id) = with_breakfast_for(ExtraUnit::Night);
+    let extras = Some(vec![ExtraChoice { extra: id, quantity: Some(1) }]);
+    let wanted = GetOffers { extras, ..GetOffers::new(hotel().id, nights(DAY, 2), 2, 1) };
+    let offer = bench.call(&Principal::anonymous(), wanted).unwrap().offers.remove(0);
+    let held = hold(&bench, &user("ann"), offer.quote).unwrap();
+    pay(&bench, &held, 1);
+    let (reservation, stay) = (held.id, Some(1));
+    let folio = read(&bench, &clerk(), reservation).unwrap().folio;
+    let lines = vec![folio.standing().filter(|(_, line)| line.item.is_extra()).last().unwrap().0];
+    let discount = NewLine::Discount { amount: 400, lines: lines.clone() };
+    bench.call(&clerk(), PostLine::new(reservation, discount)).unwrap();
+    bench.call(&clerk(), MoveLines { reservation, lines, payer: Payer::Guest(1), expect: None }).unwrap();
+    bench.call(&clerk(), request(&held, single(&bench, nights("2026-12-27", 1)))).unwrap();
+
+    bench.set_now(at("2026-12-24T16:00:00Z"));
+    let before = bench.call(&clerk(), CheckIn { stay, ..CheckIn::all(reservation) }).unwrap();
+    bench.set_now(at("2026-12-25T09:00:00Z"));
+    let left = bench.call(&clerk(), CheckOut { stay, ..CheckOut::all(reservation) }).unwrap();
+    assert_eq!(left.folio.discount(), 0);
+    let undo = Undo { reservation, stay, expect: None, action: DeskAction::CheckOut };
+    let back = bench.call(&clerk(), undo).unwrap();
+    let of_guest =
+        back.folio.lines.iter().filter(|line| line.item.is_charge() && line.payer == Payer::Guest(1));
+    assert_eq!(of_guest.map(|line| line.amount).sum::<i64>(), 600);
+    assert_eq!(back.folio.discount(), before.folio.discount());
+    assert_eq!(bench.violations(), [] as [String; 0]);
 }
 
 #[test]

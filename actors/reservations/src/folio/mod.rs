@@ -66,7 +66,10 @@ fn post_in_place(
     let payers: BTreeMap<_, _> = of_stays.map(|line| (key(line), line.payer)).collect();
     for mut line in lines {
         if line.item.is_charge() {
-            let former = payers.get(&key(&line)).filter(|_| line.item.is_of_stay());
+            let own = key(&line);
+            // An extra may have been the whole booking's until now.
+            let former = payers.get(&own).or_else(|| payers.get(&(None, own.1, own.2)));
+            let former = former.filter(|_| line.item.is_of_stay());
             line.payer = former.copied().unwrap_or_else(|| folio.routing.payer_of(&line, extras));
         }
         folio.lines.push(line);

@@ -335,6 +335,8 @@ fn successors(folio: &Folio, since: usize) -> BTreeMap<u32, u32> {
         by_subject.insert(own, number);
         if number as usize > since && !replaced.contains(&own) {
             added.entry((own.0, own.1)).or_default().push_back(number);
+            // An extra of the whole booking that has passed to a stay is posted again as that stay's.
+            by_subject.entry((None, own.1, own.2)).or_insert(number);
         }
     }
     let mut successors = BTreeMap::new();
