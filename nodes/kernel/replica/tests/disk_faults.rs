@@ -158,7 +158,7 @@ async fn a_leader_whose_disk_hangs_is_replaced() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn a_replica_that_waits_for_its_disk_is_deleted_only_once_it_has_stopped() {
-    let cluster = TestCluster::new();
+    let mut cluster = TestCluster::new();
     let members = cluster.three().await;
     bootstrap_group(&members).await;
     let leading = leader(&members).unwrap();
