@@ -25,6 +25,8 @@ const UNANSWERED_DOUBT_SECS: i64 = 600;
 /// The last credits, which only close nights, and those that only close nights and poll.
 const CLOSING_PERCENT: i64 = 5;
 const POLLING_PERCENT: i64 = 10;
+/// Both are released gradually in this time before the reset, at which unused credits lapse.
+const RELEASE_SECS: i64 = 100;
 /// The credits that are kept for the routine exchanges of a whole period.
 const ROUTINE_PERCENT: i64 = 45;
 /// The same after a write without a response: exchanges that fail or are repeated use credits too.
@@ -213,10 +215,11 @@ fn allowance(link: &Link, now: Timestamp) -> Allowance {
         link.doubted.keys().any(|until| *until > now.plus_secs(ANSWERED_DOUBT_SECS + ROUTINE_SECS));
     let reserve = if is_unreliable { UNRELIABLE_ROUTINE_PERCENT } else { ROUTINE_PERCENT };
     let for_routine = reserve * secs_left / i64::from(credits.period_secs.max(1));
+    let kept = |percent: i64| (percent * secs_left.min(RELEASE_SECS) / RELEASE_SECS).max(1);
     match percent {
         _ if credits.remaining == 0 => Allowance::Nothing,
-        _ if percent <= CLOSING_PERCENT => Allowance::Closing,
-        _ if percent <= POLLING_PERCENT => Allowance::Polling,
+        _ if percent <= kept(CLOSING_PERCENT) => Allowance::Closing,
+        _ if percent <= kept(POLLING_PERCENT) => Allowance::Polling,
         _ if percent <= POLLING_PERCENT + for_routine => Allowance::Routine,
         _ => Allowance::Anything,
     }
@@ -237,7 +240,9 @@ mod tests {
             (40, 290, false, Some((false, false))),
             (40, 290, true, Some((true, true))),
             (40, 30, false, Some((false, true))),
-            (8, 30, true, Some((true, false))),
+            (8, 150, true, Some((true, false))),
+            (9, 70, true, Some((true, true))),
+            (3, 30, true, Some((true, false))),
             (1, 30, true, Some((false, false))),
             (0, 30, true, None),
             (0, 0, true, Some((true, true))),
