@@ -21,6 +21,8 @@ pub(super) fn refunds_found(
     // No bank refunds more than it has captured, so larger amounts would only overflow the sums.
     refunds
         .retain(|found| is_new(found) && !found.is_void() && (1..=record.captured).contains(&found.amount));
+    let mut total = record.refunds.iter().map(|row| row.amount).fold(0, i64::saturating_add);
+    refunds.retain(|found| total.checked_add(found.amount).inspect(|sum| total = *sum).is_some());
     // The effect of a new refund finds the others itself.
     if instead_of.is_none() && record.refunds.iter().any(RefundRow::is_unconfirmed) {
         return;

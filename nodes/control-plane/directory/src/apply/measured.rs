@@ -6,6 +6,9 @@ use crate::contract::{MeasuredGroup, RecordMeasurements, Refusal};
 use crate::service::Directory;
 use crate::state::{LOAD, Rows, put_group, put_node};
 
+/// More than any group has, and too little to overflow the sums of a plan.
+const GROUP_BYTES_MAX: u64 = 1 << 48;
+
 pub(crate) fn measured(turn: &mut Turn<'_, Directory>, measured: &RecordMeasurements) -> Result<(), Refusal> {
     turn.cluster().ok_or(Refusal::NotInitialized)?;
     for (name, free) in &measured.disk_free_bytes {
@@ -17,7 +20,7 @@ pub(crate) fn measured(turn: &mut Turn<'_, Directory>, measured: &RecordMeasurem
     for MeasuredGroup { group, leader, bytes, version } in &measured.groups {
         if let Some(mut group) = turn.group(group) {
             group.leader = Some(leader.clone());
-            group.bytes = *bytes;
+            group.bytes = GROUP_BYTES_MAX.min(*bytes);
             group.version = *version;
             put_group(turn, &mut group);
         }
