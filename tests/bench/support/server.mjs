@@ -18,6 +18,8 @@ export async function serve(build, { nodes = 1, demo = false, settings = {} } = 
   writeFileSync(`${server.data}.toml`, Object.entries(all).map(([key, value]) => `${key} = ${JSON.stringify(value)}\n`).join(""));
   await server.start();
   if (nodes > 1) await server.untilWhole();
+  // Otherwise the first daily check would begin after a minute, during a measurement.
+  await server.command("check");
   return server;
 }
 
