@@ -475,3 +475,13 @@ async fn a_learner_that_a_move_adds_to_a_recovered_group_is_removed() {
     cluster.until("whole", is_whole).await;
     assert!(cluster.world.observed().leader("s/0").is_some_and(|(_, leader)| leader.learners.is_empty()));
 }
+
+#[tokio::test]
+async fn a_move_keeps_the_replica_that_the_previous_reconciler_may_yet_record() {
+    let cluster = Cluster::new(4, &[("s", service(1, 3))]).await;
+    let (from, to) = (leader_of(&cluster, "s/0"), cluster.free_node("s/0"));
+    cluster.start("s/0", Some(&from), &to, false);
+    let opened = cluster.world.do_open(&to, "s/0", group::StartMode::Join).unwrap();
+    cluster.until("the move", |state| cluster.is_quiet(state)).await;
+    assert_eq!(cluster.world.voters("s/0").get(&opened), Some(&Some(to)));
+}

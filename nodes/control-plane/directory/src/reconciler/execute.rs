@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use group::{Failure, StartMode};
+use group::{Failure, ReplicaStatus, StartMode};
 use tokio::time::{Instant, sleep};
 
 use super::Context;
@@ -155,15 +155,31 @@ async fn open(
     }
     let stale: Vec<u64> = {
         let observed = context.nodes.observed();
-        observed.on(node, &record.group).map(|seen| seen.id).filter(|id| !group.has(*id)).collect()
+        // An unused one is taken over: the previous reconciler may have opened it, and may yet record it.
+        let is_used = |seen: &&ReplicaStatus| {
+            seen.last_log > 0 || seen.quarantined.is_some() || group.former.contains(&seen.id)
+        };
+        let used = observed.on(node, &record.group).filter(is_used);
+        used.map(|seen| seen.id).filter(|id| !group.has(*id)).collect()
     };
+    // It may also have been recorded and used since the record was read.
+    let is_unknown = |id| !group.former.contains(id);
+    if stale.iter().any(is_unknown)
+        && !move_record(&*context.records, record.id).await.is_ok_and(|(now, _)| now.add == record.add)
+    {
+        return Ok(Next::Wait(None));
+    }
     for id in stale {
         context.nodes.drop_replica(node, &record.group, id).await?;
     }
     let replica = context.nodes.open(node, &record.group, StartMode::Join).await?;
-    if group.former.contains(&replica) || group.has(replica) {
+    if group.former.contains(&replica) || replaced.is_some_and(|old| old.replica == replica) {
         // A stale replica that was not reported yet.
         context.nodes.drop_replica(node, &record.group, replica).await?;
+        return Ok(Next::Wait(None));
+    }
+    // The previous reconciler has recorded it between the reads of the move and of the group.
+    if group.has(replica) {
         return Ok(Next::Wait(None));
     }
     Ok(Next::Done(Step::Opened { node: node.clone(), replica }))

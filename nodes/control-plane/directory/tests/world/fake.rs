@@ -382,7 +382,7 @@ impl NodeClient for World {
                     term: raft.term,
                     voters: members(&raft.voters),
                     learners: members(&raft.learners),
-                    last_log: raft.log,
+                    last_log: if raft.matched.contains_key(id) { raft.log } else { 0 },
                     applied: raft.matched.get(id).map_or(0, |matched| matched.saturating_sub(raft.unapplied)),
                     matched: if leader { matched.collect() } else { BTreeMap::new() },
                     damaged,
