@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use crate::world::{ActionLimit, Cluster, StopAt, operator, service};
 use directory::{
-    Answer, CancelMove, ConfigureCluster, DecommissionNode, DrainNode, GROUP, GetPlan, Lifecycle, MoveCause,
-    MoveId, MovePhase, NodeClient, NodeState, Query, RebalanceCluster, RecordRecovery, Refusal, Reply,
-    StartedMoves, State, UncordonNode,
+    AdvanceMove, Answer, CancelMove, ConfigureCluster, DecommissionNode, DrainNode, GROUP, GetPlan,
+    Lifecycle, MoveCause, MoveId, MovePhase, NodeClient, NodeState, Query, RebalanceCluster, RecordRecovery,
+    Refusal, Reply, StartedMoves, State, Step, UncordonNode,
 };
 
 /// Work for the reconciler, and the expected result.
@@ -484,4 +484,20 @@ async fn a_move_keeps_the_replica_that_the_previous_reconciler_may_yet_record() 
     let opened = cluster.world.do_open(&to, "s/0", group::StartMode::Join).unwrap();
     cluster.until("the move", |state| cluster.is_quiet(state)).await;
     assert_eq!(cluster.world.voters("s/0").get(&opened), Some(&Some(to)));
+}
+
+#[tokio::test]
+async fn a_move_ends_although_its_new_replica_is_lost_while_the_voters_switch() {
+    let cluster = Cluster::new(4, &[("s", service(1, 3))]).await;
+    let (from, to) = (leader_of(&cluster, "s/0"), cluster.free_node("s/0"));
+    let id = cluster.start("s/0", Some(&from), &to, false);
+    let replica = cluster.world.do_open(&to, "s/0", group::StartMode::Join).unwrap();
+    cluster.world.do_add_learner("s/0", replica, &to).unwrap();
+    for step in [Step::Opened { node: to.clone(), replica }, Step::Added, Step::CaughtUp] {
+        cluster.tell(AdvanceMove { id, phase: cluster.move_record(id).phase, step }).unwrap();
+    }
+    cluster.world.wipe(&to);
+    let is_whole = || cluster.world.voters("s/0").values().flatten().count() == 3;
+    cluster.until("repaired", |state| cluster.is_quiet(state) && is_whole()).await;
+    assert_eq!(cluster.move_record(id).phase, MovePhase::Done);
 }

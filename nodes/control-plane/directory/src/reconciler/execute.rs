@@ -304,11 +304,12 @@ async fn switching(context: &Context, record: &MoveRecord, group: &GroupRecord) 
         }
         return Ok(Next::Done(Step::Switched));
     }
-    let reachable = |id: &&u64| {
-        let locations = group.replicas.iter().map(|known| &known.location);
-        locations.filter(|location| location.replica == **id).any(|location| observed.is_live(&location.node))
+    // If the new replica is lost or has stopped, another one leads. A repair then follows the move.
+    let is_running = |id: &&u64| {
+        let seen = observed.replica(&record.group, **id);
+        seen.is_some_and(|(node, seen)| observed.is_live(node) && seen.quarantined.is_none())
     };
-    let new_leader = new.iter().chain(&wanted).find(reachable).copied();
+    let new_leader = new.iter().chain(&wanted).find(is_running).copied();
     let Some(new_leader) = new_leader else {
         return Ok(Next::Wait(Some("no other replica can be reached to lead".to_owned())));
     };
