@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::{FindingKind, ListFindings, PAGE_MAX, ResolveFinding};
-use contracts::reservations::{TimelineEntry, TimelineEvent};
+use contracts::reservations::{Status, TimelineEntry, TimelineEvent};
 use group::engine::{Contents, Division, Engine, begin_epoch};
 use group::{Distribution, Service};
 use payments::Payments;
@@ -38,13 +38,34 @@ pub fn play(world: &mut World, steps: usize) -> Result<(), Violation> {
     world.is_calm = false;
     world.take_steps(restored_at..steps)?;
     world.finish()?;
+    world.check_holds_in_doubt(restored, time)?;
     world.resolve_holds_in_doubt(restored, time)?;
     invariants::check_when_idle(world)
 }
 
 impl World {
     /// The cluster cannot know that this restore has lost nothing: a hold of the backup whose card was saved might have been confirmed.
-    /// Staff asks the guest. The backup had the first `restored` reservations.
+    /// Staff must be told of each. The backup had the first `restored` reservations.
+    fn check_holds_in_doubt(&mut self, restored: usize, time: Timestamp) -> Result<(), Violation> {
+        let open = ListFindings { open: true, after: None, limit: PAGE_MAX };
+        let findings = self.every_shard::<Payments, _>(&administrator(), open)?.concat();
+        for index in 0..restored {
+            let hold = self.reservation(self.known.reservations[index].0)?;
+            let latest = |event| hold.timeline.iter().rfind(|entry| entry.event == event);
+            let is_in_backup = |event| latest(event).is_some_and(|entry| entry.at < time);
+            if matches!(hold.status(), Status::Held | Status::Expired)
+                && is_in_backup(TimelineEvent::CardSaved)
+                && !is_in_backup(TimelineEvent::Expired)
+                && hold.payments.is_empty()
+                && findings.iter().all(|finding| finding.reservation != hold.id)
+            {
+                return Err(format!("staff is not told that {} may have been confirmed", hold.id));
+            }
+        }
+        Ok(())
+    }
+
+    /// Staff asks their guests. Any other finding stays open, and fails the run.
     fn resolve_holds_in_doubt(&mut self, restored: usize, time: Timestamp) -> Result<(), Violation> {
         let open = ListFindings { open: true, after: None, limit: PAGE_MAX };
         for finding in self.every_shard::<Payments, _>(&administrator(), open)?.concat() {
