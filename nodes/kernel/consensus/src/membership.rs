@@ -1,6 +1,7 @@
-//! Group membership and membership changes.
+//! Group membership and membership changes. A change may be repeated, and succeeds only when it is committed.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use openraft::ChangeMembers;
 use openraft::async_runtime::WatchReceiver;
@@ -9,7 +10,7 @@ use openraft::raft::Precondition;
 
 use crate::error::{ChangeError, ProposeError};
 use crate::replica::{Replica, not_leader};
-use crate::types::{RaftNode, Types};
+use crate::types::{LogId, RaftNode, Types};
 
 /// Another member of the group, as a replica expects it to be.
 #[derive(Debug, Clone, Copy)]
@@ -44,6 +45,10 @@ impl Replica {
     /// # Errors
     /// See [`ChangeError`].
     pub async fn add_learner(&self, id: u64, member: RaftNode) -> Result<(), ChangeError> {
+        let members = Arc::clone(&self.inner.server.borrow_watched().membership_config);
+        if members.membership().get_node(&id).is_some() {
+            return self.wait_for_commit(*members.log_id()).await;
+        }
         self.wake_to_write().await;
         self.inner.raft.add_learner(id, member, false).await.map(drop).map_err(|error| self.refused(error))
     }
@@ -53,6 +58,10 @@ impl Replica {
     /// # Errors
     /// See [`ChangeError`].
     pub async fn remove_learner(&self, id: u64) -> Result<(), ChangeError> {
+        let members = Arc::clone(&self.inner.server.borrow_watched().membership_config);
+        if members.membership().get_node(&id).is_none() {
+            return self.wait_for_commit(*members.log_id()).await;
+        }
         self.change(ChangeMembers::RemoveNodes(BTreeSet::from([id]))).await
     }
 
@@ -70,7 +79,7 @@ impl Replica {
             (*members.log_id(), members.membership().get_joint_config().len() > 1, voters)
         };
         if !joint && voters == to {
-            return Ok(());
+            return self.wait_for_commit(log_id).await;
         }
         let expected = if joint { voters == from | &to } else { voters == *from };
         if !expected {
@@ -83,6 +92,23 @@ impl Replica {
         self.wake_to_write().await;
         let changed = self.inner.raft.change_membership_if(change, false, [unchanged]).await;
         changed.map(drop).map_err(|error| self.refused(error))
+    }
+
+    /// Raft uses a membership as soon as it is in the log, but the next leader may discard it until it is committed.
+    async fn wait_for_commit(&self, membership: Option<LogId>) -> Result<(), ChangeError> {
+        let mut server = self.inner.raft.server_metrics();
+        loop {
+            {
+                let now = server.borrow_and_update();
+                if *now.committed_membership_config.log_id() == membership {
+                    return Ok(());
+                }
+                if !now.state.is_leader() || *now.membership_config.log_id() != membership {
+                    return Err(ProposeError::Unknown.into());
+                }
+            }
+            server.changed().await.map_err(|_| self.stopped())?;
+        }
     }
 
     async fn change(&self, change: ChangeMembers<u64, RaftNode>) -> Result<(), ChangeError> {

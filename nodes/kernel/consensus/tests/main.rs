@@ -3,5 +3,6 @@
 mod async_workers;
 mod common;
 mod leases;
+mod repeated_changes;
 mod single_voter;
 mod three_voters;

@@ -10,7 +10,7 @@ use crate::common::{
 use consensus::testing::InMemoryNetwork;
 use consensus::{ChangeError, ProposeError, Settings, StopReason};
 
-async fn three_voters(network: &InMemoryNetwork, settings: Settings) -> Vec<Node> {
+pub async fn three_voters(network: &InMemoryNetwork, settings: Settings) -> Vec<Node> {
     let mut nodes = Vec::new();
     for id in 1..=3 {
         nodes.push(join(network, id, &Disks::new(), settings.clone()).await);

@@ -299,9 +299,8 @@ async fn switching(context: &Context, record: &MoveRecord, group: &GroupRecord) 
     let both: BTreeSet<u64> = voters.union(&new).copied().collect();
     let wanted: BTreeSet<u64> = both.difference(&old).copied().collect();
     if !old.contains(&leader.id) {
-        if current != wanted {
-            context.nodes.change_voters(&record.group, &current, &wanted).await?;
-        }
+        // Also if they look the same: a status shows voters that are not yet committed.
+        context.nodes.change_voters(&record.group, &current, &wanted).await?;
         return Ok(Next::Done(Step::Switched));
     }
     // If the new replica is lost or has stopped, another one leads. A repair then follows the move.

@@ -147,10 +147,7 @@ impl Node {
             }
             Task::AddLearner { group, id, node } => {
                 let (_, consensus) = self.leading(&group)?;
-                let status = consensus.status();
-                if !status.voters.contains_key(&id) && !status.learners.contains_key(&id) {
-                    consensus.add_learner(id, RaftNode { node }).await.map_err(change_error)?;
-                }
+                consensus.add_learner(id, RaftNode { node }).await.map_err(change_error)?;
                 Ok(self.output(&group))
             }
             Task::ChangeVoters { group, from, ids } => {
@@ -160,13 +157,10 @@ impl Node {
             }
             Task::RemoveLearner { group, id } => {
                 let (_, consensus) = self.leading(&group)?;
-                let status = consensus.status();
-                if status.voters.contains_key(&id) {
+                if consensus.status().voters.contains_key(&id) {
                     return Err(refused("the replica is a voter"));
                 }
-                if status.learners.contains_key(&id) {
-                    consensus.remove_learner(id).await.map_err(change_error)?;
-                }
+                consensus.remove_learner(id).await.map_err(change_error)?;
                 Ok(self.output(&group))
             }
             Task::TransferLeadership { group, to } => {
