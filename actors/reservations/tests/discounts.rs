@@ -237,6 +237,19 @@ fn a_waiver_exempts_some_guests_for_the_nights_that_are_booked() {
 }
 
 #[test]
+fn a_waived_tax_that_staff_has_refunded_pays_for_no_later_incidental() {
+    for (refunded, due) in [(200, 600), (600, 1_000), (900, 1_000)] {
+        let (bench, paid) = booked(taxed(TaxDue::AtHotel), 2);
+        pay_sum(&bench, &paid, 2, Money::new(1_200, paid.currency));
+        post(&bench, &paid, waiver(1)).unwrap();
+        refund(&bench, &paid, 0, refunded, &[]);
+        post(&bench, &paid, spa(1_000)).unwrap();
+        let totals = now(&bench, &paid).totals();
+        assert_eq!((totals.due, totals.due_for_stay), (due, 0), "{refunded}");
+    }
+}
+
+#[test]
 fn a_waiver_of_a_percentage_leaves_the_net_price() {
     for (included, waived) in [(true, 239), (false, 268)] {
         let mut hotel = plain();

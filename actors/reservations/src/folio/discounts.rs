@@ -8,6 +8,7 @@ use contracts::reservations::{
 use domain::TaxAmount;
 
 use super::Posting;
+use super::payment::reduce_paid_at_hotel;
 use super::rests::{NAMED, Rank, Rests};
 
 /// The [`Rank`] of a charge for a discount that names none. The payer's own charges come first, nights with their percentage tourist
@@ -120,15 +121,10 @@ impl Posting {
             spread -= part;
         }
         self.discount(reservation, spread, payer, DiscountKind::Spread, &|_, line| Some(rank(line, payer)));
-        // Otherwise later incidentals would count as paid, and the stay as unpaid.
         let folio = &reservation.folio;
-        let mut at_hotel: i64 =
+        let at_hotel =
             folio.lines[since..].iter().map(|line| -folio.amount_for(line, FolioItem::is_due_at_hotel)).sum();
-        for payment in reservation.payments.iter_mut().rev().filter(|payment| payment.payer == payer) {
-            let part = at_hotel.min(payment.for_due_at_hotel);
-            payment.for_due_at_hotel -= part;
-            at_hotel -= part;
-        }
+        reduce_paid_at_hotel(reservation, payer, at_hotel);
     }
 
     /// Exempts so many guests of a stay from the tourist taxes of its nights. Those who are exempt already count.

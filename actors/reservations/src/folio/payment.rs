@@ -76,3 +76,13 @@ fn shares_for_others(reservation: &Reservation) -> BTreeMap<(PaymentId, Payer), 
     }
     shares
 }
+
+/// Records that a refund has returned `amount` of a payer's money for charges that are due at the hotel. Otherwise later incidentals
+/// would count as paid, and the stay as unpaid.
+pub(super) fn reduce_paid_at_hotel(reservation: &mut Reservation, payer: Payer, mut amount: i64) {
+    for payment in reservation.payments.iter_mut().rev().filter(|payment| payment.payer == payer) {
+        let part = amount.min(payment.for_due_at_hotel);
+        payment.for_due_at_hotel -= part;
+        amount -= part;
+    }
+}

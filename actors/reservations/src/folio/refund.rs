@@ -6,6 +6,7 @@ use domain::{Money, PaymentId, ReservationId};
 use group::Turn;
 
 use super::Posting;
+use super::payment::reduce_paid_at_hotel;
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::{Reservations, clock};
 
@@ -141,12 +142,15 @@ impl Posting {
         // More than the payment is a mistake and no discount: the guest owes it.
         let excess = |sums: RefundSums| (sums.sent() - before.captured).max(0);
         let mistaken = excess(sums) - excess(before.refunds);
-        let goodwill = payment.given_back() - before.given_back() - corrected - owed - mistaken;
+        let returned = payment.given_back() - before.given_back() - corrected - mistaken;
+        let goodwill = returned - owed;
         if goodwill > 0 {
             // If `payments` loses the refund in a recovery, reconciliation orders it again.
             payment.promised = payment.given_back().min(payment.captured);
             self.goodwill(reservation, goodwill, payer, named);
         }
+        let lapsed = -unpaid_at_hotel(reservation, payer);
+        reduce_paid_at_hotel(reservation, payer, lapsed.min(returned).min(owed).max(0));
         self.append_money(
             &mut reservation.folio,
             FolioItem::Refund(id),
