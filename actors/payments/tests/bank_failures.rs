@@ -87,6 +87,20 @@ async fn a_lost_booking_with_only_a_saved_card_is_listed() {
 }
 
 #[tokio::test]
+async fn a_period_is_compared_again_while_the_bank_processes_one_of_its_cards() {
+    for (card, is_done) in [("pm_card_visa", true), ("pm_card_sandboxProcessing", false)] {
+        let world = World::new().await;
+        world.lost_intent(PaymentId(5), reservation(9), &[("payment_method", card)]).await;
+        let created =
+            world.at_bank("/v1/setup_intents").await["data"][0]["created"].as_i64().expect("a time");
+        world.services.advance_secs(created - world.services.now().0 / 1000);
+        world.reconcile().await;
+        let shards = world.services.client().call_every_shard(&world.call(&own()), GetReconciledUntil).await;
+        assert_eq!(shards.expect("an answer")[0].until > Some(Timestamp(created * 1000)), is_done, "{card}");
+    }
+}
+
+#[tokio::test]
 async fn the_test_of_the_keys_tries_each_permission() {
     let world = World::new().await;
     let (bank, key) = (world.bank_client(), &world.bank().publishable_key);

@@ -19,16 +19,7 @@ use super::{Reconciliation, TIMEOUT, Why, away};
 use crate::bank::OwnIntent;
 
 impl Reconciliation<'_> {
-    /// Returns whether the bank still processes an intent of the period. Its payment may lack it, so that it has to be compared again
-    /// when it has ended.
-    pub(super) async fn compare_intents(
-        &self,
-        intents: Vec<OwnIntent>,
-        until: Timestamp,
-    ) -> Result<bool, Why> {
-        let in_progress = intents
-            .iter()
-            .any(|own| own.created_at <= until && own.snapshot.state == IntentState::Processing);
+    pub(super) async fn compare_intents(&self, intents: Vec<OwnIntent>) -> Result<(), Why> {
         // Oldest first, so that receipts get their numbers in the order of the payments.
         let live = intents.into_iter().rev().filter_map(|own| {
             let charged = own.snapshot.state == IntentState::Succeeded;
@@ -37,7 +28,7 @@ impl Reconciliation<'_> {
                 Recorded::Intent { payment: own.payment, intent: own.snapshot.intent.clone(), charged };
             (!ended).then_some((object, own))
         });
-        let mut result = Ok(in_progress);
+        let mut result = Ok(());
         for (_, own) in self.not_recorded(live.collect()).await? {
             result = self.enter(&own).await.and(result);
         }
@@ -159,6 +150,12 @@ impl Reconciliation<'_> {
         }
         Ok(paired)
     }
+}
+
+/// Whether the bank still processes a charge or a card of the period. Its payment may lack it, so that it has to be compared again
+/// when it has ended.
+pub(super) fn is_any_processing(intents: &[OwnIntent], until: Timestamp) -> bool {
+    intents.iter().any(|own| own.created_at <= until && own.snapshot.state == IntentState::Processing)
 }
 
 /// Whether a hold whose card the bank has saved may have been confirmed after `since`, in a period that was lost.

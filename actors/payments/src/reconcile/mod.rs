@@ -140,11 +140,13 @@ impl Reconciliation<'_> {
         Ok(match pass.step.clone() {
             PassStep::Intents { after } => {
                 let page = self.bank.list_charges(bank_from, None, after.as_deref()).await.map_err(away)?;
-                pass.again |= self.compare_intents(page.items, pass.until).await?;
+                pass.again |= at_bank::is_any_processing(&page.items, pass.until);
+                self.compare_intents(page.items).await?;
                 page.next.map(|last| PassStep::Intents { after: Some(last) })
             }
             PassStep::SavedCards { after } => {
                 let page = self.bank.list_saved_cards(bank_from, after.as_deref()).await.map_err(away)?;
+                pass.again |= at_bank::is_any_processing(&page.items, pass.until);
                 self.compare_saved_cards(page.items, pass).await?;
                 page.next.map(|last| PassStep::SavedCards { after: Some(last) })
             }

@@ -458,8 +458,8 @@ impl World {
         let kind = if more.iter().any(|(name, _)| *name == "amount") { "payment" } else { "setup" };
         let http = reqwest::Client::builder().no_proxy().build().expect("a client");
         let request = http.post(format!("{}/v1/{kind}_intents", self.bank().base_url));
-        let made =
-            request.bearer_auth(&self.bank().secret_key).form(&[&form[..], more].concat()).send().await;
+        let form: BTreeMap<_, _> = form.iter().chain(more).copied().collect();
+        let made = request.bearer_auth(&self.bank().secret_key).form(&form).send().await;
         assert_eq!(made.expect("an answer").status(), 200);
     }
 
