@@ -35,7 +35,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(PAID, |(_, reservation)| reservation.slot())
         .in_every_shard(RECONCILED, |one, other| one.common(other))
         .by_slot(POSTPONED, |reservation| reservation.slot())
-        .by_slot(CARD_GENERATIONS, |reservation| reservation.slot())
+        .by_slot(CARD_GENERATIONS, |payment| payment.slot())
         .by_slot(TEST_CLOCKS, |hotel| hotel.slot())
         .by_slot(HOTEL_TIMERS, |(hotel, _, _)| hotel.slot())
         .by_slot(BY_NUMBER, |(_, reservation)| reservation.slot())

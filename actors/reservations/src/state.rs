@@ -8,8 +8,8 @@ use contracts::reservations::{
     CalendarEdit, GuestRecord, Invoice, ManagedHotel, RecordedChange, Reservation, Room, Settings, StayStatus,
 };
 use domain::{
-    Currency, Date, DocumentNumber, FeedId, GuestId, Hotel, HotelId, HotelTimes, InvoiceId, RatePlanId,
-    ReservationId, RoomId, RoomTypeId,
+    Currency, Date, DocumentNumber, FeedId, GuestId, Hotel, HotelId, HotelTimes, InvoiceId, PaymentId,
+    RatePlanId, ReservationId, RoomId, RoomTypeId,
 };
 use group::Tree;
 use protocol::{Timestamp, codec};
@@ -60,8 +60,8 @@ pub(crate) const RECONCILED: Tree<u8, Reconciled> = Tree::new(43, "reconciled");
 /// The reservations whose collection waits until the reconciliation has caught up with the bank.
 pub(crate) const POSTPONED: Tree<ReservationId, ()> = Tree::new(70, "postponed collections");
 
-/// The [generation](group::Turn::generation) in which a hold got its card, if that did not confirm it. Absent means 0.
-pub(crate) const CARD_GENERATIONS: Tree<ReservationId, u32> = Tree::new(71, "card generations");
+/// The [generation](group::Turn::generation) in which a payment was opened that only saves a card.
+pub(crate) const CARD_GENERATIONS: Tree<PaymentId, u32> = Tree::new(71, "card generations");
 
 /// The test clocks of hotels, which only stores with the sandbox bank have.
 pub(crate) const TEST_CLOCKS: Tree<HotelId, TestClockRow> = Tree::new(44, "test clocks");

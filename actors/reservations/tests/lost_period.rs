@@ -13,7 +13,7 @@ use protocol::Timestamp;
 
 use crate::change_stay::change;
 use crate::collection::{
-    DAY, DEPOSIT, GUARANTEE, agency, booked_with, charged, charges, give_card, go_to, hotel_with, now,
+    DAY, DEPOSIT, GUARANTEE, agency, booked_with, charged, charges, go_to, hotel_with, now,
 };
 use crate::common::*;
 use crate::invoices::receive;
@@ -112,7 +112,7 @@ fn a_charge_that_the_loss_has_interrupted_keeps_its_key_and_mails_no_link() {
 }
 
 #[test]
-fn the_card_of_a_hold_counts_only_if_it_came_after_the_loss() {
+fn the_card_of_a_hold_counts_only_if_its_payment_was_opened_after_the_loss() {
     // The pass of a hotel's own account may come after the server's has caught up.
     for (is_after_loss, is_late) in [(true, false), (false, false), (true, true), (false, true)] {
         let bench = open_with(hotel_with(GUARANTEE));
@@ -120,7 +120,10 @@ fn the_card_of_a_hold_counts_only_if_it_came_after_the_loss() {
         if is_after_loss {
             bench.begin_generation();
         }
-        give_card(&bench, &held);
+        // The bank may have the card before the reservation hears of it.
+        bench.call(&guest_session("gst_1"), by_card(held.id)).unwrap();
+        let request =
+            GetBookingStates { payments: vec![(held.id, now(&bench, &held).open_payment.unwrap())] };
         if !is_after_loss {
             bench.begin_generation();
         }
@@ -128,8 +131,11 @@ fn the_card_of_a_hold_counts_only_if_it_came_after_the_loss() {
             catch_up(&bench);
         }
         for status in [Status::Held, Status::Expired] {
-            let states = bench.call(&payments(), GetBookingStates { reservations: vec![held.id] }).unwrap();
-            assert_eq!(states[0].map(|state| (state.status, state.has_card)), Some((status, is_after_loss)));
+            let states = bench.call(&payments(), request.clone()).unwrap();
+            assert_eq!(
+                states[0].map(|state| (state.status, state.is_card_since_loss)),
+                Some((status, is_after_loss))
+            );
             bench.advance_secs(86_400);
         }
     }

@@ -56,7 +56,7 @@ impl Reconciliation<'_> {
         // Reservations alone may have been set back.
         intents.retain(|own| is_missing(own) || (pass.catches_up && own.created_at <= pass.until));
         let mut result = Ok(());
-        for (own, state) in self.with_states(intents, |own| own.reservation).await? {
+        for (own, state) in self.with_states(intents, |own| (own.reservation, own.payment)).await? {
             let is_booking_lost = state.is_none_or(|state| was_maybe_confirmed(state, pass.from));
             if is_booking_lost || is_missing(&own) {
                 result = self.enter_saved_card(&own, is_booking_lost).await.and(result);
@@ -95,7 +95,7 @@ impl Reconciliation<'_> {
         let mut marks = own.await?;
         marks.reverse();
         let mut result = Ok(());
-        for (mark, state) in self.with_states(marks, |mark| mark.reservation).await? {
+        for (mark, state) in self.with_states(marks, |mark| (mark.reservation, mark.payment)).await? {
             if state.is_none_or(|state| state.lacks(mark.kind)) {
                 tracing::warn!(reservation = %mark.reservation, "the bank has the mark of a cancellation or a change that is missing here");
                 result = self.call(EnterMark { mark }).await.and(result);
@@ -140,12 +140,12 @@ impl Reconciliation<'_> {
     async fn with_states<T: Sync>(
         &self,
         items: Vec<T>,
-        reservation: fn(&T) -> ReservationId,
+        ids: fn(&T) -> (ReservationId, PaymentId),
     ) -> Result<Vec<(T, Option<BookingState>)>, Why> {
         let mut paired = Vec::new();
-        for items in self.by_shard::<Reservations, _>(items, |item| reservation(item).slot())? {
-            let reservations = items.iter().map(reservation).collect();
-            let states = self.call(GetBookingStates { reservations }).await?;
+        for items in self.by_shard::<Reservations, _>(items, |item| ids(item).0.slot())? {
+            let payments = items.iter().map(ids).collect();
+            let states = self.call(GetBookingStates { payments }).await?;
             paired.extend(items.into_iter().zip(states));
         }
         Ok(paired)
@@ -161,8 +161,7 @@ pub(super) fn is_any_processing(intents: &[OwnIntent], until: Timestamp) -> bool
 /// Whether a hold whose card the bank has saved may have been confirmed after `since`, in a period that was lost.
 fn was_maybe_confirmed(state: BookingState, since: Timestamp) -> bool {
     match state.status {
-        // It has waited for the guest's code only since the loss.
-        _ if state.was_confirmed || state.has_card => false,
+        _ if state.was_confirmed || state.is_card_since_loss => false,
         Status::Held => true,
         status => status == Status::Expired && state.updated_at >= since,
     }

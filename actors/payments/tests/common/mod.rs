@@ -294,7 +294,7 @@ impl Service for FakeReservations {
                 Ok(Compared { differing, in_progress: false }.into())
             }
             reservations::Query::GetBookingStates(request) => {
-                Ok(reservations::Answer::BookingStates(vec![None; request.reservations.len()]))
+                Ok(reservations::Answer::BookingStates(vec![None; request.payments.len()]))
             }
             reservations::Query::ListPaid(request) => {
                 let paid = self.state().confirmed.clone().into_iter();

@@ -54,15 +54,12 @@ pub(crate) fn list_paid(view: &View<'_>, request: &ListPaid) -> Vec<PaidReservat
 }
 
 pub(crate) fn booking_states(view: &View<'_>, request: &GetBookingStates) -> Vec<Option<BookingState>> {
-    let ids = request.reservations.iter().take(PAGE_MAX as usize);
     let generation = view.generation();
-    let state = |found: Reservation| {
-        // With a card from before a loss, the guest may have entered the code in the lost period.
-        let has_card =
-            found.card.is_some() && view.get(&CARD_GENERATIONS, &found.id).unwrap_or(0) == generation;
-        BookingState { has_card, ..booking_state(&found) }
+    let state = |(id, payment): &(ReservationId, PaymentId)| {
+        let is_card_since_loss = view.get(&CARD_GENERATIONS, payment) == Some(generation);
+        Some(BookingState { is_card_since_loss, ..booking_state(&view.get(&RESERVATIONS, id)?) })
     };
-    ids.map(|id| view.get(&RESERVATIONS, id).map(state)).collect()
+    request.payments.iter().take(PAGE_MAX as usize).map(state).collect()
 }
 
 fn booking_state(found: &Reservation) -> BookingState {
@@ -70,7 +67,7 @@ fn booking_state(found: &Reservation) -> BookingState {
         status: found.status(),
         was_confirmed: found.was_confirmed(),
         was_cancelled: found.has_event(TimelineEvent::Cancelled) || found.lost_change == u16::MAX,
-        has_card: found.card.is_some(),
+        is_card_since_loss: false,
         change: found.marked_changes.max(found.lost_change),
         updated_at: found.updated_at,
     }

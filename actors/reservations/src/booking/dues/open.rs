@@ -9,7 +9,7 @@ use protocol::Timestamp;
 use crate::Reservations;
 use crate::booking::record;
 use crate::folio::receipt;
-use crate::state::HOTELS;
+use crate::state::{CARD_GENERATIONS, HOTELS};
 
 /// The subject of a new payment, if `amount` is due.
 pub(in crate::booking) fn payable(
@@ -43,6 +43,9 @@ pub(in crate::booking) fn open(
     {
         pending.change.payment = Some(payment);
         reservation.changes.payment = Some(payment);
+    }
+    if payable.amount.amount == 0 {
+        turn.put(&CARD_GENERATIONS, &payment, &turn.generation());
     }
     record(reservation, now, TimelineEvent::PaymentStarted);
     turn.emit(id.0, BeginPayment { payment, reservation: id, payable, payer, tender, opened_at: turn.now() });

@@ -13,7 +13,6 @@ use crate::access::require_version;
 use crate::booking::{
     cancel_open_payment, confirm, extend_hold, find, find_visible, mail_guest, record, save,
 };
-use crate::state::CARD_GENERATIONS;
 use crate::{Occasion, Reservations, access, clock};
 
 /// The least time between two mails with the same code, in seconds.
@@ -86,9 +85,6 @@ pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) 
         record(&mut reservation, now, TimelineEvent::CardSaved);
         if ends_payment {
             advance(turn, &mut reservation, now);
-        }
-        if reservation.status() == Status::Held && turn.generation() > 0 {
-            turn.put(&CARD_GENERATIONS, &id, &turn.generation());
         }
     }
     if reservation != before {

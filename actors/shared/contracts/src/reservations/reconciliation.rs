@@ -61,15 +61,15 @@ pub struct ReconcileMark {
     pub mark: Mark,
 }
 
-/// Reads the states of reservations, in their order; `None` for one that does not exist. All are of one shard.
+/// Reads the states of the reservations of payments, in their order; `None` for one that does not exist. All are of one shard.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Vec<Option<BookingState>>,
-    route = self.reservations.first().map_or(Route::SINGLE, |reservation| Route::Slot(reservation.slot())),
+    route = self.payments.first().map_or(Route::SINGLE, |(reservation, _)| Route::Slot(reservation.slot())),
     access = BILLING,
 )]
 pub struct GetBookingStates {
-    pub reservations: Vec<ReservationId>,
+    pub payments: Vec<(ReservationId, PaymentId)>,
 }
 
 /// The facts of a reservation that are compared with the saved cards and the marks at the bank.
@@ -79,8 +79,8 @@ pub struct BookingState {
     pub was_confirmed: bool,
     /// Also if a portal has reinstated it since, or its lost cancellation was left to staff.
     pub was_cancelled: bool,
-    /// Not for a hold with a card from before a loss, whose guest may have confirmed it since.
-    pub has_card: bool,
+    /// Whether the payment saves a card, and the shard has lost nothing since it was opened.
+    pub is_card_since_loss: bool,
     /// The number of the latest change that was made, or found to be lost.
     pub change: u16,
     pub updated_at: Timestamp,
