@@ -171,7 +171,7 @@ impl Node {
         started.map(|()| stored.id)
     }
 
-    /// A replica whose store did not open has no supervisor that would try again.
+    /// A replica that did not open has no supervisor that would try again.
     fn retry_opening(self: &Arc<Self>, group: &str) {
         let (node, group, pause) = (Arc::downgrade(self), group.to_owned(), self.options.limits.backoff_max);
         tokio::spawn(async move {

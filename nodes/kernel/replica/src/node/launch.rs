@@ -140,7 +140,9 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
     );
     if let Err(why) = wait_until_open(&endpoint, bootstrap).await {
         handle.close().await;
-        return Err(failed(why));
+        // Before the node tries again.
+        handle.released().await;
+        return Err(HostError::Timeout { group, why });
     }
     tracing::debug!(group, id, service, "a replica is open");
     node.insert(&group, handle);

@@ -158,6 +158,14 @@ pub enum HostError {
         /// What failed.
         fault: store::Fault,
     },
+    /// The replica was still not open after a minute.
+    #[error("{group} did not open in time: {why}")]
+    Timeout {
+        /// The group.
+        group: String,
+        /// The last reason.
+        why: String,
+    },
     /// The replica could not be started.
     #[error("{group} cannot be started: {why}")]
     Start {
@@ -283,7 +291,8 @@ impl Node {
     /// Records that a replica of this node could not be opened. It is announced as quarantined.
     fn set_failed(&self, group: &str, id: u64, error: &HostError) {
         let damaged = matches!(error, HostError::Store { fault: store::Fault::Corrupt(_), .. });
-        let is_retried = matches!(error, HostError::Store { fault: store::Fault::Io(_), .. });
+        let is_retried =
+            matches!(error, HostError::Store { fault: store::Fault::Io(_), .. } | HostError::Timeout { .. });
         self.failed().insert(group.to_owned(), Failed { id, why: error.to_string(), damaged, is_retried });
         self.changes.notify();
     }
