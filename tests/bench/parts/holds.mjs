@@ -45,7 +45,7 @@ export default async function holds(builds) {
     subject.server ? measure(subject) : { rate: await postgres.transactions(LOAD_SECONDS) });
   figure("Holds per second, without expiry", "", rate, { against, ratioMin: 1.3, headline: "A partner's holds per second" });
   figure("The same", "", rate);
-  figure("Holds per second, with expiry", "", rateWithExpiry, { headline: "The same with the cost of their expiry" });
+  figure("Holds per second, with expiry", "", rateWithExpiry, { headline: "Holds per second with the cost of their expiry" });
   figure("CPU per hold, without expiry", "µs", cpu);
   figure("CPU per hold, with expiry", "µs", cpuWithExpiry);
 }
