@@ -1,5 +1,7 @@
 //! Booking steps that most tests share: offers, holds and payments.
 
+use std::sync::LazyLock;
+
 use jiff::ToSpan;
 use serde_json::{Value, json};
 
@@ -7,8 +9,10 @@ use crate::caller::Caller;
 
 /// The UTC date `days` days after today, as `2027-03-01`. Tests book weeks ahead, so that time zones do not matter.
 pub fn day(days: i64) -> String {
-    let today = jiff::tz::Offset::UTC.to_datetime(jiff::Timestamp::now()).date();
-    today.saturating_add(days.days()).to_string()
+    // Read once, so that a test which runs past midnight keeps its dates.
+    static TODAY: LazyLock<jiff::civil::Date> =
+        LazyLock::new(|| jiff::tz::Offset::UTC.to_datetime(jiff::Timestamp::now()).date());
+    TODAY.saturating_add(days.days()).to_string()
 }
 
 /// The dates and the size of a search or booking.
