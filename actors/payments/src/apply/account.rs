@@ -1,6 +1,7 @@
-//! A hotel's own accounts at the bank: their keys, their passes, and the payments that each may affect.
+//! A hotel's own accounts at the bank: their keys, their reconciliation passes, and the payments that each
+//! may affect.
 //!
-//! The server's pass begins one for each account, and does not wait for it.
+//! The server's pass starts a separate pass for each account, and does not wait for them.
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::payments::{
@@ -18,12 +19,13 @@ use crate::{Effect, Timer, limits};
 
 /// The longest id of an account, in bytes.
 const ID_BYTES_MAX: usize = 64;
-/// The passes that begin in one second, so that mails do not wait behind all of them.
+/// Passes started per second. They are staggered so that emails do not queue behind all of them.
 const PASSES_PER_SEC: i64 = 4;
-/// The pause after a pass that fails is this doubled for each failure, in seconds.
+/// The base delay after a failed pass, in seconds. It doubles with each failure.
 const RETRY_SECS: i64 = 5;
 const RETRY_SECS_MAX: i64 = 3600;
-/// For so long after its end, the failures of an account are shown in the status and on the desk's first page, in seconds.
+/// How long a replaced or removed account's failures still appear in the status and on the desk's home page,
+/// in seconds.
 const NOTICE_SECS: i64 = 180 * 24 * 3600;
 
 pub(super) fn set(turn: &mut T<'_>, request: SetBankAccount) -> Result<(), Refusal> {
@@ -48,7 +50,7 @@ pub(super) fn set(turn: &mut T<'_>, request: SetBankAccount) -> Result<(), Refus
     let mut account = stored.unwrap_or_else(|| Account {
         secrets: AccountSecrets { keys: keys.clone(), sealed_webhook_secret: None },
         ended_at: Some(now),
-        // It may have been entered before, in a period that was lost.
+        // The account may have been in use before a data loss.
         compared_until: reconcile_from(None, now),
         is_set_back: true,
         pass: None,
@@ -57,7 +59,7 @@ pub(super) fn set(turn: &mut T<'_>, request: SetBankAccount) -> Result<(), Refus
         problem: None,
     });
     if account.secrets.keys != keys {
-        // The bank has just accepted them.
+        // The bank has just accepted the new keys, so earlier failures no longer apply.
         (account.secrets.keys, account.failures, account.problem) = (keys, 0, None);
     }
     if sealed_webhook_secret.is_some() {
@@ -85,7 +87,8 @@ pub(super) fn remove(turn: &mut T<'_>, hotel: HotelId) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// The store changes to this bank. The accounts of any other were for tests.
+/// Deletes the accounts of other modes when the store switches to `mode`. They can only have been test
+/// accounts.
 pub(super) fn end_other_modes(turn: &mut T<'_>, mode: BankMode) {
     for (id, account) in turn.first(&ACCOUNTS, usize::MAX) {
         if account.secrets.keys.mode != mode {
@@ -104,8 +107,9 @@ pub(super) fn of_hotel(turn: &T<'_>, hotel: HotelId) -> Vec<(BankAccountId, Acco
     turn.scan(&ACCOUNTS, &hotel, limits::ACCOUNTS_MAX)
 }
 
-/// Whether the card of `record` has to wait after a loss of data. Its own account may have a lost charge or cancellation, and the
-/// hotel's current one a lost payment by the guest.
+/// Whether charging the saved card of `record` must wait for reconciliation after a data loss. The card's
+/// account may have a lost charge or cancellation, and the hotel's current account may have a lost payment by
+/// the guest.
 pub(super) fn is_unread(turn: &T<'_>, record: &Record) -> bool {
     let accounts = record.hotel().map(|hotel| of_hotel(turn, hotel)).unwrap_or_default();
     accounts.iter().any(|(id, account)| {
@@ -113,8 +117,8 @@ pub(super) fn is_unread(turn: &T<'_>, record: &Record) -> bool {
     })
 }
 
-/// A hotel can write any metadata in its own account. So an intent there must be for a booking of that hotel, and not for a payment
-/// of another account.
+/// Whether an intent may be restored as a payment. A hotel can write any metadata in its own account, so an
+/// intent found there must be for a booking at that hotel, and must not refer to another account's payment.
 pub(super) fn may_enter(turn: &T<'_>, found: &EnterIntent) -> bool {
     let Some(&(hotel, _)) = found.account.as_ref() else { return true };
     let is_same = |record: Record| {
@@ -127,7 +131,8 @@ pub(super) fn may_enter(turn: &T<'_>, found: &EnterIntent) -> bool {
         && turn.get(&PAYMENTS, &found.payment).is_none_or(is_same)
 }
 
-/// The server's pass has begun. After a loss of data, a pass in progress has read too little, and begins again.
+/// Starts the accounts' passes when the server's pass begins. After a data loss, a running pass covers too
+/// short a period, so it is restarted.
 pub(super) fn begin_passes(turn: &mut T<'_>, request: BeginPass) {
     for (position, (id, mut account)) in (0_i64..).zip(turn.first(&ACCOUNTS, usize::MAX)) {
         if request.catches_up {
@@ -140,14 +145,14 @@ pub(super) fn begin_passes(turn: &mut T<'_>, request: BeginPass) {
     }
 }
 
-/// A payment has failed at an account. A pass finds out whether its keys still work.
+/// Starts a pass after a payment has failed, to check whether the account's keys still work.
 pub(super) fn check(turn: &mut T<'_>, id: &BankAccountId) {
     if let Some(account) = turn.get(&ACCOUNTS, id).filter(|account| account.pass.is_none()) {
         begin_pass(turn, id.clone(), account, 0);
     }
 }
 
-/// The effect has compared some pages.
+/// Records the progress of an account's pass, and continues, retries or completes it.
 pub(super) fn pass_advanced(turn: &mut T<'_>, request: AccountPassAdvanced) {
     let AccountPassAdvanced { account: id, run, pass, pause_secs } = request;
     let is_running = |account: &Account| account.pass.as_ref().is_some_and(|(own, _)| *own == run);
@@ -174,7 +179,8 @@ pub(super) fn pass_advanced(turn: &mut T<'_>, request: AccountPassAdvanced) {
     save(turn, &id, &ended);
 }
 
-/// Has the next pages of a pass compared, now or after a pause. The effect does nothing if the pass was abandoned meanwhile.
+/// Queues the next pages of a pass, now or after a delay. The effect does nothing if the pass has been
+/// abandoned by then.
 pub(super) fn proceed(turn: &mut T<'_>, account: BankAccountId, run: u128, pause_secs: i64) {
     if pause_secs > 0 {
         turn.schedule(turn.now().plus_secs(pause_secs), Timer::ReconcileAccount(account, run));
@@ -184,7 +190,7 @@ pub(super) fn proceed(turn: &mut T<'_>, account: BankAccountId, run: u128, pause
     }
 }
 
-/// Writes an account with a new pass, in place of any other.
+/// Saves an account with a new pass, replacing any running one.
 fn begin_pass(turn: &mut T<'_>, id: BankAccountId, account: Account, pause_secs: i64) {
     let (run, until) = (turn.fresh_random(), turn.now());
     let pass = Pass {

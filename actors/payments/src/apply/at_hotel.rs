@@ -7,8 +7,9 @@ use domain::{Money, RefundId};
 use super::{T, bank_mode, credit_note, refund, save};
 use crate::state::{Record, RefundRow, TimelineEvent};
 
-/// Records a refund that the hotel has to pay itself. Staff who request a refund pay it at once. A refund that reservations
-/// requests, for example after a cancellation, is in the list for staff until it is paid.
+/// Records a refund that the hotel pays out itself. Staff who request a refund pay it immediately. A refund
+/// requested by `reservations`, for example after a cancellation, is stored as failed, which lists it for
+/// staff until they have paid it.
 pub(super) fn begin_refund(
     turn: &mut T<'_>,
     mut record: Record,
@@ -19,7 +20,7 @@ pub(super) fn begin_refund(
     let now = turn.now();
     let is_test = bank_mode::is_of_earlier_test(turn, &record);
     let is_by_staff = matches!(reason, RefundReason::Requested(_) | RefundReason::Correction);
-    // Staff refunds an imported payment by card in the bank's dashboard, and records that afterwards.
+    // Staff refund an imported card payment in the bank's dashboard, and record that afterwards.
     let is_paid = is_test || (is_by_staff && record.hotel_method().is_some());
     let status = if is_paid { RefundStatus::Succeeded } else { RefundStatus::Failed };
     record.refunds.push(RefundRow {
@@ -32,7 +33,7 @@ pub(super) fn begin_refund(
         rechecks: 0,
         retried_as: None,
         settled_with: None,
-        // The code of the method, which readers word.
+        // The method's code, which is translated for display.
         settled_otherwise: is_paid
             .then(|| if is_test { "TEST".to_owned() } else { record.payment_method.clone() }),
     });

@@ -34,14 +34,15 @@ fn bank_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply {
     if check::is_useful(record.stage) {
         check::retrieve(turn, record);
     }
-    // It has the key of the effects that report the capture, and so comes after them.
+    // This shares an ordering key with the effects that report the capture, so it runs after them.
     if let Some(intent) = intent.filter(|_| is_of_dispute) {
         turn.effect(payment.0, &Effect::FindDisputes { payment, intent });
     }
     BankEventReply::Accepted
 }
 
-/// An event of the server's account. The payments of a hotel's own have their own webhook, even if the account is the same.
+/// Handles an event from the server's webhook. Payments in a hotel's own account are skipped: they have their
+/// own webhook, even if it is the same Stripe account.
 pub(super) fn server_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply {
     let record = request.payment.and_then(|payment| turn.get(&PAYMENTS, &payment));
     if record.is_some_and(|record| record.account.is_some()) {
@@ -50,7 +51,8 @@ pub(super) fn server_event(turn: &mut T<'_>, request: BankEvent) -> BankEventRep
     bank_event(turn, request)
 }
 
-/// A hotel's account has other business too, so its unknown events are not stored.
+/// Handles an event from a hotel's webhook. The hotel may use its account for other business, so unknown
+/// events are not stored.
 pub(super) fn account_event(turn: &mut T<'_>, request: contracts::payments::AccountEvent) {
     let record = request.event.payment.and_then(|payment| turn.get(&PAYMENTS, &payment));
     if record.is_some_and(|record| record.account == Some(request.account)) {

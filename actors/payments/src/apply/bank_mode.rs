@@ -15,7 +15,8 @@ pub(super) fn set(turn: &mut T<'_>, request: SetBankMode) {
     }
 }
 
-/// Whether a payment was a test, made with a bank that has been replaced since. No money has moved, so none is paid back.
+/// Whether this is a test payment from a bank that has since been replaced. No money moved, so there is none
+/// to pay back.
 pub(super) fn is_of_earlier_test(turn: &T<'_>, record: &Record) -> bool {
     record.mode.is_some_and(|mode| mode.is_test() && turn.get(&BANK, &0).is_some_and(|bank| bank != mode))
 }

@@ -14,7 +14,8 @@ pub(super) fn begin(turn: &mut T<'_>, request: BeginPayment) {
         return;
     }
     let (now, hotel, amount) = (turn.now(), payable.hotel, payable.amount);
-    // The event may be older than a loss of data. The bank is searched for a charge of an earlier generation before it is made.
+    // The request may predate a data loss. Giving it an earlier generation forces a search of the bank for an
+    // existing charge before a new one is made.
     let generation = turn.generation().wrapping_sub(pass::is_set_back(turn).into());
     let new = Record {
         payable: Some(payable),
@@ -41,7 +42,8 @@ pub(super) fn begin(turn: &mut T<'_>, request: BeginPayment) {
     };
     record.record(now, TimelineEvent::Started);
     enter_intent::write_indices(turn, &record);
-    // Reservations has lost the other payment, or has abandoned it and the bank has not cancelled it yet.
+    // Another payment is still open here: `reservations` has either lost it, or abandoned it and the bank has
+    // not cancelled it yet.
     if turn.has(&OPEN, &reservation) {
         return fail::fail(turn, record, "reservation_payment_open");
     }
@@ -58,7 +60,10 @@ pub(super) fn begin(turn: &mut T<'_>, request: BeginPayment) {
     turn.effect(payment.0, &Effect::CreateIntent { payment, reservation, amount, payment_method });
 }
 
-/// Money that was captured and kept is left to the reconciliation, which books it. So is an unknown payment until the bank was read.
+/// Tells `reservations` that a payment it still treats as open has failed, if it has.
+///
+/// A captured payment that is not fully refunded is left for reconciliation to book. After a rollback, an
+/// unknown payment may exist at the bank, so the check is repeated until reconciliation has caught up.
 pub(super) fn check_open(turn: &mut T<'_>, check: CheckOpenPayment) {
     let CheckOpenPayment { payment, reservation } = check;
     let has_failed = match turn.get(&PAYMENTS, &payment) {

@@ -6,11 +6,11 @@ use super::{T, fail, require_version, save};
 use crate::Effect;
 use crate::state::{PAYMENTS, Stage, TimelineEvent};
 
-/// From the guest, who wants to use another card, or from reservations, whose hold has ended.
+/// Sent by a guest who wants to use another card, or by `reservations` when the hold has ended.
 pub(super) fn cancel_payment(turn: &mut T<'_>, request: &CancelPayment) -> Result<(), Refusal> {
     let payment = request.payment;
     let hold_ended = turn.caller().as_service() == Some("reservations");
-    // This group has lost the payment. Reconciliation enters it again if the bank has an intent of it.
+    // This group has lost the payment. Reconciliation restores it if the bank has its intent.
     if hold_ended && !turn.has(&PAYMENTS, &payment) {
         return Ok(());
     }
@@ -19,14 +19,15 @@ pub(super) fn cancel_payment(turn: &mut T<'_>, request: &CancelPayment) -> Resul
     require_version(&record, request.expect)?;
     let code = if hold_ended { "reservation_not_held" } else { "cancelled" };
     match record.stage {
-        // The event of the success is on its way to reservations, which decides.
+        // The success event is already on its way to `reservations`, which will accept or refund the payment.
         Stage::Succeeded | Stage::CardSaved if hold_ended => {}
         Stage::Succeeded | Stage::CardSaved => return Err(Refusal::AlreadyPaid(payment)),
         Stage::Failed | Stage::Mismatched => {}
         // Nothing can have been charged. An intent that is reported later is cancelled.
         Stage::Creating => fail::fail(turn, record, code),
         Stage::Confirming | Stage::Action | Stage::Waiting if record.cancelling.is_some() => {}
-        // The effect reports the state of the intent, whether it could be cancelled or not. It follows the one that confirms.
+        // The effect runs after the confirming effect, and reports the intent's state whether or not it could
+        // cancel it.
         Stage::Confirming | Stage::Action | Stage::Waiting => {
             record.cancelling = Some(code.to_owned());
             record.record(turn.now(), TimelineEvent::CancelRequested);

@@ -18,7 +18,7 @@ pub(super) fn guest_returned(turn: &mut T<'_>, request: &GuestReturned) -> Resul
     Ok(())
 }
 
-/// A timer: a webhook may have been lost.
+/// Timer: polls the intent in case a webhook was lost.
 pub(super) fn recheck(turn: &mut T<'_>, payment: PaymentId) {
     let Some(mut record) = turn.get(&PAYMENTS, &payment) else { return };
     if record.stage.is_open() && is_useful(record.stage) {
@@ -45,8 +45,8 @@ pub(super) fn schedule(turn: &mut T<'_>, record: &mut Record) {
     turn.schedule(turn.now().plus_secs(pause.min(limits::RECHECK_SECS_MAX)), Timer::Recheck(record.id));
 }
 
-/// Requests a retrieval, or once more the cancellation of a payment that is being cancelled. If a retrieval is in progress,
-/// another follows it, because the result may be older than the event.
+/// Retrieves the intent, or repeats the cancellation if the payment is being cancelled. If a retrieval is
+/// already running, another is queued, because the first result may predate the event.
 pub(super) fn retrieve(turn: &mut T<'_>, mut record: Record) {
     if let Some(intent) = record.intent.clone() {
         if record.stage.is_open() && record.cancelling.is_some() {
@@ -61,7 +61,7 @@ pub(super) fn retrieve(turn: &mut T<'_>, mut record: Record) {
     save(turn, &record);
 }
 
-/// A retrieval has returned.
+/// Ends a retrieval, and starts the next if one was queued.
 pub(super) fn completed(turn: &mut T<'_>, record: &mut Record) {
     record.checking = false;
     if std::mem::take(&mut record.check_again)

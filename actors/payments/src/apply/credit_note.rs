@@ -1,6 +1,8 @@
-//! Credit notes follow the refunds: a refund that succeeds gets one, in the same turn, and one that fails after that gets
-//! another one, which reverses the first. So the credit notes of a payment always add up to the refunded total, receipts are
-//! never changed, and no number is withdrawn.
+//! Issues credit notes for refunds.
+//!
+//! A successful refund gets a credit note in the same turn. If the refund later fails, a second credit note
+//! reverses the first. A payment's credit notes therefore always add up to the refunded total, receipts never
+//! change, and no number is withdrawn.
 
 use contracts::payments::RefundStatus;
 use domain::RefundId;
@@ -12,7 +14,7 @@ use crate::state::{CREDIT_NOTES, CreditNoteRow, LAST_CREDIT_NOTE, Record};
 /// Issues the credit note that the status of this refund requires, if it is missing. Called after each change of a status, before
 /// the payment is saved.
 pub(super) fn issue_if_due(turn: &mut T<'_>, record: &mut Record, id: RefundId) {
-    // A mistaken capture has no receipt that could be credited.
+    // A mismatched capture has no receipt to credit.
     let (Some(hotel), Some(_)) = (record.hotel(), record.receipt) else { return };
     let Some(refund) = record.refunds.iter().find(|refund| refund.id == id) else { return };
     let valid = record.valid_credit_note(id).map(|note| (note.number, note.amount));

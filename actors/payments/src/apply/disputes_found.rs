@@ -28,7 +28,8 @@ pub(super) fn disputes_found(turn: &mut T<'_>, mut record: Record, disputes: Vec
     }
 }
 
-/// Whether a report is a later state. That of a list can be older than that of a webhook which was applied before it.
+/// Whether `report` is newer than `known`. A result from a list can be older than a webhook that has already
+/// been applied.
 fn follows(report: &Dispute, known: &Dispute) -> bool {
     let stage = |dispute: &Dispute| match dispute.state.status {
         _ if dispute.state.is_inquiry => 0,

@@ -1,4 +1,4 @@
-//! The bank has an intent that this service lacks, because its group lost entries: the payment is entered again.
+//! Restores a payment from its intent at the bank, after this group has lost log entries.
 
 use contracts::payments::{EnterIntent, EnterSavedCard, Failure, FindingKind, IntentState};
 use contracts::reservations::PaymentFailed;
@@ -15,7 +15,7 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
     }
     let EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel, address, account } =
         request;
-    // The bank has been replaced meanwhile.
+    // The bank mode has changed since the intent was read.
     if turn.get(&BANK, &0).is_some_and(|bank| bank != mode) {
         return;
     }
@@ -26,21 +26,22 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
             let owner = payable.as_ref().map(|payable| payable.owner.clone()).unwrap_or_default();
             Record::new(payment, reservation, owner, created_at)
         }
-        // The event of its success was lost.
+        // The intent is known, but its success may have been missed.
         Some(record) if record.intent.as_ref() == Some(&intent.intent) => {
             if is_charged && check::is_useful(record.stage) {
                 check::retrieve(turn, record);
             }
             return;
         }
-        // Of two intents, the one that the guest can still authenticate has to be followed. No later pass would list it.
+        // The payment has two intents. Track the one that the guest can still authenticate, because no later
+        // pass would list it.
         Some(record) if record.stage == Stage::Failed && awaits_guest => record,
         // An open payment is compared again once it has ended.
         Some(record) if record.stage.is_open() || !is_charged => return,
         Some(record) if record.captured > 0 => {
             return finding::found(turn, &record, FindingKind::ChargedTwice);
         }
-        // It had failed before its intent was recorded.
+        // The payment failed before its intent was recorded.
         Some(record) => record,
     };
     let id = intent.intent.clone();
@@ -49,7 +50,7 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
     record.payable = record.payable.or(payable);
     record.hotel_at_bank = hotel;
     record.address_at_bank = address;
-    // Until the bank reports its outcome; this also applies to a payment that has failed.
+    // The payment counts as failed until the bank reports another outcome.
     record.stage = Stage::Failed;
     record.failure = Some(Failure { code: "bank_unavailable".to_owned() });
     record.record(turn.now(), TimelineEvent::EnteredAgain);
@@ -64,17 +65,19 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
         succeed::issue_receipt(turn, &mut record, amount);
         save(turn, &record);
         finding::found(turn, &record, FindingKind::PaymentLost);
-        // In place of the event of a success, to which reservations replies with a refund if the payment is not due.
+        // Not `PaymentSucceeded`, to which `reservations` would respond with a refund if the payment is not
+        // due.
         finding::send(turn, &record);
     } else {
-        // Nobody waits for it any more: the guest may use another card.
+        // Nobody is waiting for this payment any more, so let the guest use another card.
         save(turn, &record);
         turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
         turn.effect(payment.0, &Effect::Cancel { payment, intent: id });
     }
 }
 
-/// The card stays usable if only its payment was lost. A booking that was lost goes to staff, as if it were paid.
+/// Restores a saved card. If only the payment was lost, the card stays usable. If the booking was lost, it is
+/// reported to staff, as for a paid booking.
 pub(super) fn enter_saved_card(turn: &mut T<'_>, request: EnterSavedCard) {
     if !super::account::may_enter(turn, &request.found) {
         return;

@@ -1,4 +1,5 @@
-//! Anonymises the payments of a reservation. Documents are drawn from these records, so they are anonymised as well.
+//! Anonymises the payments of a reservation. Documents are rendered from these records, so they are
+//! anonymised too.
 
 use contracts::payments::ErasePayer;
 use contracts::reservations::Payer;
@@ -20,7 +21,7 @@ pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
         }
         let mut record = before.clone();
         anonymise(&mut record, request.keeps_documents);
-        // With an address or a stay, the reservation keeps its owner.
+        // An erasure limited to one address or stay does not change the owner.
         if request.address.is_none() && request.stay.is_none() {
             disown(turn, &mut record, &request.hotel.to_string());
         }
@@ -32,7 +33,8 @@ pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
     }
 }
 
-/// Removes the notes of staff on the reservation's findings. A finding may have no payment, so the few of the slot are read.
+/// Removes staff notes from the reservation's findings. A finding may have no payment record, so this scans
+/// all findings in the slot; there are few.
 fn erase_notes(turn: &mut T<'_>, request: &ErasePayer) {
     let slot = request.reservation.slot();
     let mut after = PaymentId(slot.prefix(0));
@@ -48,7 +50,7 @@ fn erase_notes(turn: &mut T<'_>, request: &ErasePayer) {
 }
 
 pub(super) fn anonymise(record: &mut Record, keeps_documents: bool) {
-    // The bank still has to send the guest back from a payment that is open.
+    // An open payment keeps its return URL, because the bank still has to redirect the guest.
     let return_url = record.stage.is_open().then(|| record.return_url.clone());
     record.erase_keeping(keeps_documents);
     record.return_url = return_url.unwrap_or_default();
@@ -63,7 +65,8 @@ pub(super) fn update_index(turn: &mut T<'_>, record: &Record) {
     new.difference(&old).for_each(|key| turn.put(&BY_ADDRESS, key, &()));
 }
 
-/// Gives the payment of an account or a browser to its hotel. Staff who have recorded a payment stay.
+/// Transfers ownership of a payment from a guest's account or browser session to the hotel. Staff remain the
+/// owners of payments that they recorded.
 fn disown(turn: &mut T<'_>, record: &mut Record, hotel: &str) {
     let guest = record.reservation_owner().filter(|owner| owner.starts_with("usr_")).map(str::to_owned);
     let owners =

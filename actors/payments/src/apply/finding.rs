@@ -1,5 +1,5 @@
-//! Differences between the bank, this service and reservations. Most are repaired by sending reservations the current state of
-//! the payment; the others wait for staff.
+//! Findings: discrepancies between the bank, this service and `reservations`. Most are repaired by sending
+//! `reservations` the payment's current state; the rest wait for staff.
 
 use contracts::payments::{
     Finding, FindingKind, FindingOutcome, MailAffectedGuest, PaymentDiffers, PaymentMissing,
@@ -23,7 +23,7 @@ pub(super) fn payment_differs(turn: &mut T<'_>, request: PaymentDiffers) {
         .filter(|record| record.version == request.version && !record.unmatched);
     let Some(record) = record else { return };
     match turn.get(&FINDINGS, &request.payment).filter(|finding| finding.outcome.is_none()) {
-        // While a difference is being mended, the timer sends it again.
+        // A repair is under way, and its timer resends the payment.
         Some(open) if !open.kind.needs_staff() => return,
         Some(_) => {}
         None => found(turn, &record, FindingKind::ReservationDiffers),
@@ -34,7 +34,8 @@ pub(super) fn payment_differs(turn: &mut T<'_>, request: PaymentDiffers) {
 /// Reservations has found that a cancellation or a change was lost.
 pub(super) fn reported(turn: &mut T<'_>, request: ReportFinding) {
     let ReportFinding { payment, reservation, hotel, kind, outcome } = request;
-    // A cancellation makes a lost change irrelevant. Other findings stay until staff has resolved them.
+    // A lost change can be superseded, for example by a cancellation. Other findings for staff stay until
+    // they are resolved.
     let stays = |found: Finding| {
         found.outcome.is_none() && found.kind.needs_staff() && found.kind != FindingKind::ChangeLost
     };
@@ -47,7 +48,7 @@ pub(super) fn reported(turn: &mut T<'_>, request: ReportFinding) {
     }
 }
 
-/// A reservation is paid by a payment that neither this service nor the bank has.
+/// A reservation refers to a payment that neither this service nor the bank has.
 pub(super) fn payment_missing(turn: &mut T<'_>, request: PaymentMissing) {
     let PaymentMissing { pass, payment, reservation, hotel } = request;
     let compared = turn.get(&RECONCILED, &0).unwrap_or_default();
@@ -57,7 +58,7 @@ pub(super) fn payment_missing(turn: &mut T<'_>, request: PaymentMissing) {
     if super::account::of_hotel(turn, hotel).is_empty() {
         put(turn, payment, reservation, Some(hotel), FindingKind::PaymentMissing);
     } else {
-        // The pass of one of the hotel's own accounts may be about to enter it.
+        // The pass over one of the hotel's own accounts may be about to restore the payment.
         turn.schedule(turn.now().plus_secs(limits::FINDING_RETRY_SECS), Timer::StillMissing(request));
     }
 }
@@ -74,7 +75,8 @@ pub(super) fn still_missing(turn: &mut T<'_>, missing: PaymentMissing) {
 pub(super) fn payment_reconciled(turn: &mut T<'_>, request: PaymentReconciled) {
     let PaymentReconciled { payment, outcome } = request;
     if let Some(record) = turn.get(&PAYMENTS, &payment).filter(|record| record.unmatched) {
-        // The reply to a repetition. It only counts if the reservation has accepted the payment after all.
+        // This is the reply to a resend. It matters only if the reservation has accepted the payment after
+        // all.
         if outcome != FindingOutcome::Confirmed || record.receipt.is_none() {
             return;
         }
@@ -87,21 +89,19 @@ pub(super) fn payment_reconciled(turn: &mut T<'_>, request: PaymentReconciled) {
     }
 }
 
-/// From staff.
 pub(super) fn resolve_finding(turn: &mut T<'_>, request: ResolveFinding) -> Result<Finding, Refusal> {
     let ResolveFinding { payment, note } = request;
     let may = |finding: &Finding| access::may(turn.caller(), finding.hotel, scope::BILLING_WRITE);
     let finding = turn.get(&FINDINGS, &payment).filter(|finding| finding.kind.needs_staff() && may(finding));
     let finding = finding.ok_or(Refusal::NoSuchFinding)?;
     check_note(&note)?;
-    // A retry, because the first reply was lost.
+    // If the finding is already closed, this is a retry after a lost reply.
     if finding.outcome.is_none() {
         end(turn, payment, FindingOutcome::Resolved, Some(note));
     }
     turn.get(&FINDINGS, &payment).ok_or(Refusal::NoSuchFinding)
 }
 
-/// From staff.
 pub(super) fn mail_affected_guest(turn: &mut T<'_>, request: MailAffectedGuest) -> Result<Finding, Refusal> {
     let payment = request.payment;
     let finding = turn
@@ -111,7 +111,8 @@ pub(super) fn mail_affected_guest(turn: &mut T<'_>, request: MailAffectedGuest) 
     if finding.mailed_at.is_some() {
         return Ok(finding);
     }
-    // The mail would be wrong while it is unknown whether the booking stands, and after staff has settled the matter.
+    // The email would be misleading while it is unknown whether the booking stands, or after staff have
+    // settled the matter.
     let is_due =
         finding.outcome.map_or(finding.kind.needs_staff(), |outcome| outcome != FindingOutcome::Resolved);
     if !finding.guest_affected || !is_due {
@@ -124,7 +125,7 @@ pub(super) fn mail_affected_guest(turn: &mut T<'_>, request: MailAffectedGuest) 
     Ok(finding)
 }
 
-/// Records a difference of a payment that this service has.
+/// Records a finding for a payment that exists here.
 pub(super) fn found(turn: &mut T<'_>, record: &Record, kind: FindingKind) {
     if !kind.needs_staff() {
         schedule(turn, record.id);
@@ -132,7 +133,7 @@ pub(super) fn found(turn: &mut T<'_>, record: &Record, kind: FindingKind) {
     put(turn, record.id, record.reservation, record.hotel(), kind);
 }
 
-/// Sends reservations the current state of a captured payment. It answers with [`PaymentReconciled`].
+/// Sends `reservations` the current state of a captured payment. The reply is [`PaymentReconciled`].
 pub(super) fn send(turn: &mut T<'_>, record: &Record) {
     if let Some(payment) = record.to_captured() {
         turn.emit(record.reservation.0, ReconcilePayment { payment });
@@ -144,7 +145,7 @@ pub(super) fn end(turn: &mut T<'_>, payment: PaymentId, outcome: FindingOutcome,
     let finding = turn.get(&FINDINGS, &payment).filter(|finding| finding.outcome.is_none());
     if let Some(mut finding) = finding {
         let now = turn.now();
-        // The guest has cancelled, and must not read that the booking was lost or that it stands.
+        // A guest who cancelled must not be told that the booking was lost, or that it still stands.
         finding.guest_affected &= outcome != FindingOutcome::Cancelled;
         turn.remove(&OPEN_FINDINGS, &(finding.found_at, payment));
         let ended = Finding { outcome: Some(outcome), ended_at: Some(now), note, ..finding };
@@ -153,7 +154,7 @@ pub(super) fn end(turn: &mut T<'_>, payment: PaymentId, outcome: FindingOutcome,
     }
 }
 
-/// A timer: the answer of reservations is late, or was lost with entries of its group.
+/// Timer: resends the payment, because the reply from `reservations` is late or was lost in a rollback.
 pub(super) fn retry(turn: &mut T<'_>, payment: PaymentId) {
     let finding = turn.get(&FINDINGS, &payment);
     let finding = finding.filter(|finding| finding.outcome.is_none() && !finding.kind.needs_staff());
@@ -167,7 +168,7 @@ pub(super) fn retry(turn: &mut T<'_>, payment: PaymentId) {
     }
 }
 
-/// A timer: the finding has ended long ago.
+/// Timer: deletes a closed finding after its retention period.
 pub(super) fn forget(turn: &mut T<'_>, payment: PaymentId) {
     let oldest = turn.now().plus_secs(-limits::FINDING_DAYS * DAY_SECS);
     let finding = turn.get(&FINDINGS, &payment);
@@ -181,7 +182,7 @@ fn schedule(turn: &mut T<'_>, payment: PaymentId) {
     turn.schedule(turn.now().plus_secs(limits::FINDING_RETRY_SECS), Timer::RetryFinding(payment));
 }
 
-/// Writes an open finding in place of an earlier one of the same payment.
+/// Writes an open finding, replacing any earlier one for the payment.
 fn put(
     turn: &mut T<'_>,
     payment: PaymentId,
@@ -193,10 +194,11 @@ fn put(
     if let Some(before) = turn.get(&FINDINGS, &payment) {
         turn.remove(&FINDINGS_BY_TIME, &(before.found_at, payment));
         turn.remove(&OPEN_FINDINGS, &(before.found_at, payment));
-        // The mail would say that the booking has not changed.
+        // After a lost cancellation or change, the email would wrongly tell the guest that the booking is
+        // unchanged.
         guest_affected |=
             before.guest_affected && !matches!(kind, FindingKind::CancellationLost | FindingKind::ChangeLost);
-        // An earlier mail has said that the booking stands.
+        // An earlier email told the guest that the booking stands, so a lost booking needs a new one.
         mailed_at = before.mailed_at.filter(|_| kind != FindingKind::BookingLost);
     }
     let (outcome, ended_at, note) = (None, None, None);

@@ -1,4 +1,5 @@
-//! Records a payment of another server, with the refund that is still owed and its disputes, whose decisions staff enters.
+//! Imports a payment from another server, with any refund still owed and its disputes. Staff enter the
+//! outcomes of those disputes by hand.
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::payments::{
@@ -11,7 +12,7 @@ use protocol::Timestamp;
 use super::{T, disputes_found, enter_intent, refund, save};
 use crate::state::{PAYMENTS, Record, RefundRow, Stage};
 
-/// The largest amount, in minor units. No sum of its refunds can overflow then.
+/// The largest amount, in minor units. It is small enough that sums of refunds cannot overflow.
 const CAPTURED_MAX: i64 = 1_000_000_000_000_000;
 
 pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
@@ -30,7 +31,7 @@ pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
         payment_method: request.method.map(|method| method.as_str().to_owned()).unwrap_or_default(),
         payable: Some(request.payable),
         stage: Stage::Succeeded,
-        // Not the mode of this store: the money stays real when its sandbox is replaced.
+        // Independent of this store's mode: a real payment must stay real when the sandbox is replaced.
         mode: Some(if request.is_test { BankMode::Sandbox } else { BankMode::None }),
         captured,
         succeeded_at: Some(paid_at),
@@ -64,8 +65,11 @@ pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
     save(turn, &record);
 }
 
-/// An export has the sums and the current dispute. Returns that one, before it one for the other open chargebacks, and the sums that
-/// these leave.
+/// Rebuilds a payment's disputes from an export, which has only the sums and the current dispute.
+///
+/// Returns up to two disputes, one that stands for all other open chargebacks and then the current one, and
+/// the part of the sums that they do not cover. For example, with 100 withheld, 20 lost and a current
+/// chargeback of 60, the disputes are 40 and 60, and the 20 lost remains in the sums.
 fn disputes_of(sums: DisputeSums, paid: Money, now: Timestamp) -> (Vec<Dispute>, DisputeSums) {
     let DisputeSums { mut withheld, mut lost, blocks_refunds, current } = sums.bounded(paid.amount);
     let current = current.filter(|state| state.amount.currency == paid.currency && state.amount.amount > 0);
@@ -95,7 +99,7 @@ fn disputes_of(sums: DisputeSums, paid: Money, now: Timestamp) -> (Vec<Dispute>,
     (disputes.collect(), DisputeSums { withheld: withheld - other, lost, ..DisputeSums::default() })
 }
 
-/// From staff. It has the effects of the bank's report.
+/// Applies an outcome entered by staff as if the bank had reported it.
 pub(super) fn decide_dispute(turn: &mut T<'_>, request: &DecideDispute) -> Result<(), Refusal> {
     let DecideDispute { payment, is_won, expect } = *request;
     let record = refund::find_for_staff(turn, payment, expect)?;

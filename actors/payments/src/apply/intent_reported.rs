@@ -1,4 +1,4 @@
-//! The effects of this service reported the state of an intent.
+//! Handles the state of an intent, as reported by this service's effects.
 
 use contracts::payments::{BankMode, IntentSnapshot, IntentState};
 use contracts::reservations::PaymentAccepted;
@@ -39,7 +39,7 @@ pub(super) fn intent_created(turn: &mut T<'_>, mut record: Record, intent: Strin
     turn.effect(payment.0, &Effect::Confirm { payment, intent, return_url, not_after });
 }
 
-/// The bank refused to create an intent, or does not know the recorded one. Nothing was charged.
+/// The bank refused to create an intent, or cannot find the recorded one. Nothing was charged.
 pub(super) fn no_intent(turn: &mut T<'_>, mut record: Record, code: &str) {
     if let Some(account) = record.account.as_ref().filter(|_| code == "bank_unavailable") {
         super::account::check(turn, account);
@@ -48,7 +48,8 @@ pub(super) fn no_intent(turn: &mut T<'_>, mut record: Record, code: &str) {
     fail::fail(turn, record, code);
 }
 
-/// The intent of `record` was not confirmed, because the bank has `intent` of the payment `earlier`.
+/// The intent of `record` was not confirmed, because the bank had already made this charge as `intent`, for
+/// the payment `earlier`.
 pub(super) fn charged_before(
     turn: &mut T<'_>,
     mut record: Record,
@@ -64,14 +65,14 @@ pub(super) fn charged_before(
         record.intent = Some(intent.intent.clone());
         return intent_retrieved(turn, record, intent);
     }
-    // Its reservation lacks it, or it would have ordered a charge with another key.
+    // The reservation must be missing the earlier payment, or it would have used a different charge key.
     if let Some(earlier) = turn.get(&PAYMENTS, &earlier) {
         finding::send(turn, &earlier);
     }
     saved_card::postpone(turn, record);
 }
 
-/// The intent was retrieved.
+/// Updates a payment from the current state of its intent.
 pub(super) fn intent_retrieved(turn: &mut T<'_>, mut record: Record, intent: IntentSnapshot) {
     // Another intent, for example a superfluous one that was cancelled.
     if record.intent.as_ref() != Some(&intent.intent) {
@@ -117,7 +118,8 @@ pub(super) fn intent_retrieved(turn: &mut T<'_>, mut record: Record, intent: Int
             action_required(turn, record, url);
         }
         IntentState::RequiresAction { .. } => {
-            // The cardholder is away, or only the bank's own script can show the authentication.
+            // The charge is off-session, or the authentication needs the bank's own script instead of a
+            // redirect.
             fail_and_cancel(turn, record, intent.intent, "authentication_required");
         }
         IntentState::Processing => {
@@ -133,7 +135,8 @@ pub(super) fn intent_retrieved(turn: &mut T<'_>, mut record: Record, intent: Int
     }
 }
 
-/// Fails the payment and cancels its intent. Only an open payment requests this, because the effect reports the intent again.
+/// Fails the payment and cancels its intent. Only an open payment's intent is cancelled: the effect reports
+/// the intent again, which would otherwise loop.
 fn fail_and_cancel(turn: &mut T<'_>, record: Record, intent: String, code: &str) {
     if record.stage.is_open() {
         let payment = record.id;
@@ -158,7 +161,8 @@ fn action_required(turn: &mut T<'_>, mut record: Record, url: String) {
     save(turn, &record);
 }
 
-/// The bank has accepted the card of a payment that was being confirmed: its hold is extended, once.
+/// Tells `reservations` that the bank has accepted the card, so that it extends the hold. This happens once
+/// per payment.
 fn accepted(turn: &mut T<'_>, record: &Record) {
     let (reservation, payment) = (record.reservation, record.id);
     if record.stage == Stage::Confirming && record.cancelling.is_none() {
@@ -166,7 +170,8 @@ fn accepted(turn: &mut T<'_>, record: &Record) {
     }
 }
 
-/// Whether amount, currency and live mode of the intent are those of the payment, and a success received the full amount.
+/// Whether the intent's amount, currency and live mode match the payment, and, if it succeeded, the full
+/// amount was received.
 pub(super) fn matches_payment(record: &Record, amount: Money, intent: &IntentSnapshot) -> bool {
     let live = record.mode == Some(BankMode::Live);
     let received = intent.state != IntentState::Succeeded || intent.received == amount.amount;

@@ -1,4 +1,4 @@
-//! Marks at the bank: leaves one for reservations, and returns one that reservations has lost.
+//! Writes marks at the bank for `reservations`, and sends back marks that `reservations` has lost.
 
 use contracts::payments::{CapturedPayment, FindingKind, FindingOutcome, Mark, MarkKind};
 use contracts::reservations::{ReconcileMark, ReconcilePayment};
@@ -8,7 +8,7 @@ use super::{T, bank_mode, finding};
 use crate::Effect;
 use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS};
 
-/// Also if this group has lost the payment.
+/// Writes a mark at the bank, even if this group has lost the payment.
 pub(super) fn leave(turn: &mut T<'_>, mark: Mark) {
     let record = turn.get(&PAYMENTS, &mark.payment);
     if !record.is_some_and(|record| record.is_imported || bank_mode::is_of_earlier_test(turn, &record)) {
@@ -21,7 +21,8 @@ pub(super) fn leave(turn: &mut T<'_>, mark: Mark) {
 
 pub(super) fn enter(turn: &mut T<'_>, mark: Mark) {
     let reservation = mark.reservation;
-    // The refunds of a cancellation depend on all payments. Without `cancelled`, the fee is that of the mark.
+    // Send all payments first, because a cancellation's refunds depend on them. `cancelled` is cleared so
+    // that the fee comes from the mark.
     for ((_, id), ()) in turn.scan(&OF_RESERVATION, &reservation, usize::MAX) {
         if let Some(payment) = turn.get(&PAYMENTS, &id).and_then(|record| record.to_captured()) {
             turn.emit(

@@ -1,5 +1,5 @@
-//! The bank captured another amount, another currency, or in another mode than was requested: all of it is refunded, staff is
-//! alerted, and the reservation is free for another attempt.
+//! Handles a capture whose amount, currency or mode does not match the request. It is refunded in full, staff
+//! are alerted, and the reservation can be paid again.
 
 use contracts::payments::{Failure, IntentSnapshot, RefundReason};
 use contracts::reservations::PaymentFailed;

@@ -114,14 +114,14 @@ pub(crate) fn fire(turn: &mut T<'_>, timer: Timer) {
     }
 }
 
-/// Writes a payment, and its rows in the list for staff and in that of changes.
+/// Writes a payment and updates its indexes.
 fn save(turn: &mut T<'_>, record: &Record) {
     let now = turn.now();
     publish::publish(turn, record);
     unmatched::end_if_refunded(turn, record);
     let mut stored = Record { changed_at: now, ..record.clone() };
     if stored.is_erased {
-        // Nothing would find the words of staff about a later refund.
+        // Staff may have added text about a refund since the erasure, and no later erasure would find it.
         erase::anonymise(&mut stored, false);
         turn.request_vacuum();
     }

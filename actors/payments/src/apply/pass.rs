@@ -1,5 +1,7 @@
-//! The schedule of the reconciliation: one effect at a time compares some pages, reports its progress, and a timer starts the
-//! next one. Also the epoch, with which each node compares that of the bank.
+//! Schedules reconciliation. One effect at a time compares a few pages and reports its progress, and a timer
+//! starts the next.
+//!
+//! This module also stores the epoch, which each node compares with the epoch at the bank.
 
 use contracts::payments::{
     BeginPass, MarkReconciled, PassAdvanced, PassEnd, ReconciliationHealth, RecordEpoch, ResumeCharges,
@@ -10,7 +12,7 @@ use super::T;
 use crate::state::{EPOCH, Progress, RECONCILED, RECONCILIATION};
 use crate::{Effect, Timer, limits};
 
-/// Begins the first pass, unless there was one. A state that was set back does not wait for its timer.
+/// Begins the first pass. After a rollback, it starts the next pass without waiting for the timer.
 pub(super) fn start_reconciliation(turn: &mut T<'_>) {
     match turn.get(&RECONCILIATION, &0) {
         None => {
@@ -22,7 +24,7 @@ pub(super) fn start_reconciliation(turn: &mut T<'_>) {
     }
 }
 
-/// The effect has compared some pages, or found that no pass is due.
+/// Records the effect's progress, or that no pass was due, and schedules the next effect.
 pub(super) fn pass_advanced(turn: &mut T<'_>, request: PassAdvanced) {
     let (PassAdvanced { pass, pause_secs, end }, now) = (request, turn.now());
     let before = turn.get(&RECONCILIATION, &0).map(|progress| progress.health).unwrap_or_default();

@@ -9,7 +9,7 @@ use domain::{RefundId, ReservationId};
 use super::T;
 use crate::state::{PAYMENTS, Record, RefundRow};
 
-/// Compares a payment that is written with the stored one.
+/// Publishes the differences between `record` and the stored payment.
 pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
     let before = turn.get(&PAYMENTS, &record.id);
     // No money moves with an import.
@@ -40,7 +40,7 @@ pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
     }
 }
 
-/// Adds money that goes out to the security log.
+/// Records an outgoing refund in the security log.
 pub(super) fn audit(turn: &mut T<'_>, kind: SecurityKind, record: &Record, refund: RefundId) {
     let entry = RecordSecurityEntry::new(kind, turn.caller(), turn.now());
     let refund = Some((record.id, refund));
@@ -123,7 +123,7 @@ fn of_refund(
     Some(Change { kind, object: EventObject::Refund(Box::new(refund)) })
 }
 
-/// Who started the payment, and who made the reservation unless the payment is another guest's.
+/// The payer, plus the booker unless the payment belongs to another guest.
 fn owners(record: &Record) -> Vec<String> {
     let mut owners = vec![record.owner.clone()];
     let booker = record.reservation_owner().filter(|_| !record.is_of_other_guest());

@@ -14,18 +14,22 @@ use super::{T, at_hotel, bank_mode, credit_note, refund_key, require_version, sa
 use crate::state::{PAYMENTS, Record, RefundRow, Stage, TimelineEvent};
 use crate::{Effect, access, limits};
 
-/// From reservations: the guest gets back `amount` in total. Refunds that were made before or are pending count towards it.
-/// Refunds that failed are made good by the new one, so that the guest never gets less because of them.
+/// Refunds enough for the guest to have received `amount` in total. Succeeded and pending refunds count
+/// towards it. Failed refunds are replaced by the new one, so the guest never loses them.
+///
+/// For example, 200 was captured, 30 has been refunded, and a refund of 50 has failed. An `amount` of 150
+/// creates a refund of 120. An `amount` of 60 still creates one of 50.
 pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result<Option<RefundId>, Refusal> {
     let RefundPayment { payment, reservation, amount, reason } = request;
-    // This group has lost the payment. Once reconciliation has entered it again, reservations requests the amount still due.
+    // This group has lost the payment. Once reconciliation has restored it, `reservations` requests the
+    // amount still due.
     if !turn.has(&PAYMENTS, &payment) {
         return Ok(None);
     }
     let record = turn.get(&PAYMENTS, &payment).filter(|record| record.reservation == reservation);
     let mut record = record.ok_or(Refusal::NoSuchPayment)?;
     let id = RefundId(turn.fresh_id(payment.slot()));
-    // Reservations repeats its order when the dispute is decided.
+    // `reservations` repeats the request when the dispute is decided.
     if record.is_disputed() {
         turn.emit(reservation.0, changed(&record, id, Money::zero(amount.currency), RefundStatus::Pending));
         return Ok(None);
@@ -60,7 +64,7 @@ pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result
     if record.stage != Stage::Succeeded && !record.unmatched {
         return Err(Refusal::NotRefundable);
     }
-    // The hotel pays out a requested refund of its own payments at once.
+    // A payment taken at the hotel keeps the requested reason, so that it is paid out immediately.
     let is_of_lost_booking = record.unmatched && record.hotel_method().is_none();
     let reason = if is_of_lost_booking { RefundReason::BookingLost } else { reason };
     let left = record.left();
@@ -88,7 +92,7 @@ pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result
     Ok(id)
 }
 
-/// From staff: a refund that failed is made once more.
+/// Retries a failed refund for staff.
 pub(super) fn retry_refund(turn: &mut T<'_>, request: &RetryRefund) -> Result<RefundId, Refusal> {
     let RetryRefund { payment, refund, expect } = *request;
     let mut record = find_for_staff(turn, payment, expect)?;
@@ -108,7 +112,7 @@ pub(super) fn retry_refund(turn: &mut T<'_>, request: &RetryRefund) -> Result<Re
     check_count(&record)?;
     // No writes above this line, no refusals below it.
     let reason = match &failed.reason {
-        // This one is not made in the dashboard.
+        // The retry is made from here, not in the dashboard.
         RefundReason::AtBank => RefundReason::Requested(String::new()),
         reason => reason.clone(),
     };
@@ -129,7 +133,7 @@ pub(super) fn check_note(note: &str) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// From staff: the guest was paid in another way.
+/// Records that staff paid the guest in another way.
 pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(), Refusal> {
     let SettleRefund { payment, refund, note, method, expect } = request;
     let mut record = find_for_staff(turn, payment, expect)?;
@@ -143,7 +147,7 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
         return Err(Refusal::RefundNotFailed);
     }
     check_undisputed(&record)?;
-    // A dispute that was lost may have covered a part.
+    // A lost dispute may already have returned part of the amount.
     let minor = if record.charged_back() > 0 { failed.amount.min(left) } else { failed.amount };
     if minor > left || left == 0 {
         return Err(Refusal::MoreThanLeft { left });
@@ -194,7 +198,7 @@ pub(super) fn begin(turn: &mut T<'_>, mut record: Record, id: RefundId, minor: i
     turn.emit(record.reservation.0, changed(&record, id, amount, RefundStatus::Pending));
 }
 
-/// Has the bank create a refund unless it exists, and report its status.
+/// Queues an effect that creates the refund at the bank, unless it exists, and reports its status.
 pub(super) fn request_at_bank(turn: &mut T<'_>, record: &Record, id: RefundId) {
     let refund = record.refunds.iter().find(|refund| refund.id == id);
     let (Some(refund), Some(intent), Some(currency)) = (refund, record.intent.clone(), record.currency())
@@ -216,7 +220,7 @@ pub(super) fn cashier(turn: &T<'_>) -> Option<String> {
     (!subject.is_empty() && !subject.starts_with("svc:")).then(|| subject.to_owned())
 }
 
-/// The event about a refund that has `status` now.
+/// The event that reports a refund's new `status` to `reservations`.
 pub(super) fn changed(
     record: &Record,
     refund: RefundId,
@@ -253,7 +257,7 @@ fn find_refund(record: &Record, id: RefundId) -> Result<&RefundRow, Refusal> {
     record.refunds.iter().find(|refund| refund.id == id).ok_or(Refusal::NoSuchRefund)
 }
 
-/// The guest would get the disputed amount twice.
+/// Refuses to refund during a chargeback, because the guest could get the disputed amount twice.
 fn check_undisputed(record: &Record) -> Result<(), Refusal> {
     if record.is_disputed() { Err(Refusal::Disputed) } else { Ok(()) }
 }

@@ -1,5 +1,5 @@
-//! The bank reported the status of a refund. A pending refund is retrieved again later, and so is one that succeeded: it can
-//! fail days later, when the guest's bank returns the money.
+//! Handles the status of a refund reported by the bank. Pending refunds are polled, and so are successful
+//! ones: a refund can fail days later if the guest's bank returns the money.
 
 use contracts::payments::{RefundReason, RefundStatus};
 use domain::{Money, PaymentId, RefundId};
@@ -46,7 +46,8 @@ pub(super) fn refund_reported(turn: &mut T<'_>, mut record: Record, id: RefundId
                 turn.schedule(now.plus_secs(days * DAY_SECS), Timer::RecheckRefund(payment, id));
             }
         }
-        // Also a refund that had succeeded: the hotel has the money again, and staff has to resolve it.
+        // This includes a refund that had succeeded. The hotel has the money back, and staff have to resolve
+        // it.
         RefundStatus::Failed => {
             refund.status = status;
             refund.settled_at = Some(now);
@@ -58,7 +59,7 @@ pub(super) fn refund_reported(turn: &mut T<'_>, mut record: Record, id: RefundId
     turn.emit(record.reservation.0, refund::changed(&record, id, amount, status));
 }
 
-/// A timer: the refund was pending, or it has succeeded some days ago.
+/// Timer: polls a refund that is pending, or that succeeded a few days ago.
 pub(super) fn recheck(turn: &mut T<'_>, payment: PaymentId, id: RefundId) {
     let Some(record) = turn.get(&PAYMENTS, &payment) else { return };
     let wanted = |status| matches!(status, RefundStatus::Pending | RefundStatus::Succeeded);

@@ -1,5 +1,5 @@
-//! The bank has refunds that this service lacks: they were made in its dashboard, or this group has lost entries. They are entered, so
-//! that nothing is refunded twice.
+//! Records refunds that exist only at the bank, so that nothing is refunded twice. They were either made in
+//! the bank's dashboard or lost from this group's log.
 
 use contracts::payments::{FoundRefund, RefundReason, RefundStatus};
 use domain::{Money, RefundId};
@@ -7,7 +7,8 @@ use domain::{Money, RefundId};
 use super::{T, refund, refund_reported, save};
 use crate::state::{PAYMENTS, Record, RefundRow, TimelineEvent};
 
-/// `instead_of` is a refund that was requested without knowledge of the others. The part that they cover is not refunded again.
+/// `instead_of` is a refund that was requested before these were known. The part of it that they cover is not
+/// refunded again.
 pub(super) fn refunds_found(
     turn: &mut T<'_>,
     mut record: Record,
@@ -15,7 +16,7 @@ pub(super) fn refunds_found(
     instead_of: Option<RefundId>,
 ) {
     let (payment, now) = (record.id, turn.now());
-    // If the capture was lost as well, the next pass enters the intent first.
+    // If the capture was lost as well, the next pass restores the intent first.
     let Some(Money { currency, .. }) = record.captured_amount() else { return };
     let is_new = |found: &FoundRefund| !record.refunds.iter().any(|row| row.id == found.refund);
     // No bank refunds more than it has captured, so larger amounts would only overflow the sums.
@@ -23,12 +24,13 @@ pub(super) fn refunds_found(
         .retain(|found| is_new(found) && !found.is_void() && (1..=record.captured).contains(&found.amount));
     let mut total = record.refunds.iter().map(|row| row.amount).fold(0, i64::saturating_add);
     refunds.retain(|found| total.checked_add(found.amount).inspect(|sum| total = *sum).is_some());
-    // The effect of a new refund finds the others itself.
+    // A new refund is in progress, and its own effect will find these.
     if instead_of.is_none() && record.refunds.iter().any(RefundRow::is_unconfirmed) {
         return;
     }
     let rest = instead_of.and_then(|id| replace(turn, &mut record, id, &refunds));
-    // Other new refunds are covered as well. The effect of each finds these again, and the last one has them entered.
+    // These also overlap other new refunds. Each of those effects finds them again, and the last one records
+    // them.
     if !fit(&record, &refunds) && record.refunds.iter().any(RefundRow::is_unconfirmed) {
         refunds.clear();
     }
@@ -55,14 +57,14 @@ pub(super) fn refunds_found(
             record.record(now, TimelineEvent::RefundFailed { amount });
         }
     }
-    // The rest comes first, so that the folio never has less than the total.
+    // Start the remainder first, so that the folio never shows less than the total refund.
     match rest {
         Some((amount, reason)) if amount.min(record.left()) > 0 => {
             let id = RefundId(turn.fresh_id(payment.slot()));
             let amount = amount.min(record.left());
             refund::begin(turn, record, id, amount, reason);
         }
-        // The sums may have changed although no refund has: reservations gets them without an amount.
+        // The sums may have changed even though no refund has, so send them with an amount of zero.
         _ => {
             save(turn, &record);
             let id = instead_of.unwrap_or(RefundId(payment.0));
@@ -80,12 +82,16 @@ fn made(refunds: &[FoundRefund]) -> impl Iterator<Item = &FoundRefund> {
     refunds.iter().filter(|found| found.status != RefundStatus::Failed)
 }
 
-/// Whether the payment has room for these refunds beside its own.
+/// Whether these refunds and the recorded ones together fit within the captured amount.
 fn fit(record: &Record, refunds: &[FoundRefund]) -> bool {
     made(refunds).map(|found| found.amount).sum::<i64>() <= record.captured - record.refunds_total()
 }
 
-/// Gives up a requested refund that the others cover, and returns the amount and the reason of its rest. Otherwise requests it again.
+/// Withdraws the requested refund `id` if the found `refunds` cover some of it, and returns the remaining
+/// amount with its reason. Otherwise sends it to the bank again.
+///
+/// For example, a cancellation asks for 150, and 100 was already refunded in the dashboard. The refund of 150
+/// is withdrawn, and the remainder is 50.
 fn replace(
     turn: &mut T<'_>,
     record: &mut Record,
@@ -94,7 +100,7 @@ fn replace(
 ) -> Option<(i64, RefundReason)> {
     let index = record.refunds.iter().position(|row| row.id == id && row.status == RefundStatus::Pending)?;
     let reason = record.refunds[index].reason.clone();
-    // Reservations orders a total. Staff names an amount, which comes on top of those in the dashboard.
+    // `reservations` asks for a total. Staff ask for a specific amount, in addition to any dashboard refunds.
     let is_by_staff = matches!(reason, RefundReason::Requested(_) | RefundReason::Correction);
     let counted = made(refunds).filter(|found| !is_by_staff || found.reason != RefundReason::AtBank);
     let covered: i64 = counted.map(|found| found.amount).sum();
@@ -109,7 +115,7 @@ fn replace(
     Some((requested.amount - covered, reason))
 }
 
-/// Staff can repeat in the dashboard the refunds that have failed here.
+/// Treats a dashboard refund as the retry of failed refunds, as far as its amount covers them.
 fn make_good(record: &mut Record, found: &FoundRefund) {
     let mut left = found.amount;
     for row in &mut record.refunds {

@@ -1,4 +1,4 @@
-//! Saved cards: reports one to reservations, and charges it later.
+//! Reports saved cards to `reservations`, and charges them later.
 
 use contracts::reservations::{CardSaved, ChargePostponed, PaymentFailed, SavedCard};
 use domain::PaymentId;
@@ -6,7 +6,8 @@ use domain::PaymentId;
 use super::{T, fail, pass, save, unmatched};
 use crate::state::{OPEN, PAYMENTS, Record, Stage, TimelineEvent};
 
-/// Reports the card of a payment that has succeeded, if it was to be saved and the bank has saved it.
+/// Reports a successful payment's card to `reservations`, if saving it was requested and the bank has done
+/// so.
 pub(super) fn report(turn: &mut T<'_>, record: &mut Record, ends_payment: bool) {
     let Some(card) = record.card.as_ref().filter(|_| record.saves_card()) else { return };
     let label = record.method.clone().unwrap_or_else(|| "Card".to_owned());
@@ -15,7 +16,8 @@ pub(super) fn report(turn: &mut T<'_>, record: &mut Record, ends_payment: bool) 
     record.record(turn.now(), TimelineEvent::CardSaved);
 }
 
-/// The intent of a payment of 0 has succeeded. If the payment has failed before, the guest has moved on, and the card is not used.
+/// Completes a zero-amount payment whose SetupIntent has succeeded. If the payment has already failed, the
+/// card is not used.
 pub(super) fn set_up(turn: &mut T<'_>, mut record: Record) {
     if !record.stage.is_open() || record.card.is_none() {
         return fail::fail(turn, record, "bank_refused");
@@ -28,16 +30,18 @@ pub(super) fn set_up(turn: &mut T<'_>, mut record: Record) {
     save(turn, &record);
 }
 
-/// Ends a charge that may repeat a lost one. Reservations orders it again if it is still due.
+/// Abandons a charge that might duplicate a lost one. `reservations` requests it again if it is still due.
 pub(super) fn postpone(turn: &mut T<'_>, record: Record) {
     let (reservation, payment) = (record.reservation, record.id);
-    // Before the event of the failure, which then finds no charge in progress.
+    // Sent first, so that the failure event finds no charge in progress.
     turn.emit(reservation.0, ChargePostponed { reservation, payment });
     fail::fail(turn, record, "charge_postponed");
 }
 
-/// Makes a `new` payment the charge of the card that the payment `card` has saved, in the same account. `None` if it cannot be made
-/// now, which is reported. After a long delay, reservations has to check again whether it is due.
+/// Turns `new` into an off-session charge of the card saved by the payment `card`, in the same account.
+///
+/// If the charge cannot be made now, this notifies `reservations` and returns `None`. A late request is
+/// postponed, because `reservations` has to check again that the amount is still due.
 pub(super) fn charge(
     turn: &mut T<'_>,
     new: Record,

@@ -38,7 +38,7 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
     }
 }
 
-/// Records the success of a payment, and has its receipt mailed. The caller saves it.
+/// Records a payment's success and queues the receipt email. The caller saves the record.
 pub(super) fn issue_receipt(turn: &mut T<'_>, record: &mut Record, amount: Money) {
     let Some(hotel) = record.hotel() else { return };
     let (payment, now) = (record.id, turn.now());

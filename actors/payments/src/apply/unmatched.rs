@@ -1,5 +1,5 @@
-//! A captured payment pays for no booking, because data was lost. The guest may have a confirmation and plan to arrive, so staff
-//! decides: it refunds the payment, or books the stay again and resolves the finding.
+//! Captured payments that match no booking after a data loss. The guest may have a confirmation and plan to
+//! arrive, so staff decide: they either refund the payment, or rebook the stay and resolve the finding.
 
 use contracts::payments::{FindingKind, FindingOutcome, IntentSnapshot, PaymentUnmatched};
 use contracts::reservations::PaymentFailed;
@@ -10,7 +10,7 @@ use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS, Record, Stage, TimelineEv
 
 /// From reservations.
 pub(super) fn payment_unmatched(turn: &mut T<'_>, request: PaymentUnmatched) {
-    // Once only: staff may have resolved it since.
+    // Only once per payment, because staff may have resolved the finding since.
     if let Some(record) =
         turn.get(&PAYMENTS, &request.payment).filter(|record| record.to_captured().is_some())
     {
@@ -28,7 +28,7 @@ pub(super) fn captured(turn: &mut T<'_>, mut record: Record, intent: &IntentSnap
     record.method = intent.method.clone().or(record.method);
     record.captured = intent.received;
     record.mismatch = Some(Money::new(intent.received, currency));
-    // A reservation that still waits for it can be paid again.
+    // If a reservation is still waiting for this payment, let it be paid again.
     turn.emit(
         record.reservation.0,
         PaymentFailed { reservation: record.reservation, payment: record.id, needs_authentication: false },
@@ -36,14 +36,16 @@ pub(super) fn captured(turn: &mut T<'_>, mut record: Record, intent: &IntentSnap
     leave_to_staff(turn, record);
 }
 
-/// Whether the guest has paid money that the reservation does not count. A charge of the saved card might take it again.
+/// Whether the guest has made a payment that the reservation does not include. Charging the saved card could
+/// then collect the amount twice.
 pub(super) fn has_money(turn: &T<'_>, reservation: ReservationId) -> bool {
     let ids = turn.scan(&OF_RESERVATION, &reservation, usize::MAX);
     let mut records = ids.iter().filter_map(|((_, id), ())| turn.get(&PAYMENTS, id));
     records.any(|record| record.unmatched && record.left() > 0)
 }
 
-/// Ends the finding of an unmatched payment once all of it is being refunded. A refund that fails is listed for staff by itself.
+/// Closes the finding of an unmatched payment once refunds cover all of it. A failed refund is listed for
+/// staff separately.
 pub(super) fn end_if_refunded(turn: &mut T<'_>, record: &Record) {
     if record.unmatched
         && record.left() <= record.unresolved()
