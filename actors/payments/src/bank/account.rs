@@ -1,4 +1,4 @@
-//! The clients of hotels' own accounts, and the trial of their keys.
+//! Clients for hotels' own accounts, and verification of their keys.
 //!
 //! Source: <https://docs.stripe.com/api/accounts/retrieve>.
 
@@ -15,12 +15,12 @@ use super::keys::KeyRejection;
 use super::signals::BankSignals;
 use super::webhook::{WEBHOOK_EVENTS, WebhookSecret};
 
-/// The id of the only account of a server with a subset of the API, which has no ids of accounts.
+/// The account id used for servers that implement only a subset of the API and have no account ids.
 const ONLY_ACCOUNT: &str = "acct_default";
 /// Stripe's keys from 2020 on are longer than this, and contain the id of their account.
 const OLD_KEY_BYTES_MAX: usize = 100;
 
-/// The part of a client that is for a hotel's account.
+/// The extra state of a client that acts on a hotel's account.
 pub(super) struct OwnAccount {
     id: BankAccountId,
     /// The client of the server's account, which has the epoch.
@@ -28,7 +28,8 @@ pub(super) struct OwnAccount {
 }
 
 impl Bank {
-    /// Seals the secrets of hotels' own accounts. Without it, none can be entered or used.
+    /// Sets the seal for the secrets of hotels' own accounts. Without it, such accounts cannot be added or
+    /// used.
     #[must_use]
     pub fn with_account_seal(mut self, seal: Seal) -> Self {
         self.account_seal = Some(seal);
@@ -40,11 +41,14 @@ impl Bank {
         self.own_account.as_ref().map(|own| &own.id)
     }
 
-    /// The client of a hotel's account. Its objects have a name of their own, so that hotels that share an account, with each other or
-    /// with the server, each find only theirs. Its failures are not those of the server's bank.
+    /// A client for a hotel's account.
+    ///
+    /// It tags its objects with an installation name specific to the hotel, so hotels that share an account
+    /// with each other or with the server see only their own objects. Its failures do not count against the
+    /// server's account.
     ///
     /// # Errors
-    /// Why this node cannot use the keys.
+    /// If this node cannot use the keys.
     pub(crate) fn of_account(&self, hotel: HotelId, keys: &AccountKeys) -> Result<Self, String> {
         if keys.mode != self.mode() {
             return Err("the hotel's keys are of another mode than the server's".to_owned());
@@ -63,7 +67,7 @@ impl Bank {
     }
 
     fn open(&self, sealed: &str) -> Option<String> {
-        // They do not expire.
+        // Sealed keys do not expire, so any time will do.
         self.account_seal.as_ref()?.open::<String>(sealed, Timestamp::default()).ok()
     }
 
@@ -88,7 +92,8 @@ impl Bank {
         }
         bank.try_keys(publishable_key).await.map_err(refusal)?;
         let account = bank.account_id().await?;
-        // No request shows whether two keys belong together. With a wrong pair, every card would be refused.
+        // No API call shows whether two keys belong together, and with a mismatched pair every card would be
+        // refused. So check that both contain the account's id.
         let name = account.trim_start_matches("acct_");
         let names_account = mode == BankMode::Sandbox || publishable_key.len() > OLD_KEY_BYTES_MAX;
         if names_account && secret_key.contains(name) && !publishable_key.contains(name) {
@@ -124,7 +129,7 @@ impl KeyVault for Bank {
     }
 }
 
-/// `None` if it is no key with one of these prefixes.
+/// `None` if `key` is not a valid key with one of these prefixes.
 fn is_live_key(key: &str, prefixes: &[&str]) -> Option<bool> {
     let rest = prefixes.iter().find_map(|prefix| key.strip_prefix(*prefix)).filter(|_| is_plain(key))?;
     (rest.starts_with("live_") || rest.starts_with("test_")).then(|| rest.starts_with("live_"))
@@ -135,7 +140,7 @@ fn is_plain(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
 }
 
-/// Without the bank's own words, which quote a part of the key.
+/// Drops the bank's error message, because it quotes part of the key.
 fn refusal(rejection: KeyRejection) -> Refusal {
     match rejection {
         KeyRejection::Refused { key: Some("publishable_key"), .. } => {

@@ -1,6 +1,7 @@
-//! The booking in the metadata of an intent. After a loss of data, only the bank has the purpose of a charge.
+//! Booking details in an intent's metadata. After a data loss, they are the only record of a charge's
+//! purpose.
 //!
-//! The guest's name and address are sealed, because an erasure does not reach the bank.
+//! The guest's name and email address are sealed, because an erasure does not reach the bank.
 
 use std::collections::BTreeMap;
 
@@ -51,7 +52,7 @@ impl Booking {
 
     pub(super) fn from_metadata(metadata: &BTreeMap<String, String>, seal: Option<&Seal>) -> Option<Self> {
         let plain = |name: &str| metadata.get(name).cloned().unwrap_or_default();
-        // They do not expire.
+        // Sealed values do not expire, so any time will do.
         let opened =
             |name: &str| seal.and_then(|seal| seal.open::<String>(&plain(name), Timestamp::default()).ok());
         Some(Self {

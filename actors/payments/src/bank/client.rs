@@ -60,7 +60,7 @@ pub struct Bank {
     pub(super) settings: BankSettings,
     /// Names this store in the metadata of its intents: several may share one account.
     pub(super) installation: Arc<str>,
-    /// Seals guests' names and addresses in the metadata. Without it they are left out.
+    /// Seals guests' names and addresses in the metadata. Without it, they are omitted.
     pub(super) guests: Option<Seal>,
     /// See [`Bank::with_account_seal`].
     pub(super) account_seal: Option<Seal>,
@@ -108,8 +108,8 @@ impl Bank {
         }
     }
 
-    /// Names this store in the metadata of its intents. The reconciliation ignores the intents of others. Only a store with
-    /// the seal `guests` can read who has paid.
+    /// Sets the name that identifies this store in its intents' metadata. Reconciliation ignores other
+    /// stores' intents. Guests' details can be read only with the seal `guests`.
     #[must_use]
     pub fn of_installation(mut self, name: &str, guests: Seal) -> Self {
         self.installation = name.into();
@@ -127,7 +127,7 @@ impl Bank {
         &self.signals
     }
 
-    /// The same client, whose requests name the trace that they belong to.
+    /// A copy of the client whose requests are part of `trace`.
     #[must_use]
     pub(crate) fn within(&self, trace: &TraceContext) -> Self {
         Self { trace: Some(trace.clone()), ..self.clone() }

@@ -1,4 +1,4 @@
-//! The bank's disputes. A server that does not have their list has none.
+//! Disputes at the bank. A server without the disputes endpoint is treated as having none.
 //!
 //! Source: <https://docs.stripe.com/api/disputes/object>.
 
@@ -26,7 +26,7 @@ struct BankDispute {
     status: String,
     reason: Option<String>,
     payment_intent: Option<String>,
-    /// The withdrawal, and the reinstatement. They are in the currency of the account.
+    /// The withdrawal and reinstatement of the funds, in the account's currency.
     balance_transactions: Option<Vec<BalanceTransaction>>,
     evidence_details: Option<EvidenceDetails>,
 }
@@ -53,7 +53,7 @@ impl Listed for BankDispute {
 }
 
 impl Bank {
-    /// The disputes of an intent, the oldest first.
+    /// The disputes of an intent, oldest first.
     pub(crate) async fn disputes(&self, intent: &str) -> Result<Vec<Dispute>, BankError> {
         let page = self.list_disputes(Timestamp(0), Some(intent), None).await?;
         Ok(page.items.into_iter().rev().filter(|(of, _)| of == intent).map(|(_, dispute)| dispute).collect())
@@ -82,7 +82,7 @@ impl BankDispute {
             "won" => DisputeStatus::Won,
             "lost" => DisputeStatus::Lost,
             "closed" | "prevented" | "charge_refunded" => DisputeStatus::Closed,
-            // Also unknown statuses: the bank reports more later.
+            // Unknown statuses count as open until the bank reports an outcome.
             _ => DisputeStatus::UnderReview,
         };
         let currency = self.currency.to_ascii_uppercase();

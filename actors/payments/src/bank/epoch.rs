@@ -1,7 +1,8 @@
-//! The epoch at the bank: when the last instance of this store took over.
+//! The epoch at the bank: the time at which the latest instance of this store took over.
 //!
-//! Each take-over creates a customer whose address is derived from the store's name. Customers can be listed by their address, and
-//! lists show a new object at once, which the search API does not. Nothing is ever updated, so concurrent writers lose nothing.
+//! Each takeover creates a Stripe customer whose email address is derived from the store's name. Customers
+//! can be listed by email address, and lists show a new object immediately, unlike the search API. Nothing is
+//! ever updated, so concurrent writers cannot overwrite each other.
 
 use contracts::payments::BankMode;
 use protocol::Timestamp;
@@ -26,7 +27,8 @@ impl Bank {
         Ok(list.data.into_iter().filter_map(epoch).max().map(Timestamp))
     }
 
-    /// Fails unless this is the newest instance of the store. Called before money moves, also in a hotel's own account.
+    /// Fails unless this is the newest instance of the store. Called before any money moves, including in a
+    /// hotel's own account.
     pub(crate) async fn check_epoch(&self) -> Result<(), BankError> {
         let server = self.own_account.as_ref().map_or(self, |own| &own.server);
         if server.signals.is_replaced_by(server.epoch().await.map_err(BankError::Unavailable)?) {

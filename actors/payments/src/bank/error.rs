@@ -19,10 +19,10 @@ pub(crate) enum BankError {
         /// The current intent, if the response contains it.
         intent: Option<Box<IntentSnapshot>>,
     },
-    /// The request is invalid, and retrying it is useless.
+    /// The request is invalid, so a retry would fail too.
     #[error("refused with {code}")]
     Refused {
-        /// Whether it names an object that the bank does not have.
+        /// Whether it refers to an object that the bank does not have.
         is_unknown: bool,
         code: String,
         /// The bank's message; never shown to guests.
@@ -31,7 +31,7 @@ pub(crate) enum BankError {
 }
 
 impl BankError {
-    /// A request that is not even sent.
+    /// The error for a request that is refused before it is sent.
     pub(super) fn refused(code: &str) -> Self {
         Self::Refused { is_unknown: false, code: code.to_owned(), message: String::new() }
     }
@@ -45,7 +45,7 @@ impl BankError {
         matches!(self, Self::Unavailable(why) if *why == responded_with(500))
     }
 
-    /// Whether a server with a subset of the API has refused this parameter.
+    /// Whether the bank rejected this parameter, as servers that implement a subset of the API may do.
     pub(super) fn rejects(&self, parameter: &str) -> bool {
         matches!(self, Self::Refused { is_unknown: false, message, .. } if message.contains(parameter))
     }
@@ -67,7 +67,7 @@ fn unavailable(why: &str) -> String {
 pub(super) fn error_of(status: u16, error: ErrorObject) -> BankError {
     let intent = error.payment_intent.map(|intent| Box::new(intent.snapshot()));
     match status {
-        // An operator has to correct a wrong key (401, 403). A concurrent request with the same idempotency key, rate limits
+        // A wrong key (401, 403) is retried until an operator corrects it. Idempotency conflicts, rate limits
         // and server errors are temporary.
         401 | 403 | 409 | 429 | 500.. => BankError::Unavailable(responded_with(status)),
         402 => {

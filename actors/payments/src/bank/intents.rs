@@ -1,6 +1,7 @@
-//! The requests about one intent. A PaymentIntent charges a card, and a SetupIntent only saves it.
+//! Requests for a single intent. A PaymentIntent charges a card; a SetupIntent only saves it.
 //!
-//! Sources: <https://docs.stripe.com/payments/save-during-payment>, <https://docs.stripe.com/payments/save-and-reuse>.
+//! Sources: <https://docs.stripe.com/payments/save-during-payment>,
+//! <https://docs.stripe.com/payments/save-and-reuse>.
 
 use contracts::payments::IntentSnapshot;
 use domain::{Money, PaymentId, ReservationId};
@@ -10,7 +11,7 @@ use super::client::{Bank, minor_units};
 use super::error::BankError;
 use super::objects::{Customer, Intent};
 
-/// An intent that is to be created.
+/// The parameters for creating an intent.
 pub(crate) struct NewIntent {
     pub payment: PaymentId,
     pub reservation: ReservationId,
@@ -25,9 +26,9 @@ pub(crate) struct NewIntent {
 /// How an intent uses its card.
 pub(crate) enum CardUse {
     Once,
-    /// The card is saved for charges while its holder is away.
+    /// The card is saved for off-session charges.
     Save,
-    /// The card was saved for this customer of the bank.
+    /// The card was saved earlier, for this Stripe customer.
     Saved {
         customer: String,
         /// See [`contracts::payments::Tender::SavedCard`].
@@ -37,15 +38,15 @@ pub(crate) enum CardUse {
 
 /// The parameters that confirm an intent.
 pub(crate) struct Confirmation {
-    /// `None` if the cardholder is away.
+    /// `None` for an off-session charge.
     pub return_url: Option<String>,
-    /// The card of a SetupIntent, which not all servers accept when it is created.
+    /// The card for a SetupIntent. It is sent on confirmation because some servers reject it on creation.
     pub card_to_set_up: Option<String>,
 }
 
 impl Bank {
-    /// Creates an unconfirmed intent. It has no idempotency key, because the sealed metadata differs each time and the bank would
-    /// refuse the repetition. Returns the bank's id.
+    /// Creates an unconfirmed intent and returns its id. No idempotency key is sent: the sealed metadata
+    /// differs on each attempt, so the bank would reject a retry with the same key.
     pub(crate) async fn create(&self, new: NewIntent) -> Result<String, BankError> {
         let NewIntent { payment, reservation, amount, payment_method, card_use, booking } = new;
         let mut form = vec![
@@ -75,7 +76,7 @@ impl Bank {
             }
         }
         let created: Result<Intent, _> = match self.post(path, form.clone(), None).await {
-            // Some servers with a subset of the API charge any card again without it.
+            // Some servers with a subset of the API reject this parameter, but can reuse any card without it.
             Err(error) if error.rejects("setup_future_usage") => {
                 form.retain(|(name, _)| *name != usage);
                 self.post(path, form, None).await
@@ -101,7 +102,8 @@ impl Bank {
             .post(&path, [bare.clone(), vec![(name, value.to_owned())]].concat(), Some(key))
             .await
         {
-            // Some servers with a subset of the API know neither parameter, which cards without 3-D Secure do not need.
+            // Some servers with a subset of the API support neither parameter. Cards without 3-D Secure do
+            // not need them.
             Err(error) if error.rejects(name) => self.post(&path, bare, Some(&format!("{key}-bare"))).await,
             result => result,
         };
@@ -132,7 +134,7 @@ impl Bank {
     }
 }
 
-/// Checks an id of the bank before it becomes part of a URL.
+/// The path of an intent. The id is validated first, because it becomes part of a URL.
 fn path_of(id: &str) -> Result<String, BankError> {
     if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_') {
         return Err(BankError::refused("invalid_id"));

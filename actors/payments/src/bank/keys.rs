@@ -1,4 +1,4 @@
-//! The test of keys that an operator has entered.
+//! Verifies the API keys that an operator has entered.
 
 use contracts::payments::BankMode;
 
@@ -11,12 +11,13 @@ use super::transport::BankRequest;
 pub enum KeyRejection {
     #[error("the bank cannot be reached: {0}")]
     Unreachable(String),
-    /// `key` is `secret_key` or `publishable_key`, if the bank refuses one. `message` is in the bank's own words.
+    /// `key` is `secret_key` or `publishable_key` if the bank rejected that key. `message` is the bank's
+    /// error message.
     #[error("cannot {permission}: the bank answered {status}. {message}")]
     Refused { key: Option<&'static str>, permission: &'static str, status: u16, message: String },
 }
 
-/// The lists that have to succeed, each with the permission of a restricted key that it needs.
+/// The list requests that must succeed, each with the permission that a restricted key needs for it.
 const LISTS: [(&str, &str); 5] = [
     ("read PaymentIntents", "/v1/payment_intents"),
     ("read SetupIntents", "/v1/setup_intents"),
@@ -28,7 +29,8 @@ const LISTS: [(&str, &str); 5] = [
 /// The only list that a server with a subset of the API may lack.
 const DISPUTES: &str = "/v1/disputes";
 
-/// Requests that lack a parameter or name an object that does not exist, and so change nothing. The bank checks permissions first.
+/// Deliberately invalid requests, which test a permission without changing anything. Each lacks a parameter
+/// or refers to a missing object, and the bank checks permissions before that.
 const INVALID: [(&str, bool, &str); 5] = [
     ("write PaymentIntents", true, "/v1/payment_intents"),
     ("write SetupIntents", true, "/v1/setup_intents"),
@@ -74,7 +76,7 @@ impl Bank {
                 return Err(rejection(permission, status, answer));
             }
         }
-        // Not every server takes the publishable key for both of these.
+        // Some servers accept the publishable key at only one of these two endpoints.
         let key = publishable_key.to_owned();
         let token =
             BankRequest { api_key: None, ..self.request(true, "/v1/tokens", vec![("key", key.clone())]) };
@@ -95,7 +97,7 @@ impl Bank {
     }
 }
 
-/// Empty unless the body is an error of a bank.
+/// The error message in a response body; empty if the body is not a Stripe error.
 fn message_in(body: &[u8]) -> String {
     serde_json::from_slice::<ErrorBody>(body).ok().and_then(|body| body.error.message).unwrap_or_default()
 }

@@ -1,4 +1,5 @@
-//! The bank's lists of this store's objects, page by page and newest first. `after` is the [`Page::next`] of the page before.
+//! Paged lists of this store's objects at the bank, newest first. `after` is the previous page's
+//! [`Page::next`].
 
 use std::sync::atomic::Ordering;
 
@@ -31,7 +32,8 @@ pub(crate) struct OwnIntent {
 }
 
 impl Bank {
-    /// The intents that charge a card and were created since `from`. With `customer`, the bank may leave out those of others.
+    /// The PaymentIntents created since `from`. `customer` is only a hint: the result may include other
+    /// customers' intents.
     pub(crate) async fn list_charges(
         &self,
         from: Timestamp,
@@ -43,7 +45,7 @@ impl Bank {
             .await
     }
 
-    /// The intents that only save a card and were created since `from`.
+    /// The SetupIntents created since `from`.
     pub(crate) async fn list_saved_cards(
         &self,
         from: Timestamp,
@@ -73,7 +75,7 @@ impl Bank {
         })
     }
 
-    /// `filters` only shorten the list: some servers with a subset of the API do not know them.
+    /// `filters` are only an optimisation, because some servers with a subset of the API do not support them.
     pub(super) async fn list<T: Listed + DeserializeOwned, U>(
         &self,
         (path, mut query): (&str, Form),
@@ -96,7 +98,8 @@ impl Bank {
                     self.lists_all.store(true, Ordering::Relaxed);
                     self.get(path, query).await
                 }
-                // localstripe crashes on the filter of its refunds. At Stripe the error passes, so the next page has the filter again.
+                // localstripe crashes when refunds are filtered. At Stripe a 500 is temporary, so the next
+                // page tries the filter again.
                 Err(error) if error.is_internal() => self.get(path, query).await,
                 found => found,
             }

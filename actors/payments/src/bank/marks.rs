@@ -1,5 +1,8 @@
-//! Marks at the bank. Like an [epoch](super::epoch), each is a customer with an address that is derived from the store's name. So
-//! they can be listed by the time of their creation, which metadata that is added to an old intent could not.
+//! Marks at the bank.
+//!
+//! Like an [epoch](super::epoch), a mark is a Stripe customer whose email address is derived from the store's
+//! name. Marks can therefore be listed by creation time. Metadata added to an old intent could not be found
+//! that way.
 
 use contracts::payments::{Mark, MarkKind};
 use protocol::Timestamp;
@@ -26,7 +29,7 @@ impl Bank {
         self.post::<Customer>("/v1/customers", form, None).await.map(drop)
     }
 
-    /// The marks that were left since `from`.
+    /// The marks created since `from`.
     pub(crate) async fn list_marks(
         &self,
         from: Timestamp,

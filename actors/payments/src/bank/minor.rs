@@ -1,8 +1,8 @@
-//! Conversion between the minor units of ISO 4217 and those of the bank, which differ for three currencies.
+//! Converts between ISO 4217 minor units and the bank's, which differ for three currencies.
 //!
-//! Source: <https://docs.stripe.com/currencies#special-cases>, `#zero-decimal` and `#three-decimal`. The bank accepts only
-//! multiples of `Currency::rounding_increment`, to which offers are rounded already. HUF and TWD are special cases of payouts
-//! to the merchant only.
+//! Source: <https://docs.stripe.com/currencies#special-cases>, `#zero-decimal` and `#three-decimal`. The bank
+//! accepts only multiples of `Currency::rounding_increment`, and offers are already rounded to it. HUF and
+//! TWD are special cases only for payouts to the merchant.
 
 use domain::Money;
 

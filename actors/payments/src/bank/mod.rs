@@ -1,9 +1,10 @@
-//! The bank, in the terms of this service: the methods of [`Bank`] take and return our own ids, amounts and states. The parts of
-//! Stripe's API behind them, with their types, parameters and status codes, do not leave this module.
+//! The client for the bank. The methods of [`Bank`] take and return our own ids, amounts and states; Stripe's
+//! types, parameters and status codes stay inside this module.
 //!
-//! Requests go through a [`Transport`]: HTTP, or the sandbox bank's logic in the same thread for the simulation.
+//! Requests go through a [`Transport`]: HTTP, or in the simulation a direct call to the sandbox bank.
 //!
-//! Sources: <https://docs.stripe.com/api/payment_intents>, `/api/setup_intents`, `/api/refunds`, `/api/customers`, `/api/errors`, `/webhooks/signature`.
+//! Sources: <https://docs.stripe.com/api/payment_intents>, `/api/setup_intents`, `/api/refunds`,
+//! `/api/customers`, `/api/errors`, `/webhooks/signature`.
 
 mod account;
 mod booking;

@@ -158,12 +158,12 @@ pub(super) struct ErrorObject {
 }
 
 impl Intent {
-    /// The intent in the form of the state machine.
+    /// Converts the intent for the state machine.
     pub fn snapshot(&self) -> IntentSnapshot {
         let currency = self.currency.to_ascii_uppercase();
         let amount = |minor: i64| from_bank(minor, &currency).unwrap_or(-1);
         let state = self.state();
-        // If a server omits `amount_received`, a success received the full amount.
+        // If a server omits `amount_received`, assume that a successful intent received the full amount.
         let received =
             self.amount_received.unwrap_or(if state == IntentState::Succeeded { self.amount } else { 0 });
         IntentSnapshot {
@@ -178,7 +178,8 @@ impl Intent {
         }
     }
 
-    /// The payment and the reservation that its metadata names; `None` for an intent of another store or program.
+    /// The payment and reservation ids in its metadata; `None` if another store or program created the
+    /// intent.
     pub fn names(&self, installation: &str) -> Option<(PaymentId, ReservationId)> {
         let metadata = self.metadata.as_ref()?;
         let is_own = metadata.get("installation").is_some_and(|found| found == installation);
@@ -200,7 +201,7 @@ impl Intent {
                 code: decline_code_of(error.code.as_deref(), error.decline_code.as_deref()),
             },
             ("requires_payment_method" | "requires_source", None) => IntentState::Unconfirmed,
-            // `processing`, `requires_capture` and unknown statuses: the bank reports more later.
+            // `processing`, `requires_capture` and unknown statuses: wait for the bank to report an outcome.
             (_, _) => IntentState::Processing,
         }
     }
@@ -224,7 +225,6 @@ impl Intent {
 }
 
 impl BankRefund {
-    /// The status.
     pub fn status(&self) -> RefundStatus {
         match self.status.as_deref() {
             Some("succeeded") | None => RefundStatus::Succeeded,
@@ -234,12 +234,12 @@ impl BankRefund {
         }
     }
 
-    /// The refund with the payment that its metadata names, or else with its intent.
+    /// The refund with the payment id from its metadata or, failing that, its intent.
     pub fn listed(&self) -> Option<ListedRefund> {
         let value = |key: &str| Some(self.metadata.as_ref()?.get(key)?.as_str());
         let found = |refund, reason| FoundRefund {
             refund,
-            // The refund of a mistaken capture may have an amount that its currency does not allow.
+            // The refund of a mismatched capture may have an amount that is invalid in its currency.
             amount: from_bank(self.amount, &self.currency.to_ascii_uppercase()).unwrap_or(self.amount),
             status: self.status(),
             reason,
@@ -253,13 +253,13 @@ impl BankRefund {
             return Some(ListedRefund::Own(payment, found(refund, reason)));
         }
         let intent = self.payment_intent.as_ref()?.as_str()?.to_owned();
-        // It gets the same id each time, so that it is recorded once.
+        // The id is derived from the bank's, so that the refund is recorded only once.
         let id = RefundId(codec::hash128(&[self.id.as_bytes()]));
         Some(ListedRefund::AtBank(intent, found(id, RefundReason::AtBank)))
     }
 }
 
-/// The reason of a refund in its metadata. Text written by staff is not sent.
+/// The reason code stored in a refund's metadata. Text written by staff is not sent.
 pub(super) const fn reason_code(reason: &RefundReason) -> &'static str {
     match reason {
         RefundReason::Cancelled => "cancelled",

@@ -1,4 +1,4 @@
-//! The requests about the refunds of one intent.
+//! Requests for the refunds of a single intent.
 
 use contracts::payments::{FoundRefund, RefundReason, RefundStatus};
 use domain::{Money, PaymentId, RefundId};
@@ -7,12 +7,12 @@ use super::client::{Bank, minor_units};
 use super::error::BankError;
 use super::objects::{BankRefund, List, reason_code};
 
-/// A refund in a list of the bank.
+/// A refund listed by the bank.
 #[derive(Debug)]
 pub(crate) enum ListedRefund {
-    /// This service has made it for this payment.
+    /// Created by this service, for this payment.
     Own(PaymentId, FoundRefund),
-    /// It was made in the dashboard, or by another program, for this intent.
+    /// Created in the dashboard or by another program, for this intent.
     AtBank(String, FoundRefund),
 }
 
@@ -30,7 +30,7 @@ impl ListedRefund {
 }
 
 impl Bank {
-    /// The refunds of a payment, newest first. One page holds the most refunds that a payment can have.
+    /// The refunds of a payment, newest first. They always fit on one page.
     pub(crate) async fn refunds(
         &self,
         payment: PaymentId,
@@ -41,7 +41,7 @@ impl Bank {
         Ok(list.data.iter().filter_map(|refund| refund.listed()?.of(payment, intent)).collect())
     }
 
-    /// Creates a refund; without an amount, of all that was captured.
+    /// Creates a refund. Without an amount, the whole capture is refunded.
     #[allow(clippy::too_many_arguments, reason = "the parameters of one request")]
     pub(crate) async fn refund(
         &self,

@@ -1,5 +1,5 @@
-//! The state that the clients of the bank in one process share with its health checks. An idle node hardly reads the bank, so it
-//! learns of failures and of a newer instance from the requests that guests cause.
+//! State shared between a process's bank clients and its health checks. An idle node rarely calls the bank,
+//! so failures and newer instances are detected from the requests made for guests.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use protocol::Timestamp;
 use tokio::sync::Notify;
 
-/// One lost connection is no outage.
+/// A single lost connection is not an outage.
 const FAILURES_MIN: u32 = 2;
 /// A kind of request that is not repeated for this long no longer counts as failing.
 const FORGET_AFTER: Duration = Duration::from_secs(120);
@@ -26,7 +26,7 @@ struct Shared {
 #[derive(Debug, Default)]
 struct State {
     own_epoch: Option<Timestamp>,
-    /// By the kind of request, because a key may lack the permission for one kind only.
+    /// Keyed by kind of request, because an API key may lack the permission for just one kind.
     failing: BTreeMap<String, Failing>,
 }
 
@@ -45,7 +45,7 @@ impl BankSignals {
         self.state().own_epoch = epoch;
     }
 
-    /// Resolves when a request has found an epoch that is newer than that of this instance.
+    /// Resolves when a request finds an epoch newer than this instance's.
     pub async fn newer_epoch(&self) {
         self.0.newer_epoch.notified().await;
     }

@@ -39,7 +39,7 @@ pub(super) struct Http {
 }
 
 impl Http {
-    /// An empty `base_url` stands for no bank.
+    /// An empty `base_url` means that there is no bank.
     pub fn new(base_url: &str, timeout: Duration) -> Result<Self, String> {
         let builder = reqwest::Client::builder()
             .timeout(timeout)
@@ -85,7 +85,7 @@ impl Transport for Http {
     }
 }
 
-/// Without the URL, because it contains the bank's ids, which are not logged.
+/// The root cause of an error. The URL is removed because it contains the bank's ids, which are not logged.
 fn cause(error: reqwest::Error) -> String {
     let error = error.without_url();
     let causes = std::iter::successors(Some(&error as &dyn std::error::Error), |error| error.source());

@@ -1,4 +1,5 @@
-//! Webhooks of the bank: signed over the raw body. Their content only triggers retrieval.
+//! Webhooks from the bank. The signature covers the raw body. The content is only used to trigger a
+//! retrieval.
 //!
 //! Source: <https://docs.stripe.com/webhooks/signature>.
 
@@ -10,10 +11,10 @@ use sha2::Sha256;
 
 /// The largest accepted age of a signature, in seconds, in either direction.
 const TOLERANCE_SECS: i64 = 300;
-/// The most signatures that are checked. A bank that rotates its secret sends two.
+/// The maximum number of signatures checked. The bank sends two while its secret is being rotated.
 const SIGNATURES_MAX: usize = 8;
 
-/// The events that the endpoint at the bank should send. Each only makes this service retrieve the object.
+/// The events that the webhook endpoint should subscribe to. Each only triggers a retrieval of the object.
 pub const WEBHOOK_EVENTS: [&str; 14] = [
     "payment_intent.succeeded",
     "payment_intent.payment_failed",
