@@ -1,4 +1,5 @@
-//! The pass of a hotel's own account. It runs in the hotel's shard, and has only the steps that read the bank.
+//! Reconciles a hotel's own account. The pass runs in the hotel's shard, and has only the steps that read the
+//! bank.
 
 use contracts::payments::{AccountPassAdvanced, BankAccountId, Command};
 use domain::PaymentId;
@@ -20,8 +21,8 @@ impl Reconciliation<'_> {
         Outcome::Report(AccountPassAdvanced { account, run, pass, pause_secs: advanced.pause_secs }.into())
     }
 
-    /// Leaves out the objects of a hotel's account that name a payment of another one, or that do not `fit` theirs. The account may
-    /// be shared, and the hotel can write any metadata in it.
+    /// For a hotel's account, keeps only the items whose payment belongs to that account and passes `fit`.
+    /// The account may be shared, and the hotel can write any metadata in it.
     pub(super) async fn of_own_payments<T: Send>(
         &self,
         mut items: Vec<T>,

@@ -1,5 +1,5 @@
-//! The steps that compare the bank's lists with this service and with reservations. An object that fails does not keep the rest of
-//! its page from being entered.
+//! The steps that compare the bank's lists with this service and `reservations`. A failure on one object does
+//! not stop the rest of its page from being processed.
 
 use std::collections::BTreeMap;
 
@@ -35,7 +35,7 @@ impl Reconciliation<'_> {
         result
     }
 
-    /// Enters a charge again, unless its shard has it.
+    /// Restores a charge, unless its shard already has it.
     pub async fn enter(&self, own: &OwnIntent) -> Result<(), Why> {
         tracing::warn!(payment = %own.payment, reservation = %own.reservation, "the bank has a payment that may be missing here: it is entered again");
         self.call(self.fetch(own).await?).await
@@ -53,7 +53,7 @@ impl Reconciliation<'_> {
         };
         let missing = self.not_recorded(intents.iter().map(|own| (object(own), ())).collect()).await?;
         let is_missing = |own: &OwnIntent| missing.contains(&(object(own), ()));
-        // Reservations alone may have been set back.
+        // When catching up, check recorded cards too: `reservations` alone may have been rolled back.
         intents.retain(|own| is_missing(own) || (pass.catches_up && own.created_at <= pass.until));
         let mut result = Ok(());
         for (own, state) in self.with_states(intents, |own| (own.reservation, own.payment)).await? {
@@ -104,7 +104,7 @@ impl Reconciliation<'_> {
         result
     }
 
-    /// An intent as it is now, not as it was in the list, with the details of its receipt.
+    /// Retrieves the intent again, since the list may be stale, and adds the details for its receipt.
     async fn fetch(&self, own: &OwnIntent) -> Result<EnterIntent, Why> {
         let OwnIntent { payment, reservation, created_at, .. } = *own;
         let (intent, booking) = self.bank.retrieve_with_booking(&own.snapshot.intent).await.map_err(away)?;
@@ -152,13 +152,13 @@ impl Reconciliation<'_> {
     }
 }
 
-/// Whether the bank still processes a charge or a card of the period. Its payment may lack it, so that it has to be compared again
-/// when it has ended.
+/// Whether an intent from the period is still processing at the bank. It may be missing here, so it must be
+/// compared again once it has an outcome.
 pub(super) fn is_any_processing(intents: &[OwnIntent], until: Timestamp) -> bool {
     intents.iter().any(|own| own.created_at <= until && own.snapshot.state == IntentState::Processing)
 }
 
-/// Whether a hold whose card the bank has saved may have been confirmed after `since`, in a period that was lost.
+/// Whether a hold with a saved card may have been confirmed after `since`, with the confirmation then lost.
 fn was_maybe_confirmed(state: BookingState, since: Timestamp) -> bool {
     match state.status {
         _ if state.was_confirmed || state.is_card_since_loss => false,

@@ -1,4 +1,4 @@
-//! The steps that find the changes which others have made at the bank: refunds in its dashboard, and disputes.
+//! The steps that find changes made outside this service: dashboard refunds and disputes.
 
 use std::collections::BTreeMap;
 
@@ -9,12 +9,13 @@ use protocol::Timestamp;
 use super::{Reconciliation, Why, away};
 use crate::bank::ListedRefund;
 
-/// How long after its creation a dispute is read again, in seconds. The bank lists them by that time, and a decision takes up to four
-/// months.
+/// How long a dispute keeps being checked after its creation, in seconds. The bank lists disputes by creation
+/// time, and a decision takes up to four months.
 const DISPUTE_SECS: i64 = 180 * 24 * 3600;
 
 impl Reconciliation<'_> {
-    /// Compares one page of the disputes that may have changed since `from`, and returns the next one.
+    /// Compares one page of the disputes that may have changed since `from`, and returns the next page's
+    /// cursor.
     pub(super) async fn compare_disputes(
         &self,
         from: Timestamp,

@@ -1,8 +1,8 @@
-//! Compares the records of the bank, this service and reservations, page by page. Each is read at its leader; a difference is
-//! sent as a command to the shard that owns the payment, which decides in a turn.
+//! Compares the records of the bank, this service and `reservations`, page by page. Each service is read at
+//! its leader. A discrepancy is sent as a command to the payment's shard, which decides what to do in a turn.
 //!
-//! The repairs reach a reservation through this service's outbox, in the order of the steps. So does the request for the amount of a
-//! later charge, which therefore never overtakes them.
+//! Repairs reach a reservation through this service's outbox, in the order of the steps. The request for the
+//! amount of a later charge takes the same path, so it never overtakes them.
 
 mod account;
 mod at_bank;
@@ -27,16 +27,18 @@ use crate::state::RECONCILIATION;
 
 /// The deadline of a call to another shard.
 const TIMEOUT: Duration = Duration::from_secs(10);
-/// The pause between two pages of one of the bank's lists, and before a page is tried again, in seconds.
+/// The delay between two pages of a list at the bank, and before retrying a page, in seconds.
 const PAGE_PAUSE_SECS: u32 = 2;
-/// The attempts at a page, after which the pass goes on with the next step.
+/// The number of attempts at a page before the pass skips to the next step.
 const ATTEMPTS_MAX: u8 = 3;
-/// The most pages that one attempt of the effect compares.
+/// The maximum number of pages compared in one run of the effect.
 const PAGES_MAX: usize = 24;
-/// The bank's lists are read again from so long before the last pass, in seconds: an intent succeeds some time after its
-/// creation.
+/// How far the bank's lists overlap the previous pass, in seconds. Intents are listed by creation time but
+/// succeed later: one created at 11:55 may succeed after the pass that ended at 12:00, so the next pass reads
+/// from 11:00.
 const BANK_OVERLAP_SECS: i64 = 3600;
-/// The same for the payments and reservations: one side may have changed while the other was compared.
+/// The overlap for payments and reservations, in seconds: one side may have changed while the other was being
+/// read.
 const OVERLAP_SECS: i64 = 300;
 
 /// One attempt at [`crate::Effect::Reconcile`].
@@ -52,8 +54,8 @@ pub(crate) struct Reconciliation<'a> {
 pub(crate) type Why = String;
 
 impl Reconciliation<'_> {
-    /// Compares the next pages of the pass, or begins one that is due. A failure is recorded, and does not keep the effect in the
-    /// outbox.
+    /// Compares the next pages of the pass, or begins a pass if one is due. A failure is recorded in the
+    /// result, so the effect itself is not retried.
     pub async fn advance(&self, pass: Option<Pass>) -> Outcome<Command> {
         let health = match self.context.read(|view| view.get(&RECONCILIATION, &0)).await {
             Ok(progress) => progress.map(|progress| progress.health).unwrap_or_default(),
@@ -68,7 +70,7 @@ impl Reconciliation<'_> {
         Outcome::Report(advanced.into())
     }
 
-    /// Asks the shards, and not the bank, whether one was set back.
+    /// Begins a pass if one is due. Checking for a rollback only queries the shards, not the bank.
     async fn begin_if_due(&self, health: &ReconciliationHealth) -> Result<Option<Pass>, Why> {
         let is_due = |is_set_back| schedule::is_due(health, self.now, self.every, is_set_back);
         let shards = match self.progress_of_shards().await {
@@ -79,12 +81,13 @@ impl Reconciliation<'_> {
         if !is_due(catches_up) {
             return Ok(None);
         }
-        // The latest changes may be in progress. But they may also be the lost ones.
+        // Normally the latest changes are skipped, because they may be in progress. After a rollback they may
+        // be the lost ones.
         let margin_secs = if catches_up { 0 } else { schedule::tick_secs(self.every) };
         let until = self.now.plus_secs(-i64::from(margin_secs));
-        // Earlier than the shards expect of a first pass, whose clocks may be slow.
+        // Start a first pass earlier than the shards expect, in case their clocks are slow.
         let first = self.now.plus_secs(-BANK_OVERLAP_SECS);
-        // Where the shard that was compared least recently has left off.
+        // Start where the shard that is furthest behind left off.
         let from = shards.iter().map(|shard| reconcile_from(shard.until, first)).fold(until, Timestamp::min);
         for slot in self.slot_of_each_shard::<Payments>() {
             self.call(BeginPass { slot, from, until, catches_up }).await?;
@@ -105,7 +108,7 @@ impl Reconciliation<'_> {
     async fn compare(&self, mut pass: Pass) -> PassAdvanced {
         let pause = |pass, pause_secs| PassAdvanced { pass: Some(pass), pause_secs, end: None };
         for _ in 0..PAGES_MAX {
-            // The server's pass compares the services for all accounts.
+            // An account's pass stops here. The server's pass compares the two services for all accounts.
             if self.bank.account().is_some() && matches!(pass.step, PassStep::Payments { .. }) {
                 return pause(pass, 0);
             }
@@ -178,7 +181,7 @@ impl Reconciliation<'_> {
         })
     }
 
-    /// Stores in every shard that it was compared, unless a step has failed.
+    /// Records the completed pass in every shard, unless a step failed.
     async fn complete(&self, pass: &Pass) -> Result<(), Why> {
         if !pass.failed.is_empty() {
             let failed: Vec<_> =
@@ -186,7 +189,7 @@ impl Reconciliation<'_> {
             return Err(failed.join("; "));
         }
         let until = pass.until;
-        // Payments first, so that it accepts the charges that reservations then orders.
+        // `payments` goes first, so that it accepts the charges that `reservations` then requests.
         for slot in self.slot_of_each_shard::<Payments>() {
             if pass.catches_up {
                 self.call(ResumeCharges { slot, until }).await?;
@@ -206,7 +209,8 @@ impl Reconciliation<'_> {
         Ok(())
     }
 
-    /// After catching up, the shards are asked again soon: a take-over reaches them one after the other.
+    /// Ends a pass. After catching up, the shards are checked again soon, because a takeover reaches them one
+    /// at a time.
     fn ended(&self, result: Result<(), Why>, has_caught_up: bool) -> PassAdvanced {
         let tick_secs = schedule::tick_secs(self.every);
         let pause_secs =
@@ -246,7 +250,7 @@ impl Reconciliation<'_> {
         self.context.client.call_every_shard(&call, request).await.map_err(|failure| failure.to_string())
     }
 
-    /// The items of each shard, in their order.
+    /// Groups the items by shard, keeping their order.
     fn by_shard<C: Contract, T>(&self, items: Vec<T>, slot: impl Fn(&T) -> Slot) -> Result<Vec<Vec<T>>, Why> {
         let mut shards: BTreeMap<u16, Vec<T>> = BTreeMap::new();
         for item in items {
@@ -262,7 +266,8 @@ impl Reconciliation<'_> {
     }
 }
 
-/// Charges come before their refunds and disputes, and all before the cancellations that count them.
+/// The step after the current one. Charges come before their refunds and disputes, and all of these before
+/// the cancellations that depend on them.
 fn next_step(pass: &Pass) -> Option<PassStep> {
     let lacks_charges = pass.failed.iter().any(|(step, _)| matches!(step, PassStep::Intents { .. }));
     Some(match pass.step {
@@ -271,7 +276,7 @@ fn next_step(pass: &Pass) -> Option<PassStep> {
         PassStep::Refunds { .. } => PassStep::Disputes { after: None },
         PassStep::Disputes { .. } => PassStep::Marks { after: None },
         PassStep::Marks { .. } => PassStep::Payments { after: None },
-        // The last step would tell staff that the bank lacks payments which were only not read.
+        // If the bank's charges could not be read, the last step would wrongly report payments as missing.
         PassStep::Payments { .. } if lacks_charges => return None,
         PassStep::Payments { .. } => PassStep::Reservations { after: None },
         PassStep::Reservations { .. } => return None,

@@ -1,17 +1,18 @@
-//! When a pass is due, and when operators are told that passes fail or lag. A pass of an idle store reads five of the bank's lists.
+//! Decides when a pass is due, and when to tell operators that passes are failing or overdue. On an idle
+//! store, a pass reads five lists from the bank.
 
 use std::time::Duration;
 
 use contracts::payments::ReconciliationHealth;
 use protocol::Timestamp;
 
-/// The longest pause between two questions to the shards whether one was set back, in seconds.
+/// The longest interval between checks for a rolled-back shard, in seconds.
 const TICK_SECS_MAX: u32 = 60;
-/// The pause after the first pass that fails, in seconds. It doubles with each further one.
+/// The delay after the first failed pass, in seconds. It doubles with each further failure.
 pub(super) const RETRY_SECS: u32 = 5;
-/// One failed pass is no outage.
+/// A single failed pass is not an outage.
 const FAILURES_MIN: u32 = 2;
-/// The time that a pass may take before it lags, in seconds.
+/// How long a pass may take before it counts as overdue, in seconds.
 const PASS_SECS_MAX: i64 = 15 * 60;
 
 fn secs(every: Duration) -> u32 {
@@ -28,19 +29,19 @@ pub(super) fn is_due(
     every: Duration,
     is_set_back: bool,
 ) -> bool {
-    // Charges wait for a shard that was set back.
+    // Retry sooner after a rollback, because charges are on hold until a pass succeeds.
     let longest = if is_set_back { tick_secs(every) } else { secs(every) };
     let pause = match health.failures {
         0 if is_set_back => 0,
         0 => longest,
         failures => longest.min(RETRY_SECS << (failures - 1).min(16)),
     };
-    // A pass that ended in the future was timed by a clock that was ahead.
+    // An end time in the future comes from a clock that ran ahead, and is ignored.
     let is_recent = |at: Timestamp| now < at.plus_secs(pause.into()) && at < now.plus_secs(PASS_SECS_MAX);
     pause == 0 || !health.ended_at.is_some_and(is_recent)
 }
 
-/// Why the health check of a reconciliation that runs once in `every` fails, with the remedy.
+/// The health problem and its remedy, if any. `every` is the interval between passes.
 pub fn problem(health: &ReconciliationHealth, now: Timestamp, every: Duration) -> Option<String> {
     let consequence = "lost payments are not found, and after a restore no saved card is charged";
     if health.failures >= FAILURES_MIN {

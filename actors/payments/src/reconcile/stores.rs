@@ -10,7 +10,8 @@ use protocol::Timestamp;
 use super::{Reconciliation, Why};
 
 impl Reconciliation<'_> {
-    /// Returns the last payment of the page, unless it is the last page, and whether something in progress has to be compared again.
+    /// Compares one page of payments. Returns the next page's cursor, if any, and whether something was in
+    /// progress and must be compared again.
     pub(super) async fn compare_payments(
         &self,
         (from, until): (Timestamp, Timestamp),
@@ -37,7 +38,7 @@ impl Reconciliation<'_> {
         Ok((last, in_progress))
     }
 
-    /// Returns the last reservation of the page, unless it is the last page.
+    /// Compares one page of reservations. Returns the next page's cursor, if any.
     pub(super) async fn compare_reservations(
         &self,
         (from, until): (Timestamp, Timestamp),
