@@ -7,14 +7,16 @@ use crate::Effect;
 use crate::bank::Bank;
 use crate::state::{ACCOUNTS, PAYMENTS};
 
-/// The client for an effect, or else the outcome of the attempt. `server` is the client of the server's account.
+/// The bank client for an effect, or the effect's outcome if there is no usable client. `server` is the
+/// client for the server's account.
 pub(crate) fn bank_of(
     server: Bank,
     context: &EffectContext,
     effect: &Effect,
 ) -> Result<Bank, Box<Outcome<Command>>> {
     let mut found = None;
-    // Without a barrier: this replica has applied the turn of the effect, and a payment has its account by then.
+    // No read barrier is needed: this replica has applied the turn that queued the effect, and the payment's
+    // account was set by then.
     let read = context.state.read(&mut |view| {
         found = account_of(view, effect).map(|id| (id.0, view.get(&ACCOUNTS, &id)));
     });
@@ -27,7 +29,8 @@ pub(crate) fn bank_of(
             let report = BankReport::NoIntent { code: "bank_refused".to_owned() };
             Err(Box::new(Outcome::Report(BankReported { payment, report }.into())))
         }
-        // An account ends with its mode. The new bank does not know its objects, just as it does not know those of the old one.
+        // Accounts are deleted when the bank mode changes. Their objects are then unknown to the new bank,
+        // like all other objects of the old one.
         (Some((_, None)) | None, _) => Ok(server),
     }
 }
@@ -42,7 +45,8 @@ fn account_of(view: &View<'_>, effect: &Effect) -> Option<BankAccountId> {
         | Effect::FindDisputes { payment, .. }
         | Effect::Refund { payment, .. }
         | Effect::RefundAll { payment, .. } => payment,
-        // With the charges that it is about, so that one pass enters both in their order.
+        // A mark goes to the same account as the charges it concerns, so that one pass restores both in
+        // order.
         Effect::LeaveMark { mark } => &mark.payment,
         Effect::ReconcileAccount { account, .. } => return Some(account.clone()),
         Effect::Reconcile { .. }

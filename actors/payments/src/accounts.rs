@@ -1,4 +1,4 @@
-//! The hotels' own accounts at the bank: the stored row, and the reads of it.
+//! Hotels' own accounts at the bank: the stored row and its queries.
 
 use std::collections::BTreeSet;
 
@@ -20,9 +20,9 @@ pub(crate) struct Account {
     pub ended_at: Option<Timestamp>,
     /// Where its next pass begins.
     pub compared_until: Timestamp,
-    /// Whether the bank may have charges or marks in it that were lost here.
+    /// Whether the account may have charges or marks that were lost here.
     pub is_set_back: bool,
-    /// The pass that runs or waits for its timer, with its random id.
+    /// The running or scheduled pass, with its random id.
     pub pass: Option<(u128, Pass)>,
     /// When the last pass succeeded.
     pub reconciled_at: Option<Timestamp>,
@@ -70,7 +70,8 @@ pub(crate) fn attention(view: &View<'_>) -> Vec<String> {
     lines.collect()
 }
 
-/// A hotel has one current account, all are of the store's mode, and only failing ones are listed as such.
+/// Checks that each hotel has at most one current account, that every account has the store's mode, and that
+/// only failing accounts are listed as failing.
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     let (mut found, mut current, bank) = (Vec::new(), BTreeSet::new(), view.get(&BANK, &0));
     for ((hotel, id), account) in view.all(&ACCOUNTS) {

@@ -1,4 +1,4 @@
-//! Fetches the stay and the guest of a finding, which stores neither.
+//! Fetches the stay and guest details for a finding, which stores neither.
 
 use contracts::payments::{FindingDetails, GetAccountSecrets};
 use contracts::reservations::{GetReceiptDetails, Refusal};
@@ -6,10 +6,11 @@ use group::{Call, Client, Failure};
 
 use crate::bank::{Bank, BankError, Booking};
 
-/// The booking from the most recent source that has it: the reservation, the payment, or the bank. `own` is a call of this service.
+/// The booking from the most up-to-date source that has it: the reservation, the payment, or the bank. `own`
+/// is a call made as this service.
 ///
 /// # Errors
-/// Why a source is not available now.
+/// If a source is currently unavailable.
 pub(crate) async fn booking(
     client: &Client,
     own: &Call,
@@ -23,7 +24,8 @@ pub(crate) async fn booking(
         Err(Failure::Refused(Refusal::NoSuchReservation)) => {}
         Err(failure) => return Err(failure.to_string()),
     }
-    // Even without an address: after an erasure, it must not come back from the bank.
+    // Use the payment's copy even if it has no email address: an erased address must not be fetched from the
+    // bank.
     if let Some(payable) = &details.payable {
         return Ok(Some(payable.clone().into()));
     }

@@ -1,4 +1,4 @@
-//! The effects at the bank. The simulation runs them as they are.
+//! The effects that call the bank. The simulation runs the same code.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,14 +16,17 @@ use crate::reconcile::Reconciliation;
 use crate::state::PAYMENTS;
 use crate::{Effect, account_effects, find, repetition};
 
-/// The number of attempts under one idempotency key. The bank repeats its response for a key, including its own errors, so a
-/// new key is used after that. Retrieving first has shown by then that nothing was done under the old key.
+/// The number of attempts per idempotency key.
+///
+/// The bank replays its first response for a key, even if that was a server error, so retries eventually need
+/// a new key: attempts 0 to 4 use key 0, attempts 5 to 9 use key 1, and so on. Before a new key is used, a
+/// retrieval checks that the old one had no effect.
 const ATTEMPTS_PER_KEY: u32 = 5;
 
 /// The default of [`BankEffects::reconcile_every`].
 const RECONCILE_EVERY: Duration = Duration::from_secs(3600);
 
-/// Performs all effects but mails.
+/// Performs all effects except emails.
 #[derive(Clone)]
 pub struct BankEffects {
     pub(crate) bank: Bank,
@@ -37,7 +40,7 @@ impl BankEffects {
         Self { bank, clock: Arc::new(Timestamp::wall_clock), reconcile_every: RECONCILE_EVERY }
     }
 
-    /// Sets the pause between two passes of the reconciliation while no data was lost.
+    /// Sets the normal interval between reconciliation passes. After a data loss, a pass starts sooner.
     #[must_use]
     pub fn reconcile_every(self, pause: Duration) -> Self {
         Self { reconcile_every: pause, ..self }
@@ -102,7 +105,8 @@ impl BankEffects {
         Reconciliation { bank, context, now: (self.clock)(), every: self.reconcile_every }
     }
 
-    /// A client whose failures do not count as those of guests' payments. The reconciliation has a health check of its own.
+    /// A client whose failures do not count towards the health of guests' payments. Reconciliation has its
+    /// own health check.
     fn own_signals(&self) -> Bank {
         self.bank.clone().with_signals(BankSignals::default())
     }
@@ -111,7 +115,7 @@ impl BankEffects {
         if self.bank.mode() == BankMode::None {
             return Outcome::Done;
         }
-        // A mark can cause a refund.
+        // A mark can lead to a refund, so only the newest instance may write one.
         match async {
             self.bank.check_epoch().await?;
             self.bank.leave_mark(mark).await
@@ -124,7 +128,8 @@ impl BankEffects {
         }
     }
 
-    /// Creating a second intent charges nothing, because an intent that is not recorded is never confirmed.
+    /// Creates an intent. A retry may create a second one, which is harmless: only the recorded intent is
+    /// ever confirmed.
     async fn create(&self, context: &EffectContext, mut new: NewIntent) -> Outcome<Command> {
         let payment = new.payment;
         match context.read(|view| view.get(&PAYMENTS, &payment)).await {
@@ -144,7 +149,7 @@ impl BankEffects {
         }
         let report = match self.bank.create(new).await {
             Ok(intent) => BankReport::IntentCreated { intent, mode: self.bank.mode() },
-            // The guest does not wait until the hotel has entered new keys.
+            // Fail now rather than keep the guest waiting until the hotel enters new keys.
             Err(error) if self.bank.account().is_some() && error.is_of_key() => {
                 BankReport::NoIntent { code: "bank_unavailable".to_owned() }
             }
@@ -152,7 +157,7 @@ impl BankEffects {
             Err(BankError::Declined { code, .. }) => BankReport::NoIntent { code },
             Err(BankError::Refused { is_unknown, code, message: _ }) => {
                 tracing::warn!(%payment, %code, "the bank refused to create an intent");
-                // The bank does not know the payment method.
+                // An unknown object here can only be the payment method.
                 let code = if is_unknown { "invalid_payment_method" } else { "bank_refused" };
                 BankReport::NoIntent { code: code.to_owned() }
             }
@@ -160,7 +165,7 @@ impl BankEffects {
         Outcome::Report(BankReported { payment, report }.into())
     }
 
-    /// Confirms an intent, unless the bank has made its charge before.
+    /// Confirms an intent, unless the bank has already made the same charge.
     async fn confirm_once(
         &self,
         context: &EffectContext,
@@ -183,7 +188,8 @@ impl BankEffects {
                 Err(why) => return Outcome::Retry(why),
             }
         }
-        // Abandoned since this effect was stored, for example while the bank was unavailable: nothing is charged.
+        // Charge nothing if the payment was abandoned after this effect was queued, for example during a bank
+        // outage.
         let not_after = record.iter().all(|record| record.cancelling.is_none()).then_some(not_after);
         let confirmation = Confirmation {
             return_url: record.iter().all(|record| !record.is_off_session).then_some(return_url),
@@ -195,9 +201,11 @@ impl BankEffects {
         reported(payment, self.confirm(payment, intent, &confirmation, not_after, key_number).await)
     }
 
-    /// Confirms an intent that an earlier attempt, perhaps of another leader, may have confirmed already: the bank repeats its
-    /// response for a key then. Only with a new key the intent is retrieved first. Without `not_after`, or after it, the intent
-    /// is cancelled.
+    /// Confirms an intent. An earlier attempt, possibly by another leader, may already have done so.
+    ///
+    /// With the same idempotency key the bank replays its response. A new key gives no such protection, so
+    /// the intent is retrieved first. If `not_after` is `None` or has passed, the intent is cancelled
+    /// instead.
     async fn confirm(
         &self,
         payment: PaymentId,
@@ -212,7 +220,7 @@ impl BankEffects {
                 return Ok(found);
             }
         }
-        // The hold has ended: a payment would only be refunded.
+        // The hold has ended, so a charge would only have to be refunded.
         if not_after.is_none_or(|not_after| (self.clock)() > not_after) {
             return self.cancel(intent).await;
         }
@@ -244,7 +252,8 @@ impl BankEffects {
         }
     }
 
-    /// Looks for an existing refund first, by its metadata. Without an amount, all that was captured is refunded.
+    /// Creates a refund, unless one with this id in its metadata exists. Without an amount, the whole capture
+    /// is refunded.
     async fn refund(
         &self,
         context: &EffectContext,
@@ -275,11 +284,11 @@ impl BankEffects {
         }
         let reason = known.iter().find(|row| row.id == refund).map(|row| row.reason.clone());
         let reason = reason.unwrap_or(RefundReason::TooLate);
-        // Such a refund is only retrieved, and never made here.
+        // Dashboard refunds are only retrieved, never created here.
         if reason == RefundReason::AtBank {
             return Outcome::Done;
         }
-        // The requested refund may have been made already: in the dashboard, or in a period that this group has lost.
+        // The amount may already have been refunded, either in the dashboard or before a data loss.
         if let Some(found) = find::unknown(payment, refunds, &known, Some(refund)) {
             return found;
         }
@@ -291,7 +300,7 @@ impl BankEffects {
             Ok(status) => report(status),
             Err(BankError::Unavailable(why)) => Outcome::Retry(why),
             Err(BankError::Declined { code, .. } | BankError::Refused { code, .. }) => {
-                // The cause may be a refund in the dashboard or a dispute, of which this service has not learnt yet.
+                // The cause may be a dashboard refund or a dispute that is not recorded here yet.
                 let refunds = self.bank.refunds(payment, intent).await.unwrap_or_default();
                 if let Some(found) = find::unknown(payment, refunds, &known, Some(refund)) {
                     return found;
@@ -309,7 +318,7 @@ impl BankEffects {
     }
 }
 
-/// The result of a request about an intent, as a command.
+/// Converts the result of a request about an intent into the effect's outcome.
 fn reported(payment: PaymentId, found: Result<IntentSnapshot, BankError>) -> Outcome<Command> {
     let found = match found {
         Ok(intent) => intent,
@@ -317,7 +326,7 @@ fn reported(payment: PaymentId, found: Result<IntentSnapshot, BankError>) -> Out
         Err(BankError::Declined { code, intent: Some(intent) }) => {
             IntentSnapshot { state: IntentState::Failed { code }, ..*intent }
         }
-        // Another bank, or the bank lost its data.
+        // The bank has been replaced, or has lost its data.
         Err(BankError::Refused { is_unknown: true, .. }) => {
             tracing::error!(%payment, "the bank does not know the intent of a payment");
             let report = BankReport::NoIntent { code: "bank_refused".to_owned() };

@@ -1,4 +1,4 @@
-//! The shard data that reconciliation reads, and the differences that it has found.
+//! Queries for reconciliation and its findings.
 
 use contracts::payments::{
     AreRecorded, CapturedPayment, FindIntentPayments, Finding, FindingDetails, FindingKind, GetFinding,
@@ -14,7 +14,7 @@ use crate::state::{
 };
 use crate::{access, limits};
 
-/// Whether this shard has recorded objects of the bank, and payments that reservations name.
+/// Whether this shard has a record of each of the objects.
 pub(crate) fn are_recorded(view: &View<'_>, request: &AreRecorded) -> Vec<bool> {
     request.objects.iter().take(PAGE_MAX as usize).map(|object| is_recorded(view, object)).collect()
 }
@@ -32,10 +32,10 @@ fn is_recorded(view: &View<'_>, object: &Recorded) -> bool {
                 || (is_same && record.captured > 0)
                 || (!is_same && was_charged_twice(view, payment))
         }
-        // Of a payment of another store with the same account, or one that was not entered again.
+        // The payment belongs to another store that shares the account, or was not restored.
         (Recorded::Refund { .. }, None) => true,
         (Recorded::Refund { refund, .. }, Some(record)) => {
-            // The effect of a new refund finds the others itself.
+            // If a new refund is in progress, its own effect will find this one.
             record.refunds.iter().any(|row| row.id == *refund || row.is_unconfirmed())
         }
         (Recorded::Dispute { dispute, .. }, record) => {
@@ -48,7 +48,7 @@ fn is_recorded(view: &View<'_>, object: &Recorded) -> bool {
     }
 }
 
-/// Those of the intents that this shard has.
+/// The payments in this shard that have one of the given intents.
 pub(crate) fn intent_payments(view: &View<'_>, request: &FindIntentPayments) -> Vec<IntentPayment> {
     let mut found = Vec::new();
     for intent in request.intents.iter().take(PAGE_MAX as usize) {
@@ -122,8 +122,8 @@ pub(crate) fn get_finding(
     Ok(FindingDetails { finding, captured, refunded, payable, intent, is_erased, account })
 }
 
-/// The differences that cannot be mended without staff: violations of the invariants over all services. A lost booking,
-/// cancellation or change is none, because its money is accounted for.
+/// The open findings that violate invariants across services, which only staff can resolve. A lost booking,
+/// cancellation or change is not a violation, because the money is accounted for.
 pub(crate) fn waiting_for_staff(view: &View<'_>) -> Vec<String> {
     let findings = view.all(&OPEN_FINDINGS).filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment));
     let violates =
@@ -131,7 +131,7 @@ pub(crate) fn waiting_for_staff(view: &View<'_>) -> Vec<String> {
     findings.filter(violates).map(|finding| sentence(&finding)).collect()
 }
 
-/// One line for each difference that has not ended, the oldest first.
+/// One line for each open finding, oldest first.
 pub(crate) fn attention(view: &View<'_>) -> Vec<String> {
     let mut rows = view.all(&OPEN_FINDINGS).filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment));
     let mut lines: Vec<_> =
@@ -169,7 +169,7 @@ fn sentence(finding: &Finding) -> String {
     }
 }
 
-/// The row of a payment exists under the time of its last change.
+/// Whether the payment is indexed under the time of its last change.
 pub(crate) fn is_listed_by_change(view: &View<'_>, record: &Record) -> bool {
     view.has(&BY_CHANGE, &(record.changed_at, record.id))
 }

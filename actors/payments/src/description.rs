@@ -1,4 +1,4 @@
-//! The description, for operators, of a mail or bank call that is queued or has failed.
+//! Describes a queued or failed email or bank call for operators.
 
 use domain::PaymentId;
 use group::{EffectDescription, EffectKind, View};

@@ -5,11 +5,12 @@ use contracts::payments::{Dispute, DisputeState, DisputeStatus, DisputeSums};
 use crate::state::Record;
 
 impl Record {
-    /// The disputes as reservations needs them.
+    /// The dispute sums that are reported to `reservations`.
     pub fn dispute_sums(&self) -> DisputeSums {
         let sum = |is_wanted: fn(&Dispute) -> bool| {
             let wanted = self.disputes.iter().filter(|dispute| is_wanted(dispute));
-            // An exchange rate can make a dispute larger than its payment. The difference is a cost of the bank, like its fees.
+            // Exchange rates can make a dispute larger than its payment. The excess is a bank charge, like
+            // the fees.
             wanted.map(|dispute| dispute.state.amount.amount.min(self.captured)).fold(0, i64::saturating_add)
         };
         let withheld = sum(|dispute| dispute.is_withdrawn && dispute.state.status.is_open());
@@ -27,12 +28,12 @@ impl Record {
         }
     }
 
-    /// Whether the bank refuses its refunds until a dispute is decided.
+    /// Whether an open dispute blocks refunds.
     pub fn is_disputed(&self) -> bool {
         self.disputes.iter().any(|dispute| dispute.state.blocks_refunds())
     }
 
-    /// The money that the cardholder has got back by disputes, in minor units.
+    /// The amount returned to the cardholder through lost disputes, in minor units.
     pub fn charged_back(&self) -> i64 {
         self.dispute_sums().lost
     }

@@ -57,7 +57,7 @@ impl Effects<Payments> for PaymentEffects {
     }
 
     fn is_background(&self, effect: &Effect) -> bool {
-        // Guests wait for the bank.
+        // Bank calls for payments run in the foreground, because guests are waiting for them.
         matches!(
             effect,
             Effect::MailReceipt { .. }

@@ -1,4 +1,4 @@
-//! The effects that retrieve the changes which others have made to a payment at the bank.
+//! Effects that fetch changes made to a payment outside this service: dashboard refunds and disputes.
 
 use contracts::payments::{BankReport, BankReported, Command, FoundRefund};
 use domain::{PaymentId, RefundId};
@@ -24,7 +24,7 @@ pub(crate) async fn refunds(
     }
 }
 
-/// The report of those of the bank's refunds that a payment lacks, if there are any.
+/// Reports the refunds that are not in `known`; `None` if there are none.
 pub(crate) fn unknown(
     payment: PaymentId,
     mut refunds: Vec<FoundRefund>,
@@ -44,7 +44,8 @@ pub(crate) async fn disputes(bank: &Bank, payment: PaymentId, intent: &str) -> O
     }
 }
 
-/// A refusal parks nothing: the reconciliation reads the same objects, and reports its own failures.
+/// A refused request does not park the effect: reconciliation reads the same objects and reports its own
+/// failures.
 fn failed(payment: PaymentId, error: BankError) -> Outcome<Command> {
     if let BankError::Unavailable(why) = error {
         return Outcome::Retry(why);

@@ -10,13 +10,13 @@ use domain::{PaymentId, RefundId};
 use group::{Call, Client, Failure, Unavailable, Why};
 use tokio::time::Instant;
 
-/// The longest wait for the bank, after which the payment is returned as it is.
+/// The longest wait for the bank. After it, the payment is returned in its current state.
 pub const WAIT_MAX: Duration = Duration::from_secs(9);
-/// Reserved before the call's deadline for the reply.
+/// Time reserved for the reply before the call's deadline.
 const MARGIN: Duration = Duration::from_millis(400);
 
-/// Waits until a payment leaves `PaymentStatus::Processing`, for at most `wait` or until shortly before the call's
-/// deadline. Then it is returned as it is.
+/// Waits until a payment leaves `PaymentStatus::Processing`, for at most `wait` or until shortly before the
+/// call's deadline, and returns its current state.
 ///
 /// # Errors
 /// Those of [`AwaitPayment`]; unavailable if the payment has not arrived from `reservations`.
@@ -44,7 +44,7 @@ pub async fn refund_settled(
     let payment =
         settled(client, call, AwaitPayment { payment, until: Milestone::Refund(id) }, WAIT_MAX).await?;
     let refund = payment.refunds.iter().find(|refund| refund.id == id).cloned();
-    // A refund is never removed. An older replica may have answered.
+    // Refunds are never removed, so a missing one means that a stale replica answered.
     let refund = refund.ok_or_else(|| Unavailable::new(Why::NoService("payments".to_owned())))?;
     Ok((payment, refund))
 }
@@ -88,7 +88,7 @@ async fn settled(
     found.ok_or_else(|| Unavailable::new(Why::Unknown).into())
 }
 
-/// Adds the payment to an event about a dispute, or about a refund in the bank's dashboard: these name only their intent.
+/// Looks up the payment for an event about a dispute or a dashboard refund, which refer only to an intent.
 ///
 /// # Errors
 /// If a shard is unavailable.

@@ -48,7 +48,8 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
 }
 
 fn refunds_never_exceed_what_was_captured(id: PaymentId, record: &Record) -> Option<String> {
-    // The bank does not count the refunds that staff has paid out, and so allows them once more in its dashboard.
+    // The bank has no record of refunds that staff paid out by hand, so its dashboard can refund those
+    // amounts again.
     let has_foreign =
         record.is_imported || record.refunds.iter().any(|refund| refund.reason == RefundReason::AtBank);
     let settled = if has_foreign { record.refund_sums().settled.total() } else { 0 };
@@ -60,7 +61,7 @@ fn refunds_never_exceed_what_was_captured(id: PaymentId, record: &Record) -> Opt
 fn success_has_an_intent_and_a_receipt(id: PaymentId, record: &Record) -> Option<String> {
     let paid = record.intent.is_some() || record.hotel_method().is_some();
     let proof = (record.is_imported || (paid && record.receipt.is_some())) && record.captured > 0;
-    // A mistaken capture has no receipt.
+    // A mismatched capture has no receipt.
     if record.stage == Stage::Mismatched {
         let wrong = record.intent.is_none() || record.receipt.is_some() || record.captured <= 0;
         return wrong.then(|| format!("{id}: a mismatch without an intent or money, or with a receipt"));
@@ -74,7 +75,7 @@ fn success_has_an_intent_and_a_receipt(id: PaymentId, record: &Record) -> Option
     }
 }
 
-/// A mistaken capture has no receipt that could be credited.
+/// Skips mismatched captures, which have no receipt to credit.
 fn each_refund_that_succeeded_has_a_credit_note(id: PaymentId, record: &Record) -> Option<String> {
     record.receipt?;
     let credited: i64 = record
@@ -97,17 +98,17 @@ fn each_refund_that_succeeded_has_a_credit_note(id: PaymentId, record: &Record) 
     }
 }
 
-/// All that was captured by mistake is refunded, on its way, or before staff.
+/// The whole of a mismatched capture is refunded, being refunded, or waiting for staff.
 fn a_mismatch_is_refunded_in_full(id: PaymentId, record: &Record) -> Option<String> {
     let promised = record.captured - record.left() + record.unresolved();
     let short = record.stage == Stage::Mismatched && !record.unmatched && promised != record.captured;
     short.then(|| format!("{id}: {promised} of {} captured by mistake are refunded", record.captured))
 }
 
-/// A refund that failed names an existing replacement, or its payment is in the list for staff.
+/// A failed refund has a replacement, or its payment is listed for staff.
 fn failed_refunds_are_replaced_or_listed(view: &View<'_>, id: PaymentId, record: &Record) -> Option<String> {
     let known = |replacement| record.refunds.iter().any(|refund| refund.id == replacement);
-    // See `refunds_found`: a replacement may be entered only when the pending refunds have ended.
+    // See `refunds_found`: the replacement may not be recorded until the pending refunds have finished.
     let is_settled = record.refunds.iter().all(|refund| refund.status != RefundStatus::Pending);
     let lost = is_settled
         && record.refunds.iter().any(|refund| refund.retried_as.is_some_and(|other| !known(other)));

@@ -1,25 +1,30 @@
-//! Payments, refunds and receipts: amounts due, reports from the bank, and refunded amounts.
+//! Payments, refunds and receipts.
 //!
-//! A payment arrives with its amount from reservations, has the bank create an intent, records the intent's id, and only then has
-//! it confirmed: a crash at any point resumes without charging twice. The bank's report comes back as a command; a
-//! webhook only triggers retrieval. A deposit also saves its card at the bank, and a payment of 0 does nothing else.
+//! A payment arrives from `reservations` with its amount. This service creates an intent at the bank, records
+//! the intent's id, and only then confirms it, so a crash at any point resumes without charging twice. The
+//! bank's response comes back as a command; a webhook only triggers a retrieval. A deposit also saves the
+//! card at the bank, and a payment of 0 does only that.
 //!
 //! Invariants (see [`Payments`]'s `violations`):
-//! - at most one payment of a reservation is open;
-//! - the refunds that this service makes never exceed the captured amount, and none is made while a chargeback is open;
-//! - a refund that failed is replaced by another one, paid another way, or listed for staff;
+//! - at most one payment per reservation is open;
+//! - the refunds that this service makes never exceed the captured amount, and none is made while a
+//!   chargeback is open;
+//! - a failed refund is replaced by another one, paid another way, or listed for staff;
 //! - an amount that the bank captured by mistake is refunded in full;
-//! - no saved card is charged after a restore or a recovery until the reconciliation has read the bank, and no charge is made
-//!   whose key the bank has already;
-//! - a charge whose booking was lost is only refunded by staff;
-//! - the receipt numbers of a series have no gap: each is assigned in the turn that records the success;
-//! - the credit note numbers of a series have no gap, and the credit notes of a payment add up to the refunded amount;
-//! - every payment that captured money has a receipt and an intent, unless the hotel took it itself;
-//! - a store never changes its kind of bank;
-//! - a payment stays with the account that it began with, the server's or its hotel's own, and no other account affects it.
+//! - after a restore or recovery, no saved card is charged until reconciliation has read the bank, and no
+//!   charge is made if the bank already has one with the same key;
+//! - a charge whose booking was lost is refunded only by staff;
+//! - receipt numbers in a series have no gaps: each is assigned in the turn that records the success;
+//! - credit note numbers in a series have no gaps, and a payment's credit notes add up to the refunded
+//!   amount;
+//! - every captured payment has a receipt and an intent, unless the hotel took it itself;
+//! - a live store never changes its bank mode;
+//! - a payment stays with the account that it began with, the server's or its hotel's own, and no other
+//!   account affects it.
 //!
-//! Deliberately absent: card numbers (the bank issues `pm_…` ids for cards); a simulated bank (the sandbox is a server of its
-//! own with the same API); evidence for disputes, which staff sends in the bank's dashboard; the bank's fees.
+//! Deliberately absent: card numbers (the bank issues `pm_…` ids for cards); a simulated bank (the sandbox is
+//! a separate server with the same API); evidence for disputes, which staff submit in the bank's dashboard;
+//! the bank's fees.
 
 mod access;
 mod account_effects;
@@ -67,7 +72,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Payments;
 
-/// An action of the leader outside the state. Stored in the outbox: variants are only appended.
+/// External work that the leader performs. Stored in the outbox: variants are only appended.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Effect {
     /// Creates an unconfirmed intent at the bank.
@@ -121,12 +126,13 @@ pub enum Effect {
         /// The bank's id.
         intent: String,
     },
-    /// Compares the next pages of the records of the bank, this service and reservations. `None`: a pass begins if one is due.
+    /// Reconciles the next pages of the pass. `None` begins a new pass if one is due.
     Reconcile { pass: Option<Pass> },
     /// Mails the guest that their booking or payment was lost.
     MailLoss {
         payment: PaymentId,
-        /// The refund that is the occasion, in place of [`Effect::MailRefund`], which needs the booking.
+        /// Set if the email announces a refund. It then replaces [`Effect::MailRefund`], which needs the
+        /// booking.
         refund: Option<(RefundId, Money)>,
     },
     /// Writes a mark at the bank.
@@ -135,7 +141,7 @@ pub enum Effect {
     FindRefunds { payment: PaymentId, intent: String },
     /// Retrieves the disputes of an intent.
     FindDisputes { payment: PaymentId, intent: String },
-    /// Compares the next pages of a hotel's own account, if `run` is still its pass.
+    /// Reconciles the next pages of a hotel's own account, if `run` is still its current pass.
     ReconcileAccount { account: contracts::payments::BankAccountId, run: u128 },
 }
 
@@ -150,15 +156,15 @@ pub enum Timer {
     RecheckRefund(PaymentId, RefundId),
     /// The next page of the reconciliation is due.
     Reconcile,
-    /// Reservations has not answered yet.
+    /// Resend the payment if `reservations` has not replied.
     RetryFinding(PaymentId),
-    /// A finding that has ended is too old to be kept.
+    /// Delete a closed finding after its retention period.
     ForgetFinding(PaymentId),
-    /// The next page of this pass of a hotel's own account is due.
+    /// The next page of an account's pass is due.
     ReconcileAccount(contracts::payments::BankAccountId, u128),
-    /// The hotel's own accounts have had time to be read.
+    /// Check a missing payment again, now that the hotel's own accounts have had time to be reconciled.
     StillMissing(contracts::payments::PaymentMissing),
-    /// The bank may have been read since a lost payment was asked for.
+    /// Check an unknown open payment again, now that reconciliation may have caught up with the bank.
     CheckOpen(contracts::payments::CheckOpenPayment),
 }
 

@@ -117,7 +117,7 @@ impl Mails {
         let record = record(context, payment).await?;
         let found = record.to_payment();
         let Some(refund) = found.refunds.iter().find(|refund| refund.id == id) else { return Ok(()) };
-        // The refund has failed since this effect was stored.
+        // The refund has failed since this effect was queued.
         if refund.status == RefundStatus::Failed {
             return Ok(());
         }
@@ -126,9 +126,10 @@ impl Mails {
         let mut data = data.ok_or_else(|| MailError::Permanent(format!("{payment} is not captured")))?;
         self.add_brand(context, &record, &mut data).await?;
         let (mut credit_note, mut attachments) = (None, Vec::new());
-        // A mistaken capture has no receipt, and its refund no credit note.
+        // A mismatched capture has no receipt, so its refund has no credit note.
         if record.receipt.is_some() {
-            // Reversed or not yet issued again: the refund is being retried, and another mail follows its success.
+            // Without a valid credit note, the refund is being retried. Another email follows when it
+            // succeeds.
             let Some(note) = record.valid_credit_note(id) else { return Ok(()) };
             let number = state::credit_note_number(note.number);
             let note = credit_note::credit_note(&record, &number);
@@ -210,7 +211,7 @@ async fn record(context: &EffectContext, payment: PaymentId) -> Result<Record, M
     found.ok_or_else(|| MailError::Permanent(format!("{payment} does not exist")))
 }
 
-/// Where a mail goes.
+/// The recipient of an email.
 struct Contact {
     name: String,
     email: String,
@@ -225,11 +226,12 @@ impl Contact {
     }
 }
 
-/// The guest's address and link as they are now. The address may have changed since the payment, and an earlier mailbox must
-/// get neither the mail nor the link. If the reservation was lost, the address is that of the payment; `None` if that is
-/// not known either, or if the guest has none.
+/// The guest's current email address and link. The address may have changed since the payment, and the old
+/// one must receive neither the email nor the link.
+///
+/// If the reservation was lost, the address stored with the payment is used. `None` if there is no address.
 async fn contact(context: &EffectContext, record: &Record) -> Result<Option<Contact>, MailError> {
-    // Only the booker's address is known. Staff prints the receipts of other guests.
+    // Only the booker's address is known. Staff print receipts for other guests.
     let Some(payable) = record.payable.as_ref().filter(|_| !record.is_of_other_guest()) else {
         return Ok(None);
     };

@@ -31,7 +31,7 @@ pub(crate) fn issue<S: Service>(
     number
 }
 
-/// The violations of the invariant that no series has a gap, and that each number `belongs` to its payment.
+/// Checks that no series has a gap and that each number `belongs` to its payment, and returns the violations.
 pub(crate) fn have_no_gap(
     view: &View<'_>,
     (documents, last_numbers): (&Documents, &Tree<HotelId, LastNumber>),

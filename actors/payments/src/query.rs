@@ -21,7 +21,7 @@ use crate::state::{
     RECONCILED, RECONCILIATION, Record,
 };
 
-/// The most payments on one page, including the one that shows whether there is another page.
+/// The maximum page size, including one extra payment that shows whether there is a next page.
 const PAGE_MAX: u32 = 101;
 
 pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
@@ -170,7 +170,7 @@ fn list_payments(
         return Ok(page(found, stopped));
     }
     if needs_attention {
-        // These are few, whoever asks.
+        // Few payments need attention, so one index serves all callers.
         of_tree(view, &ATTENTION, after, &mut take);
         return Ok(page(found, stopped));
     }

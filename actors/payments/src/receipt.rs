@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::state::{Record, receipt_number};
 
-/// The receipt of a payment that succeeded. Nothing that happens later changes it: refunds have receipts of their own.
+/// The receipt of a successful payment. It never changes: refunds have their own receipts.
 pub(crate) fn receipt(record: &Record) -> Result<Receipt, Refusal> {
     let (Some(number), Some(payable), Some(data)) = (record.receipt, &record.payable, data(record)) else {
         return Err(Refusal::NoReceipt);
@@ -22,8 +22,10 @@ pub(crate) fn receipt(record: &Record) -> Result<Receipt, Refusal> {
     })
 }
 
-/// The data of a payment for documents and mails; `None` if the bank has captured nothing. A mistaken capture
-/// has no receipt number. Receipts are passed on, so the data lacks the link to the booking, which can cancel it.
+/// A payment's data for documents and emails; `None` if nothing was captured. A mismatched capture has no
+/// receipt number.
+///
+/// The link to the booking is omitted, because guests pass receipts on and the link allows cancellation.
 pub(crate) fn data(record: &Record) -> Option<Value> {
     let payable = record.payable.as_ref().filter(|_| record.captured > 0)?;
     let paid_at = record.succeeded_at.unwrap_or(record.created_at);
@@ -61,7 +63,7 @@ pub(crate) fn instant(at: Timestamp) -> String {
     jiff::Timestamp::from_millisecond(at.millis()).unwrap_or_default().to_string()
 }
 
-/// The message with the name of the payment method; empty for a card whose name is the same in all languages.
+/// The translation key for the payment method; empty for a card label, which needs no translation.
 pub(crate) fn method_key(record: &Record) -> &'static str {
     match record.hotel_method() {
         Some(HotelMethod::Cash) => "method-cash",
@@ -72,7 +74,7 @@ pub(crate) fn method_key(record: &Record) -> &'static str {
     }
 }
 
-/// The message with the reason; empty for a reason in the hotel's own words.
+/// The translation key for a refund reason; empty if the hotel wrote its own text.
 pub(crate) fn reason_key(reason: &RefundReason) -> &'static str {
     match reason {
         RefundReason::Cancelled => "reason-cancelled",
@@ -95,7 +97,7 @@ pub(crate) fn reason_text(reason: &RefundReason) -> String {
     }
 }
 
-/// The hotel in documents.
+/// The hotel's details for documents.
 pub(crate) fn hotel(payable: &Payable) -> Value {
     json!({
         "vat_id": payable.hotel_vat_id.as_deref().unwrap_or_default(),

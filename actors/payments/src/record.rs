@@ -1,4 +1,4 @@
-//! A stored payment: its status, the sums of its refunds, and the form in which callers see it.
+//! Methods of a stored payment: its status, its refund sums, and its conversion for callers.
 
 use contracts::payments::{
     Attention, BankMode, CapturedPayment, CreditNote, DisputeStatus, DisputeSums, HotelMethod, Payment,
@@ -15,7 +15,6 @@ use crate::state::{
 };
 
 impl Record {
-    /// A payment to which nothing has happened yet.
     pub fn new(id: PaymentId, reservation: ReservationId, owner: String, created_at: Timestamp) -> Self {
         Self {
             id,
@@ -64,7 +63,8 @@ impl Record {
         }
     }
 
-    /// The details of a successful payment, for `reservations`. A mistaken capture pays for nothing, nor does an unmatched one.
+    /// The details of a successful payment, for `reservations`. `None` for a mismatched or unmatched capture,
+    /// which pays for nothing.
     pub fn to_captured(&self) -> Option<CapturedPayment> {
         let captured = self.amount().filter(|_| self.stage == Stage::Succeeded && !self.unmatched)?;
         let cancelled = |refund: &RefundRow| refund.reason == RefundReason::Cancelled;
@@ -80,13 +80,13 @@ impl Record {
         })
     }
 
-    /// The lines of the folio that a refund names.
+    /// The folio lines that a refund applies to.
     pub fn lines_of(&self, refund: RefundId) -> Vec<u32> {
         let named = self.refunded_lines.iter().find(|(id, _)| *id == refund);
         named.map(|(_, lines)| lines.clone()).unwrap_or_default()
     }
 
-    /// See [`CapturedPayment::named`]. A retry repeats a refund, and so does not count.
+    /// See [`CapturedPayment::named`]. Retries are skipped, because they repeat an earlier refund.
     fn named_refunds(&self) -> Vec<(i64, Vec<u32>)> {
         let counts = |row: &&RefundRow| {
             !self.refunded_lines.is_empty()
@@ -101,12 +101,12 @@ impl Record {
         HotelMethod::named(&self.payment_method)
     }
 
-    /// Whether the bank does not have it, so that the hotel pays out its refunds.
+    /// Whether the hotel pays out its refunds, because the payment is not at this server's bank.
     pub fn is_refunded_by_hotel(&self) -> bool {
         self.is_imported || self.hotel_method().is_some()
     }
 
-    /// The payment method as guests read it: `Visa •••• 4242`, `Cash`.
+    /// The payment method as shown to guests: `Visa •••• 4242`, `Cash`.
     pub fn method_name(&self) -> Option<String> {
         self.hotel_method().map(|method| method.label().to_owned()).or_else(|| self.method.clone())
     }
@@ -132,7 +132,7 @@ impl Record {
         self.payable.as_ref().map(|payable| payable.amount)
     }
 
-    /// Whether the guest of a room has made it, and not the booker.
+    /// Whether the payer is the guest of one of the rooms rather than the booker.
     pub fn is_of_other_guest(&self) -> bool {
         self.payer.is_some_and(|payer| payer.stay().is_some())
     }
@@ -186,14 +186,14 @@ impl Record {
         (self.captured - self.refunds_total()).saturating_sub(self.charged_back()).max(0)
     }
 
-    /// The sum of the refunds that failed and that no other refund replaces, in minor units: staff has to resolve them.
+    /// The sum of failed refunds that have no replacement, in minor units. Staff have to resolve them.
     pub fn unresolved(&self) -> i64 {
         let open = |refund: &&RefundRow| refund.status == RefundStatus::Failed && refund.retried_as.is_none();
         let sum: i64 = self.refunds.iter().filter(open).map(|refund| refund.amount).sum();
         sum.min(self.left())
     }
 
-    /// The refunds as reservations needs them.
+    /// The refund sums that are reported to `reservations`.
     pub fn refund_sums(&self) -> RefundSums {
         let is_correction =
             |refund: &&RefundRow| refund.reason == RefundReason::Correction && refund.retried_as.is_none();
@@ -208,22 +208,22 @@ impl Record {
         }
     }
 
-    /// The sum of the refunds that staff has paid out in this way, unless it is that of the payment.
+    /// The sum of refunds that staff paid out by `method`; 0 if that is also the payment's own method.
     fn settled_with(&self, method: HotelMethod) -> i64 {
         let method = Some(method).filter(|method| Some(*method) != self.hotel_method());
         let refunds = self.refunds.iter().filter(|refund| method.is_some() && refund.settled_with == method);
         refunds.map(|refund| refund.amount).sum()
     }
 
-    /// Whether all of it has gone back to the guest, by refunds or by disputes.
+    /// Whether refunds and lost disputes have returned the whole amount to the guest.
     fn is_returned(&self) -> bool {
         self.refunded().saturating_add(self.charged_back()) >= self.captured
     }
 
-    /// Why staff has to act.
+    /// Why staff have to act.
     pub fn attention(&self) -> Vec<Attention> {
         let failed = (self.unresolved() > 0).then_some(Attention::RefundFailed);
-        // An unmatched payment has a finding.
+        // An unmatched payment is reported through its finding instead.
         let differs = self.mismatch.is_some() && !self.unmatched && !self.is_returned();
         let disputed = self.disputes.iter().any(|one| one.state.status == DisputeStatus::NeedsResponse);
         let all =
@@ -299,9 +299,11 @@ impl Record {
         self.payable.as_ref().map(|payable| payable.owner.as_str())
     }
 
-    /// Whether `caller` may see it: whoever started it, those who [read all](Self::is_read_in_full_by), and the booker unless it is
-    /// another guest's. The booker is the owner of the reservation, or the bearer of its secret link (the pages have shown that the
-    /// link is valid).
+    /// Whether `caller` may see the payment. It is visible to whoever started it, to callers with [full
+    /// access](Self::is_read_in_full_by), and to the booker unless another guest paid.
+    ///
+    /// The booker is the reservation's owner or the bearer of its secret link, which the pages have already
+    /// validated.
     pub fn is_visible_to(&self, caller: &Principal) -> bool {
         let is = |subject: &str| !caller.is_anonymous() && subject == caller.effective_subject();
         let is_booker = self.reservation_owner().is_some_and(is)
@@ -309,20 +311,22 @@ impl Record {
         is(&self.owner) || (is_booker && !self.is_of_other_guest()) || self.is_read_in_full_by(caller)
     }
 
-    /// Whether `caller` may read its receipt and credit notes. Those of another guest show that guest's payments, so a booker does not
-    /// get them by starting the payment.
+    /// Whether `caller` may read its receipt and credit notes. Another guest's documents reveal that guest's
+    /// payments, so the booker cannot read them even after starting the payment.
     pub fn shows_documents_to(&self, caller: &Principal) -> bool {
         if self.is_of_other_guest() { self.is_read_in_full_by(caller) } else { self.is_visible_to(caller) }
     }
 
-    /// Staff of the hotel, administrators, and `payments` and `reservations` in their own name, which have verified access themselves.
+    /// Whether `caller` has full access: hotel staff, administrators, and the services `payments` and
+    /// `reservations` acting for themselves, which do their own access checks.
     fn is_read_in_full_by(&self, caller: &Principal) -> bool {
         let trusted =
             caller.on_behalf_of.is_none() && matches!(caller.as_service(), Some("payments" | "reservations"));
         trusted || access::may(caller, self.place(), scope::PAYMENTS_READ)
     }
 
-    /// The hotel, also before reservations has returned it if the hotel itself takes the payment.
+    /// The payment's hotel. For a payment owned by the hotel, it is known even before `reservations` has
+    /// returned it.
     fn place(&self) -> Option<HotelId> {
         self.hotel().or(self.owner.parse().ok())
     }

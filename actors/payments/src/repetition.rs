@@ -1,5 +1,7 @@
-//! Looks at the bank for a charge that a payment would repeat. A state that was set back orders the charges of the lost period
-//! again: with the same id if it had begun them, and otherwise with the same key.
+//! Searches the bank for an earlier charge that a payment would duplicate.
+//!
+//! After a rollback, the charges of the lost period are requested again. A charge that the restored state had
+//! already started keeps its payment id; any other gets a new id but the same charge key.
 
 use contracts::payments::{BankReport, IntentState};
 use protocol::Timestamp;
@@ -8,10 +10,10 @@ use crate::bank::OwnIntent;
 use crate::reconcile::{Reconciliation, Why};
 use crate::state::{PAYMENTS, Record};
 
-/// The bank's clock may be so far behind, in seconds.
+/// How far the bank's clock may be behind ours, in seconds.
 const CLOCK_MARGIN_SECS: i64 = 300;
 
-/// The report that takes the place of confirming `intent`, if the bank has such a charge.
+/// If the bank has such a charge, returns the report to send instead of confirming `intent`.
 pub(crate) async fn find(
     with: &Reconciliation<'_>,
     record: &Record,
@@ -21,14 +23,14 @@ pub(crate) async fn find(
         let payment = earlier.payment;
         let known =
             with.context.read(|view| view.get(&PAYMENTS, &payment)).await.map_err(|why| why.to_string())?;
-        // It was refunded, or staff has it: the amount is due again.
+        // A charge that was fully refunded or left to staff does not count: the amount is due again.
         let is_void = |known: Record| {
             known.captured > 0 && known.to_captured().is_none_or(|captured| captured.left() == 0)
         };
         if known.is_some_and(is_void) {
             continue;
         }
-        // An earlier attempt has confirmed it, so its outcome has to be recorded.
+        // An earlier attempt has already confirmed `intent`, so its outcome must be recorded.
         if with.bank.retrieve(intent).await.map_err(|why| why.to_string())?.state != IntentState::Unconfirmed
         {
             return Ok(None);
@@ -43,7 +45,7 @@ pub(crate) async fn find(
     Ok(None)
 }
 
-/// The other intents with the id or the key of the payment that have charged the card, or still may.
+/// The other intents with this payment's id or charge key that have charged the card, or still may.
 async fn candidates(with: &Reconciliation<'_>, record: &Record, intent: &str) -> Result<Vec<OwnIntent>, Why> {
     // Each booking has a customer of its own.
     let customer = record.card.as_ref().filter(|_| record.is_off_session).map(|card| card.customer.as_str());

@@ -43,7 +43,7 @@ pub use types::{
     PaymentStatus, Refund, RefundCreate, RefundSettle, RefundStatus,
 };
 
-/// Each of these scopes shows some payments.
+/// Each of these scopes gives access to some payments.
 const PAYMENT_READERS: edge::AnyScope =
     edge::AnyScope(&[scope::PAYMENTS_READ, scope::PAYMENTS_WRITE, scope::CLUSTER_MANAGE]);
 
@@ -58,13 +58,14 @@ pub struct ApiSettings {
     pub public_url: String,
     /// Seals the cursors of lists.
     pub cursors: Cursors,
-    /// Limits of the cards that guests try.
+    /// Limits on the number of cards that a guest may try.
     pub visitor_limits: use_cases::VisitorLimits,
     /// The mode of the bank, for payments that hotels take themselves.
     pub mode: payments::BankMode,
     /// The bank's key for card forms.
     pub publishable_key: String,
-    /// Has the guests of lost bookings, and tries and seals the keys of hotels. `None` where the API is only described.
+    /// Reads the guest details of lost bookings, and verifies and seals hotels' keys. `None` when only the
+    /// OpenAPI document is generated.
     pub bank: Option<Bank>,
 }
 
@@ -222,7 +223,8 @@ impl Api {
                 return Err(ApiError::invalid("/invoice_id", why));
             };
             payer = Some(found.payer_of_invoice(one));
-            // Not its open amount, which would be another one when the request is repeated.
+            // Use the amount invoiced as due, not the open balance, which would differ if the request were
+            // repeated.
             amount = amount.or(Some(domain::Money::new(one.due, found.currency)));
         }
         let client = &self.client;
@@ -405,7 +407,7 @@ impl Api {
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment: PaymentId = api_types::id_in_path(&payment_id)?;
         let (call, is_won) = (caller.call(), decision.0.outcome == DisputeOutcome::Won);
-        // Nobody is asked to sign in again for a request that cannot succeed.
+        // Checked first, so that nobody is asked to sign in again for a request that cannot succeed.
         if self.call(&call, GetPayment { payment }).await?.disputes.is_empty() {
             return Err(ApiError::not_found("The payment has no dispute."));
         }
@@ -504,7 +506,7 @@ impl Api {
         self.client.call(call, request).await.map_err(failed)
     }
 
-    /// Renders a document in the name of this service; the caller has verified access to its data.
+    /// Renders a document with this service's token. The caller has already checked access to its data.
     async fn rendered(
         &self,
         call: Call,

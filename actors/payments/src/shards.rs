@@ -1,5 +1,5 @@
-//! Where rows belong when the number of shards changes: with the reservation, whose slot the ids of its payments have. Each tree of
-//! [`crate::state`] has its line here.
+//! Assigns rows to shards when the number of shards changes. A payment's id has its reservation's slot, so it
+//! stays with the reservation. Every tree in [`crate::state`] is listed here.
 
 use contracts::payments::Reply;
 use group::Distribution;
@@ -53,7 +53,7 @@ fn of_timer(timer: &Timer) -> Slot {
         Timer::ReconcileAccount((hotel, _), _) => hotel.slot(),
         Timer::CheckOpen(check) => check.reservation.slot(),
         Timer::StillMissing(missing) => missing.payment.slot(),
-        // With the row of [`RECONCILIATION`].
+        // In the same shard as the [`RECONCILIATION`] row.
         Timer::Reconcile => Slot::default(),
     }
 }

@@ -26,19 +26,20 @@ pub(crate) const ALL: u8 = 0;
 pub(crate) const BY_OWNER: Tree<(String, Timestamp, PaymentId), ()> = Tree::new(36, "payments by owner");
 /// The payments to a hotel, by creation time, once reservations has returned the amount.
 pub(crate) const BY_HOTEL: Tree<(HotelId, Timestamp, PaymentId), ()> = Tree::new(37, "payments by hotel");
-/// The payments by the [key](contracts::privacy::AddressHash::key) of each address that they were made under, until an erasure.
+/// Payments by the [key](contracts::privacy::AddressHash::key) of each email address that they were made
+/// under. An erasure removes the rows.
 pub(crate) const BY_ADDRESS: Tree<(u64, PaymentId), ()> = Tree::new(170, "payments by address");
 /// The payments by the [`intent_key`] of their intents.
 pub(crate) const BY_INTENT: Tree<(u64, PaymentId), ()> = Tree::new(100, "payments by intent");
-/// The payment of a receipt number.
+/// Payments by receipt number.
 pub(crate) const RECEIPTS: Documents = Tree::new(38, "receipts");
 /// The last receipt number of a hotel.
 pub(crate) const LAST_RECEIPT: Tree<HotelId, LastNumber> = Tree::new(39, "last receipt of a hotel");
-/// The payment of a credit note's number.
+/// Payments by credit note number.
 pub(crate) const CREDIT_NOTES: Documents = Tree::new(48, "credit notes");
-/// The last credit note's number of a hotel.
+/// The last credit note number of a hotel.
 pub(crate) const LAST_CREDIT_NOTE: Tree<HotelId, LastNumber> = Tree::new(49, "last credit note of a hotel");
-/// Under key 0: the kind of bank of this store, set with the first intent and never changed.
+/// Under key 0: the store's bank mode. It never changes once it is live.
 pub(crate) const BANK: Tree<u8, BankMode> = Tree::new(40, "bank");
 /// Bank events about unknown intents, for operators: time, the bank's id of the event. Bounded by [`limits::PARKED_MAX`].
 pub(crate) const PARKED: Tree<(Timestamp, String), Parked> = Tree::new(41, "parked events");
@@ -50,23 +51,23 @@ pub(crate) const ATTENTION: Tree<(u8, Timestamp, PaymentId), ()> = Tree::new(50,
 
 /// The payments by the time of their last change. Those whose money was captured are compared with reservations.
 pub(crate) const BY_CHANGE: Tree<(Timestamp, PaymentId), ()> = Tree::new(52, "payments by change");
-/// Under key 0: how far the reconciliation has come; only in the shard of [`protocol::Route::SINGLE`].
+/// Under key 0: the progress of the reconciliation; only in the shard of [`protocol::Route::SINGLE`].
 pub(crate) const RECONCILIATION: Tree<u8, Progress> = Tree::new(53, "reconciliation");
-/// Under key 0: how far this shard was compared.
+/// Under key 0: the time up to which this shard has been reconciled.
 pub(crate) const RECONCILED: Tree<u8, Reconciled> = Tree::new(54, "reconciled");
 /// Under key 0: when this instance of the store took over; only in the shard of [`protocol::Route::SINGLE`].
 pub(crate) const EPOCH: Tree<u8, Timestamp> = Tree::new(47, "epoch");
-/// Differences between the bank, this service and reservations, at most one of each payment.
+/// Discrepancies between the bank, this service and `reservations`, at most one per payment.
 pub(crate) const FINDINGS: Tree<PaymentId, Finding> = Tree::new(55, "findings");
 /// All [`FINDINGS`], by the time at which they were found.
 pub(crate) const FINDINGS_BY_TIME: Tree<(Timestamp, PaymentId), ()> = Tree::new(56, "findings by time");
-/// Unresolved ones only.
+/// Open findings, by the time at which they were found.
 pub(crate) const OPEN_FINDINGS: Tree<(Timestamp, PaymentId), ()> = Tree::new(57, "open findings by time");
 
-/// The hotels' own accounts at the bank, current and earlier ones, with their sealed keys and their reconciliation.
+/// Hotels' own accounts at the bank, current and earlier, with their sealed keys and reconciliation state.
 pub(crate) const ACCOUNTS: Tree<(HotelId, String), crate::accounts::Account> =
     Tree::new(110, "bank accounts");
-/// The [`ACCOUNTS`] whose last pass has failed, except those that ended long ago.
+/// The [`ACCOUNTS`] whose last pass failed, except accounts replaced or removed long ago.
 pub(crate) const FAILING_ACCOUNTS: Tree<(HotelId, String), ()> = Tree::new(111, "failing bank accounts");
 
 /// See [`RECONCILIATION`].
@@ -87,32 +88,32 @@ pub mod limits {
     pub const RECHECK_SECS: i64 = 15;
     /// The longest pause between two retrievals, in seconds.
     pub const RECHECK_SECS_MAX: i64 = 3600;
-    /// The most refunds of one payment, failed ones included: the bank lists as many on one page.
+    /// The maximum number of refunds per payment, including failed ones. It is the bank's page size.
     pub const REFUNDS_MAX: usize = 100;
-    /// The number of refunds after which staff cannot start another one. The rest is left for cancellations.
+    /// The number of refunds after which staff cannot start another. The rest are reserved for cancellations.
     pub const STAFF_REFUNDS_MAX: usize = 90;
-    /// When a refund that succeeded is retrieved again, in days after its success: it can fail later, and the event that
+    /// The days after its success on which a refund is checked again. It can still fail, and the webhook that
     /// reports this may be lost.
     pub const REFUND_RECHECK_DAYS: [i64; 3] = [1, 7, 30];
-    /// The most entries of a timeline; later ones are dropped.
+    /// The maximum number of entries in a timeline; later ones are dropped.
     pub const TIMELINE_MAX: usize = 300;
-    /// The most parked events in each shard; the oldest is removed for a new one.
+    /// The maximum number of parked events per shard; a new one evicts the oldest.
     pub const PARKED_MAX: u32 = 1000;
-    /// The longest reason of a refund, or note about it, in characters.
+    /// The maximum length of a refund's reason or note, in characters.
     pub const REASON_CHARS_MAX: usize = 200;
-    /// The most rows that are scanned for one page of a list.
+    /// The maximum number of rows scanned for one page of a list.
     pub const ROWS_SCANNED_MAX: usize = 50_000;
-    /// The same for a list of changes, which reads those of all hotels of the shard.
+    /// The same limit for a list of changes, which scans the changes of all hotels in the shard.
     pub const CHANGES_SCANNED_MAX: usize = 2_000;
     /// The longest pause between two passes of the reconciliation, in seconds.
     pub const RECONCILE_SECS_MAX: i64 = 24 * 3600;
-    /// The pause before a difference is sent to reservations again, in seconds: its answer may be lost.
+    /// The delay before a discrepancy is resent to `reservations` in case the reply was lost, in seconds.
     pub const FINDING_RETRY_SECS: i64 = 600;
-    /// How long a finding that has ended is kept, in days.
+    /// How long a closed finding is kept, in days.
     pub const FINDING_DAYS: i64 = 30;
-    /// The most findings that the state of the cluster names.
+    /// The maximum number of findings listed in the cluster status.
     pub const FINDINGS_NAMED_MAX: usize = 20;
-    /// The most accounts of one hotel at the bank, earlier ones included.
+    /// The maximum number of bank accounts per hotel, including earlier ones.
     pub const ACCOUNTS_MAX: usize = 20;
 }
 
@@ -158,21 +159,22 @@ pub(crate) struct Record {
     #[impersonal]
     pub timeline: Vec<(Timestamp, TimelineEvent)>,
     pub version: u64,
-    /// In the order of their numbers.
+    /// Ordered by number.
     pub credit_notes: Vec<CreditNoteRow>,
-    /// The failure code that the payment gets once its intent is cancelled at the bank: the guest has abandoned it, or its
-    /// hold has ended.
+    /// Set while the intent is being cancelled, because the guest abandoned the payment or its hold ended. It
+    /// is the failure code that the payment then gets.
     #[impersonal]
     pub cancelling: Option<String>,
     /// The captured amount, if it differs from the request, or if the reservation no longer exists.
     pub mismatch: Option<Money>,
-    /// When it changed last.
+    /// When it last changed.
     pub changed_at: Timestamp,
-    /// Whether it was captured and pays for no booking, after a loss of data. Only staff refunds it.
+    /// Whether it was captured but matches no booking after a data loss. Only staff can refund it.
     pub unmatched: bool,
-    /// The hotel according to the bank, for a payment that was entered again.
+    /// The hotel in the intent's metadata, for a restored payment.
     pub hotel_at_bank: Option<HotelId>,
-    /// The guest's address according to the bank, by which an erasure finds such a payment.
+    /// The hash of the guest's email address in the intent's metadata, so that an erasure finds a restored
+    /// payment.
     #[personal(erased = None)]
     pub address_at_bank: Option<contracts::privacy::AddressHash>,
     /// Whether its guest and its documents were anonymised.
@@ -180,31 +182,31 @@ pub(crate) struct Record {
     /// The card that it has saved, or the saved card that it charges.
     #[personal(erased = None)]
     pub card: Option<BankCard>,
-    /// Whether the cardholder is away, and so cannot authenticate.
+    /// Whether it is charged without the cardholder present, so that authentication is impossible.
     pub is_off_session: bool,
-    /// The user or client that has recorded it at the hotel.
+    /// The user or client that recorded it at the hotel.
     #[impersonal]
     pub recorded_by: Option<String>,
-    /// The invoice that staff has named for it.
+    /// The invoice that staff allocated it to.
     pub invoice: Option<domain::InvoiceId>,
     /// See [`contracts::payments::Tender::SavedCard`].
     pub charge_key: Option<u32>,
     /// The [generation](group::Turn::generation) in which it was started. In a later one, the bank may have charged it already.
     pub generation: u32,
-    /// The payer that it names.
+    /// The payer, if one was specified.
     pub payer: Option<contracts::reservations::Payer>,
-    /// Whether it has come from another server. It has neither an intent nor a receipt then.
+    /// Whether it was imported from another server. If so, it has no intent and no receipt.
     pub is_imported: bool,
     /// In the order in which they were recorded.
     #[impersonal]
     pub disputes: Vec<contracts::payments::Dispute>,
-    /// The sums of those that it had on the other server, and that `disputes` lacks.
+    /// The sums of disputes from the other server that are not itemised in `disputes`.
     #[impersonal]
     pub imported_disputes: contracts::payments::DisputeSums,
-    /// The refunds that name lines of the folio, with these.
+    /// The folio lines of each refund that specifies any.
     #[impersonal]
     pub refunded_lines: Vec<(RefundId, Vec<u32>)>,
-    /// The hotel's own account, if that has its intent and its card. Set before the intent is created.
+    /// The hotel's own account, if the intent and card are in it. Set before the intent is created.
     #[impersonal]
     pub account: Option<contracts::payments::BankAccountId>,
 }
@@ -212,9 +214,9 @@ pub(crate) struct Record {
 /// The stage of a payment; more detailed than its status.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Stage {
-    /// The bank creates an intent.
+    /// The intent is being created.
     Creating,
-    /// The bank confirms the intent.
+    /// The intent is being confirmed.
     Confirming,
     /// The guest has to authenticate (3-D Secure).
     Action,
@@ -222,8 +224,9 @@ pub(crate) enum Stage {
     Waiting,
     Succeeded,
     Failed,
-    /// The bank captured another amount, another currency, or in another mode than was requested: all of it is refunded, and
-    /// another payment is allowed. Or it is [`Record::unmatched`], and a receipt cannot be made.
+    /// The captured amount, currency or mode does not match the request. It is refunded in full, and another
+    /// payment is allowed. Also the stage of a [`Record::unmatched`] payment for which no receipt can be
+    /// issued.
     Mismatched,
     /// A payment of 0 has saved its card.
     CardSaved,
@@ -252,9 +255,9 @@ pub(crate) struct RefundRow {
     pub settled_at: Option<Timestamp>,
     /// The number of scheduled retrievals, for the backoff.
     pub rechecks: u32,
-    /// The refund that replaces this one, which failed.
+    /// The refund that replaces this one after it failed.
     pub retried_as: Option<RefundId>,
-    /// How staff paid the guest, if the bank could not. The bank's reports do not count any more then.
+    /// How staff paid the guest, if the bank could not. Once it is set, the bank's reports are ignored.
     #[personal(erased = settled_otherwise.as_ref().map(|_| String::new()))]
     pub settled_otherwise: Option<String>,
     /// See [`contracts::payments::SettleRefund::method`].
@@ -302,7 +305,7 @@ pub(crate) enum TimelineEvent {
     Surplus,
     /// The intent is to be cancelled at the bank.
     CancelRequested,
-    /// The bank captured something else than was requested.
+    /// The bank's capture did not match the request.
     Mismatched {
         amount: Money,
     },
@@ -310,9 +313,9 @@ pub(crate) enum TimelineEvent {
     RefundSettledOtherwise {
         amount: Money,
     },
-    /// The bank had the intent of this payment, and this service did not.
+    /// The payment was restored from its intent at the bank.
     EnteredAgain,
-    /// The bank captured the payment, and it pays for no booking.
+    /// The payment was captured but matches no booking.
     BookingLost {
         amount: Money,
     },
@@ -368,7 +371,7 @@ pub(crate) fn credit_note_number(number: Number) -> String {
     format!("CN-{number}")
 }
 
-/// Payments that the bank has decided, issued documents, and the indexes that only grow.
+/// Whether a row is finished: a payment with an outcome, an issued document, or an index entry.
 pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
     use contracts::payments::PaymentStatus::{Processing, RequiresAction};
     PAYMENTS
@@ -488,7 +491,8 @@ mod tests {
         }
     }
 
-    /// The golden bytes were written by the first version. `REWRITE_GOLDENS` renews them, which breaks every existing store.
+    /// The golden bytes were written by the first version. Having to regenerate them with `REWRITE_GOLDENS`
+    /// means that existing stores can no longer be read.
     #[test]
     fn stored_payments_are_still_read() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/record.hex");

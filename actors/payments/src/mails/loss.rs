@@ -13,7 +13,7 @@ use crate::affected;
 use crate::bank::Bank;
 
 impl Mails {
-    /// Sends the notice of a loss. With `refund`, it is the notice of that refund.
+    /// Sends the notice of a loss. With `refund`, the email announces that refund.
     pub(crate) async fn loss(
         &self,
         context: &EffectContext,
@@ -33,7 +33,7 @@ impl Mails {
     ) -> Result<(), MailError> {
         let call = context.call(TIMEOUT).await.map_err(|why| MailError::Transient(why.to_string()))?;
         let details = match context.client.call(&call, GetFinding { payment }).await {
-            // It ended too long ago.
+            // The finding was closed long ago and has been deleted.
             Err(Failure::Refused(Refusal::NoSuchFinding)) => return Ok(()),
             details => details.map_err(failed)?,
         };

@@ -142,7 +142,7 @@ impl AccountApi {
 }
 
 impl AccountApi {
-    /// A token for all hotels also admits an id that none has.
+    /// Checks that the hotel exists, because a token for all hotels is valid for any id.
     async fn existing(&self, call: &Call, id: &str) -> Result<HotelId, ApiError> {
         let hotel: HotelId = id_in_path(id)?;
         let found = self.0.client.call(call, GetHotel { hotel }).await;

@@ -12,14 +12,15 @@ use super::Api;
 
 /// The longest wait for reservations, which usually takes some milliseconds.
 const WAIT_MAX: Duration = Duration::from_secs(5);
-/// Reserved before the call's deadline for the reply.
+/// Time reserved for the reply before the call's deadline.
 const MARGIN: Duration = Duration::from_millis(200);
 /// Older payments are not checked, so that they can be read while reservations is unavailable.
 const RECENT_SECS: i64 = 10 * 60;
 
 impl Api {
-    /// Waits until reservations has applied a payment that has just succeeded. If that takes too long, returns the payment as it
-    /// was before: `processing`. Also waits for a recent failure, so that the next card finds no open payment.
+    /// Waits until `reservations` has applied a payment that has just succeeded. On timeout, returns the
+    /// payment in its previous state, `processing`. A recent failure is awaited too, so that the next card is
+    /// not blocked by an open payment.
     pub(super) async fn once_applied(&self, call: &Call, payment: Payment) -> Payment {
         let is_recent = |at: Timestamp| at.plus_secs(RECENT_SECS) > Timestamp::wall_clock();
         let has_succeeded =

@@ -19,7 +19,7 @@ impl Api {
         found.map_err(|failure| edge::api_error(failure, reservation_problem))
     }
 
-    /// The amount of a request. Without a currency, it is in that of the reservation.
+    /// The amount in a request. The currency defaults to the reservation's.
     pub(super) async fn amount(
         &self,
         call: &Call,
@@ -34,7 +34,7 @@ impl Api {
         Ok(Some(Money::new(amount, currency)))
     }
 
-    /// Adds the id of the reservation's open payment to a problem that says that there is one.
+    /// Adds the open payment's id to a `payment-open` problem.
     pub(super) async fn with_open_payment(
         &self,
         call: &Call,

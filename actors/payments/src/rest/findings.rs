@@ -1,4 +1,4 @@
-//! Differences that the reconciliation has found, for staff and operators.
+//! Reconciliation findings, for staff and operators.
 
 use std::time::Duration;
 
@@ -245,7 +245,7 @@ impl FindingsApi {
 }
 
 impl FindingsApi {
-    /// A finding is of use without its stay and guest, so their sources may fail.
+    /// A finding is still useful without its stay and guest, so a failure to fetch them is ignored.
     async fn read(&self, call: &Call, payment: PaymentId, deadline: Instant) -> Result<Finding, ApiError> {
         let details = self.client.call(call, GetFinding { payment }).await.map_err(failed)?;
         let booking = self.booking(&details, deadline).await.ok().flatten();

@@ -81,7 +81,8 @@ pub(super) fn reservation_problem(refusal: reservations::Refusal) -> Problem {
     api_types::refused(kind, &refusal)
 }
 
-/// The problem of a payment that failed because its reservation cannot be paid: an error of the request, not of the card.
+/// The problem for a payment that failed because its reservation cannot be paid. That is a fault in the
+/// request, not a declined card.
 pub(super) fn payment_failure_problem(failure: &Failure) -> Option<Problem> {
     let not_payable = |why| Some(reservation_problem(reservations::Refusal::NotPayable(why)));
     match failure.code.as_str() {
