@@ -146,7 +146,7 @@ protocol::contract! {
     }
 
     /// The replies to queries.
-    // Answers are made once and read once: boxing would only move the bytes.
+    // Answers are built once and read once, so boxing would only add a copy.
     #[allow(clippy::large_enum_variant)]
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
     pub enum Answer {

@@ -1,4 +1,5 @@
-//! A hotel's own accounts at the bank. Each has the address and the mode of the server's.
+//! A hotel's own accounts at the bank. They use the same API address and mode (test or live) as the server's
+//! account.
 
 use domain::HotelId;
 use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
@@ -9,7 +10,7 @@ use super::{BankEvent, BankMode, Pass};
 /// The hotel, and the bank's id of the account: `acct_…`. Two hotels may have entered the same one.
 pub type BankAccountId = (HotelId, String);
 
-/// Only this service sends it.
+/// For requests that only this service sends.
 const OWN: Access = Access::services(&["payments"]);
 
 /// Keys that the bank has accepted.
@@ -23,16 +24,17 @@ pub struct AccountKeys {
     pub sealed_secret_key: String,
 }
 
-/// Stores the keys of an account, in place of its earlier ones. New payments of the hotel then go to it.
+/// Stores the keys of an account, replacing any earlier ones. The hotel's new payments then go to that
+/// account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BANK_DETAILS_WRITE))]
 pub struct SetBankAccount {
     pub hotel: HotelId,
-    /// `None`: those of the current account stay.
+    /// `None` keeps the keys of the current account.
     pub keys: Option<AccountKeys>,
-    /// Sealed by the cluster key. `None`: that of the account stays.
+    /// Sealed by the cluster key. `None` keeps the stored secret.
     pub sealed_webhook_secret: Option<String>,
-    /// New payments go where they went before.
+    /// Uses the keys for earlier payments only, without making this the current account.
     pub only_earlier_payments: bool,
 }
 
@@ -43,7 +45,7 @@ pub struct RemoveBankAccount {
     pub hotel: HotelId,
 }
 
-/// Lists the accounts of a hotel: the current one, and then the earlier ones from the latest back.
+/// Lists a hotel's accounts: the current one first, then earlier ones, newest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<BankAccount>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BANK_DETAILS_WRITE))]
 pub struct ListBankAccounts {
@@ -58,7 +60,7 @@ pub struct BankAccount {
     pub has_webhook_secret: bool,
     /// When it was replaced or removed; `None` for the current one.
     pub ended_at: Option<Timestamp>,
-    /// When its last pass succeeded.
+    /// When its last reconciliation pass succeeded.
     pub reconciled_at: Option<Timestamp>,
     /// Why its last pass failed, if it did.
     pub problem: Option<String>,
@@ -71,7 +73,7 @@ impl BankAccount {
     }
 }
 
-/// Reads the facts about a hotel's accounts that pages show.
+/// Reads the details of a hotel's accounts that pages need.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = HotelBank,
@@ -86,9 +88,9 @@ pub struct GetHotelBank {
 /// The reply to [`GetHotelBank`].
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HotelBank {
-    /// That of the current account; `None` if payments go to the server's.
+    /// The current account's key; `None` if payments go to the server's account.
     pub publishable_key: Option<String>,
-    /// Whether an account cannot be read at the bank.
+    /// Whether reconciliation is failing for any of the hotel's accounts.
     pub is_failing: bool,
 }
 
@@ -114,13 +116,13 @@ pub struct AccountEvent {
     pub event: BankEvent,
 }
 
-/// How far the pass of an account has come. It has only the steps that read the bank, and ends before
-/// [`PassStep::Payments`](super::PassStep::Payments).
+/// Reports the progress of an account's reconciliation pass. Such a pass runs only the steps that read the
+/// bank, and ends before [`PassStep::Payments`](super::PassStep::Payments).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.account.0.slot()), access = OWN)]
 pub struct AccountPassAdvanced {
     pub account: BankAccountId,
-    /// Identifies the pass. The report of one that was abandoned is dropped.
+    /// Identifies the pass. Reports from an abandoned pass are ignored.
     pub run: u128,
     pub pass: Pass,
     /// The pause before the next page, in seconds.

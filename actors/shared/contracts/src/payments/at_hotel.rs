@@ -13,7 +13,7 @@ pub enum HotelMethod {
 impl HotelMethod {
     pub const ALL: [Self; 3] = [Self::Cash, Self::CardTerminal, Self::BankTransfer];
 
-    /// The payment method in REST requests and in stored payments. Those of the bank begin with `pm_`.
+    /// The payment method in REST requests and stored payments. The bank's payment methods begin with `pm_`.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Cash => "cash",

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::{Dispute, FoundRefund, RefundStatus};
 use crate::scope;
 
-/// The kind of bank that a store's payments are with. It never changes once it is [`Self::Live`].
+/// The kind of bank that handles a store's payments. It never changes once it is [`Self::Live`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum BankMode {
     /// The sandbox bank: no money moves.
@@ -40,7 +40,8 @@ impl BankMode {
     }
 }
 
-/// Sets the bank of a shard, unless it is live. Refunds of an earlier bank's test payments then succeed without a bank.
+/// Sets a shard's bank mode, unless it is already live. Test payments made with the previous bank are then
+/// refunded without calling any bank.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.slot), access = Access::services(&["payments"]))]
 pub struct SetBankMode {
@@ -78,7 +79,7 @@ pub struct IntentSnapshot {
     pub card: Option<BankCard>,
 }
 
-/// The bank's ids of a saved card. Each booking has a customer of its own, without a name or an address.
+/// The bank's ids for a saved card. Each booking has its own Stripe customer, with no name or address.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct BankCard {
     /// `cus_…`.
@@ -96,7 +97,7 @@ pub enum IntentState {
     Unconfirmed,
     /// The guest has to authenticate (3-D Secure).
     RequiresAction {
-        /// The page of the guest's bank.
+        /// The card issuer's authentication page.
         redirect_url: Option<String>,
     },
     Processing,
@@ -126,13 +127,13 @@ pub enum BankReport {
     },
     /// The current state of a refund.
     Refund { refund: RefundId, status: RefundStatus },
-    /// The bank has refunds of the payment that this service lacks.
+    /// The bank has refunds of this payment that are not recorded here.
     RefundsFound {
         refunds: Vec<FoundRefund>,
-        /// The refund that was about to be made without knowledge of them. The bank does not have it.
+        /// The refund that was about to be created when these were found. It was not sent to the bank.
         instead_of: Option<RefundId>,
     },
-    /// The intent was not confirmed, because the bank has made this charge before, in a period that was lost.
+    /// The intent was not confirmed, because the bank already made this charge before a data loss.
     ChargedBefore {
         /// The payment of the earlier intent: the same one, or another with the same [key](super::ChargeSavedCard::key).
         payment: PaymentId,
@@ -166,7 +167,7 @@ pub struct BankEvent {
     pub event: String,
     /// The bank's name for the type of the event.
     pub kind: String,
-    /// Whether the event is about a refund of the payment, and not about the payment itself.
+    /// Whether the event is about a refund rather than the payment itself.
     pub is_of_refund: bool,
     /// The payment in the intent's metadata, if it names one.
     pub payment: Option<PaymentId>,

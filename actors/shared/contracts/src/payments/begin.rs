@@ -1,4 +1,5 @@
-//! The payments that `reservations` has opened. No other caller begins one, so none can name an amount.
+//! Payments opened by `reservations`. No other caller can start a payment, so no client can choose the
+//! amount.
 
 use domain::{InvoiceId, Payer, PaymentId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
@@ -6,7 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{BankMode, HotelMethod, Payable};
 
-/// Takes the money of a payment that is open at its reservation. An event reports how it has ended. Repeating it takes nothing.
+/// Collects a payment that is open on its reservation. An event reports the outcome. A repeated request
+/// charges nothing.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["reservations"]))]
 pub struct BeginPayment {
@@ -16,7 +18,7 @@ pub struct BeginPayment {
     /// See [`GetPayable::payer`](crate::reservations::GetPayable::payer).
     pub payer: Option<Payer>,
     pub tender: Tender,
-    /// By the server's clock. No card is charged if the event arrives after the time limit of a payment.
+    /// By the server's clock. No card is charged if this request arrives after the payment's time limit.
     pub opened_at: Timestamp,
 }
 
@@ -30,12 +32,17 @@ pub enum Tender {
         /// The user, client or guest session that pays.
         by: String,
     },
-    /// A saved card, while its holder is away.
+    /// A saved card, charged off-session.
     SavedCard {
         /// [`SavedCard::payment`](crate::reservations::SavedCard::payment).
         card: PaymentId,
-        /// The number of card payments that the reservation has received. A restored reservation that orders the charge again gives it
-        /// another id and the same key. The bank keeps the key in the intent's metadata, because its idempotency keys expire in a day.
+        /// Identifies the charge across a restore: the number of card payments that the reservation has
+        /// received so far.
+        ///
+        /// For example, after one card payment the next charge has key 1. If that charge is lost in a
+        /// restore, the reservation requests it again with a new payment id but the same key, and the first
+        /// charge is found at the bank. The key is stored in the intent's metadata because the bank's
+        /// idempotency keys expire after a day.
         key: u32,
     },
     /// See [`RecordPayment`](crate::reservations::RecordPayment).
@@ -48,8 +55,9 @@ pub enum Tender {
     },
 }
 
-/// An open payment is in the way of another one. If it was lost, or has ended without money, the answer is
-/// [`PaymentFailed`](crate::reservations::PaymentFailed): a loss of data must not leave a reservation unpayable.
+/// Checks an open payment that is blocking a new one. If it was lost or ended without a charge, this emits
+/// [`PaymentFailed`](crate::reservations::PaymentFailed), so that a data loss cannot leave a reservation
+/// unpayable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["reservations"]))]
 pub struct CheckOpenPayment {

@@ -1,10 +1,11 @@
-//! Disputes: a cardholder has asked their bank to take back a payment. Staff answers in the bank's dashboard.
+//! Disputes: a cardholder has asked their card issuer to reverse a payment. Staff respond in the bank's
+//! dashboard.
 
 use domain::{Money, PaymentId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-/// The most disputes of one payment that are recorded.
+/// The maximum number of disputes recorded per payment.
 pub const DISPUTES_MAX: usize = 8;
 
 /// The status of a dispute. Stored: variants are only appended.
@@ -15,7 +16,7 @@ pub enum DisputeStatus {
     Won,
     /// The cardholder keeps the money. The issuer can still decide for the hotel later.
     Lost,
-    /// It has ended without a decision, and no money has moved.
+    /// Ended without a decision, and no money moved.
     Closed,
 }
 
@@ -36,7 +37,7 @@ impl DisputeStatus {
     }
 }
 
-/// A dispute as the bank has it.
+/// A dispute as reported by the bank.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Dispute {
     /// The bank's id.
@@ -66,7 +67,7 @@ impl DisputeState {
         self.status.is_open() && !self.is_inquiry
     }
 
-    /// The smallest is the most urgent: open ones, by their deadlines.
+    /// A sort key, most urgent first: open disputes come first, ordered by deadline.
     pub fn urgency(&self) -> (bool, Timestamp) {
         (!self.status.is_open(), self.respond_by.unwrap_or(Timestamp(i64::MAX)))
     }
@@ -75,9 +76,9 @@ impl DisputeState {
 /// The disputes of a payment. Amounts are in minor units. A cardholder can also dispute an amount that was refunded.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DisputeSums {
-    /// The money that the bank keeps until they are decided.
+    /// The amount that the bank withholds until the disputes are decided.
     pub withheld: i64,
-    /// The money that has gone back to the cardholder.
+    /// The amount returned to the cardholder.
     pub lost: i64,
     /// Whether any of them [blocks refunds](DisputeState::blocks_refunds).
     pub blocks_refunds: bool,
@@ -86,7 +87,7 @@ pub struct DisputeSums {
 }
 
 impl DisputeSums {
-    /// The same with sums that the disputes of a payment of `captured` can have.
+    /// Clamps the sums to the range that is possible for a payment of `captured`.
     #[must_use]
     pub fn bounded(self, captured: i64) -> Self {
         let bound = |sum: i64| sum.clamp(0, captured.max(0).saturating_mul(DISPUTES_MAX as i64));
@@ -94,8 +95,11 @@ impl DisputeSums {
     }
 }
 
-/// Staff of the hotel or an administrator records the bank's decision of a dispute that an imported payment has brought along: this
-/// server cannot follow it at the bank. It is for the most urgent open one, or else for the latest, which can still be won.
+/// Records the outcome of a dispute on an imported payment, which this server cannot track at the bank. Sent
+/// by hotel staff or an administrator.
+///
+/// It applies to the most urgent open dispute. If none is open it applies to the latest, because a lost
+/// dispute can still be won later.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = (),
@@ -109,7 +113,7 @@ pub struct DecideDispute {
     pub expect: Option<u64>,
 }
 
-/// Finds the payments of the bank's intents. Disputes, and refunds that were made at the bank, name only their intent.
+/// Finds the payments for the given intents. Disputes and dashboard refunds refer only to an intent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<IntentPayment>, route = Route::AllShards, access = Access::services(&["payments"]))]
 pub struct FindIntentPayments {
@@ -117,7 +121,7 @@ pub struct FindIntentPayments {
     pub intents: Vec<String>,
 }
 
-/// An intent that a shard has.
+/// An intent and the payment that it belongs to.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct IntentPayment {
     pub intent: String,

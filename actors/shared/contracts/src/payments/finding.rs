@@ -1,4 +1,5 @@
-//! The differences that reconciliation has found. A finding contains no guest's name or address: readers fetch them.
+//! Discrepancies found by reconciliation. A finding stores no guest name or address; readers fetch them
+//! separately.
 
 use domain::{HotelId, Money, PaymentId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
@@ -6,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Payable, PaymentCursor};
 
-/// A difference between the bank, `payments` and `reservations`. There is at most one of each payment.
+/// A discrepancy between the bank, `payments` and `reservations`. Each payment has at most one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
     pub payment: PaymentId,
@@ -14,38 +15,40 @@ pub struct Finding {
     pub hotel: Option<HotelId>,
     pub kind: FindingKind,
     pub found_at: Timestamp,
-    /// `None` while it is being mended, or waits for staff: see [`FindingKind::needs_staff`].
+    /// `None` while it is being repaired or is waiting for staff: see [`FindingKind::needs_staff`].
     pub outcome: Option<FindingOutcome>,
     pub ended_at: Option<Timestamp>,
     /// The action that staff took.
     pub note: Option<String>,
-    /// Whether the guest's paid booking or payment was lost: this finding or an earlier one of the payment has shown it.
+    /// Whether this or an earlier finding for the payment shows that the guest's paid booking or payment was
+    /// lost.
     pub guest_affected: bool,
-    /// When the mail about that was ordered.
+    /// When the email to the affected guest was queued.
     pub mailed_at: Option<Timestamp>,
 }
 
 /// The kind of difference.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FindingKind {
-    /// The bank had charged a payment that this service lacked, or had recorded as failed. It was entered again.
+    /// The bank charged a payment that was missing here or recorded as failed. The payment has been restored.
     PaymentLost,
-    /// The reservation of a captured payment does not exist, is not paid by it, or has other refunds.
+    /// A captured payment's reservation is missing, does not include the payment, or shows different refunds.
     ReservationDiffers,
-    /// A reservation is paid by a payment that neither this service nor the bank has.
+    /// A reservation refers to a payment that neither this service nor the bank has.
     PaymentMissing,
-    /// The bank has charged two intents of one payment.
+    /// The bank charged two intents for the same payment.
     ChargedTwice,
-    /// A captured payment or a saved card belongs to no booking. Staff refunds the payment, or resolves the finding.
+    /// A captured payment or a saved card has no booking. Staff refund the payment or resolve the finding.
     BookingLost,
-    /// A cancellation was lost, and its fee is unknown or unpaid. Nothing is collected without staff.
+    /// A cancellation was lost, and its fee is unknown or unpaid. Automatic collection is suspended.
     CancellationLost,
-    /// A change of what a saved card owes was lost. Nothing is collected without staff until the change is made again.
+    /// A change to the amount due from a saved card was lost. Automatic collection is suspended until the
+    /// change is made again.
     ChangeLost,
 }
 
 impl FindingKind {
-    /// Whether it cannot be mended without staff.
+    /// Whether only staff can resolve it.
     pub const fn needs_staff(self) -> bool {
         match self {
             Self::PaymentLost | Self::ReservationDiffers => false,
@@ -68,20 +71,20 @@ impl FindingKind {
     }
 }
 
-/// How a difference ended.
+/// How a finding was closed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FindingOutcome {
     /// The reservation is confirmed.
     Confirmed,
-    /// The reservation was entered as cancelled again.
+    /// The lost cancellation was applied again.
     Cancelled,
-    /// The payment is refunded: by staff, or because its reservation had promised that.
+    /// The payment was refunded, either by staff or because the reservation owed the refund.
     Refunded,
-    /// The reservation has the payment's refunds again.
+    /// The reservation's refunds match the payment's again.
     Updated,
-    /// Both sides agreed meanwhile.
+    /// The discrepancy had gone by the time it was checked again.
     Agreed,
-    /// Staff has resolved it.
+    /// Staff resolved it.
     Resolved,
 }
 
@@ -93,11 +96,11 @@ pub struct ReportFinding {
     pub reservation: ReservationId,
     pub hotel: HotelId,
     pub kind: FindingKind,
-    /// `None` if staff has to act.
+    /// `None` if staff have to act.
     pub outcome: Option<FindingOutcome>,
 }
 
-/// Reads the differences that were found, newest first. Every shard returns one page; the caller merges them.
+/// Lists findings, newest first. Every shard returns one page; the caller merges them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<Finding>, route = Route::AllShards, access = crate::any_of!(PAYMENTS_READ, CLUSTER_MANAGE))]
 pub struct ListFindings {
@@ -109,14 +112,14 @@ pub struct ListFindings {
     pub limit: u32,
 }
 
-/// Reads the findings of a hotel that wait for staff, the oldest first.
+/// Lists a hotel's findings that are waiting for staff, oldest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<FindingDetails>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(PAYMENTS_READ))]
 pub struct ListHotelFindings {
     pub hotel: HotelId,
 }
 
-/// Staff has resolved a difference that could not be mended.
+/// Records that staff have resolved a finding that could not be repaired automatically.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Finding, route = Route::Slot(self.payment.slot()), access = crate::any_of!(BILLING_WRITE, CLUSTER_MANAGE))]
 pub struct ResolveFinding {
@@ -132,7 +135,7 @@ pub struct GetFinding {
     pub payment: PaymentId,
 }
 
-/// A finding with the current state of its payment, as far as this service has it.
+/// A finding with the current state of its payment, if this service has the payment.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct FindingDetails {
     pub finding: Finding,
@@ -142,13 +145,13 @@ pub struct FindingDetails {
     pub payable: Option<Payable>,
     /// The bank's id.
     pub intent: Option<String>,
-    /// The guest's data was erased, so that the bank's copy must not be used.
+    /// The guest's data was erased, so the bank's copy must not be used.
     pub is_erased: bool,
     /// The account that has the intent; `None`: the server's.
     pub account: Option<super::BankAccountId>,
 }
 
-/// Mails a guest that their booking or payment was lost, unless that was done before.
+/// Emails a guest that their booking or payment was lost. The email is sent only once.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Finding, route = Route::Slot(self.payment.slot()), access = crate::any_of!(BILLING_WRITE, CLUSTER_MANAGE))]
 pub struct MailAffectedGuest {

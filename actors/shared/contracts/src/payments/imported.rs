@@ -1,4 +1,4 @@
-//! Payments that come with a hotel from another server.
+//! Payments imported with a hotel from another server.
 
 use domain::{Payer, PaymentId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
@@ -6,14 +6,14 @@ use serde::{Deserialize, Serialize};
 
 use super::{DisputeSums, HotelMethod, Payable, RefundReason, SettledRefunds};
 
-/// Records a payment of an imported reservation. Its receipt, its credit notes and its intent stay with the other server, so the hotel
-/// pays out its refunds itself. Repeating it records nothing.
+/// Records a payment of an imported reservation. Its receipt, credit notes and intent stay on the other
+/// server, so the hotel pays out any refunds itself. A repeated request has no effect.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
 pub struct ImportPayment {
     pub payment: PaymentId,
     pub reservation: ReservationId,
-    /// Its amount is the captured one.
+    /// The amount in it is the captured amount.
     pub payable: Payable,
     /// `None`: by card.
     pub method: Option<HotelMethod>,
@@ -24,11 +24,11 @@ pub struct ImportPayment {
     pub paid_at: Timestamp,
     /// The sum of the refunds that were made, in minor units.
     pub refunded: i64,
-    /// The time of the last of them.
+    /// The time of the latest refund.
     pub refunded_at: Timestamp,
-    /// The refund that staff has to pay out, in minor units.
+    /// The refund that staff still have to pay out, in minor units.
     pub owed: i64,
-    /// The reason of both.
+    /// The reason for both `refunded` and `owed`.
     pub reason: RefundReason,
     /// See [`super::RefundSums::settled`].
     pub settled: SettledRefunds,

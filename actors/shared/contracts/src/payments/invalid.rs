@@ -3,25 +3,26 @@
 use domain::Currency;
 use serde::{Deserialize, Serialize};
 
-/// Why a field is invalid: a code, because replies are stored and versions of the program word them differently.
+/// Why a field is invalid. This is a code, not text, because replies are stored and wording changes between
+/// versions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[rustfmt::skip] // One line for each variant.
 pub enum InvalidField {
     PaymentMethod,
     CardNumber,
     ReturnUrl,
-    /// Of the reason of a refund.
+    /// The reason for a refund is too long.
     Reason { chars_max: u32 },
     NoAmount,
     /// See [`Currency::rounding_increment`].
     AmountIncrement { currency: Currency, increment: i64 },
     TooManyRefunds { max: u32 },
-    /// How a guest was paid in another way.
+    /// A staff note is empty or too long.
     Note { chars_max: u32 },
     SecretKey,
     PublishableKey,
     WebhookSecret,
-    /// The keys are not of the server's mode.
+    /// The keys are test keys on a live server, or the reverse.
     KeyMode { server_is_live: bool },
 }
 

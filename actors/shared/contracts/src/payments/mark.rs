@@ -1,10 +1,14 @@
-//! Marks at the bank. After a loss of data, only they show that a guest no longer owes what the restored booking would charge.
+//! Marks: records at the bank that a booking was cancelled or changed.
+//!
+//! A backup can be older than a cancellation. Suppose a guest saves a card for a stay of 300 and then cancels
+//! for free. If the store is restored to before the cancellation, the booking is active again and the card
+//! would be charged 300. Reconciliation finds the mark at the bank and applies the cancellation again.
 
 use domain::{PaymentId, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-/// A record at the bank of an event in a booking that has a saved card or a card payment.
+/// A record at the bank that a booking with a saved card or a card payment was cancelled or changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mark {
     pub reservation: ReservationId,
@@ -13,14 +17,15 @@ pub struct Mark {
     pub kind: MarkKind,
 }
 
-/// The event of a [`Mark`].
+/// The event that a [`Mark`] records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MarkKind {
     Cancelled {
-        /// All fees that the guest owes, those of earlier changes included, in minor units.
+        /// The total fees that the guest owes, including fees for earlier changes, in minor units.
         fee: i64,
     },
-    /// The saved card owes another amount: the stay has changed, a no-show was undone, or the desk has settled a part.
+    /// The amount due from the saved card has changed: the stay was changed, a no-show was undone, or part
+    /// was settled at the front desk.
     Changed {
         /// See [`Reservation::marked_changes`](crate::reservations::Reservation::marked_changes).
         number: u16,
@@ -34,7 +39,8 @@ pub struct LeaveMark {
     pub mark: Mark,
 }
 
-/// The bank has a mark that its reservation lacks. `reservations` gets the payments of the reservation, and then the mark.
+/// The bank has a mark that the reservation is missing. Sends `reservations` the reservation's payments, and
+/// then the mark.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.mark.reservation.slot()), access = Access::services(&["payments"]))]
 pub struct EnterMark {

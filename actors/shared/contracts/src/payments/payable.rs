@@ -30,7 +30,8 @@ pub struct Payable {
     #[personal(kept)]
     pub guest_language: String,
     pub rooms: u32,
-    /// The name of the room type. Different rooms are one text, such as `Double, 2 × Twin`, and count as one in `rooms`.
+    /// The name of the room type. Mixed rooms are combined into one text, such as `Double, 2 × Twin`, and
+    /// `rooms` is then 1.
     #[impersonal]
     pub room_name: String,
     /// The name of the rate plan.
@@ -44,9 +45,10 @@ pub struct Payable {
     /// The VAT id, or another tax number, of the hotel.
     #[impersonal]
     pub hotel_vat_id: Option<String>,
-    /// Whether the bank saves the card for later charges. Only then the amount can be 0.
+    /// Whether the bank saves the card for later charges. The amount can be 0 only in that case.
     pub saves_card: bool,
-    /// The rest of the payer's bill after this payment, in minor units. It is 0 if the payment is the whole price of a hold or a change.
+    /// The balance of the payer's bill after this payment, in minor units. It is 0 if the payment covers the
+    /// full price of a hold or a change.
     pub remaining: i64,
 }
 
@@ -74,12 +76,14 @@ pub enum NotPayable {
     NothingDue,
     /// Nothing is left to pay.
     Paid,
-    /// The amount is not in the currency of `due`, cannot be charged in it, is more, or is a part where only `in_full` is accepted.
+    /// The amount is in a different currency from `due`, is not chargeable in that currency, exceeds `due`,
+    /// or is a part payment when `in_full` is set.
     WrongAmount {
         due: Money,
         in_full: bool,
     },
-    /// The bank charges no card this amount: see [`domain::Currency::charge_limits`]. It can be paid at the hotel.
+    /// The amount is outside the bank's limits for cards: see [`domain::Currency::charge_limits`]. It can be
+    /// paid at the hotel.
     BeyondBankLimits {
         amount: Money,
     },

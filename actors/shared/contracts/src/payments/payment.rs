@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::{CreditNote, Dispute, HotelMethod, Refund, RefundStatus};
 use crate::scope;
 
-/// Callers who may read payments, as far as the state shows that these are theirs.
+/// Callers who may read payments. The query then checks that each payment is visible to the caller.
 pub(super) const READERS: Access = crate::any_of!(PAYMENTS_READ, PAYMENTS_WRITE, CLUSTER_MANAGE)
     .or_services(&["ui", "payments", "reservations"]);
 
@@ -35,7 +35,6 @@ pub struct Failure {
     pub code: String,
 }
 
-/// A payment.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Payment {
     pub id: PaymentId,
@@ -43,11 +42,12 @@ pub struct Payment {
     /// `None` until `reservations` has returned the amount.
     pub hotel: Option<HotelId>,
     pub status: PaymentStatus,
-    /// `None` until `reservations` has returned it.
+    /// `None` until `reservations` has returned the amount.
     pub amount: Option<Money>,
     /// The sum of the refunds that succeeded, in minor units.
     pub refunded: i64,
-    /// Present while the status is [`PaymentStatus::Failed`], and if the bank captured something else than was requested.
+    /// Present while the status is [`PaymentStatus::Failed`], and when the bank's capture does not match the
+    /// request.
     pub failure: Option<Failure>,
     /// Present while the status is [`PaymentStatus::RequiresAction`].
     pub redirect_url: Option<String>,
@@ -55,31 +55,32 @@ pub struct Payment {
     pub method: Option<String>,
     /// `R-000123`, or `R-20270601093000-000001` in a later series, consecutive for each hotel; present once the payment has succeeded.
     pub receipt_number: Option<String>,
-    /// In the order of their creation.
+    /// Oldest first.
     pub refunds: Vec<Refund>,
     pub created_at: Timestamp,
     pub succeeded_at: Option<Timestamp>,
-    /// Whether no real money moves; `None` until an intent exists at the bank.
+    /// Whether this is a test payment; `None` until an intent exists at the bank.
     pub test: Option<bool>,
     /// Stable event names: `started`, `known_to_bank`, `requires_action`, `bank_processing`, `succeeded`, `failed`,
     /// `refund_started`, `refund_succeeded`, `refund_failed`, `paid_twice`, `cancel_requested`, `bank_mismatch`,
     /// `refund_settled_otherwise`, `entered_again`, `booking_lost`, `card_saved`, and `dispute_` with the status of a dispute.
     pub timeline: Vec<(Timestamp, String)>,
-    /// Grows with each change: the entity tag.
+    /// Increases with each change. Used as the ETag.
     pub version: u64,
-    /// In the order of their numbers.
+    /// Ordered by number.
     pub credit_notes: Vec<CreditNote>,
-    /// Why staff has to act; empty if nothing is to be done.
+    /// Why staff have to act; empty if there is nothing to do.
     pub attention: Vec<Attention>,
     /// Whether the open payment is being cancelled at the bank.
     pub cancelling: bool,
     /// `None`: by card, at the bank.
     pub hotel_method: Option<HotelMethod>,
-    /// The invoice that staff has named for it.
+    /// The invoice that staff allocated the payment to.
     pub invoice: Option<InvoiceId>,
     /// The bank's id of its intent, `pi_…`; `None` for a payment at the hotel.
     pub bank_reference: Option<String>,
-    /// The bank's id of the hotel's own account that has it; `None` for the server's, and for a payment at the hotel.
+    /// The bank's id of the hotel's own account that received it; `None` for the server's account or a
+    /// payment at the hotel.
     pub account: Option<String>,
     /// When it was last written.
     pub changed_at: Timestamp,
@@ -98,7 +99,7 @@ impl Payment {
     /// Whether it may still succeed.
     pub fn is_open(&self) -> bool {
         let open = matches!(self.status, PaymentStatus::Processing | PaymentStatus::RequiresAction);
-        // A payment with a failure waits for its refund only.
+        // An open status with a failure means that only the refund is outstanding.
         open && self.failure.is_none()
     }
 }
@@ -106,11 +107,11 @@ impl Payment {
 /// Why a payment needs the attention of staff.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Attention {
-    /// A refund failed, and the guest has not received its amount in another way: see [`super::RetryRefund`] and
+    /// A refund failed, and the guest has not been repaid in another way: see [`super::RetryRefund`] and
     /// [`super::SettleRefund`].
     RefundFailed,
-    /// The bank captured another amount, another currency or in another mode than was requested, and the refund of all of
-    /// it has not succeeded yet.
+    /// The captured amount, currency or mode does not match the request, and the full refund has not
+    /// succeeded yet.
     BankMismatch,
     /// A dispute needs a response.
     Disputed,
@@ -127,11 +128,12 @@ pub struct GuestReturned {
     pub payment: PaymentId,
 }
 
-/// Abandons an open payment, so that another card can be used: its intent is cancelled at the bank. The payment fails once
-/// the bank has confirmed that, or succeeds if the bank had charged the card before. A payment that has failed stays as it is;
-/// one that has succeeded is refused.
+/// Abandons an open payment so that another card can be used, and cancels its intent at the bank.
 ///
-/// From `reservations`: the hold of an open payment has ended.
+/// The payment fails once the bank confirms the cancellation, or succeeds if the card had already been
+/// charged. The request has no effect on a failed payment, and is refused for a successful one.
+///
+/// `reservations` also sends it when a hold ends while its payment is open.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = (),
@@ -152,8 +154,8 @@ pub struct GetPayment {
     pub payment: PaymentId,
 }
 
-/// Reads one payment once it has reached a milestone, or shortly before the call's deadline as it is then: a long poll. `None` if it
-/// has not arrived from `reservations` by then.
+/// Long-polls a payment. Returns once it reaches the milestone, or with its current state shortly before the
+/// call's deadline. `None` if the payment has not arrived from `reservations` by then.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Option<Payment>, route = Route::Slot(self.payment.slot()), access = READERS)]
 pub struct AwaitPayment {
@@ -161,7 +163,7 @@ pub struct AwaitPayment {
     pub until: Milestone,
 }
 
-/// The end of an [`AwaitPayment`].
+/// The milestone that an [`AwaitPayment`] waits for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Milestone {
     Begun,
@@ -223,20 +225,22 @@ pub struct ListChangedPayments {
 /// The reply to [`ListChangedPayments`].
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct PaymentPage {
-    /// The latest change first. A position in this list has the time of that change.
+    /// Most recently changed first. Cursors in this list use the time of the change.
     pub items: Vec<Payment>,
     /// Where the shard stopped scanning, if there may be more payments after it.
     pub scanned_to: Option<PaymentCursor>,
 }
 
 impl PaymentPage {
-    /// Merges the parts of all shards. The result may have fewer items than `limit`, even none, and still have a position after
-    /// which the next page begins: each shard scans a bounded number of payments.
+    /// Merges the pages of all shards. Each shard scans a bounded number of payments, so the result may have
+    /// fewer than `limit` items, or none, and still have a cursor for the next page.
     #[must_use]
     pub fn merge(pages: Vec<Self>, limit: usize) -> Self {
         let position =
             |payment: &Payment| PaymentCursor { created_at: payment.changed_at, payment: payment.id };
-        // After the newest position at which a shard stopped, that shard may have payments that come first.
+        // The page is complete only down to the newest position at which a shard stopped. If one shard
+        // scanned back to 10:00 and another to 09:00, a change at 09:30 must wait: the first may have one at
+        // 09:45.
         let known = pages.iter().filter_map(|page| page.scanned_to).max();
         let mut items: Vec<Payment> = pages.into_iter().flat_map(|page| page.items).collect();
         items.retain(|payment| known.is_none_or(|known| position(payment) >= known));

@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 use super::Payment;
 use crate::privacy::{AddressHash, COLLECTORS, Scanned};
 
-/// Finds the payments of a shard that were made under an address. Their reservations may have another address by now, or be lost.
+/// Finds a shard's payments that were made under an email address. Their reservations may since have changed
+/// address or been lost.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Scanned<GuestPayment>, route = Route::Slot(self.slot), access = COLLECTORS)]
 pub struct FindGuestPayments {
@@ -30,9 +31,9 @@ pub struct GuestPayment {
     pub payment: Payment,
     pub name: String,
     pub email: String,
-    /// The hotel has taken it, and pays its refunds itself.
+    /// The hotel took the payment, and pays out its refunds itself.
     pub is_at_hotel: bool,
-    /// It has a finding about which staff has to decide.
+    /// It has a finding that is waiting for staff.
     pub awaits_staff: bool,
 }
 
@@ -48,9 +49,9 @@ pub struct ErasePayer {
     pub hotel: HotelId,
     /// Only the payments that were made under this address.
     pub address: Option<AddressHash>,
-    /// Only the payments of the guest of the stay with this number.
+    /// Only the payments made by the guest of this stay.
     pub stay: Option<u16>,
-    /// The documents stay as they were issued.
+    /// Leaves receipts and credit notes as they were issued.
     pub keeps_documents: bool,
 }
 

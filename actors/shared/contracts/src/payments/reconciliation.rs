@@ -1,9 +1,12 @@
-//! Reconciliation of the bank, `payments` and `reservations`. A group that was recovered from a replica that lagged, or restored
-//! from a backup, lacks data that the others have.
+//! Reconciliation of the bank, `payments` and `reservations`.
 //!
-//! Each shard of both services stores the instant up to which its state was compared. A rolled-back state has an earlier
-//! instant, so the next pass begins there, whatever caused the rollback. It also has a new generation, and charges no saved
-//! card until a pass has caught up with the bank.
+//! A group that was restored from a backup, or recovered from a lagging replica, lacks data that the others
+//! still have. To detect this, each shard of both services stores the time up to which it has been
+//! reconciled. That time is rolled back with the rest of the state. For example, if a shard reconciled up to
+//! 12:00 is restored from a backup that was reconciled up to 09:00, the next pass starts at 09:00.
+//!
+//! A rolled-back state also has a new generation, and charges no saved card until a pass has caught up with
+//! the bank.
 
 use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route, Slot, Timestamp};
@@ -12,21 +15,21 @@ use serde::{Deserialize, Serialize};
 use super::{BankMode, FindingOutcome, IntentSnapshot, Payable, PaymentCursor, RefundReason, RefundStatus};
 use super::{Dispute, RefundSums};
 
-/// The most objects that one page of a comparison has.
+/// The maximum number of objects in one page of a pass.
 pub const PAGE_MAX: u32 = 100;
 
-/// How far a shard that was never compared looks back, in seconds.
+/// How far back a shard's first pass looks, in seconds.
 const FIRST_PASS_SECS: i64 = 30 * 24 * 3600;
 
-/// From when on a shard is compared that was last compared until `until`.
+/// The start of the next pass for a shard that is reconciled up to `until`.
 pub fn reconcile_from(until: Option<Timestamp>, now: Timestamp) -> Timestamp {
     until.unwrap_or(now.plus_secs(-FIRST_PASS_SECS))
 }
 
-/// How far a shard was compared. Each shard stores it with its state, so that a state that was set back tells that it was.
+/// A shard's reconciliation progress. It is stored with the shard's state, so it reveals a rollback.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reconciled {
-    /// Changes before this instant were compared; `None`: none were.
+    /// Changes before this time have been reconciled; `None` before the first pass.
     pub until: Option<Timestamp>,
     /// The [`Pass::until`] of the pass in progress, which identifies it.
     pub pass: Option<Timestamp>,
@@ -37,13 +40,15 @@ pub struct Reconciled {
 }
 
 impl Reconciled {
-    /// Begins a pass, unless it leaves out something that this shard was never compared for.
+    /// Begins a pass. The pass does not count for this shard if `from` is later than its unreconciled period
+    /// begins, because that would leave a gap.
     pub fn begin(&mut self, from: Timestamp, until: Timestamp, now: Timestamp, generation: u32) {
         self.pass = (reconcile_from(self.until, now) >= from).then_some(until);
         self.pass_generation = generation;
     }
 
-    /// Whether the state, which has this generation, may lack charges or cancellations that the bank has.
+    /// Whether the state was rolled back, and so may lack charges or cancellations that the bank has.
+    /// `generation` is the state's current one.
     pub const fn is_set_back(self, generation: u32) -> bool {
         self.generation != generation
     }
@@ -53,22 +58,23 @@ impl Reconciled {
         ReconciledUntil { until: self.until, is_set_back: self.is_set_back(generation) }
     }
 
-    /// The pass has caught up with the bank. That does not count for a generation that began during the pass.
+    /// Records that the pass has caught up with the bank. This does not cover a generation that began during
+    /// the pass.
     pub fn catch_up(&mut self, until: Timestamp) {
         if self.pass == Some(until) {
             self.generation = self.pass_generation;
         }
     }
 
-    /// Completes a pass. Does nothing if the state was set back since the pass began: changes were lost that it may have seen, and
-    /// the next pass begins earlier.
+    /// Completes a pass. Does nothing if the state was rolled back during the pass: changes that the pass had
+    /// already compared may be lost, so the next pass must start earlier.
     pub fn complete(&mut self, until: Timestamp) {
         if self.pass == Some(until) {
             (self.until, self.pass) = (Some(until), None);
         }
     }
 
-    /// How far two shards were compared that become one.
+    /// The progress of two merged shards: the earlier of the two.
     #[must_use]
     pub fn common(self, other: Self) -> Self {
         Self {
@@ -80,23 +86,24 @@ impl Reconciled {
     }
 }
 
-/// Only the effects of this service send it.
+/// For requests that only this service's effects send.
 const OWN: Access = Access::services(&["payments"]);
 
-/// A pass over everything that changed in a period, on each of the three sides.
+/// One comparison of everything that changed in a period at the bank, in `payments` and in `reservations`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Pass {
     pub from: Timestamp,
-    /// Later changes may be in progress.
+    /// The end of the period. Later changes may still be in progress.
     pub until: Timestamp,
     pub step: PassStep,
-    /// Whether something may differ that is in progress: the next pass begins where this one began.
+    /// Whether something was still in progress and may yet differ. If so, the next pass starts from the same
+    /// time as this one.
     pub again: bool,
-    /// Whether it ends with [`ResumeCharges`], because a shard was set back.
+    /// Whether it ends with [`ResumeCharges`], because a shard was rolled back.
     pub catches_up: bool,
-    /// How often the next page has failed.
+    /// The number of failed attempts at the next page.
     pub attempts: u8,
-    /// The steps that were given up, each with the reason.
+    /// The abandoned steps, each with its error.
     pub failed: Vec<(PassStep, String)>,
 }
 
@@ -119,12 +126,12 @@ pub enum PassStep {
     Disputes { after: Option<String> },
 }
 
-/// Begins the reconciliation of this store, unless it has begun. Safe to repeat at any time.
+/// Starts periodic reconciliation for this store, unless it is already running. Safe to repeat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = OWN)]
 pub struct StartReconciliation;
 
-/// How far the pass has come.
+/// Reports the progress of the pass.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = OWN)]
 pub struct PassAdvanced {
@@ -162,7 +169,7 @@ pub struct ReconciliationHealth {
 #[request(reply = Option<ReconciliationHealth>, route = Route::SINGLE, access = OWN)]
 pub struct GetReconciliationHealth;
 
-/// A pass begins that compares the changes between `from` and `until`.
+/// Begins a pass over the changes between `from` and `until`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.slot), access = OWN)]
 pub struct BeginPass {
@@ -192,7 +199,7 @@ pub struct ResumeCharges {
     pub until: Timestamp,
 }
 
-/// Reads how far each shard was compared.
+/// Reads each shard's reconciliation progress.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = ReconciledUntil, route = Route::AllShards, access = OWN)]
 pub struct GetReconciledUntil;
@@ -204,7 +211,7 @@ pub struct ReconciledUntil {
     pub is_set_back: bool,
 }
 
-/// An object of the bank, or a payment that a reservation names.
+/// An object at the bank, or a payment that a reservation refers to.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Recorded {
     Intent {
@@ -245,7 +252,7 @@ impl Recorded {
     }
 }
 
-/// Reads whether this service has recorded these objects, in their order. All are of one shard.
+/// Reads whether each object is recorded here, in the order given. All must belong to the same shard.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Vec<bool>,
@@ -256,7 +263,7 @@ pub struct AreRecorded {
     pub objects: Vec<Recorded>,
 }
 
-/// The bank has an intent of a payment that this service lacks, or does not know as charged.
+/// Restores a payment from an intent at the bank that is missing here, or is not recorded as charged.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.payment.slot()), access = OWN)]
 pub struct EnterIntent {
@@ -271,7 +278,7 @@ pub struct EnterIntent {
     pub created_at: Timestamp,
     /// The hotel in the intent's metadata.
     pub hotel: Option<HotelId>,
-    /// The guest's address there.
+    /// The hash of the guest's email address in that metadata.
     pub address: Option<crate::privacy::AddressHash>,
     /// The account that has the intent; `None`: the server's.
     pub account: Option<super::BankAccountId>,
@@ -298,13 +305,14 @@ pub struct FoundRefund {
 }
 
 impl FoundRefund {
-    /// Whether it was made in the bank's dashboard and has failed. If it is not recorded yet, it never is: it has moved no money.
+    /// Whether this is a failed dashboard refund. It moved no money, so it is ignored unless already
+    /// recorded.
     pub fn is_void(&self) -> bool {
         self.reason == RefundReason::AtBank && self.status == RefundStatus::Failed
     }
 }
 
-/// A payment whose money was captured, as `reservations` has to know it. Amounts are in minor units.
+/// The state of a captured payment that `reservations` must agree with. Amounts are in minor units.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CapturedPayment {
     pub payment: PaymentId,
@@ -313,28 +321,30 @@ pub struct CapturedPayment {
     pub refunds: RefundSums,
     /// Whether a refund was made because the reservation was cancelled or the guest did not arrive.
     pub cancelled: bool,
-    /// If a refund names [lines](super::RequestRefund::lines): the amount and the lines of each that staff has requested, the oldest first.
+    /// The amount and lines of each refund requested by staff, oldest first. Empty unless at least one refund
+    /// specifies [lines](super::RequestRefund::lines).
     pub named: Vec<(i64, Vec<u32>)>,
-    /// When the payment changed last.
+    /// When the payment last changed.
     pub changed_at: Timestamp,
-    /// The version that this is.
+    /// The payment's version.
     pub version: u64,
 }
 
 impl CapturedPayment {
-    /// The part that the hotel has kept.
+    /// The captured amount less refunds and lost disputes.
     pub fn left(&self) -> i64 {
         self.captured.amount.saturating_sub(self.refunds.returned()).max(0)
     }
 }
 
-/// Lists the captured payments that changed in a period, in the order of their changes: from every shard one page.
+/// Lists the captured payments that changed in a period, ordered by time of change. Every shard returns one
+/// page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<CapturedPayment>, route = Route::AllShards, access = OWN)]
 pub struct ListCaptured {
     pub from: Timestamp,
     pub until: Timestamp,
-    /// The last payment of the page before, with the time of its change.
+    /// The last payment of the previous page, with its time of change.
     pub after: Option<PaymentCursor>,
 }
 
@@ -347,12 +357,12 @@ pub struct PaymentDiffers {
     pub version: u64,
 }
 
-/// A reservation is paid by a payment that neither this service nor the bank has. Ignored if the state was set back since the pass
-/// began: the bank may have the payment.
+/// A reservation refers to a payment that neither this service nor the bank has. Ignored if the state was
+/// rolled back during the pass, because the bank may then have the payment after all.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.payment.slot()), access = OWN)]
 pub struct PaymentMissing {
-    /// The [`Pass::until`] of the pass that has found it.
+    /// The [`Pass::until`] of the pass that found it.
     pub pass: Timestamp,
     pub payment: PaymentId,
     pub reservation: ReservationId,
@@ -367,15 +377,17 @@ pub struct PaymentReconciled {
     pub outcome: FindingOutcome,
 }
 
-/// From `reservations`: a captured payment pays for nothing, because its reservation or its change of a stay was lost, or the rooms
-/// are gone. Only staff can tell whether the guest still wants to stay.
+/// From `reservations`: a captured payment matches no booking, because the reservation or the change of stay
+/// was lost, or the rooms are no longer available. Staff have to find out whether the guest still wants to
+/// stay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
 pub struct PaymentUnmatched {
     pub payment: PaymentId,
 }
 
-/// This instance of the store takes over from all with an earlier epoch. The reply is its epoch, which never decreases.
+/// Makes this instance of the store take over from all instances with an earlier epoch. The reply is its
+/// epoch, which never decreases.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Option<Timestamp>, route = Route::SINGLE, access = OWN)]
 pub struct RecordEpoch {

@@ -13,17 +13,20 @@ pub enum RefundReason {
     Cancelled,
     /// The payment succeeded after the hold had ended.
     TooLate,
-    /// Staff of the hotel or an administrator requested it, with this reason. It is a discount: the amount is not due again.
+    /// Requested by hotel staff or an administrator, with this reason. It counts as a discount, so the amount
+    /// does not become due again.
     Requested(String),
-    /// The bank captured another amount, another currency or in another mode than was requested.
+    /// The captured amount, currency or mode does not match the request.
     BankMismatch,
-    /// The bank had charged the payment, and its reservation does not exist any more.
+    /// The bank charged the payment, but its reservation no longer exists.
     BookingLost,
     /// The stay was changed, and costs less.
     Changed,
-    /// Staff takes back a payment that was recorded by mistake, or that the guest makes in another way. Its amount is due again.
+    /// Staff reversed a payment that was recorded by mistake, or that the guest will make in another way. The
+    /// amount is due again.
     Correction,
-    /// It was made in the bank's dashboard. Like one that staff requests, it is a discount unless the guest was owed the amount.
+    /// Made in the bank's dashboard. Like a refund requested by staff, it counts as a discount unless the
+    /// guest was owed the amount.
     AtBank,
 }
 
@@ -32,12 +35,11 @@ pub enum RefundReason {
 pub enum RefundStatus {
     Pending,
     Succeeded,
-    /// The bank could not refund the money, possibly days after the refund had succeeded. Staff retries it with
-    /// [`RetryRefund`], or pays the guest in another way and records that with [`SettleRefund`].
+    /// The bank could not refund the money. This can happen days after the refund succeeded. Staff either
+    /// retry it with [`RetryRefund`], or pay the guest in another way and record that with [`SettleRefund`].
     Failed,
 }
 
-/// A refund.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refund {
     /// Not the bank's id.
@@ -48,7 +50,7 @@ pub struct Refund {
     pub created_at: Timestamp,
     /// When it succeeded or failed.
     pub settled_at: Option<Timestamp>,
-    /// The refund that replaces this one, which failed.
+    /// The refund that replaces this one after it failed.
     pub retried_as: Option<RefundId>,
     /// How staff paid the guest, if the bank could not.
     pub settled_otherwise: Option<String>,
@@ -62,18 +64,19 @@ pub struct RefundSums {
     /// The refunds that have succeeded.
     pub refunded: i64,
     pub pending: i64,
-    /// Refunds that have failed, and that staff has to resolve.
+    /// Failed refunds that staff have to resolve.
     pub failed: i64,
-    /// The part of `failed` that was never the bank's to pay, because the hotel has taken the payment itself, or has imported it.
+    /// The part of `failed` that the hotel must pay out itself, because the payment was taken at the hotel or
+    /// imported.
     pub at_hotel: i64,
-    /// Of all these, the refunds with [`RefundReason::Correction`].
+    /// The part of the sums above that has [`RefundReason::Correction`].
     pub corrections: i64,
-    /// The part of `refunded` that did not go back the way the payment came.
+    /// The part of `refunded` that staff paid out by hand instead of through the original payment.
     pub settled: SettledRefunds,
     pub disputes: DisputeSums,
 }
 
-/// Refunds that staff has paid out, by method. Amounts are in minor units.
+/// Refunds paid out by staff, by method. Amounts are in minor units.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SettledRefunds {
     pub cash: i64,
@@ -82,7 +85,7 @@ pub struct SettledRefunds {
 }
 
 impl SettledRefunds {
-    /// Each method with the sum that `of` returns for it.
+    /// Builds the sums by calling `of` for each method.
     pub fn new(of: impl Fn(HotelMethod) -> i64) -> Self {
         let [cash, card_terminal, bank_transfer] = HotelMethod::ALL.map(of);
         Self { cash, card_terminal, bank_transfer }
@@ -100,19 +103,19 @@ impl SettledRefunds {
         self.cash.saturating_add(self.card_terminal).saturating_add(self.bank_transfer)
     }
 
-    /// Whether they can be a part of refunds with this sum.
+    /// Whether no sum is negative and their total is at most `refunded`.
     pub fn are_within(self, refunded: i64) -> bool {
         HotelMethod::ALL.into_iter().all(|method| self.of(method) >= 0) && self.total() <= refunded
     }
 }
 
 impl RefundSums {
-    /// The refunds that have succeeded or are on their way.
+    /// The sum of succeeded and pending refunds.
     pub const fn sent(self) -> i64 {
         self.refunded.saturating_add(self.pending)
     }
 
-    /// All refunds, with those that staff has to resolve, and the disputes that were lost.
+    /// The sum of all refunds, including unresolved failed ones, and lost disputes.
     pub const fn returned(self) -> i64 {
         self.sent().saturating_add(self.failed).saturating_add(self.disputes.lost)
     }
@@ -129,9 +132,12 @@ pub struct RefundPayment {
     pub payment: PaymentId,
     /// The reservation that the payment is for.
     pub reservation: ReservationId,
-    /// The total that the guest gets back. Refunds that were made before or are pending count towards it, so that it does not
-    /// matter in which order a cancellation and a refund by staff arrive. Never more than was captured. Disputes that were
-    /// lost count too. While a chargeback is open nothing is refunded, and `reservations` repeats the order when it is decided.
+    /// The total that the guest should get back, capped at the captured amount.
+    ///
+    /// Earlier refunds, pending refunds and lost disputes count towards it. For example, if staff have
+    /// refunded 30 of a payment of 200 and a cancellation asks for 150, the new refund is 120.
+    ///
+    /// Nothing is refunded while a chargeback is open; `reservations` repeats the request once it is decided.
     pub amount: Money,
     pub reason: RefundReason,
 }
@@ -149,17 +155,18 @@ pub struct RequestRefund {
     pub amount: Option<i64>,
     /// Free text for the guest and for staff.
     pub reason: String,
-    /// In place of `reason`: see [`RefundReason::Correction`].
+    /// Overrides `reason`: see [`RefundReason::Correction`].
     pub is_correction: bool,
-    /// The lines of the folio that its discount reduces. [`Reservation::refund_for`](crate::reservations::Reservation::refund_for) checks them.
+    /// The folio lines that the resulting discount applies to.
+    /// [`Reservation::refund_for`](crate::reservations::Reservation::refund_for) checks them.
     pub lines: Vec<u32>,
     /// Refused if the payment has another version.
     #[serde(default)]
     pub expect: Option<u64>,
 }
 
-/// Staff of the hotel or an administrator makes a refund that failed once more: a new refund with the same amount and reason.
-/// Retrying it again returns the same new refund.
+/// Retries a failed refund as a new refund with the same amount and reason. Sent by hotel staff or an
+/// administrator. Repeating the request returns the same new refund.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = RefundId,
@@ -174,8 +181,8 @@ pub struct RetryRefund {
     pub expect: Option<u64>,
 }
 
-/// Staff of the hotel or an administrator has paid the guest in another way, for example by bank transfer, because the bank
-/// could not refund the card. The refund counts as succeeded from then on.
+/// Records that hotel staff or an administrator paid the guest in another way, such as by bank transfer,
+/// because the card could not be refunded. The refund then counts as succeeded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = (),
@@ -187,7 +194,8 @@ pub struct SettleRefund {
     pub refund: RefundId,
     /// How the guest was paid, for staff and for the guest.
     pub note: String,
-    /// The way in which the money went out, for the books. `None`: that of a payment at the hotel, or else a bank transfer.
+    /// The payout method, for the books. `None` means the original method for a payment at the hotel, and
+    /// otherwise bank transfer.
     pub method: Option<HotelMethod>,
     /// Refused if the payment has another version.
     #[serde(default)]

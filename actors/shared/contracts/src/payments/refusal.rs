@@ -5,7 +5,8 @@ use serde::{Deserialize, Serialize};
 
 use super::InvalidField;
 
-/// A refusal: a decision of the service, replicated like a reply. `Display` is for logs: the crate `wording` has the words.
+/// A refusal: a decision of the service, replicated like a reply. `Display` is for logs; the text for users
+/// is in the crate `wording`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{self:?}")]
 pub enum Refusal {
@@ -13,7 +14,6 @@ pub enum Refusal {
     NoSuchPayment,
     PaymentOpen(PaymentId),
     AlreadyPaid(PaymentId),
-    /// A field is invalid.
     Invalid(InvalidField),
     NotRefundable,
     MoreThanLeft {
@@ -34,13 +34,13 @@ pub enum Refusal {
     TooManyAttempts {
         limit: u32,
     },
-    /// The payment has no finding, or one that is mended without staff and cannot be resolved.
+    /// The payment has no finding, or its finding is repaired automatically and staff cannot resolve it.
     NoSuchFinding,
-    /// The finding does not affect the guest, is still being mended, or was resolved by staff.
+    /// The finding does not affect the guest, is still being repaired, or was resolved by staff.
     NothingToMail,
     /// The caller's token does not name the hotel.
     NotYourHotel,
-    /// The payment has another version than the caller expects.
+    /// The payment's version is not the expected one.
     Changed,
     /// The hotel has no account of its own at the bank.
     NoBankAccount,
@@ -49,7 +49,7 @@ pub enum Refusal {
     },
     /// The server has no bank.
     NoBank,
-    /// Keys could not be tried.
+    /// The bank could not be reached to verify the keys.
     BankUnreachable,
     /// A restricted key lacks this permission of the bank.
     KeyLacks {
@@ -57,6 +57,6 @@ pub enum Refusal {
     },
     /// A dispute of the payment is open.
     Disputed,
-    /// The payment was not imported with a dispute, or that has been won.
+    /// The payment has no imported dispute, or the dispute has already been won.
     NoDisputeToDecide,
 }
