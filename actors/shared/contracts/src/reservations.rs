@@ -264,7 +264,7 @@ protocol::contract! {
     refusal Refusal;
 
     /// Commands that change reservations, rates or inventory.
-    // `Hold` is the largest and the most frequent: it needs no allocation of its own.
+    // `Hold` is the largest variant and also the most frequent, so boxing it would only add an allocation.
     #[allow(clippy::large_enum_variant)]
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
     pub enum Command {
@@ -476,7 +476,7 @@ protocol::contract! {
     }
 
     /// The replies to queries.
-    // Answers are made once and read once: boxing would only move the bytes.
+    // Answers are built once and read once, so boxing would only add a copy.
     #[allow(clippy::large_enum_variant)]
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
     pub enum Answer {

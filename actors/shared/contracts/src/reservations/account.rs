@@ -1,4 +1,5 @@
-//! The account of a company: its invoices, the payments that settle them, and its commission. Amounts are in minor units.
+//! A company's account: its invoices, the payments that settle them, and its commission. Amounts are in minor
+//! units.
 
 use std::collections::BTreeSet;
 
@@ -9,13 +10,15 @@ use serde::{Deserialize, Serialize};
 use super::{FolioLine, InvoiceReference, InvoiceStatus, Nights};
 use crate::payments::{BankMode, HotelMethod};
 
-/// The most reservations on one invoice.
+/// The maximum number of reservations on one invoice.
 pub const INVOICED_BOOKINGS_MAX: usize = 1_000;
-/// The most lines of such an invoice. It takes fewer reservations if these have more.
+/// The maximum number of lines on a company's invoice. It covers fewer reservations if necessary to stay
+/// within this.
 pub const COMPANY_INVOICE_LINES_MAX: usize = 6_000;
-/// The most invoices that one request settles, and the most payments that a new invoice or a refund takes credit from.
+/// The maximum number of invoices that one request settles, and of payments whose credit a new invoice or a
+/// refund uses.
 pub const ALLOCATIONS_MAX: usize = 200;
-/// The most entries of a statement, and the most reservations of a report of commission.
+/// The maximum number of entries in a statement, and of reservations in a commission report.
 pub const STATEMENT_ROWS_MAX: usize = 5_000;
 /// The longest reference of a payment, in characters.
 pub const PAYMENT_REFERENCE_CHARS_MAX: usize = 100;
@@ -26,13 +29,14 @@ pub struct AccountEntry {
     pub company: CompanyId,
     /// From 1.
     pub number: u32,
-    /// The local date of its posting. It is never before that of the previous entry.
+    /// The local posting date. It is never earlier than the previous entry's.
     pub date: Date,
     pub item: AccountItem,
     /// Positive if it raises the company's debt.
     pub amount: i64,
     pub currency: Currency,
-    /// Of an invoice or a refund its payments, and of a payment these. An entry that is cancelled has none.
+    /// For an invoice or a refund, the payments allocated to it. For a payment, the invoices and refunds that
+    /// it covers. Empty for a cancelled entry.
     pub allocations: Vec<Allocation>,
     /// The number of the entry that this one cancels.
     pub cancels: Option<u32>,
@@ -40,7 +44,7 @@ pub struct AccountEntry {
     /// The user or client that posted it.
     pub by: String,
     pub updated_at: Timestamp,
-    /// The bank for tests that was in use. The entry counts only until that is replaced.
+    /// The test bank in use when it was posted, if any. The entry stops counting once that bank is replaced.
     pub test_bank: Option<BankMode>,
 }
 
@@ -53,14 +57,14 @@ pub enum AccountItem {
         sequence: u64,
         due_on: Date,
         paid: i64,
-        /// Of an invoice its credit note, and of a credit note its invoice.
+        /// For an invoice, its credit note. For a credit note, its invoice.
         counterpart: Option<InvoiceReference>,
     },
     /// A payment, a refund of credit, or the reversal of either. The sign of the amount tells them apart.
     Payment { method: HotelMethod, reference: Option<String> },
 }
 
-// The reference of a transfer can name a person.
+// Omits the transfer reference, which can contain a person's name.
 impl std::fmt::Debug for AccountItem {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
@@ -118,8 +122,8 @@ impl AccountEntry {
         }
     }
 
-    /// The part of the amount that is neither settled nor cancelled: positive for an invoice, and negative for the credit of a payment.
-    /// A refund is open only if its payment was reversed.
+    /// The outstanding amount: positive for an unpaid invoice, and negative for a payment's unallocated
+    /// credit. A refund is outstanding only if the payment that covered it was reversed.
     pub fn open(&self) -> i64 {
         if self.cancels.or(self.cancelled_by).is_some() {
             return 0;
@@ -140,7 +144,7 @@ impl AccountEntry {
         }
     }
 
-    /// The date by which an invoice is to be paid.
+    /// The due date of an invoice.
     pub const fn due_on(&self) -> Option<Date> {
         match (&self.item, self.cancels) {
             (AccountItem::Document { due_on, .. }, None) => Some(*due_on),
@@ -149,7 +153,7 @@ impl AccountEntry {
     }
 }
 
-/// A company's invoice on one of its reservations.
+/// A reservation's record of a company invoice that includes its charges.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct CompanyInvoiced {
     pub company: CompanyId,
@@ -157,7 +161,7 @@ pub struct CompanyInvoiced {
     /// The numbers of its lines on the folio, ascending.
     pub lines: Vec<u32>,
     pub credit_note: Option<InvoiceReference>,
-    /// Whether its recipient, with the names of all its guests, was removed.
+    /// Whether its recipient and the names of all its guests have been erased.
     pub is_anonymised: bool,
     /// When it was issued or cancelled.
     pub updated_at: Timestamp,
@@ -169,8 +173,8 @@ impl super::Reservation {
         self.company_invoices.iter().filter(|invoiced| invoiced.credit_note.is_none())
     }
 
-    /// The charges of companies that are on no valid invoice, each with its company and its number. A charge that was reversed before
-    /// it was invoiced is left out.
+    /// The companies' charges that are not on a valid invoice, each with its company and line number. A
+    /// charge that was reversed before being invoiced is omitted, along with its reversal.
     pub fn lines_on_account(&self) -> Vec<(CompanyId, u32, &FolioLine)> {
         let mut lines: Vec<_> = (1..)
             .zip(&self.folio.lines)
@@ -187,14 +191,15 @@ impl super::Reservation {
     }
 }
 
-/// Issues one invoice for a company's charges that are on none. It takes the company's credit as paid. Of more than
-/// [`INVOICED_BOOKINGS_MAX`] reservations it takes the earliest: see [`InvoiceContent::has_more`](super::InvoiceContent::has_more).
+/// Issues one invoice for a company's uninvoiced charges, and applies the company's credit to it. If there
+/// are more than [`INVOICED_BOOKINGS_MAX`] reservations, it covers the earliest: see
+/// [`InvoiceContent::has_more`](super::InvoiceContent::has_more).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = InvoiceStatus, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct InvoiceCompany {
     pub hotel: HotelId,
     pub company: CompanyId,
-    /// The last date of its charges. A night has the date on which it begins.
+    /// Includes charges up to this date. A night is dated by the day on which it begins.
     pub until: Date,
     /// Only the charges of this reservation.
     pub reservation: Option<ReservationId>,
@@ -203,9 +208,9 @@ pub struct InvoiceCompany {
     pub letterhead: String,
 }
 
-/// Records money that a company has paid to the hotel. The part that settles no invoice stays as credit.
+/// Records a payment from a company. Any part that is not allocated to an invoice remains as credit.
 ///
-/// A negative amount records a refund: the hotel has paid out that much credit. It also needs `refunds:write` and a recent sign-in.
+/// A negative amount records a refund of credit, which also needs `refunds:write` and a recent sign-in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct RecordCompanyPayment {
@@ -214,14 +219,15 @@ pub struct RecordCompanyPayment {
     /// In the hotel's currency, and not 0.
     pub amount: i64,
     pub method: HotelMethod,
-    /// The text of the transfer.
+    /// The payment reference of the transfer.
     pub reference: Option<String>,
-    /// The open invoices that it settles, in this order; at most [`ALLOCATIONS_MAX`], and none for a refund. Empty: the oldest.
+    /// The open invoices to settle, in order; at most [`ALLOCATIONS_MAX`], and none for a refund. If empty,
+    /// the oldest are settled first.
     pub invoices: Vec<domain::InvoiceId>,
 }
 
-/// Cancels a payment or a refund that was recorded by mistake, and opens again what it has settled. No money moves. Repeating it returns
-/// the same reversal.
+/// Reverses a payment or refund that was recorded by mistake, and reopens the items that it settled. No money
+/// moves. Repeating it returns the same reversal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct ReverseCompanyPayment {
@@ -231,7 +237,7 @@ pub struct ReverseCompanyPayment {
     pub entry: u32,
 }
 
-/// Settles open invoices with the credit of a payment, and returns that.
+/// Allocates a payment's credit to open invoices, and returns the payment's entry.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct AllocateCompanyPayment {
@@ -266,17 +272,18 @@ pub struct Account {
     /// The local date.
     pub today: Date,
     pub currency: Currency,
-    /// Of all open items.
+    /// The aged balance of all open items.
     pub ages: Ages,
-    /// The invoices that are not paid and the payments with credit, the oldest first; at most [`STATEMENT_ROWS_MAX`].
+    /// Unpaid invoices and payments with unallocated credit, oldest first; at most [`STATEMENT_ROWS_MAX`].
     pub open_items: Vec<AccountEntry>,
-    /// The reservations with charges that are on no invoice, by the first of these; at most [`INVOICED_BOOKINGS_MAX`].
+    /// The reservations with uninvoiced charges, ordered by their first such charge; at most
+    /// [`INVOICED_BOOKINGS_MAX`].
     pub uninvoiced: Vec<Uninvoiced>,
-    /// The sum of all such charges, also of nights to come.
+    /// The sum of all uninvoiced charges, including future nights.
     pub uninvoiced_total: i64,
 }
 
-/// The charges of a reservation that a company has not been invoiced.
+/// A reservation's charges that have not been invoiced to the company.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Uninvoiced {
     pub reservation: ReservationId,
@@ -285,17 +292,17 @@ pub struct Uninvoiced {
     pub amount: i64,
 }
 
-/// The open amounts of invoices by the days since they were due, and the credit.
+/// An aged balance: open invoice amounts by days overdue, and unallocated credit.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ages {
-    /// Not overdue, and overdue by 1 to 30, 31 to 60, 61 to 90 and more days.
+    /// Not overdue; overdue by 1 to 30 days; 31 to 60; 61 to 90; and more than 90.
     pub open: [i64; 5],
-    /// The payments that settle no invoice, as a positive amount.
+    /// Unallocated payments, as a positive amount.
     pub credit: i64,
 }
 
 impl Ages {
-    /// Counts the open amount of an entry on the local date `today`.
+    /// Adds an entry's open amount, aged as of the local date `today`.
     pub fn count(&mut self, entry: &AccountEntry, today: Date) {
         // An open refund is due at once.
         match entry.due_on().or((entry.amount > 0).then_some(entry.date)) {
@@ -313,7 +320,7 @@ impl Ages {
     }
 }
 
-/// Reads the open items of all companies of a hotel, by age.
+/// Reads the aged receivables of all of a hotel's companies.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Receivables, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
 pub struct GetReceivables {
@@ -327,7 +334,7 @@ pub struct Receivables {
     pub today: Date,
     pub currency: Currency,
     pub total: Ages,
-    /// Those with open items, the highest balance first.
+    /// The companies with open items, highest balance first.
     pub companies: Vec<(super::Company, Ages)>,
 }
 
@@ -347,7 +354,7 @@ pub struct Statement {
     pub currency: Currency,
     /// The company's debt before the period.
     pub opening_balance: i64,
-    /// In the order of their posting.
+    /// In posting order.
     pub entries: Vec<AccountEntry>,
 }
 
@@ -358,7 +365,7 @@ impl Statement {
     }
 }
 
-/// Reads the room nights of a period that a company's guests have stayed, with its commission.
+/// Reads the room nights that a company's guests stayed in a period, and the commission on them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Commission, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
 pub struct GetCommission {
@@ -376,7 +383,7 @@ pub struct Commission {
     pub bookings: Vec<BookingCommission>,
 }
 
-/// The nights of a reservation in a period that are over, in rooms that were checked in.
+/// The commission on one reservation. It counts the period's past nights in rooms that were checked in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookingCommission {
     pub reservation: ReservationId,
@@ -386,12 +393,12 @@ pub struct BookingCommission {
     /// Without meals and taxes, and after the discounts on these nights.
     pub room_revenue: i64,
     pub percent: Percent,
-    /// Rounded so that the periods of a reservation add up to its commission in the journal.
+    /// Rounded so that the amounts for all periods add up to the reservation's commission in the journal.
     pub amount: i64,
 }
 
 impl Commission {
-    /// The sum of a figure of all reservations.
+    /// Sums one figure over all reservations.
     pub fn sum(&self, of: fn(&BookingCommission) -> i64) -> i64 {
         self.bookings.iter().map(of).sum()
     }

@@ -25,7 +25,8 @@ pub struct PostalAddress {
 }
 
 impl PostalAddress {
-    /// Checks the street, the postcode, the city and the country, which have these fields in a request.
+    /// Checks the street, postcode, city and country. The argument gives the request field to report for
+    /// each.
     ///
     /// # Errors
     /// The first invalid field.
@@ -38,7 +39,7 @@ impl PostalAddress {
         country.check_country(&self.country)
     }
 
-    /// The city with its postcode, in the order of its country.
+    /// The city and postcode, in the order that is usual in the country.
     pub fn town(&self) -> String {
         domain::with_postcode(
             &self.city,

@@ -4,8 +4,8 @@ use domain::{PaymentId, ReservationId};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
-/// Waits until the success or failure of this payment is applied: a long poll. The reply is `false` if it
-/// is not by shortly before the call's deadline.
+/// Long-polls until this payment's success or failure has been applied to the reservation. Replies `false` if
+/// that has not happened shortly before the call's deadline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = bool,

@@ -1,7 +1,9 @@
-//! ARI (availability, rates and inventory): the offers of a room type night by night, as channels take them.
+//! ARI (availability, rates and inventory): a room type's offers night by night, in the form that channels
+//! use.
 //!
-//! A guest without a code is offered a stay exactly if each night has a room and an amount, and [`DayRestrictions::allow`] it. The
-//! price is the sum of the amounts, unless the rate plan lists an [`InexpressibleRule`].
+//! A guest without a code is offered a stay if and only if each night has a room and an amount, and
+//! [`DayRestrictions::allow`] it. The price is the sum of the amounts, unless the rate plan lists an
+//! [`InexpressibleRule`].
 
 use domain::{Currency, Date, DayRestrictions, HotelId, RatePlanId, RoomTypeId};
 use protocol::{Access, Request, Route};
@@ -23,8 +25,8 @@ pub struct GetAri {
     pub nights: Nights,
 }
 
-/// Starts or stops the events that tell `channels` when a hotel's ARI may have changed. Starting sends one for all nights, also if
-/// it is repeated.
+/// Starts or stops the events that notify `channels` when a hotel's ARI may have changed. Every start,
+/// including a repeated one, sends an event for all nights.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.hotel.slot()), access = Access::services(&["channels"]))]
 pub struct WatchAri {
@@ -50,8 +52,8 @@ pub struct Ari {
 pub struct AriNight {
     /// The rooms that can be sold; 0 while the night is closed.
     pub available: u32,
-    /// Past nights are closed, as are those beyond the booking horizon, and all of a hotel or room type that is off sale. `min_stay`
-    /// is at least 1.
+    /// A night is closed if it is in the past or beyond the booking horizon, or if the hotel or room type is
+    /// off sale. `min_stay` is at least 1.
     pub restrictions: DayRestrictions,
 }
 
@@ -66,23 +68,24 @@ pub struct AriPlan {
 /// A night of a rate plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AriRate {
-    /// They include those of the [`AriNight`]. Days outside the advance-purchase window are closed to arrival, and the nights before
-    /// it are also closed.
+    /// These include the [`AriNight`]'s restrictions. Days outside the advance-purchase window are closed to
+    /// arrival, and nights before the window are closed altogether.
     pub restrictions: DayRestrictions,
-    /// The price of a room in minor units, for one adult, two, and so on up to the room type's `sleeps`. `None`: not sold to so many.
+    /// The room price in minor units for one adult, two, and so on up to the room type's `sleeps`. `None` if
+    /// the room is not sold at that occupancy.
     pub amounts: Vec<Option<i64>>,
 }
 
 /// A rule by which the total of an offer differs from the sum of its nightly amounts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum InexpressibleRule {
-    /// The amounts are without the discounts for the length of the stay.
+    /// The amounts exclude length-of-stay discounts.
     StayDiscounts,
     /// Children have their own prices.
     ChildAmounts,
-    /// Taxes in percent are added to the amounts.
+    /// Percentage taxes are added to the amounts.
     AddedTaxes,
-    /// Taxes for each person and night are added, online or at the hotel.
+    /// Per-person, per-night taxes are added, whether paid online or at the hotel.
     TouristTaxes,
     /// Charges such as final cleaning are added.
     CompulsoryCharges,

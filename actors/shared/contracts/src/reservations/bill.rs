@@ -1,4 +1,4 @@
-//! Lines that staff posts to a folio by hand.
+//! Lines that staff post to a folio by hand.
 
 use domain::{ExtraId, Percent, ReservationId};
 use protocol::{Personal, Request, Route};
@@ -12,37 +12,39 @@ pub const DESCRIPTION_CHARS_MAX: usize = 100;
 /// The longest reference of a line, in characters.
 pub const LINE_REFERENCE_CHARS_MAX: usize = 100;
 
-/// Appends a line to the folio of a reservation that was confirmed. A till charges only guests who are checked in. The desk also
-/// charges them before the arrival and after the departure. Nobody charges a stay that does not take place.
+/// Appends a line to the folio of a reservation that has been confirmed. A till can charge only checked-in
+/// guests; the front desk can also post before arrival and after departure. A cancelled or no-show stay
+/// cannot be charged.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = PostedLine, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
 pub struct PostLine {
     pub reservation: ReservationId,
     pub line: NewLine,
-    /// The number of the stay. `None`: the only one, or else the whole booking.
+    /// The number of the stay. `None` means the only stay or, if there are several, the whole booking.
     pub stay: Option<u16>,
-    /// If the caller has posted a line with this reference to the folio before, that line is returned.
+    /// If the caller has already posted a line with this reference to the folio, that line is returned
+    /// instead.
     #[serde(default)]
     pub reference: Option<String>,
     /// The version that the reservation must have.
     #[serde(default)]
     pub expect: Option<u32>,
-    /// `None`: that of the folio's routing. Naming one needs the right to [move lines](super::MoveLines).
+    /// `None` follows the folio's routing. Choosing a payer needs the right to [move
+    /// lines](super::MoveLines).
     pub payer: Option<Payer>,
 }
 
 impl PostLine {
-    /// Without a reference, to any version.
+    /// A request with no reference and no version check.
     pub const fn new(reservation: ReservationId, line: NewLine) -> Self {
         Self { reservation, line, stay: None, reference: None, expect: None, payer: None }
     }
 }
 
-/// A line that was posted or that reverses another, and the reservation with it.
+/// The updated reservation, and the number of the new line or reversal.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct PostedLine {
     pub reservation: Reservation,
-    /// The number of the line.
     pub number: u32,
 }
 
@@ -53,16 +55,18 @@ pub enum NewLine {
     Charge { description: String, amount: i64, tax: Percent },
     /// An incidental with the price and the tax of an extra or an article.
     Extra { extra: ExtraId, quantity: u32 },
-    /// It lowers the nights with their taxes, in proportion, and the other charges only if the nights do not suffice. Money that was paid
-    /// for them is not refunded by itself.
+    /// A discount. It is spread over the nights and their taxes in proportion, and reduces other charges only
+    /// if it exceeds the nights. It does not refund money that has already been paid.
     ///
-    /// With `lines`, the numbers of standing charges of one payer, it lowers only those, and lapses only with them.
+    /// `lines` restricts it to those charges, which must be unreversed and have the same payer. It then
+    /// lapses only if they do.
     Discount { amount: i64, lines: Vec<u32> },
-    /// So many guests of a stay owe no tourist tax for the nights that it has now. Those of earlier waivers count, so posting it again
-    /// covers the nights that were added since. It is a discount, with a line for each payer of the taxes.
+    /// Exempts `persons` guests of a stay from tourist tax for its current nights. Earlier waivers count
+    /// towards this, so posting it again after an extension covers only the new nights. It is posted as a
+    /// discount, with one line for each payer of the tax.
     TaxWaiver { persons: u32, reason: String },
-    /// It replaces the [fee of a portal's cancelled rooms](Reservation::portal_fee), and can be 0. A portal that collects the price owes
-    /// it. The reply has the number of the folio's last line.
+    /// Replaces the [fee for a portal's cancelled rooms](Reservation::portal_fee), and can be 0. If the
+    /// portal collects payment, the portal owes it. The reply has the number of the folio's last line.
     PortalFee { amount: i64 },
 }
 
@@ -71,7 +75,7 @@ pub enum NewLine {
 #[request(reply = PostedLine, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
 pub struct ReverseLine {
     pub reservation: ReservationId,
-    /// The number of the line. A charge that has moved to another payer can be named by any number that it has had.
+    /// The line number. A charge that was moved to another payer can be identified by any of its numbers.
     pub line: u32,
     /// The version that the reservation must have.
     #[serde(default)]

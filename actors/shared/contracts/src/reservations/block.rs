@@ -14,11 +14,12 @@ use super::{CompanyDetails, CompanyPays, Nights, ReservationPage};
 pub const BLOCK_NAME_CHARS_MAX: usize = 120;
 /// The most entries in [`BlockDetails::rooms`].
 pub const BLOCK_LINES_MAX: usize = 50;
-/// The most rooms of one entry.
+/// The maximum number of rooms in one entry.
 pub const BLOCK_ROOMS_MAX: u32 = 10_000;
 /// The most items of [`ListBlocks`] and [`ListBlockReservations`].
 pub const BLOCK_PAGE_MAX: u32 = 500;
-/// The start of each [`Block::code`]. No code that staff can choose has a full stop, so the two never collide.
+/// The prefix of every [`Block::code`]. Codes chosen by staff cannot contain a full stop, so the two never
+/// collide.
 pub const BLOCK_CODE_PREFIX: &str = "G.";
 
 /// A number of rooms for each room type and night.
@@ -98,14 +99,15 @@ fn check_dates(rooms: &mut BlockRooms, faults: &mut Faults) {
 }
 
 impl BlockRooms {
-    /// Whether a stay has one of its nights.
+    /// Whether it shares a night with `stay`.
     pub fn overlaps(&self, stay: StayDates) -> bool {
         self.check_in < stay.check_out() && stay.check_in() < self.check_out
     }
 }
 
 impl BlockDetails {
-    /// From the first check-in to the last check-out; `None` without rooms, and if that is longer than a stay can be.
+    /// From the first check-in to the last check-out; `None` if there are no rooms, or this exceeds the
+    /// longest stay.
     pub fn span(&self) -> Option<StayDates> {
         let check_in = self.rooms.iter().map(|rooms| rooms.check_in).min()?;
         StayDates::new(check_in, self.rooms.iter().map(|rooms| rooms.check_out).max()?).ok()
@@ -117,7 +119,7 @@ impl BlockDetails {
 pub struct Block {
     pub id: BlockId,
     pub hotel: HotelId,
-    /// Grows when its details change, and when it is released. A pick-up does not count.
+    /// Increases when its details change or it is released, but not with a pick-up.
     pub version: u32,
     pub details: BlockDetails,
     /// The currency of the agreed prices.
@@ -128,7 +130,8 @@ pub struct Block {
     pub cut_off_at: Timestamp,
     /// When its remaining rooms went back on sale.
     pub released_at: Option<Timestamp>,
-    /// The rooms that its reservations take, also those beyond the block, by [`super::Night::picked_up_type`]. It has no entry of 0.
+    /// The rooms that its reservations occupy, including any beyond the block, by
+    /// [`super::Night::picked_up_type`]. No entry is 0.
     pub picked_up: RoomNights,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
@@ -155,7 +158,7 @@ impl Block {
         self.organiser().is_some_and(|(_, pays)| pays != CompanyPays::Nothing)
     }
 
-    /// The rooms that were agreed.
+    /// The contracted rooms, by room type and night.
     pub fn rooms(&self) -> RoomNights {
         let mut all = RoomNights::new();
         for rooms in &self.details.rooms {
@@ -166,7 +169,7 @@ impl Block {
         all
     }
 
-    /// The rooms that can still be picked up. None are after its release.
+    /// The rooms that can still be picked up; none after the block is released.
     pub fn remaining(&self) -> RoomNights {
         let mut remaining = if self.is_open() { self.rooms() } else { RoomNights::new() };
         remaining.retain(|place, rooms| {
@@ -181,7 +184,7 @@ impl Block {
         if self.details.status == BlockStatus::Definite { self.remaining() } else { RoomNights::new() }
     }
 
-    /// Counts a reservation that takes the rooms `after` in place of those `before`.
+    /// Updates the pick-up for a reservation whose rooms change from `before` to `after`.
     pub fn count_pick_up(&mut self, before: &RoomNights, after: &RoomNights) {
         for (place, rooms) in after {
             *self.picked_up.entry(*place).or_default() += rooms;
@@ -216,12 +219,13 @@ impl Block {
     }
 }
 
-/// The code as it is stored, if a typed text has the form of a block's code.
+/// Normalises a code that a guest typed; `None` if it is not a block code.
 pub fn block_code(typed: &str) -> Option<String> {
     Some(typed.trim_ascii().to_ascii_uppercase()).filter(|code| code.starts_with(BLOCK_CODE_PREFIX))
 }
 
-/// Creates or changes a block. Refused if a night has too few rooms for it, or if it gets fewer rooms than are picked up.
+/// Creates or changes a block. Refused if too few rooms are available on any night, or if the block would
+/// have fewer rooms than are already picked up.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Block, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct PutBlock {
@@ -232,7 +236,7 @@ pub struct PutBlock {
     pub expect: Option<u32>,
     /// Each [`BlockRooms::room_type`] is replaced by that of its rate plan.
     pub details: BlockDetails,
-    /// A company that is created with it, and becomes its organiser.
+    /// A company to create along with the block, as its organiser.
     pub new_company: Option<CompanyDetails>,
 }
 
@@ -254,31 +258,32 @@ pub struct GetBlock {
     pub block: BlockId,
 }
 
-/// Reads blocks by their last check-out.
+/// Lists blocks, ordered by their last check-out.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<Block>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
 pub struct ListBlocks {
     pub hotel: HotelId,
-    /// Only those whose last night is not before this one.
+    /// Only blocks whose last night is on or after this date.
     pub from: Option<Date>,
-    /// Only those whose first night is not after this one.
+    /// Only blocks whose first night is on or before this date.
     pub to: Option<Date>,
-    /// The last check-out and the id of the block after which the list continues.
+    /// The last check-out and the id of the previous page's last block.
     pub after: Option<(Date, BlockId)>,
-    /// Whether it continues with earlier blocks, the latest first.
+    /// Whether to list backwards, latest first.
     pub is_reversed: bool,
     /// At most [`BLOCK_PAGE_MAX`].
     pub limit: u32,
 }
 
 impl ListBlocks {
-    /// Those with one of these nights.
+    /// Lists the blocks that include any of these nights.
     pub const fn on(hotel: HotelId, Nights { from, to }: Nights) -> Self {
         Self { hotel, from: Some(from), to: Some(to), after: None, is_reversed: false, limit: BLOCK_PAGE_MAX }
     }
 }
 
-/// Reads the pick-ups of a block, the oldest first, without holds that have ended. A page can be short and still have a next one.
+/// Lists a block's pick-ups, oldest first, except holds that have ended. A short page may still have a next
+/// page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = ReservationPage,
@@ -301,7 +306,7 @@ pub struct GetBlockedRooms {
     pub nights: Nights,
 }
 
-/// Reads the part of an open block that its guests may see.
+/// Reads the details of an open block that its guests may see.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = BlockInvitation,
@@ -320,7 +325,7 @@ pub struct BlockInvitation {
     pub name: String,
     pub dates: StayDates,
     pub cut_off: Date,
-    /// The dates and the number of guests to begin with: those of the first rooms that are left.
+    /// The default dates and number of guests for the search, taken from the first rooms still available.
     pub stay: StayDates,
     pub guests: u32,
 }

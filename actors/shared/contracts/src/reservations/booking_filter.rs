@@ -10,8 +10,8 @@ use super::{EXTERNAL_ID_CHARS_MAX, Position, ReservationPage, Status};
 /// The most reservations in a reply to [`ListHotelReservations`].
 pub const LISTED_MAX: u32 = 500;
 
-/// Reads one page of the reservations of a hotel that were confirmed: by check-in date, or with [`DateType::Booking`] in the order of
-/// their creation. A page may be short, even empty, and still have a next one.
+/// Reads one page of a hotel's reservations that were ever confirmed, by check-in date or, with
+/// [`DateType::Booking`], by creation time. A short or empty page may still have a next page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = ReservationPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
 pub struct ListHotelReservations {

@@ -25,7 +25,7 @@ impl Nights {
         (self.from..=self.to).contains(&night)
     }
 
-    /// From the first night of both to the last.
+    /// The smallest range that covers both.
     #[must_use]
     pub fn span(self, other: Self) -> Self {
         Self { from: self.from.min(other.from), to: self.to.max(other.to) }
@@ -37,8 +37,8 @@ impl Nights {
     }
 }
 
-/// Sets rates, inventory or restrictions, for all nights or for none. It is one change in the history, and has one event of each kind
-/// for each room type.
+/// Sets rates, inventory or restrictions atomically. It is recorded as one change in the history, and emits
+/// one event of each kind per room type.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = (),
@@ -69,7 +69,7 @@ pub struct CalendarEdit {
 }
 
 impl CalendarEdit {
-    /// The nights that it changes.
+    /// The nights that the edit applies to.
     pub fn each_night(&self) -> impl Iterator<Item = Date> + use<> {
         let days = Days { weekdays: self.weekdays, ..Days::ALL };
         self.nights.each().filter(move |night| days.contains(*night))
@@ -79,9 +79,9 @@ impl CalendarEdit {
 /// The changes for each night of a range. `None` leaves a value unchanged.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
 pub struct CalendarChange {
-    /// The number of rooms; `Some(None)` returns to the room type's own number.
+    /// The number of rooms; `Some(None)` resets it to the room type's default.
     pub rooms: Option<Option<u32>>,
-    /// Prices of rate plans in minor units; `None` returns to the seasonal price.
+    /// Rate plan prices in minor units; `None` resets one to the seasonal price.
     pub prices: Vec<(RatePlanId, Option<i64>)>,
     /// Whether the nights are closed for sale.
     pub stop_sell: Option<bool>,

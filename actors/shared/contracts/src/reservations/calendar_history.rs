@@ -1,4 +1,4 @@
-//! The changes of a hotel's calendar: who made them, and undoing them.
+//! The history of a hotel's calendar changes, and undoing them.
 
 use domain::{HotelId, RoomTypeId};
 use protocol::{Request, Route, Timestamp};
@@ -22,10 +22,10 @@ pub struct ListCalendarChanges {
     pub limit: u32,
 }
 
-/// A change of the calendar that was made.
+/// An entry in the calendar's history.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordedChange {
-    /// Counts the changes of the hotel, from 1.
+    /// Sequential for each hotel, from 1.
     pub number: u32,
     pub at: Timestamp,
     /// The user or client that made it.
@@ -39,8 +39,8 @@ pub struct RecordedChange {
     pub undone: bool,
 }
 
-/// Restores the nights of a change to their previous values. Refused if a later change concerns one of these nights; a retry
-/// changes nothing.
+/// Restores the previous values of the nights in a change. Refused if a later change affects any of them. A
+/// retry has no effect.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = (),

@@ -1,4 +1,4 @@
-//! The cash book: each movement of the cash in a hotel's drawer. Amounts are in minor units.
+//! The cash book: every movement of cash in a hotel's drawer. Amounts are in minor units.
 
 use domain::{Currency, Date, HotelId};
 use protocol::{Request, Route, Timestamp};
@@ -22,7 +22,7 @@ pub enum CashKind {
     CashOut,
     /// An expense.
     Payout,
-    /// Its amount is the difference, and its balance the cash that was counted.
+    /// A cash count. The entry's amount is the overage or shortage, and its balance is the cash counted.
     Count,
     Reversal,
     /// From a guest or a company. It is negative if it corrects a mistake.
@@ -65,17 +65,17 @@ pub struct CashEntry {
     pub currency: Currency,
     /// The user or client that has handled the cash, if that is known.
     pub by: Option<String>,
-    /// The hotel's own text, which an erasure keeps. It must not name a guest.
+    /// Free text, which an erasure does not remove, so it must not name a guest.
     pub reason: Option<String>,
-    /// Of a payment or a refund: its record.
+    /// For a payment or refund, the record that it came from.
     pub origin: Option<Origin>,
     pub reverses: Option<u32>,
-    /// The only field that is written later.
+    /// The only field that can change after posting.
     pub reversed_by: Option<u32>,
 }
 
 impl CashEntry {
-    /// Of a count: the cash that the drawer should have had.
+    /// For a count, the cash that should have been in the drawer.
     pub fn expected(&self) -> Option<i64> {
         (self.kind == CashKind::Count).then(|| self.balance.wrapping_sub(self.amount))
     }
@@ -91,10 +91,10 @@ impl CashEntry {
 pub enum CashRefusal {
     /// See [`domain::Hotel::cash_payments`].
     TurnedOff,
-    /// The kind is not [entered by hand](CashKind::BY_HAND), or an entry of such a kind cannot be reversed.
+    /// Only kinds that are [entered by hand](CashKind::BY_HAND) can be recorded or reversed.
     NotByHand,
     Amount,
-    /// It is missing from a payout, or is not one line.
+    /// A payout has no reason, or the reason is not a single line.
     Reason,
     /// The drawer has only `balance`.
     NotEnough {
@@ -109,7 +109,7 @@ impl From<CashRefusal> for super::Refusal {
     }
 }
 
-/// Adds an entry on the open day.
+/// Adds an entry to the current business day.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = CashEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct RecordCash {
@@ -122,7 +122,8 @@ pub struct RecordCash {
     pub reason: Option<String>,
 }
 
-/// Reverses an entry that was made by hand, on the open day. Repeating it returns the same reversal.
+/// Reverses a manual entry. The reversal is posted on the current business day. Repeating it returns the same
+/// reversal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = CashEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct ReverseCashEntry {
@@ -139,7 +140,7 @@ pub struct ReverseCashEntry {
 )]
 pub struct GetCashDay {
     pub hotel: HotelId,
-    /// `None`: the day of the entry `after`, or else the open day.
+    /// `None` means the day of the entry `after`, or else the current business day.
     pub date: Option<Date>,
     /// Only the entries after this number.
     pub after: u32,
@@ -152,7 +153,7 @@ pub struct GetCashDay {
 pub struct CashDay {
     pub currency: Currency,
     pub date: Date,
-    /// The day of new entries.
+    /// The business day on which new entries are posted.
     pub open_day: Date,
     /// The cash in the drawer before the day's first entry, and after its last.
     pub opening: i64,
@@ -164,14 +165,15 @@ pub struct CashDay {
     pub entries: Vec<CashEntry>,
 }
 
-/// The cash that one person has handled on a day. A reversal counts for the person and the kind of the entry that it reverses.
+/// The cash that one person handled on a day. A reversal is counted under the person and kind of the original
+/// entry.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CashOfPerson {
     pub by: Option<String>,
     pub received: i64,
     pub refunded: i64,
     pub paid_out: i64,
-    /// The sum of the differences of counts. It is negative if cash was short.
+    /// The net overage or shortage from counts; negative if cash was short.
     pub difference: i64,
 }
 
@@ -179,6 +181,6 @@ pub struct CashOfPerson {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MovedCashEntry {
     pub entry: CashEntry,
-    /// Whether the cash book ends with it.
+    /// Whether it is the last entry of the cash book.
     pub is_last: bool,
 }

@@ -7,10 +7,12 @@ use serde::{Deserialize, Serialize};
 use super::hold::OWNER_OR_STAFF;
 use super::{Quote, Reservation, VisitorAddress};
 
-/// Changes a stay to that of a quote. One turn releases the rooms of the old stay and takes those of the new one, or does neither.
+/// Changes a stay to match a quote. The old rooms are released and the new ones taken atomically.
 ///
-/// A hold gets the new stay and total. Of a paid reservation the difference is refunded, or has to be paid: guests and partners
-/// pay as much of it first as their payment terms make due, while the rooms of both stays are held; for changes by the hotel it is due at the hotel.
+/// A hold simply gets the new stay and total. On a paid reservation, a lower price is refunded. If the price
+/// is higher, a guest or partner first pays the part of the difference that their payment terms make due, and
+/// the rooms of both stays are held until then. If the hotel makes the change, the difference is due at the
+/// hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = ChangedReservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct ChangeStay {
@@ -19,28 +21,31 @@ pub struct ChangeStay {
     pub expect: Option<u32>,
     /// From an offer of the same hotel.
     pub quote: Quote,
-    /// The part of the difference that the hotel keeps if the new stay costs less. Only the hotel may set it; `None` means that
-    /// it keeps nothing.
+    /// The part of the saving that the hotel keeps if the new stay costs less. Only the hotel may set it;
+    /// `None` means no fee.
     pub penalty: Option<Money>,
     /// As in [`super::Hold`], for rooms that are held until they are paid.
     pub address: Option<VisitorAddress>,
-    /// For the hotel, in place of `penalty`: the nights cost as much together as they did. Taxes follow the new stay.
+    /// Keeps the total price of the nights unchanged; taxes follow the new stay. Only the hotel may set it,
+    /// instead of `penalty`.
     pub keep_price: bool,
 }
 
-/// The content of a sealed offer for a change ([`super::GetOffers::change_of`]). It is valid for this reservation only, because it can have prices of the
-/// time when that was booked. The names of its fields differ from those of a [`Quote`], so that neither is taken for the other.
+/// The content of a sealed offer for a change ([`super::GetOffers::change_of`]). It is valid only for this
+/// reservation, because it can contain the prices originally booked. Its field names differ from a
+/// [`Quote`]'s, so that one cannot be parsed as the other.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChangeOffer {
     pub change_of: ReservationId,
     pub new_stay: Quote,
 }
 
-/// The longest sealed [`ChangeOffer`], in characters. It has each part of its reservation, and each of 50 rooms can be one.
+/// The maximum length of a sealed [`ChangeOffer`], in characters. It contains every part of its reservation,
+/// and each of 50 rooms can be a separate part.
 pub const CHANGE_OFFER_CHARS_MAX: usize = 400_000;
 
-/// Staff adds rooms to a reservation that is confirmed or checked in. They have the prices and terms of their offer, and the other
-/// rooms stay as they are. No payment is awaited.
+/// Adds rooms to a confirmed or checked-in reservation, for staff. The new rooms have their offer's prices
+/// and terms, and the existing ones are unchanged. It takes effect without waiting for a payment.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct AddStays {
@@ -48,9 +53,10 @@ pub struct AddStays {
     /// From an offer for a new booking at the same hotel.
     #[impersonal]
     pub quote: Quote,
-    /// Who sleeps in each new room, in the order of the quote's rooms.
+    /// The guest in each new room, in the order of the quote's rooms.
     pub guest_names: Vec<Option<String>>,
-    /// The version that the reservation must have. Without it, the offer of the latest change counts as a retry, and adds nothing.
+    /// The version that the reservation must have. If `None`, repeating the latest change's offer counts as a
+    /// retry and adds nothing.
     pub expect: Option<u32>,
 }
 
@@ -71,15 +77,15 @@ pub struct PreviewChange {
     pub keep_price: bool,
 }
 
-/// Previews a change at a price that staff has agreed with the guest. [`ChangeStay`] makes it, with the quote of the reply. Nights
-/// that are over keep their price.
+/// Previews a change at a price that staff have agreed with the guest. To apply it, send [`ChangeStay`] with
+/// the quote from the reply. Past nights keep their price.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = StayChange, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct PreviewPrice {
     pub reservation: ReservationId,
     /// The number of the one stay that changes. See [`Quote::changed_room`].
     pub stay: Option<u16>,
-    /// From an offer for a change. `None`: only the price changes, whether or not these rooms are still on sale.
+    /// From an offer for a change. `None` changes only the price, even if these rooms are no longer on sale.
     pub quote: Option<Quote>,
     pub price: AgreedPrice,
 }
@@ -87,13 +93,13 @@ pub struct PreviewPrice {
 /// In minor units, with the taxes that are part of the total. Extras are added to it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AgreedPrice {
-    /// For each room and each night that is not over.
+    /// The price per room for each remaining night.
     Night(i64),
-    /// For all rooms and nights, with those that are over.
+    /// The total for all rooms and nights, including past nights.
     Stay(i64),
 }
 
-/// Gives up a change that waits for its payment: the old stay stands.
+/// Withdraws a change that is awaiting payment. The original stay is kept.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct WithdrawChange {
@@ -103,10 +109,10 @@ pub struct WithdrawChange {
     pub expect: Option<u32>,
 }
 
-/// How far a change is.
+/// The status of a change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ChangeStatus {
-    /// It was only calculated.
+    /// Calculated, but not applied.
     Preview,
     /// The rooms of both stays are held until the difference is paid.
     AwaitingPayment,
@@ -134,26 +140,27 @@ pub struct StayChange {
     pub quote: Quote,
     /// The total of the old stay.
     pub total_before: i64,
-    /// The fee that the hotel keeps for the nights and rooms that are given up.
+    /// The fee that the hotel keeps for the cancelled nights and rooms.
     pub penalty: i64,
     /// The amount refunded to the guest.
     pub refund: i64,
     /// The amount due for the change to take effect.
     pub payable: i64,
-    /// The amount that is still due afterwards, at the hotel or from the saved card, without taxes that are paid at the hotel.
+    /// The balance after the change, due at the hotel or from the saved card. It excludes taxes paid at the
+    /// hotel.
     pub due_at_hotel: i64,
-    /// Until when it has to be paid; only while it waits for the payment.
+    /// The payment deadline, while the change is awaiting payment.
     pub expires_at: Option<Timestamp>,
     /// The payment that is open or has succeeded.
     pub payment: Option<PaymentId>,
-    /// The part of earlier discounts that a cheaper stay uses up instead of being refunded.
+    /// The part of the saving that earlier discounts already cover, and that is therefore not refunded.
     pub discount_used: i64,
     /// The number of the stay, if the change is the cancellation of one room.
     pub cancelled_room: Option<u16>,
 }
 
 impl StayChange {
-    /// The difference that the change makes to the guest's charges, without taxes that are paid at the hotel.
+    /// The net change in the guest's charges, excluding taxes paid at the hotel.
     pub const fn difference(&self) -> i64 {
         self.quote.total - self.total_before + self.penalty + self.discount_used
     }
@@ -169,21 +176,21 @@ impl StayChange {
 pub struct Changes {
     /// The number of the latest change.
     pub number: u8,
-    /// The change that waits for its payment.
+    /// The change that is awaiting payment.
     pub pending: Option<Box<PendingChange>>,
     /// The latest change that took effect.
     pub latest: Option<Box<StayChange>>,
-    /// The total before the changes that the guest has made since the hotel's last one.
+    /// The total before any changes that the guest has made since the hotel last changed the booking.
     pub agreed_total: Option<i64>,
     /// The latest payment that was started for a change. It pays for nothing else.
     pub payment: Option<PaymentId>,
 }
 
-/// A change that waits for its payment.
+/// A change that is awaiting payment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct PendingChange {
     pub change: StayChange,
-    /// Whether its payment has already extended the time, which happens once.
+    /// Whether its payment has already extended the deadline, which is allowed once.
     pub extended: bool,
 }
 

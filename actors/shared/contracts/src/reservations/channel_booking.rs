@@ -1,4 +1,5 @@
-//! A booking as a portal has it, and the result of applying it. Both `channels` and `reservations` use these types.
+//! A booking as sent by a portal, and the result of applying it. Both `channels` and `reservations` use these
+//! types.
 
 use domain::text::{is_space, lower_case};
 use domain::{Currency, Date, Money, RatePlanId, ReservationId, RoomTypeId, StayDates};
@@ -7,12 +8,12 @@ use serde::{Deserialize, Serialize};
 
 use super::{Guest, InvalidField};
 
-/// The most rooms of a booking that can be applied.
+/// The maximum number of rooms in a portal's booking.
 pub const CHANNEL_STAYS_MAX: usize = 50;
-/// The most nights from its first arrival to its last departure.
+/// The maximum number of nights from a booking's first arrival to its last departure.
 pub const CHANNEL_NIGHTS_MAX: i32 = 6 * StayDates::NIGHTS_MAX;
 
-/// One revision of a booking, whole. Any values are accepted: see [`Self::cleaned`].
+/// One complete revision of a booking. Any values are accepted: see [`Self::cleaned`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct ChannelBooking {
     /// The name of the portal in reports: `booking.com`.
@@ -27,9 +28,9 @@ pub struct ChannelBooking {
     pub guest: Guest,
     pub country: Option<String>,
     pub requests: Option<String>,
-    /// One for each room, without those that were cancelled alone. A cancellation needs none.
+    /// One per room, except rooms that were cancelled individually. May be empty for a cancellation.
     pub stays: Vec<ChannelStay>,
-    /// `None`: the hotel keeps the money that it has received, as far as the rate plan's policy allows.
+    /// If `None`, the hotel keeps the money that it has received, up to the fee in the rate plan's policy.
     pub cancellation_fee: Option<Money>,
     pub commission: Option<Money>,
     #[impersonal]
@@ -44,11 +45,11 @@ pub struct ChannelStay {
     /// The sender's id for it, which is the same in each revision.
     #[impersonal]
     pub key: Option<String>,
-    /// The sender's name or code of the room type. Staff sees it if the hotel has no `room_type`.
+    /// The sender's name or code for the room type. It is shown to staff if no `room_type` is mapped.
     #[impersonal]
     pub room: String,
     pub room_type: Option<RoomTypeId>,
-    /// If it is absent or unknown, the first of the room type.
+    /// If absent or unknown, the room type's first rate plan is used.
     pub rate_plan: Option<RatePlanId>,
     pub check_in: Date,
     pub check_out: Date,
@@ -57,9 +58,10 @@ pub struct ChannelStay {
     pub children: Vec<u8>,
     /// The price of all nights with their taxes. See [`ChannelTouristTax`].
     pub total: Money,
-    /// The price of each night, by which they share the total. Unless each has one, the shares are equal.
+    /// Nightly prices, used as weights to split the total. Unless every night has one, the total is split
+    /// equally.
     pub nights: Vec<i64>,
-    /// Who sleeps there, if that is not the guest who has booked.
+    /// The guest in this room, if different from the booker.
     pub guest_name: Option<String>,
 }
 
@@ -70,19 +72,20 @@ pub enum ChannelPayment {
     AtHotel,
     /// The portal, which then owes it to the hotel.
     AtChannel,
-    /// The hotel charges a card of the portal, and not the guest. Its number stays at the portal.
+    /// The hotel charges the portal's virtual card instead of the guest. The card number stays with the
+    /// portal.
     VirtualCard,
 }
 
 /// Who collects the tourist tax.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ChannelTouristTax {
-    /// The totals contain the taxes that the hotel's own prices contain.
+    /// The totals include the same taxes as the hotel's own prices.
     #[default]
     AsConfigured,
-    /// The totals contain it, so it is collected with them.
+    /// The tax is included in the totals and collected with them.
     InTotal,
-    /// The guest pays the taxes for each person at the hotel, on top of the totals.
+    /// The guest pays per-person taxes at the hotel, on top of the totals.
     AtHotel,
     /// The portal collects it and pays it to the authority. It is neither in the totals nor in the hotel's books.
     RemittedByChannel,
@@ -111,7 +114,7 @@ impl Origin {
         }
     }
 
-    /// Whether it becomes the owner in place of `owner`, whose revisions are counted differently.
+    /// Whether it replaces `owner` as the booking's owner. The two number their revisions differently.
     pub fn takes_over(&self, owner: &Self) -> bool {
         *self == Self::Connection && self != owner
     }
@@ -127,7 +130,7 @@ pub fn booking_key(channel: &str, id: &str) -> u128 {
     codec::hash128(&[&codec::hash128(&[name.as_bytes()]).to_be_bytes(), id.as_bytes()])
 }
 
-/// The answers of staff to the problems of a booking.
+/// The decisions that staff have made to resolve a booking's problems.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Decisions {
     /// By [`ChannelStay::room`].
@@ -144,7 +147,8 @@ pub struct ExchangeRate {
 }
 
 impl ExchangeRate {
-    /// Reads the price of one unit of `from` in units of `to`: `4.31` or `4,31`. Each currency comes with its number of decimals.
+    /// Parses the price of one unit of `from` in units of `to`: `4.31` or `4,31`. Each currency is given with
+    /// its number of decimals.
     pub fn parse(text: &str, from: (Currency, u32), to: (Currency, u32)) -> Option<Self> {
         let (whole, fraction) =
             text.trim_matches(is_space).split_once(['.', ',']).unwrap_or((text.trim_matches(is_space), ""));
@@ -163,25 +167,28 @@ pub enum Side {
     Portal,
 }
 
-/// The result of applying a booking. Everything that has no problem is applied.
+/// The result of applying a booking. Every part without a problem is applied.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct BookingOutcome {
-    /// The first one, if a long or large booking has several. `None` if no room is known.
+    /// The first reservation, if a long or large booking was split into several. `None` if no room could be
+    /// mapped.
     pub reservation: Option<ReservationId>,
     /// Its version afterwards.
     pub version: u32,
-    /// The sender to which the reservation belongs. If the message's own [may not revise](Origin::may_revise) it, nothing has changed.
+    /// The sender that owns the reservation. If this message's sender [may not revise](Origin::may_revise)
+    /// it, nothing was changed.
     #[impersonal]
     pub owner: Option<Origin>,
     pub problems: Vec<Problem>,
     pub is_overbooked: bool,
     /// The reservation has this revision already, or a later one.
     pub is_old: bool,
-    /// The desk has recorded an arrival or a departure that rules out a change. Its record stands.
+    /// The change was not applied, because the front desk has already recorded a conflicting arrival or
+    /// departure.
     pub is_too_late: bool,
 }
 
-/// A reason for which a message needs staff.
+/// Why a message needs attention from staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub enum Problem {
     /// The hotel has no room type for this [`ChannelStay::room`].
@@ -189,7 +196,7 @@ pub enum Problem {
     UnmappedRoom {
         room: String,
     },
-    /// Amounts are in `from`, and the hotel's in `to`. Meanwhile new nights have no price.
+    /// The amounts are in `from`, but the hotel uses `to`. New nights have no price until this is resolved.
     #[impersonal]
     Currency {
         from: Currency,
@@ -198,12 +205,13 @@ pub enum Problem {
     Clash(Clash),
     /// It has no rooms or too many, or a room has no nights or too many. It can only be dismissed.
     Stays,
-    /// No reservation can have these values. It can only be dismissed.
+    /// The values are not valid for a reservation. The message can only be dismissed.
     #[impersonal]
     Invalid(InvalidField),
 }
 
-/// The desk and the portal have changed the same thing differently. Meanwhile the desk's side stands, and the rooms of both are taken.
+/// The front desk and the portal made conflicting changes. Until staff decide, the desk's version applies and
+/// the rooms of both versions are taken.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub enum Clash {
     Text {
@@ -217,7 +225,7 @@ pub enum Clash {
     Stay { desk: Option<StaySummary>, portal: Option<StaySummary> },
 }
 
-/// A text of a booking that both sides can change.
+/// A text field that both sides can change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum GuestField {
     Name,
@@ -232,7 +240,7 @@ pub enum GuestField {
 pub struct StaySummary {
     pub room_type: RoomTypeId,
     pub dates: StayDates,
-    /// With the children.
+    /// Including children.
     pub guests: u32,
     pub total: Money,
 }

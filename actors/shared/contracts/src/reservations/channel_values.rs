@@ -1,4 +1,5 @@
-//! Makes the values of a portal fit a reservation. The booking is sold, so an odd value is corrected or dropped, and never refused.
+//! Normalises a portal's values to fit a reservation. The booking is already sold, so an invalid value is
+//! corrected or dropped, never refused.
 
 use domain::input::{Country, Email, Phone};
 use domain::text::is_space;
@@ -15,8 +16,8 @@ const GUESTS_MAX: u32 = 20;
 const CARD_DIGITS: std::ops::RangeInclusive<usize> = 14..=19;
 
 impl ChannelBooking {
-    /// The booking without card numbers, and with values that a reservation can have. Call it before the booking goes into a command:
-    /// commands are logged, and a turn cannot depend on these tables.
+    /// Masks card numbers and normalises all values. Call it before putting the booking in a command:
+    /// commands are logged, and a turn must not depend on the lookup tables used here.
     #[must_use]
     pub fn cleaned(mut self) -> Self {
         let name = |text: &str| line(&without_card_numbers(text), NAME_CHARS_MAX);
@@ -32,7 +33,7 @@ impl ChannelBooking {
                 code => valid::<Country>(code),
             });
         self.requests = self.requests.as_deref().and_then(cleaned_requests);
-        // One more than the limit, so that staff is still told.
+        // Keep one more than the limit, so that staff are still told that there were too many.
         self.stays.truncate(CHANNEL_STAYS_MAX + 1);
         for stay in &mut self.stays {
             stay.key = stay.key.as_deref().and_then(id);
@@ -69,7 +70,8 @@ fn line(text: &str, chars_max: usize) -> Option<String> {
     (!text.is_empty()).then_some(text)
 }
 
-/// Masks each card number, and beside one, all that could be its security code.
+/// Masks card numbers. If the text has one, also masks any three or four digits that could be its security
+/// code.
 fn without_card_numbers(text: &str) -> String {
     let letters: Vec<char> = text.chars().collect();
     let runs: Vec<&[char]> =

@@ -1,4 +1,4 @@
-//! Collects money after the booking: from the saved card, or by a link that the guest is mailed.
+//! Collects money after booking, from the saved card or through a payment link emailed to the guest.
 
 use domain::{Money, PaymentId, ReservationId};
 use protocol::{Access, Personal, Request, Route, Timestamp};
@@ -9,7 +9,7 @@ use super::Reservation;
 /// A card that the bank keeps for later charges.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct SavedCard {
-    /// The payment that saved it. `payments` has the bank's ids with it.
+    /// The payment that saved it. `payments` stores the bank's ids with that payment.
     pub payment: PaymentId,
     /// The masked card: `Visa •••• 4242`.
     pub label: String,
@@ -17,8 +17,8 @@ pub struct SavedCard {
     pub fingerprint: Option<u64>,
 }
 
-/// The bank has saved the card of a payment. For a payment of 0 this is the report of its success. For others it comes before
-/// [`super::PaymentSucceeded`].
+/// The bank has saved a payment's card. For a payment of 0, this also reports its success. For other
+/// payments, it precedes [`super::PaymentSucceeded`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
 pub struct CardSaved {
@@ -59,7 +59,7 @@ pub enum RequestReason {
     NoCard,
     /// The charge of the saved card failed.
     ChargeFailed,
-    /// The card's issuer wants 3-D Secure, which needs the guest.
+    /// The card issuer requires 3-D Secure, so the guest must be present.
     AuthenticationRequired,
     /// The amount is beyond the [mandate](super::Mandate) of the saved card.
     NotAgreed,
@@ -78,19 +78,20 @@ impl RequestReason {
     }
 }
 
-/// Staff mails the guest a payment link, at most once a minute.
+/// Emails the guest a payment link, for staff. Limited to one a minute.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct RequestPayment {
     pub reservation: ReservationId,
-    /// `None`: the amount that was requested before, or the unpaid deposit, or else all that is due without the taxes that are paid at the hotel.
+    /// Defaults to the amount previously requested, then the unpaid deposit, then the whole balance excluding
+    /// taxes paid at the hotel.
     pub amount: Option<Money>,
     /// Refused if the reservation has another version.
     #[serde(default)]
     pub expect: Option<u32>,
 }
 
-/// Staff charges the saved card, at most [`Reservation::chargeable`].
+/// Charges the saved card up to [`Reservation::chargeable`], for staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct RetryCharge {
@@ -102,7 +103,7 @@ pub struct RetryCharge {
     pub expect: Option<u32>,
 }
 
-/// Staff waives [`Reservation::unpaid_fees`], with a negative fee on the folio.
+/// Waives [`Reservation::unpaid_fees`] by posting a negative fee to the folio, for staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(REFUNDS_WRITE))]
 pub struct WaiveFees {

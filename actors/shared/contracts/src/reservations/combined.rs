@@ -1,4 +1,4 @@
-//! Different rooms in one booking: a quote that combines quotes for equal rooms.
+//! Bookings with different rooms. Their quote combines several parts, each a quote for identical rooms.
 
 use domain::{RatePlanId, RoomTypeId, StayDates, TaxAmount};
 use serde::{Deserialize, Serialize};
@@ -6,17 +6,17 @@ use serde::{Deserialize, Serialize};
 use super::{InvalidField, PartyError, Quote, ROOMS_MAX};
 use crate::payments::rooms_text;
 
-/// The most different offers in a new booking. Later, each room can become a part of its own.
+/// The maximum number of different offers in a new booking. Later, each room can become a separate part.
 pub const PARTS_MAX: usize = 10;
 
-/// Equal rooms that a guest has chosen as a part of a booking.
+/// Identical rooms that a guest has chosen as one part of a booking.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RoomChoice {
     pub room_type: RoomTypeId,
     pub rate_plan: RatePlanId,
     pub stay: StayDates,
     pub rooms: u32,
-    /// All people, with the children.
+    /// The number of guests, including children.
     pub guests: u32,
     /// The age of each child.
     pub children: Vec<u8>,
@@ -30,10 +30,11 @@ impl From<&Quote> for RoomChoice {
 }
 
 impl Quote {
-    /// The quote for a new booking of all these. Its total is the sum of theirs, and its rooms are in their order.
+    /// Combines quotes into one for a new booking. The totals are added up, and the rooms keep their order.
     ///
     /// # Errors
-    /// If they are too many or of different hotels or blocks, or their dates span too many nights.
+    /// If there are too many quotes, they are for different hotels or blocks, or their dates span too many
+    /// nights.
     pub fn combine(quotes: Vec<Self>) -> Result<Self, InvalidField> {
         let (mut parts, mut extras, mut rooms) = (Vec::new(), Vec::new(), 0u16);
         for mut quote in quotes {
@@ -52,7 +53,7 @@ impl Quote {
         Ok(Self::of_parts(parts)?.with_extras(extras))
     }
 
-    /// Adds up quotes that are for equal rooms and have no extras.
+    /// Combines parts, each a quote for identical rooms without extras.
     ///
     /// # Errors
     /// See [`Self::combine`].
@@ -117,7 +118,7 @@ impl Quote {
         Ok(Self { combined: parts, ..whole })
     }
 
-    /// Adds up its parts again, after they have changed.
+    /// Recalculates the combined quote after its parts have changed.
     ///
     /// # Errors
     /// See [`Self::combine`].
@@ -129,7 +130,7 @@ impl Quote {
         Ok(Self { nights_over, changed_room, expires_at, ..Self::of_parts(combined)? }.with_extras(extras))
     }
 
-    /// Its quotes for equal rooms: those that it combines, or else itself.
+    /// The parts of a combined quote. A simple quote is its own only part.
     pub fn parts(&self) -> &[Self] {
         if self.combined.is_empty() { std::slice::from_ref(self) } else { &self.combined }
     }
@@ -139,13 +140,13 @@ impl Quote {
         if self.combined.is_empty() { std::slice::from_mut(self) } else { &mut self.combined }
     }
 
-    /// [`Self::priced_nights`] without those between its rooms.
+    /// [`Self::priced_nights`] without the gap nights, on which no room is booked.
     pub fn nights_with_rooms(&self) -> impl Iterator<Item = (domain::Date, i64)> {
         let has = |part: &Self, night| (part.stay.check_in()..part.stay.check_out()).contains(&night);
         self.priced_nights().filter(move |(night, _)| self.parts().iter().any(|part| has(part, *night)))
     }
 
-    /// The parts that are new or change.
+    /// The parts that are new or changed.
     pub fn changed_parts(&self) -> impl Iterator<Item = &Self> {
         self.parts().iter().filter(|part| !part.is_kept)
     }
@@ -162,7 +163,8 @@ impl Quote {
     }
 }
 
-/// From the first check-in to the last check-out; `None` if that is too long. Nights in between may be without a room.
+/// From the first check-in to the last check-out; `None` if that is too long. There may be gaps between the
+/// parts.
 fn span(parts: &[Quote]) -> Option<StayDates> {
     let check_in = parts.iter().map(|part| part.stay.check_in()).min()?;
     StayDates::new(check_in, parts.iter().map(|part| part.stay.check_out()).max()?).ok()

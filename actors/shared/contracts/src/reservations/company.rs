@@ -1,4 +1,5 @@
-//! Companies: the firms, travel agents and tour operators that a hotel has rates for, bills, or pays commission.
+//! Companies: corporate clients, travel agents and tour operators that have negotiated rates, are billed on
+//! account, or earn commission.
 
 use domain::input::{Country, Email, Language, PromotionCode, VatId};
 use domain::{CompanyId, HotelId, Percent, RatePlanId, ReservationId};
@@ -11,7 +12,7 @@ use super::{Buyer, FolioItem, PaidBy, PostalAddress, Quote, Reservation, Routing
 /// The most companies of a hotel.
 pub const COMPANIES_MAX: usize = 2_000;
 
-/// The desk picks companies, and an accountant reads their names.
+/// The front desk selects companies, and accountants need their names.
 const READERS: Access = crate::any_of!(RESERVATIONS_READ, INVOICES_READ);
 
 /// A company of a hotel. It is never removed, because reservations and invoices refer to it.
@@ -83,14 +84,14 @@ pub struct CompanyDetails {
     pub active: bool,
 }
 
-// A company can be a person, such as the organiser of a wedding.
+// Omits all details, because a company can be a person, such as the organiser of a wedding.
 impl std::fmt::Debug for CompanyDetails {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("CompanyDetails")
     }
 }
 
-/// Without a name or an address, and with the default of each term.
+/// An empty name and address, and the default terms.
 impl Default for CompanyDetails {
     fn default() -> Self {
         <Self as Input>::blank()
@@ -142,7 +143,7 @@ impl CompanyPays {
         }
     }
 
-    /// The booker pays the rest.
+    /// The routing that sends these charges to `company`, and the rest to the booker.
     pub const fn routing(self, company: CompanyId) -> Routing {
         let (company, booker) = (PaidBy::Company(company), PaidBy::Booker);
         match self {
@@ -154,7 +155,7 @@ impl CompanyPays {
 }
 
 impl Routing {
-    /// The new charges that go to the account of some company.
+    /// Which new charges are routed to a company's account.
     pub const fn company_pays(self) -> CompanyPays {
         match (self.rooms, self.others) {
             (PaidBy::Company(_), PaidBy::Company(_)) => CompanyPays::All,
@@ -211,11 +212,11 @@ impl Reservation {
 #[rustfmt::skip] // One line for each variant.
 pub enum CompanyRefusal {
     NotFound,
-    /// The company that a booking or a search for offers names does not exist.
+    /// The company given in a booking or a search does not exist.
     Unknown,
     Inactive,
     TooMany { max: u32 },
-    /// A promotion or a company has the code.
+    /// A promotion or another company already uses the code.
     CodeTaken,
     UnknownRatePlan,
     /// The offers of one booking are for different companies.
@@ -229,14 +230,15 @@ pub enum CompanyRefusal {
     InvoiceNotOpen,
     /// The payment has no credit, or no invoice is open.
     NothingToAllocate,
-    /// The entry is in an earlier currency, or is a test from before the bank was replaced.
+    /// The entry is in a currency that the hotel no longer uses, or is a test entry from a bank that has been
+    /// replaced.
     EntryClosed,
     PeriodTooLong { rows_max: u32 },
-    /// An invoice needs one, and the organiser of a block can be created by name alone.
+    /// An invoice needs an address, but a block's organiser can be created with only a name.
     NoAddress,
     /// The reservation's company cannot be changed or removed while it has a valid invoice for charges of the reservation.
     HasInvoice,
-    /// A payment names more invoices, or a refund needs the credit of more payments.
+    /// A payment lists too many invoices, or a refund needs credit from too many payments.
     TooManyAllocations { max: u32 },
     RefundExceedsCredit,
     RefundNamesInvoices,
@@ -301,16 +303,18 @@ pub struct GetCompany {
     pub company: CompanyId,
 }
 
-/// Reads all companies of a hotel by name, also those that are not [active](CompanyDetails::active).
+/// Lists a hotel's companies by name, including those that are not [active](CompanyDetails::active).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<Company>, route = Route::Slot(self.hotel.slot()), access = READERS)]
 pub struct ListCompanies {
     pub hotel: HotelId,
 }
 
-/// Sets, changes or removes the company of a reservation that was confirmed. Its prices stay. The charges that are on no invoice move
-/// to the company's account or back, and so do later ones. A new company brings its present commission. A company that has been
-/// invoiced for the reservation stays until that invoice is cancelled; `pays` can still change.
+/// Sets, changes or removes the company of a reservation that has been confirmed. Prices do not change.
+///
+/// Uninvoiced and future charges move to or from the company's account, and a new company's current
+/// commission rate applies. Once a company has been invoiced for the reservation, it cannot be replaced until
+/// that invoice is cancelled, although `pays` can still change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct SetCompany {

@@ -1,25 +1,28 @@
-//! The extras that belong to stays: compulsory charges such as final cleaning, and those that were bought with the offer of a room.
+//! Extras that are tied to particular stays: compulsory charges such as final cleaning, and extras bought
+//! with a room's offer.
 
 use domain::{BookedExtra, Date, Extra, Hotel};
 
 use super::{Quote, Reservation, Stay};
 
 impl Quote {
-    /// Gives each room of a quote for a new booking the compulsory charges of its type, and updates the total.
+    /// Adds its room type's compulsory charges to each room in a quote for a new booking, and updates the
+    /// total.
     #[must_use]
     pub fn with_compulsory_charges(self, hotel: &Hotel) -> Self {
         self.with_charges_after(&[], 0, &[], hotel)
     }
 
-    /// The same for a change of `booked`. Its rooms keep their own extras at the agreed prices, and get no others unless they move to a
-    /// room type that has its own. Rooms that are added have the current ones.
+    /// The same for a change to `booked`. Existing rooms keep their extras at the agreed prices, and get new
+    /// compulsory charges only if they move to a room type that has others. Added rooms get the current
+    /// charges.
     #[must_use]
     pub fn with_charges_of(self, booked: &Reservation, hotel: &Hotel) -> Self {
         self.with_charges_after(&booked.stays, booked.last_stay_number(), &booked.extras, hotel)
     }
 
-    /// Whether the extras of its stays are for those that `booked` has after a change to it. An offer for a new booking numbers
-    /// its rooms from 1, so its charges may not be.
+    /// Whether its extras refer only to stays that `booked` will have after the change. An offer for a new
+    /// booking numbers its rooms from 1, so its extras may refer to the wrong stays.
     pub fn has_charges_for(&self, booked: &Reservation) -> bool {
         if !self.extras.iter().any(BookedExtra::is_of_stays) {
             return true;
@@ -29,8 +32,11 @@ impl Quote {
         self.extras.iter().flat_map(|one| &one.stays).all(is_known)
     }
 
-    /// The extras of an offer for a new booking, for a reservation in which the numbers of its stays are higher by `offset`. The chosen
-    /// ones then belong to these stays too, so that no other room gets them.
+    /// The extras of an offer for a new booking, with their stay numbers raised by `offset`. Chosen extras
+    /// are tied to these stays too, so that no other room gets them.
+    ///
+    /// For example, if an offer for one room joins a booking of two, `offset` is 2 and its extras move from
+    /// stay 1 to stay 3.
     pub fn extras_after(&self, offset: u16) -> Vec<BookedExtra> {
         let mut extras =
             if self.extras.is_empty() { Vec::new() } else { of_stays(&self.extras, &self.stays(&[], 0)) };
@@ -60,7 +66,7 @@ impl Quote {
 }
 
 impl Reservation {
-    /// Its extras, all of which belong to its present stays. They then follow these, and not the rooms that are added.
+    /// Its extras, each tied to the current stays so that rooms added later do not share them.
     pub fn extras_of_stays(&self) -> Vec<BookedExtra> {
         of_stays(&self.extras, &self.stays)
     }
@@ -71,13 +77,14 @@ fn of_stays(extras: &[BookedExtra], stays: &[Stay]) -> Vec<BookedExtra> {
     extras.iter().flat_map(given).collect()
 }
 
-/// Divides an extra among the stays of each of its dates, in their order: one item for a room, or one for each person. The first stay
-/// gets the rest.
+/// Divides an extra among the stays on each of its dates, in order: one item per room, or one per person. The
+/// first stay gets any remainder. For example, three items priced per room are split 2 and 1 between two
+/// rooms.
 fn given_to(stays: &[Stay], booked: &BookedExtra) -> Vec<BookedExtra> {
     let mut periods: Vec<BookedExtra> = Vec::new();
     for from in (booked.from.0..booked.end().0).map(Date) {
         let (mut shares, mut left) = (Vec::new(), booked.quantity);
-        // The share of persons who have left early stays theirs, and has lapsed.
+        // Guests who left early keep their share, which has lapsed, so it does not pass to another room.
         let has_share = |stay: &&Stay| {
             stay.night(from).is_some() && (booked.extra.per.is_per_person() || from < stay.departure())
         };
@@ -98,7 +105,8 @@ fn given_to(stays: &[Stay], booked: &BookedExtra) -> Vec<BookedExtra> {
     periods
 }
 
-/// The charges of a stay that was `old` with the `booked` ones. Those before `open_from` are over, and stay as they are.
+/// The extras of `stay` after a change, given its `old` version and the extras `booked` for it. Charges
+/// before `open_from` are in the past, and do not change.
 fn charges_of(
     stay: &Stay,
     old: Option<&Stay>,
@@ -143,7 +151,8 @@ fn charges_of(
     charges
 }
 
-/// The quantity of an extra that was bought for a stay. One that all its persons have follows their number.
+/// The new quantity of an extra bought for a stay. If it was bought for every person, it follows the size of
+/// the party.
 fn chosen_quantity(extra: &Extra, stay: &Stay, old: &Stay, booked: &[&BookedExtra]) -> u32 {
     let own = booked.iter().filter(|one| one.extra.id == extra.id && lasts(one, old));
     let agreed: u32 = own.map(|one| one.quantity).sum();
@@ -154,19 +163,19 @@ fn chosen_quantity(extra: &Extra, stay: &Stay, old: &Stay, booked: &[&BookedExtr
     }
 }
 
-/// Whether a stay has this extra of its own until its check-out.
+/// Whether the extra runs until the stay's check-out.
 fn lasts(booked: &BookedExtra, stay: &Stay) -> bool {
     !booked.extra.per.is_nightly() || booked.end() == stay.check_out()
 }
 
-/// The extras of a stay from now on, each with the price that applies.
+/// The extras that apply to a stay from now on, each at its agreed or current price.
 fn terms<'a>(
     stay: &'a Stay,
     old: Option<&'a Stay>,
     booked: &[&'a BookedExtra],
     hotel: &'a Hotel,
 ) -> Vec<&'a Extra> {
-    // The name on a stay is that of the day on which it was booked.
+    // A stay keeps the room type's name from when it was booked, so look up the current one.
     let type_name = |stay: &'a Stay| {
         let known = hotel.room_types.iter().find(|known| known.id == stay.last_night().room_type);
         known.map_or(stay.room_name.as_str(), |known| known.name.as_str())
@@ -191,7 +200,7 @@ fn terms<'a>(
     terms
 }
 
-/// Extras in their one form: by date and name, and with equal ones of several stays as one.
+/// Puts extras in canonical form: sorted by date and name, with identical extras of several stays merged.
 pub(super) fn in_order(extras: Vec<BookedExtra>) -> Vec<BookedExtra> {
     let mut all: Vec<BookedExtra> = Vec::with_capacity(extras.len());
     for one in extras {

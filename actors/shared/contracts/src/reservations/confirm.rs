@@ -1,4 +1,5 @@
-//! Confirms a hold for which nothing is due now. A visitor proves an email address first, and is limited in unpaid rooms.
+//! Confirms a hold that has nothing to pay now. Visitors must first verify their email address, and can have
+//! only a limited number of unpaid rooms.
 
 use domain::ReservationId;
 use protocol::{Request, Route, Timestamp};
@@ -7,24 +8,28 @@ use serde::{Deserialize, Serialize};
 use super::hold::OWNER_OR_STAFF;
 use super::{Reservation, Status};
 
-/// Confirms a hold if it waits for nothing else. Otherwise the reply is still held, and [`Reservation::awaited`] tells why. A wrong
-/// code is counted, so it is not a refusal either.
+/// Confirms a hold if nothing else is outstanding. Otherwise the reservation in the reply is still held, and
+/// [`Reservation::awaited`] gives the reason. A wrong code is not a refusal either, because the attempt has
+/// to be counted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct Confirm {
     pub reservation: ReservationId,
-    /// The code from the guest's mail. Without it, a code that is needed is mailed, at most once a minute.
+    /// The code from the guest's email. If a code is needed and this is `None`, one is emailed, at most once
+    /// a minute.
     pub code: Option<EmailCode>,
-    /// See [`super::Hold::has_verified_account`]. It counts only while the hold has its first address.
+    /// See [`super::Hold::has_verified_account`]. It is ignored if the hold's email address has changed.
     pub has_verified_account: bool,
-    /// The deposit follows by bank transfer: see [`super::Deposit`]. Staff can allow that for any hold, and does when it confirms an option.
+    /// The deposit will be paid by bank transfer: see [`super::Deposit`]. Staff can allow this for any hold,
+    /// and do so when they confirm an option.
     pub by_transfer: bool,
     /// Refused if the reservation has another version.
     #[serde(default)]
     pub expect: Option<u32>,
 }
 
-/// Six digits that prove access to the guest's mailbox. They are valid for one hold, and open nothing.
+/// A six-digit code that proves access to the guest's mailbox. It is valid for one hold, and grants no other
+/// access.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EmailCode(pub u32);
 
@@ -62,7 +67,7 @@ impl std::fmt::Debug for EmailCode {
     }
 }
 
-/// How far a visitor has proved an email address.
+/// The progress of a visitor's email verification.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EmailCheck {
     pub is_confirmed: bool,
@@ -76,12 +81,12 @@ pub struct EmailCheck {
 }
 
 impl EmailCheck {
-    /// The most wrong codes of a hold.
+    /// The maximum number of wrong codes per hold.
     pub const FAILURES_MAX: u8 = 5;
-    /// The most mails with a code of a hold.
+    /// The maximum number of code emails per hold.
     pub const MAILS_MAX: u8 = 3;
 
-    /// Whether no code can confirm the hold any more. It can still be paid.
+    /// Whether the hold can no longer be confirmed with a code. It can still be paid.
     pub const fn is_used_up(self) -> bool {
         self.failures >= Self::FAILURES_MAX || (self.code.is_none() && self.mails >= Self::MAILS_MAX)
     }
@@ -92,7 +97,7 @@ impl EmailCheck {
 pub enum UnpaidLimit {
     /// Too many of the hotel's rooms are booked without a card. This booking needs one as a guarantee.
     OfHotel,
-    /// The guest has too many unpaid rooms or room nights at the hotel. This booking is paid now.
+    /// The guest has too many unpaid rooms or room nights at the hotel. This booking must be paid now.
     OfGuest,
 }
 
@@ -139,8 +144,8 @@ impl Reservation {
         })
     }
 
-    /// Whether mails to the guest may contain texts that were typed into the booking. A visitor can enter anybody's address, so it
-    /// takes a proof of the address, or a payment.
+    /// Whether emails to the guest may include text typed into the booking. A visitor can enter anybody's
+    /// address, so this needs a verified address or a payment.
     pub fn may_mail_typed_texts(&self) -> bool {
         !self.owner.is_guest() || self.email_check.is_confirmed || self.was_paid()
     }

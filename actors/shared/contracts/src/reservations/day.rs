@@ -1,4 +1,5 @@
-//! The stays of a hotel's day, for the desk and for tills. A row is small, because a large hotel has many hundreds on one page.
+//! Daily lists of stays, for the front desk and tills. Rows are kept small, because a large hotel has
+//! hundreds on one page.
 
 use domain::{Currency, Date, HotelId, ReservationId, RoomId, RoomTypeId};
 use protocol::{Request, Route, Timestamp};
@@ -6,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{AuditTask, NightAudit, Payer, Reservation, ReservationPage, Stay, StayStatus, TimelineEvent};
 
-/// The most tasks of one kind for which a [`Day`] has the stays.
+/// The maximum number of tasks of each kind whose stays a [`Day`] includes.
 pub const TASKS_LISTED_MAX: usize = 200;
 
 /// A stay as a till sees it.
@@ -16,7 +17,7 @@ pub struct Occupant {
     /// The number of the stay.
     pub stay: u16,
     pub status: StayStatus,
-    /// As on the door.
+    /// The number on the door.
     pub room_number: Option<String>,
     /// The guest of this room, or else the booker.
     pub guest_name: String,
@@ -28,7 +29,7 @@ pub struct ListedStay {
     pub occupant: Occupant,
     /// The record of [`Occupant::guest_name`].
     pub guest_id: Option<domain::GuestId>,
-    /// [`Stay::room_on`] the date of the list. Stays that have not taken place have none.
+    /// [`Stay::room_on`] the date of the list. `None` for cancelled stays and no-shows.
     pub room: Option<RoomId>,
     /// The type of that room.
     pub room_type: RoomTypeId,
@@ -38,7 +39,7 @@ pub struct ListedStay {
     /// [`Stay::leaves_on`]; for a day use, the day of arrival.
     pub last_day: Date,
     pub guests: u32,
-    /// When the desk has recorded its status.
+    /// When the front desk recorded its status.
     pub recorded_at: Option<Timestamp>,
     /// The number of the booking's stays that have this status.
     pub same_status: usize,
@@ -95,7 +96,7 @@ impl StayStatus {
 }
 
 impl ListedStay {
-    /// One of [`Reservation::all_stays`] on a date, without the number of its room.
+    /// Builds the row for one of [`Reservation::all_stays`] on a date. The room number is left empty.
     pub fn new(of: &Reservation, stay: &Stay, status: StayStatus, date: Date) -> Self {
         let takes_place = !matches!(status, StayStatus::Cancelled | StayStatus::NoShow);
         let night = stay.night_around(date);
@@ -147,13 +148,15 @@ pub struct GetDayList {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DayList {
     Arrivals,
-    /// With early departures.
+    /// Including early departures.
     Departures,
-    /// Today, the stays that are checked in, whatever their dates are. On other dates, [`Self::Overnight`].
+    /// For today, all checked-in stays, whatever their dates. For other dates, the same as
+    /// [`Self::Overnight`].
     InHouse,
-    /// The stays that are still expected, and were to begin in the [`domain::StayDates::NIGHTS_MAX`] days before the date.
+    /// Stays that are still expected, but were due to arrive in the [`domain::StayDates::NIGHTS_MAX`] days
+    /// before the date.
     Overdue,
-    /// The stays that are still in house, and were to end before the date.
+    /// Stays that are still in house, but were due to leave before the date.
     OverdueDepartures,
     /// The no-shows that were recorded on this business date.
     NoShows,
@@ -168,7 +171,7 @@ pub struct GetDay {
     pub hotel: HotelId,
     pub date: Date,
     pub lists: Vec<DayList>,
-    /// The kinds of tasks whose stays are wanted.
+    /// The kinds of tasks whose stays to include.
     pub tasks: Vec<AuditTask>,
 }
 
@@ -181,7 +184,7 @@ pub struct Day {
     pub task_stays: Vec<(AuditTask, ListedStay)>,
 }
 
-/// Reads the stays that have a status. With `folio:write` alone, that is [`StayStatus::InHouse`].
+/// Lists the stays with a status. A caller with only `folio:write` can list only [`StayStatus::InHouse`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = FoundStays,
@@ -191,8 +194,8 @@ pub struct Day {
 pub struct ListStays {
     pub hotel: HotelId,
     pub status: StayStatus,
-    /// The last day of stays that are in house or have departed, and the check-in date of others. `None`: all that are in house, or
-    /// else the business date.
+    /// Matches the last day of in-house and departed stays, and the check-in date of others. `None` means any
+    /// date for in-house stays, and otherwise the business date.
     pub date: Option<Date>,
     /// Only in this room. Case is ignored.
     pub room_number: Option<String>,

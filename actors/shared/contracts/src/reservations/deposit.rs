@@ -1,5 +1,5 @@
-//! A deposit that is due by a date. The reservation is confirmed before it is paid, usually by bank transfer. Terms that ask for the
-//! total in advance make that the deposit.
+//! Deposits with a due date. The reservation is confirmed first and paid later, usually by bank transfer. If
+//! the terms require full prepayment, the deposit is the total.
 
 use domain::{Date, Hotel};
 use protocol::Personal;
@@ -13,7 +13,7 @@ use super::{Reservation, Status};
 pub struct TransferTerms {
     /// See [`Deposit::due_after`].
     pub days: u8,
-    /// Whether there is no bank for cards, and so no other way.
+    /// Whether a transfer is the only option, because the server cannot take cards.
     pub is_required: bool,
 }
 
@@ -28,10 +28,10 @@ pub struct Deposit {
 }
 
 impl Deposit {
-    /// The days to pay, unless the hotel has set [others](Hotel::transfer_days).
+    /// The default number of days to pay. A hotel can [override](Hotel::transfer_days) it.
     pub const DAYS: u8 = 7;
 
-    /// The due date: so many days after a date, but not after the arrival.
+    /// The due date: `days` after `from`, but no later than the arrival.
     pub fn due_after(from: Date, days: u8, check_in: Date) -> Date {
         from.plus_days(days.into()).min(check_in).max(from)
     }
@@ -54,7 +54,8 @@ impl BankAccount {
 }
 
 impl Reservation {
-    /// The unpaid part of its [`Deposit`], in minor units. From the arrival on, it is only a part of the balance.
+    /// The unpaid part of its [`Deposit`], in minor units. After check-in it is 0, and the amount is simply
+    /// part of the balance.
     pub fn deposit_due(&self) -> i64 {
         match self.deposit.as_ref().map(|_| self.status()) {
             Some(Status::Held) => self.due_in_advance(),

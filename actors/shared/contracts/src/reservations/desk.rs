@@ -22,7 +22,8 @@ pub struct CheckIn {
     pub expect: Option<u32>,
 }
 
-/// Front desk: the guest departed. Nights that are left are released and taken off the folio, and incur a fee.
+/// Front desk: the guest departed. Any remaining nights are released and taken off the folio, and incur a
+/// fee.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Reservation,
@@ -33,10 +34,12 @@ pub struct CheckOut {
     pub reservation: ReservationId,
     /// The number of the stay. `None`: all stays for which it is possible now.
     pub stay: Option<u16>,
-    /// The fee for the nights that are left. `None`: that of the cancellation policy.
+    /// The fee for the remaining nights. `None` uses the cancellation policy.
     pub penalty: Option<Money>,
-    /// In place of `penalty`: the fee is the price of these nights. After the booked departure it charges nothing for the nights
-    /// since; without it, that check-out is refused until the stay is extended.
+    /// Instead of `penalty`, charges the full price of the remaining nights.
+    ///
+    /// After the booked departure, it checks the guest out without charging for the extra nights. Without it,
+    /// such a check-out is refused until the stay is extended.
     pub keep_price: bool,
     /// Refused if the reservation has another version.
     #[serde(default)]
@@ -78,9 +81,11 @@ pub enum DeskAction {
     NoShow,
 }
 
-/// Front desk: an action was a mistake. Allowed until the hotel's day ends. Nights that the action released are taken again
-/// if they are still free; otherwise nothing changes. Stays whose common action has changed charges of the whole booking, such as a
-/// discount, return together.
+/// Front desk: undoes an action, until the end of the hotel's day. Nights that the action released are taken
+/// again; if they are no longer free, nothing changes.
+///
+/// If one action on several stays changed charges of the whole booking, such as a discount, it is undone for
+/// all of those stays together.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Reservation,
@@ -97,21 +102,21 @@ pub struct Undo {
 }
 
 impl CheckIn {
-    /// For all stays, in any version.
+    /// For all stays, without a version check.
     pub const fn all(reservation: ReservationId) -> Self {
         Self { reservation, stay: None, expect: None }
     }
 }
 
 impl CheckOut {
-    /// For all stays, in any version, with the fee of the cancellation policy.
+    /// For all stays, without a version check, and with the cancellation policy's fee.
     pub const fn all(reservation: ReservationId) -> Self {
         Self { reservation, stay: None, penalty: None, keep_price: false, expect: None }
     }
 }
 
 impl NoShow {
-    /// For all stays, in any version.
+    /// For all stays, without a version check.
     pub const fn all(reservation: ReservationId) -> Self {
         Self { reservation, stay: None, expect: None }
     }

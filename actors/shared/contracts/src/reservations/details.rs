@@ -21,7 +21,7 @@ pub struct GuestDetails {
     /// The language of mails and documents, as a tag of BCP 47: `ja`, `en-US`. Empty if it is not known: then they are in English.
     #[personal(kept)]
     pub language: String,
-    /// When the guest plans to arrive. A time before noon is that of the day after check-in.
+    /// The expected time of arrival. A time before noon means the day after check-in.
     #[personal(erased = None)]
     pub arrival: Option<TimeOfDay>,
     /// Who receives the invoice. Receipts show it.
@@ -88,7 +88,8 @@ impl GuestDetails {
 pub struct DetailsChange {
     pub language: Option<String>,
     pub arrival: Option<Option<TimeOfDay>>,
-    /// Once a payment has started, an address can only be added. That is also possible after the stay.
+    /// Once a payment has started, an address can be added but not changed. It can also be added after the
+    /// stay.
     pub invoice: Option<Option<InvoiceAddress>>,
     pub country: Option<Option<String>>,
 }

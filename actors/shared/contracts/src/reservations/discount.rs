@@ -1,4 +1,4 @@
-//! Discounts, and the amounts that they leave of the charges of a folio.
+//! Discounts, and the amounts of a folio's charges after them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,13 +10,13 @@ use super::{Folio, FolioItem, FolioLine, InvalidField, NAMED_LINES_MAX, Payer, R
 /// The longest reason of a waiver, in characters.
 pub const WAIVER_REASON_CHARS_MAX: usize = 200;
 
-/// How a discount has come by its lines. Stored: variants are only appended.
+/// How a discount's lines were chosen. Stored: variants are only appended.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub enum DiscountKind {
-    /// It is for the booking, and shrinks when that becomes cheaper.
+    /// It applies to the whole booking, and shrinks if the booking becomes cheaper.
     #[default]
     Spread,
-    /// Staff has chosen its lines. It lapses only with these.
+    /// Staff chose its lines. It lapses only if they do.
     Named,
     /// Some guests of a stay owe no tourist tax. An erasure empties the reason.
     Waiver { reason: String },
@@ -29,7 +29,7 @@ impl DiscountKind {
 }
 
 impl FolioLine {
-    /// Whether a discount can name it while it stands.
+    /// Whether a discount can apply to this line, provided that it has not been reversed.
     pub const fn is_reducible(&self) -> bool {
         self.item.is_charge() && !self.item.is_discount() && self.amount > 0 && self.reverses.is_none()
     }
@@ -39,13 +39,15 @@ impl FolioLine {
         self.item.is_discount() || !self.reduces.is_empty()
     }
 
-    /// Whether it is the line of a tourist tax that is a percentage of a night's price, and so falls with that.
+    /// Whether this is a tourist tax charged as a percentage of a night's price, which therefore falls with
+    /// that price.
     pub fn follows_night_price(&self) -> bool {
         matches!(self.item, FolioItem::Tax { at_hotel: false, .. })
             && self.taxes.iter().any(|tax| tax.is_tourist_tax() && tax.rate.is_some())
     }
 
-    /// Of a discount: whether its share of a line stays and lapses with that line, and never passes to other charges.
+    /// For a discount: whether its share of the line `reduced` is tied to that line. Such a share lapses with
+    /// the line, and never moves to other charges.
     pub fn is_bound_to(&self, reduced: &Self) -> bool {
         self.discount != DiscountKind::Spread
             || (matches!(reduced.item, FolioItem::Tax { .. } | FolioItem::Incidental { .. })
@@ -54,7 +56,7 @@ impl FolioLine {
 }
 
 impl Folio {
-    /// The amount that discounts have left of each standing charge, by its number.
+    /// The amount of each unreversed charge after discounts, by line number.
     pub fn rests(&self) -> BTreeMap<u32, i64> {
         let mut rests = BTreeMap::new();
         for (number, line) in self.standing() {
@@ -68,8 +70,8 @@ impl Folio {
         rests
     }
 
-    /// The part of a line that is for charges whose item is `wanted`. Of a discount, these are the shares that
-    /// [are bound](FolioLine::is_bound_to) to such charges of its own payer.
+    /// The part of `line` that relates to `wanted` items. For a discount, this is the sum of its shares that
+    /// [are bound](FolioLine::is_bound_to) to such charges of the same payer.
     pub fn amount_for(&self, line: &FolioLine, wanted: fn(&FolioItem) -> bool) -> i64 {
         if wanted(&line.item) {
             return line.amount;
@@ -86,7 +88,7 @@ impl Folio {
         self.lines.iter().filter(|line| line.payer == payer).map(|line| self.amount_for(line, wanted)).sum()
     }
 
-    /// [`Self::net_of`] all payers who are no company.
+    /// [`Self::net_of`] all payers except companies.
     pub fn net_of_guests(&self, wanted: fn(&FolioItem) -> bool) -> i64 {
         let lines = self.lines.iter().filter(|line| line.payer.company().is_none());
         lines.map(|line| self.amount_for(line, wanted)).sum()
@@ -100,11 +102,14 @@ impl Folio {
 }
 
 impl Reservation {
-    /// The amount of a refund to `payer` that names these lines: by default all that is left of them. It can exceed that by the money
-    /// that the payer is owed anyway. The booker may have paid for the other guests.
+    /// Validates the amount of a refund to `payer` for these lines.
+    ///
+    /// It defaults to the lines' amount after discounts, and may exceed that by any overpayment. For example,
+    /// if a night of 100 has a discount of 20 and the payer has overpaid by 5, the default is 80 and the
+    /// maximum 85. The booker may also be refunded for other guests' lines.
     ///
     /// # Errors
-    /// If a line is no standing charge of the payer, or the amount is too high.
+    /// If a line is not an unreversed charge of the payer, or the amount is too high.
     pub fn refund_for(&self, payer: Payer, lines: &[u32], amount: Option<i64>) -> Result<i64, InvalidField> {
         let (rests, mut left) = (self.folio.rests(), 0_i64);
         let is_own = |line: &FolioLine| {

@@ -1,4 +1,4 @@
-//! Reservations that were made in another system: on a portal, or in the program that the hotel used before.
+//! Reservations made in another system: on a portal, or in the hotel's previous software.
 
 use domain::{CompanyId, Date, HotelId, RatePlanId, ReservationId, RoomTypeId, StayDates, TaxAmount};
 use protocol::{Personal, Request, Route, Timestamp};
@@ -11,7 +11,8 @@ pub const RECORDED_MAX: usize = 200;
 /// The longest external id or name of a channel, in characters.
 pub const EXTERNAL_ID_CHARS_MAX: usize = 100;
 
-/// Where a reservation was made. Unlike its owner, it outlasts an erasure. Stored: variants are only appended.
+/// Where a reservation was made. Unlike its owner, this is kept after an erasure. Stored: variants are only
+/// appended.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Source {
     #[default]
@@ -23,7 +24,7 @@ pub enum Source {
     Channel {
         name: String,
         id: String,
-        /// The latest that was delivered.
+        /// The latest revision received.
         revision: u64,
         /// In minor units.
         commission: i64,
@@ -37,7 +38,8 @@ pub enum Source {
 }
 
 impl Source {
-    /// The start of the id of a stay that was made of a closure, until its booking's number is known.
+    /// The prefix of the temporary id of a stay created from a closure, used until the portal's booking
+    /// number is known.
     pub const PROVISIONAL_PREFIX: &str = "ical-";
 
     /// Whether its id has the [`Self::PROVISIONAL_PREFIX`].
@@ -65,7 +67,8 @@ impl Source {
         }
     }
 
-    /// The channel, which an import may leave empty, and the id there. `None` if the reservation was made here.
+    /// The channel and the reservation's id there. The channel may be empty for an import. `None` if the
+    /// reservation was made here.
     pub fn external_id(&self) -> Option<(&str, &str)> {
         match self {
             Self::Website | Self::FrontDesk | Self::Partner => None,
@@ -75,7 +78,7 @@ impl Source {
     }
 }
 
-/// A reservation as another system has it.
+/// A reservation as received from another system.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct ExternalReservation {
     /// [`Source::Channel`] or [`Source::Import`].
@@ -94,21 +97,23 @@ pub struct ExternalReservation {
     pub details: ExternalDetails,
 }
 
-/// The facts that not every system has.
+/// Details that not every system provides.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct ExternalDetails {
     /// `None`: now.
     pub booked_at: Option<Timestamp>,
-    /// The charges besides the nights. `None`: they are unknown, so the money of a cancellation is its fee, and a past stay that is
-    /// paid has paid its tourist tax too.
+    /// The charges other than nights. `None` means that they are unknown: the amount paid on a cancelled
+    /// booking is then taken as its fee, and a paid past stay is assumed to have paid its tourist tax too.
     pub charges: Option<Vec<ExternalCharge>>,
     /// [`Reservation::is_day_use`](super::Reservation::is_day_use). Its stays have one night, whose total is the price of the day.
     pub is_day_use: bool,
-    /// It gets its present commission. The charges go to its account only if nothing is paid: others were settled in the former system.
+    /// The company's current commission rate applies. Charges go to its account only if nothing has been
+    /// paid; otherwise they were settled in the previous system.
     pub company: Option<CompanyId>,
     /// [Cleaned](super::cleaned_requests).
     pub requests: Option<String>,
-    /// That of an import's portal, in minor units. It is booked only if the stay is not over: others were settled in the former system.
+    /// The portal's commission on an imported booking, in minor units. It is posted only if the stay is not
+    /// over; otherwise it was settled in the previous system.
     pub commission: i64,
 }
 
@@ -123,7 +128,7 @@ pub struct ExternalCharge {
     pub taxes: Vec<TaxAmount>,
 }
 
-/// The status of an [`ExternalReservation`]. Portals know the first two.
+/// The status of an [`ExternalReservation`]. Portals use only the first two.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ExternalStatus {
     Confirmed,
@@ -137,7 +142,7 @@ pub enum ExternalStatus {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct ExternalStay {
     pub room_type: RoomTypeId,
-    /// It gives the stay its meals and its cancellation policy. `None`: the first of the room type.
+    /// Determines the stay's meals and cancellation policy. `None` uses the room type's first rate plan.
     pub rate_plan: Option<RatePlanId>,
     #[impersonal]
     pub dates: StayDates,
@@ -149,15 +154,17 @@ pub struct ExternalStay {
     /// The number of its room. If that is taken, the stay gets another.
     #[impersonal]
     pub room: Option<String>,
-    /// The price of each night, by which they share the total; empty for equal shares.
+    /// Nightly prices, used as weights to split the total. If empty, the total is split equally.
     pub nightly: Vec<i64>,
     /// [`Stay::guest_name`](super::Stay::guest_name).
     pub guest_name: Option<String>,
 }
 
-/// Records reservations of a hotel, all or none. Neither restrictions nor the inventory can refuse them, and guests get no mail.
+/// Records a hotel's reservations, all or none. Restrictions and availability are not enforced, and guests
+/// get no email.
 ///
-/// A known reservation stays as it is: only [`ApplyChannelBooking`](super::ApplyChannelBooking) revises one.
+/// An existing reservation is left unchanged: only [`ApplyChannelBooking`](super::ApplyChannelBooking)
+/// revises one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = Vec<Recorded>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(IMPORTS_WRITE))]
 pub struct RecordReservations {
@@ -166,7 +173,7 @@ pub struct RecordReservations {
     pub reservations: Vec<ExternalReservation>,
 }
 
-/// Reads a portal's reservation: for the client that has delivered it, and for staff.
+/// Reads a portal's reservation, for the client that delivered it and for staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(CHANNEL_WRITE, RESERVATIONS_READ))]
 pub struct GetChannelReservation {
@@ -188,7 +195,7 @@ pub struct PreviewRecording {
 pub struct Recorded {
     pub reservation: ReservationId,
     pub outcome: RecordOutcome,
-    /// Its nights that are not over, and on which more rooms are sold than exist.
+    /// Its remaining nights on which the hotel is overbooked.
     pub overbooked: Vec<Date>,
 }
 
@@ -197,8 +204,9 @@ pub struct Recorded {
 pub enum RecordOutcome {
     Created,
     Unchanged,
-    /// It is known with other dates, or only one side has cancelled it. It stays as it is.
+    /// It already exists with different dates, or is cancelled on one side only. It is left unchanged.
     Differs,
-    /// It is a stay that was made of a closure, which gets its number and the details that the desk has not entered.
+    /// It matches a stay created from a closure. That stay gets its booking number, and any details that the
+    /// front desk has not entered.
     Completed,
 }

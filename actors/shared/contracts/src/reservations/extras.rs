@@ -16,11 +16,11 @@ pub struct ExtraChoice {
 }
 
 impl Quote {
-    /// Replaces the extras of a quote for a new reservation, and updates its total. `price_list` has those of the hotel. Its
-    /// compulsory charges stay, and a choice of one is ignored.
+    /// Replaces the extras in a quote for a new reservation, and updates the total. `price_list` is the
+    /// hotel's list of extras. Compulsory charges are kept, and choosing one has no effect.
     ///
     /// # Errors
-    /// If an extra is unknown or chosen twice, or its quantity is too large. Then nothing changes.
+    /// If an extra is unknown or chosen twice, or its quantity is too large. The quote is then unchanged.
     pub fn choose_extras(
         &mut self,
         price_list: &[Extra],
@@ -33,11 +33,14 @@ impl Quote {
         Ok(())
     }
 
-    /// Gives an offer for a change the extras of the `booked` stay, or the `chosen` ones. The items that were booked keep their
-    /// price on their nights, and charges for nights that are over stay. Further items and nights have the current price.
+    /// Sets the extras of an offer for a change: the `chosen` ones, or else those of the `booked` stay.
     ///
-    /// The offer [already has](Self::with_charges_of) the extras that belong to its stays. They stay, unless another quantity is
-    /// chosen: that is for the whole booking, and replaces them.
+    /// Items already booked keep their price on their nights, and charges for past nights are kept.
+    /// Additional items and nights have the current price. For example, if two breakfasts a night were booked
+    /// at 10 and now cost 12, a third costs 12, and so do all breakfasts on an added night.
+    ///
+    /// The offer [already has](Self::with_charges_of) the extras that are tied to its stays. They are kept
+    /// unless a different quantity is chosen, which replaces them for the whole booking.
     ///
     /// # Errors
     /// See [`Self::choose_extras`].
@@ -100,8 +103,9 @@ impl Quote {
         self.replace_extras(extras);
     }
 
-    /// Rooms that leave before the others keep their nightly extras, which are no [current](Self::current_extras) ones of the
-    /// booking. A choice of the same extra for all nights replaces them.
+    /// Keeps the nightly extras of rooms that leave before the others. These end early, so they are not among
+    /// the booking's [current](Self::current_extras) extras. Choosing the same extra for all nights replaces
+    /// them.
     fn keep_shorter_extras(&mut self, booked: &Self) {
         let current = [booked.current_extras(), self.current_extras()].concat();
         let is_shorter = |one: &BookedExtra| current.iter().all(|(extra, _)| extra.id != one.extra.id);
@@ -138,7 +142,7 @@ impl Quote {
         current
     }
 
-    /// The number of guests of a night, and of those who are not infants.
+    /// The number of guests on a night: in total, and excluding infants.
     fn party_on(&self, night: Date) -> (u32, u32) {
         let parts =
             self.parts().iter().filter(|part| (part.stay.check_in()..part.stay.check_out()).contains(&night));
@@ -167,7 +171,8 @@ impl Quote {
         persons(self.guests, &self.children)
     }
 
-    /// The terms and the quantity of each choice. Extras that are `booked` can stay as they are, whatever the price list has now.
+    /// Looks up the terms and quantity of each choice. Extras already `booked` can be kept even if the price
+    /// list has changed.
     fn resolve(
         &self,
         price_list: &[Extra],
@@ -211,7 +216,7 @@ impl Quote {
         Ok(wanted)
     }
 
-    /// Replaces all extras. `booked` has none that stay with their rooms.
+    /// Replaces all extras. `booked` must not contain extras that are tied to particular stays.
     fn set_extras(&mut self, booked: &[BookedExtra], wanted: Vec<(Extra, u32)>) {
         let (from, check_out) = (self.first_open_night(), self.stay.check_out());
         let is_any_over = self.nights_over > 0;
@@ -259,7 +264,7 @@ impl Quote {
         self.replace_extras(extras);
     }
 
-    /// With these extras, and the total that follows.
+    /// Replaces the extras and updates the total.
     #[must_use]
     pub fn with_extras(mut self, extras: Vec<BookedExtra>) -> Self {
         self.replace_extras(extras);
@@ -268,7 +273,7 @@ impl Quote {
 
     fn replace_extras(&mut self, extras: Vec<BookedExtra>) {
         let without = self.total.saturating_sub(self.extras_total());
-        // The same extras in another order are no change.
+        // Sorted, so that a different order does not count as a change.
         self.extras = in_order(extras);
         self.total = without.saturating_add(self.extras_total());
     }
@@ -278,14 +283,16 @@ fn quantity_of(extras: &[(&Extra, u32)], id: ExtraId) -> u32 {
     extras.iter().find(|(extra, _)| extra.id == id).map_or(0, |(_, quantity)| *quantity)
 }
 
-/// A booked extra as it is on the price list now, unless it was withdrawn, has another unit or has become compulsory.
+/// The current price-list entry for a booked extra; `None` if it was withdrawn, has a different unit or has
+/// become compulsory.
 fn current_terms<'a>(price_list: &'a [Extra], booked: &Extra) -> Option<&'a Extra> {
     price_list
         .iter()
         .find(|listed| !listed.is_compulsory && (listed.id, listed.per) == (booked.id, booked.per))
 }
 
-/// Divides a quantity among its terms: those of the `agreed` items as far as these go, and the `current` ones for the rest.
+/// Splits a quantity by price: the `agreed` terms up to their booked quantities, and the `current` terms for
+/// the rest.
 fn by_price<'a>(
     agreed: impl Iterator<Item = &'a BookedExtra>,
     current: &'a Extra,

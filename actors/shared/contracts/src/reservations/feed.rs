@@ -1,4 +1,5 @@
-//! The closures that portals' calendar feeds give to numbered rooms, and the rooms' own feeds. `channels` fetches the former.
+//! Calendar feeds: closures of numbered rooms imported from portals' feeds, and each room's own outgoing
+//! feed. `channels` fetches the portals' feeds.
 
 use domain::input::Amount;
 use domain::{Date, FeedId, HotelId, ReservationId, RoomId};
@@ -8,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{NightSet, Nights, Reservation, Room};
 
-/// How long the fetches of a feed must agree before a suspicious reopening is applied, in seconds.
+/// How long a feed must keep showing a suspicious reopening before it is applied, in seconds.
 pub const REOPENING_SECS: i64 = 2 * 3600;
 
 /// Reads the local time in which a room's feeds are interpreted.
@@ -48,7 +49,8 @@ pub struct ReportFeed {
     pub stale_at: Timestamp,
     /// `None` if the feed is new, or the fetch has failed.
     pub reading: Option<FeedReading>,
-    /// With a new feed: the other feeds of its room. Any further ones are forgotten, since a recovery has left them behind.
+    /// For a new feed, the room's other feeds. Any feed not listed is left over from a recovery, and is
+    /// removed.
     pub others: Option<Vec<FeedId>>,
 }
 
@@ -60,7 +62,7 @@ pub struct ForgetFeed {
     pub feed: FeedId,
 }
 
-/// Reads the closures that have one of these nights, by feed and first night.
+/// Lists the closures that include any of these nights, by feed and first night.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<Closure>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_READ, FEEDS_READ))]
 pub struct ListClosures {
@@ -68,7 +70,8 @@ pub struct ListClosures {
     pub nights: Nights,
 }
 
-/// Consecutive nights on which a portal has closed a room. They include neither echoes nor that portal's stays.
+/// Consecutive nights on which a portal has closed a room. They exclude that portal's own stays, and echoes:
+/// nights that the portal only repeats from our feed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Closure {
     pub room: RoomId,
@@ -93,7 +96,8 @@ pub struct ClosureStay {
     pub amount: i64,
 }
 
-/// Makes a reservation of the portal from nights of a closure. Its guest has the portal's name until staff enters another.
+/// Creates a portal reservation from nights of a closure. The guest name is the portal's name until staff
+/// enter another.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct BookClosure {
@@ -119,28 +123,29 @@ pub enum FeedTaskKind {
     /// The feed has not been read for two hours, or not at all.
     Stale,
     UnreadableEvents,
-    /// The portal has closed nights that are taken otherwise: an echo or a double booking.
+    /// The portal has closed nights that are already taken. This is either an echo of our feed or a double
+    /// booking.
     PossibleDoubleBooking,
-    /// The feed has dropped many nights. They stay closed for [`REOPENING_SECS`].
+    /// Many nights have disappeared from the feed. They stay closed for [`REOPENING_SECS`].
     Reopening,
-    /// Such nights are on sale again.
+    /// After that delay, the nights have gone back on sale.
     Reopened,
-    /// The feed has dropped nights of a stay of its portal.
+    /// Nights of one of the portal's stays have disappeared from the feed.
     StayDropped,
-    /// A closure begins today, so a guest may arrive who has no stay.
+    /// A closure begins today, so a guest may arrive without a reservation.
     Arriving,
-    /// A stay that was made of a closure may be a booking that has also come with its number.
+    /// A stay created from a closure may duplicate a booking that also arrived with its booking number.
     PossibleDuplicate,
 }
 
 impl FeedTaskKind {
-    /// Whether [`DismissFeedTasks`] ends it. The others end with their cause.
+    /// Whether [`DismissFeedTasks`] closes it. The other kinds close when their cause is gone.
     pub const fn can_be_dismissed(self) -> bool {
         !matches!(self, Self::Stale | Self::Reopening | Self::Arriving | Self::PossibleDuplicate)
     }
 }
 
-/// Staff has checked the tasks of a feed.
+/// Dismisses a feed's tasks after staff have checked them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct DismissFeedTasks {
@@ -172,7 +177,7 @@ pub struct FeedKey {
 }
 
 impl FeedKey {
-    /// The path for the portal of an incoming feed.
+    /// The path to give to the portal that `feed` comes from.
     pub fn path_for(&self, feed: FeedId) -> String {
         format!("{}&feed_id={feed}", self.path)
     }
@@ -193,11 +198,12 @@ pub struct ListBusyPeriods {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BusyPeriods {
     pub periods: Vec<BusyPeriod>,
-    /// To send before the portal gets the periods. `None` if they are those that it has read before.
+    /// Must be sent before the portal is given the periods. `None` if they are unchanged since it last read
+    /// them.
     pub publication: Option<RecordPublication>,
 }
 
-/// A portal reads these nights from our feed, so it may repeat them in its own.
+/// Records that a portal has read these nights from our feed, and so may echo them in its own.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.hotel.slot()), access = Access::services(&["reservations"]))]
 pub struct RecordPublication {

@@ -18,7 +18,7 @@ pub enum Breakdown {
     Country(Option<String>),
 }
 
-/// The meaning of a sum. Amounts are in minor units. Stored: variants are only appended.
+/// Identifies a sum in the books. Amounts are in minor units. Stored: variants are only appended.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Measure {
     /// In a [`JournalRow`]: a posting of an entry, with its rate.
@@ -31,20 +31,21 @@ pub enum Measure {
     RoomRevenue(Breakdown),
     /// By the name of the source.
     Commission(String),
-    /// The amount on which a tax with this rate and name is due. Without a rate: the nights of persons.
+    /// The taxable amount for the tax with this rate and name. If there is no rate, the number of
+    /// person-nights.
     TaxBase(TaxKey, Option<Percent>, String),
-    /// The nights of the persons who owe a tourist tax.
+    /// The person-nights that are liable to a tourist tax.
     TaxableNights(TaxKey),
-    /// The nights of all persons. Those that are not taxable are exempt.
+    /// All person-nights, taxable and exempt.
     PersonNights,
     Received(PaymentKind),
     Refunded(PaymentKind),
     RoomsSold(Breakdown),
-    /// The rooms sold whose price is 0: it is unknown, or they are complimentary.
+    /// Rooms sold at a price of 0, because they are complimentary or the price is unknown.
     RoomsWithoutPrice(Breakdown),
     /// The persons who stay the night.
     Guests(Breakdown),
-    /// The persons whose first night it is.
+    /// The guests who arrive that day.
     Arrivals(Breakdown),
     /// The rooms that were booked on a day (in UTC), less those that were cancelled then. Only recent days are kept.
     PickUp(Date),
@@ -52,12 +53,13 @@ pub enum Measure {
     RoomsAvailable(String),
     /// The rooms that are out of order, by the name of their type.
     RoomsClosed(String),
-    /// The nights of the persons for whom a tourist tax with this name is waived.
+    /// The person-nights for which the tourist tax with this name was waived.
     WaivedNights(TaxKey, String),
 }
 
 impl Measure {
-    /// Whether it describes a night, and so is frozen with it. A later change to any other measure counts on the day on which it is made.
+    /// Whether it is a statistic of a night, which is frozen when the night is closed. A later change to any
+    /// other measure is booked on the day of the change.
     pub const fn is_of_night(&self) -> bool {
         matches!(
             self,
@@ -72,12 +74,12 @@ impl Measure {
     }
 }
 
-/// Sums by measure. None is 0.
+/// Sums by measure. Sums of 0 are not stored.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Figures(pub BTreeMap<Measure, i64>);
 
 impl Figures {
-    /// Sums wrap, so that no input can make a turn fail, and entries always balance.
+    /// Adds to a sum. The addition wraps, so that no input can make a turn fail and entries always balance.
     pub fn add(&mut self, measure: Measure, amount: i64) {
         use std::collections::btree_map::Entry;
         match self.0.entry(measure) {
@@ -118,7 +120,7 @@ impl Figures {
             .fold(0, |sum, (_, amount)| sum.wrapping_add(*amount))
     }
 
-    /// The same with each [`Measure::Posting`] added to its [`Measure::Account`].
+    /// A copy in which each [`Measure::Posting`] is summed into its [`Measure::Account`].
     #[must_use]
     pub fn by_account(&self) -> Self {
         let mut sums = Self::default();
@@ -133,13 +135,14 @@ impl Figures {
     }
 }
 
-/// All that one origin has added to the books on one day.
+/// Everything that one origin added to the books on one day.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JournalRow {
     pub origin: Origin,
     /// None of them [is of a night](Measure::is_of_night).
     pub figures: Figures,
-    /// The figures of the days before the origin was entered. Only the balances of its payers count, as an opening entry.
+    /// The figures for days before the origin was recorded. Only its payers' balances are posted, as an
+    /// opening entry.
     pub opening: Figures,
 }
 

@@ -1,4 +1,4 @@
-//! The change of the bank, and the test bookings that end with it.
+//! Switching to another bank, which ends the test bookings.
 
 use domain::{HotelId, ReservationId, StayDates};
 use protocol::{Access, Request, Route, Slot};
@@ -7,11 +7,11 @@ use serde::{Deserialize, Serialize};
 use crate::payments::BankMode;
 use crate::scope;
 
-/// The most bookings that [`Rehearsal`] names.
+/// The maximum number of bookings listed in a [`Rehearsal`].
 pub const TEST_BOOKINGS_SHOWN: usize = 50;
 
-/// Sets the bank of a shard. When it changes, the test bookings that hold rooms are cancelled free of charge. Unless the new bank is for
-/// tests too, demo hotels go off sale. Both go on in the background.
+/// Sets a shard's bank mode. If it changes, test bookings that still hold rooms are cancelled free of charge.
+/// Demo hotels also go off sale, unless the new bank is another test bank. Both happen in the background.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.slot), access = Access::services(&["payments"]))]
 pub struct SetBankMode {
@@ -20,7 +20,7 @@ pub struct SetBankMode {
     pub mode: BankMode,
 }
 
-/// Reads what [`SetBankMode`] would end. Sent to every shard.
+/// Previews the test bookings and demo hotels that [`SetBankMode`] would end. Sent to every shard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Rehearsal, route = Route::AllShards, access = Access::scopes(&[scope::CLUSTER_MANAGE]).or_services(&["payments"]))]
 pub struct GetRehearsal;

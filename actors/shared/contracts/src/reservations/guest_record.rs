@@ -1,4 +1,4 @@
-//! The guests of a hotel as records: their contact details, the notes about them, and the search for them.
+//! Guest records: contact details, staff notes, and search.
 
 use domain::input::{Country, Email, Language, Phone};
 use domain::search_words::is_same_name;
@@ -12,9 +12,9 @@ use crate::NAME_CHARS_MAX;
 
 /// The most [aliases](GuestAlias) of a record.
 pub const ALIASES_MAX: usize = 20;
-/// The most reservations that one merge moves, and the most records that are merged into one.
+/// The maximum number of reservations that one merge moves, and of records merged into one.
 pub const MERGED_MAX: usize = 200;
-/// The name in an import's reservation that has none. It is no guest, and gets no record.
+/// The placeholder name for an imported reservation without one. It gets no guest record.
 pub const IMPORTED_NAME: &str = "Imported booking";
 
 const READERS: Access = crate::any_of!(RESERVATIONS_READ);
@@ -39,7 +39,8 @@ pub struct GuestRecord {
     pub aliases: Vec<GuestAlias>,
     /// The ids of the records that were merged into it.
     pub merged: Vec<GuestId>,
-    /// Whether staff has made or changed it. Until then it follows its only reservation, and is removed without one.
+    /// Whether staff created or edited it. An unedited record mirrors its only reservation, and is deleted
+    /// when it has none.
     pub is_edited: bool,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
@@ -76,16 +77,18 @@ pub struct ContactDetails {
     pub language: Option<String>,
 }
 
-/// Other contact details with which a guest has booked, or which a merged record had. Searches and later reservations find the record by
-/// them. Anybody can enter them on the website, so they are no proof of identity.
+/// Other contact details that a guest has booked with, or that came from a merged record. They are used to
+/// match searches and later reservations. Anybody can enter them on the website, so they do not prove
+/// identity.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct GuestAlias {
     pub guest: Guest,
-    /// The latest reservation with them. The alias is removed when that leaves the record.
+    /// The latest reservation with these details. The alias is removed if that reservation is detached from
+    /// the record.
     pub reservation: Option<ReservationId>,
 }
 
-/// A note of staff about a guest.
+/// A staff note about a guest.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct GuestNote {
     /// Unique within the record.
@@ -98,7 +101,7 @@ pub struct GuestNote {
 }
 
 impl ContactDetails {
-    /// As a reservation has them.
+    /// The details in the form that a reservation stores.
     pub fn guest(&self) -> Guest {
         Guest {
             name: self.name.clone(),
@@ -107,7 +110,7 @@ impl ContactDetails {
         }
     }
 
-    /// Takes the values that it lacks from other details. The parts of two postal addresses are not mixed.
+    /// Fills in missing values from `other`. Two postal addresses are never mixed.
     pub fn fill_gaps(&mut self, other: Self) {
         let is_same_country = self.country.is_none() || self.country == other.country;
         if self.address.is_none() && self.postcode.is_none() && self.city.is_none() {
@@ -153,7 +156,7 @@ impl GuestRecord {
         std::iter::once(self.details.guest()).chain(self.aliases.iter().map(|alias| alias.guest.clone()))
     }
 
-    /// Whether a guest has one of its email addresses, or a name and a phone number of it.
+    /// Whether `guest` matches one of its email addresses, or both a name and a phone number.
     pub fn matches(&self, guest: &Guest) -> bool {
         self.contacts().any(|own| own.has_email_of(guest))
             || (self.contacts().any(|own| own.has_phone_of(guest)) && self.has_name(&guest.name))
@@ -163,7 +166,7 @@ impl GuestRecord {
         self.contacts().any(|own| is_same_name(&own.name, name))
     }
 
-    /// Adds contact details that differ from its own. The oldest alias makes room.
+    /// Adds an alias if it differs from the record's own details. At the limit, the oldest alias is dropped.
     pub fn add_alias(&mut self, alias: GuestAlias) {
         if !self.details.guest().includes(&alias.guest) {
             self.aliases.retain(|known| known.guest != alias.guest);
@@ -200,7 +203,7 @@ pub struct UpdateGuest {
     pub expect: Option<u32>,
 }
 
-/// Adds a note about a guest, as the last one. Repeating the last note adds nothing.
+/// Appends a note about a guest. Repeating the latest note has no effect.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
 pub struct AddGuestNote {
@@ -224,8 +227,8 @@ pub struct RemoveGuestNote {
     pub expect: Option<u32>,
 }
 
-/// Moves the reservations and notes of a duplicate to a guest, and fills the gaps in the guest's details. The id of the duplicate then
-/// stands for the guest. Repeating it changes nothing.
+/// Moves a duplicate's reservations and notes to a guest, and fills in missing details. The duplicate's id
+/// then refers to the guest. Repeating it has no effect.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
 pub struct MergeGuests {
@@ -256,14 +259,15 @@ pub struct ListGuestReservations {
     pub limit: u32,
 }
 
-/// Finds guests, or lists all by name. Those of a booking number, a reference or an occupied room come first, then those with the words in
-/// their names, and then the others.
+/// Searches for guests, or lists all by name. Matches on a booking number, a reference or an occupied room
+/// come first, then matches on the name, then all others.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = GuestPage, route = Route::Slot(self.hotel.slot()), access = READERS)]
 pub struct ListGuests {
     pub hotel: HotelId,
-    /// Beginnings of words of a name or a postal address, a phone number or its beginning, an email address or `@` and its domain, a
-    /// booking number, the hotel's or a portal's reference, or the number of a room. Empty for all guests.
+    /// The search text: the start of words in a name or postal address; a phone number or its start; an email
+    /// address or `@domain`; a booking number; a hotel or portal reference; or a room number. Empty lists all
+    /// guests.
     pub text: String,
     /// The `next` of the previous page.
     pub after: Option<GuestPosition>,
@@ -278,11 +282,12 @@ pub struct ListGuests {
 pub struct GuestPage {
     pub items: Vec<GuestRecord>,
     pub next: Option<GuestPosition>,
-    /// Those that the text names, which go on in the next page if they are many, and the next few of each guest that are in house or expected.
+    /// The reservations that match the text, continued on the next page if there are many, and each guest's
+    /// next few in-house or expected reservations.
     pub reservations: Vec<Reservation>,
 }
 
-/// A position in [`ListGuests`]: a row of the index, and the word of the text whose rows are read.
+/// A position in [`ListGuests`]: an index row, and the search word being scanned.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GuestPosition {
     pub word: u8,

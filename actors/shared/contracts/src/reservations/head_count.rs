@@ -14,7 +14,7 @@ pub struct ListHeadCounts {
     pub night: Date,
 }
 
-/// The people of one stay in one night.
+/// The guests of one stay on one night.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HeadCount {
     pub room: Option<RoomId>,
@@ -23,9 +23,9 @@ pub struct HeadCount {
     pub status: StayStatus,
     pub is_last_night: bool,
     pub adults: u32,
-    /// With the infants.
+    /// Including infants.
     pub children: u32,
-    /// One for each infant, as far as the room type has cots.
+    /// One per infant, up to the room type's number of cots.
     pub cots: u32,
     pub meal_plan: Option<MealPlan>,
     /// The name and the quantity of each extra that was chosen by the night, such as breakfast.

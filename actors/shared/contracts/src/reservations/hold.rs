@@ -23,12 +23,14 @@ pub struct Hold {
     pub requests: Option<String>,
     /// The booker's own reference.
     pub reference: Option<String>,
-    /// The address whose limit of unpaid rooms applies to a visitor. All visitors without one share a limit.
+    /// The visitor's IP address, for the limit on unpaid rooms. All visitors without one share a single
+    /// limit.
     pub address: Option<VisitorAddress>,
     pub details: GuestDetails,
     /// [`Stay::guest_name`](super::Stay::guest_name) of the first rooms, in their order.
     pub guest_names: Vec<Option<String>>,
-    /// Whether the sender has found that the caller is an account that has verified the guest's address. Then an unpaid booking needs no code.
+    /// Whether the sender has checked that the caller's account has verified the guest's email address. If
+    /// so, an unpaid booking needs no code.
     pub has_verified_account: bool,
     /// See [`Reservation::return_url`].
     #[serde(default)]
@@ -45,9 +47,10 @@ pub struct VisitorAddress {
 }
 
 impl VisitorAddress {
-    /// The keys and limits of the counters for this visitor's rooms, if one address may have `rooms_max`. An IPv6 /48, which is one site
-    /// or some customers of a small provider, may have four times as many. Accounts are counted apart, so that visitors without one
-    /// cannot use up their limit.
+    /// The counter keys and limits for this visitor's rooms, given `rooms_max` per address.
+    ///
+    /// An IPv6 /48, which is one site or several customers of a small provider, gets four times the limit.
+    /// Signed-in visitors are counted separately, so that anonymous ones cannot use up their limit.
     pub fn limits(self, subject: &str, rooms_max: u32) -> Vec<(u128, u32)> {
         let class: &[u8] = if subject.starts_with("usr_") { b"accounts" } else { b"guests" };
         let key = |level: &[u8], hash: u128| protocol::codec::hash128(&[class, level, &hash.to_be_bytes()]);
@@ -77,7 +80,7 @@ pub struct Modify {
 }
 
 impl Modify {
-    /// Changes nothing.
+    /// A request that changes nothing.
     pub fn new(reservation: ReservationId) -> Self {
         Self {
             reservation,
@@ -102,8 +105,9 @@ pub struct Cancel {
     pub penalty: Option<Money>,
 }
 
-/// Cancels one of several rooms, on the terms of [`Cancel`]. It is a change that takes effect at once. Extras for each person follow
-/// the guests who are left. Once the guests are there, staff can cancel a room none of whose nights is over.
+/// Cancels one of several rooms, on the same terms as [`Cancel`]. It is a change that takes effect
+/// immediately, and per-person extras are reduced to the remaining guests. After check-in, staff can still
+/// cancel a room that has no past nights.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = ChangedReservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct CancelRoom {
@@ -123,9 +127,10 @@ pub struct PreviewCancelRoom {
     pub cancel: CancelRoom,
 }
 
-/// Callers who may change a reservation, if the state shows that it is theirs.
+/// Callers who may change a reservation. The service then checks that they own it or work at its hotel.
 pub(super) const OWNER_OR_STAFF: Access = crate::any_of!(RESERVATIONS_WRITE, DESK_WRITE).or_services(&["ui"]);
-/// Changing or paying one's own reservation begins with reading it. REST's operations for reading need their scope all the same.
+/// Includes the write scopes, because changing or paying for a reservation starts with reading it. The REST
+/// read operations still require the read scope.
 pub(super) const READERS_AND_OWNERS: Access =
     crate::any_of!(RESERVATIONS_READ, RESERVATIONS_WRITE, PAYMENTS_WRITE).or_services(&[
         "ui",

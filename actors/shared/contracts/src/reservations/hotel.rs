@@ -1,4 +1,4 @@
-//! Hotels as their staff manages them.
+//! Hotels as managed by their staff.
 
 use domain::{Hotel, HotelId, RoomType};
 use protocol::{Access, Request, Route, Timestamp};
@@ -7,9 +7,10 @@ use serde::{Deserialize, Serialize};
 /// The most hotels in one [`ImportHotels`].
 pub const IMPORT_MAX: usize = 200;
 
-/// Creates hotels or updates them, by their reference. All hotels of one command belong to one shard. Room types and rate
-/// plans are found by their reference, else by their name; their ids in this request are replaced by the stored ones. Those
-/// that are missing in the new description go off sale.
+/// Creates or updates hotels, matched by reference. All hotels in one command must belong to one shard.
+///
+/// Room types and rate plans are matched by reference, or else by name, and keep their stored ids. Any that
+/// are missing from the new description go off sale.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(
     reply = Imported,
@@ -69,14 +70,14 @@ pub enum Precondition {
     Version(u32),
 }
 
-/// Reads one hotel as everybody may see it: without its mail address and its promotion codes.
+/// Reads a hotel's public details, which omit its email address and promotion codes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Hotel, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE)]
 pub struct GetHotel {
     pub hotel: HotelId,
 }
 
-/// Reads one hotel as its staff sees it. Only those who set prices get its promotion codes.
+/// Reads a hotel for its staff. Promotion codes are included only for staff who set prices.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = ManagedHotel,

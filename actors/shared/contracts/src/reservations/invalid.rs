@@ -6,18 +6,19 @@ use serde::{Deserialize, Serialize};
 
 use super::TextField;
 
-/// Why a field is invalid: a code, because replies are stored and versions of the program word them differently.
+/// Why a field is invalid. This is a code, not text, because replies are stored and wording changes between
+/// versions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[rustfmt::skip] // One line for each variant.
 pub enum InvalidField {
-    /// The caller is a service in its own name, or the bearer of a link.
+    /// The caller cannot own a reservation: it is a service acting for itself, or the bearer of a link.
     NoOwner,
     Party(PartyError),
     /// The nights, the taxes and the total of a quote do not match.
     OfferPrices,
     /// The bearer of a link cannot change the address to which links are sent.
     EmailByLink,
-    /// Each new address gets a mail.
+    /// Changes of the email address are limited, because each new address gets an email.
     TooManyEmails { max: u32 },
     /// Guests and partners pay the fee that the policy sets.
     FeeNotByHotel,
@@ -45,36 +46,36 @@ pub enum InvalidField {
     TooManyRoomTypes { max: u32 },
     RoomTypeNames,
     RoomTypeReferences,
-    /// Of a room type that is added.
+    /// An existing room type has this name.
     NameTaken,
-    /// Of a room type that is added.
+    /// An existing room type has this reference.
     ReferenceTaken,
     RatePlans,
     TooManyRatePlans { max: u32 },
     RatePlanNames,
     RatePlanReferences,
-    /// The time of a test clock.
+    /// A test clock would be too far ahead.
     TestClockTooFar { days_max: u32 },
-    /// Of a change of the stay.
+    /// The offer for a change of stay is from another hotel.
     OfferOfOtherHotel,
-    /// Of a change of the stay.
+    /// The fee for a change of stay exceeds the price difference.
     FeeAboveDifference {
         /// Minor units.
         difference: i64,
     },
-    /// Of a note of staff.
+    /// A staff note is empty or too long.
     Note { chars_max: u32 },
     TooManyNotes { max: u32 },
-    /// Of the guest's mails and documents.
+    /// The language for the guest's emails and documents is invalid.
     Language,
     /// Not sent any more: a [`domain::TimeOfDay`] is always valid.
     ArrivalTime,
     InvoiceName { chars_max: u32 },
     InvoiceAddress { chars_max: u32 },
     VatId { chars_max: u32 },
-    /// The receipt has the address, and is never changed.
+    /// The invoice address is already on a receipt, and receipts never change.
     InvoiceFixed,
-    /// Of a hotel.
+    /// A hotel has too many tourist taxes, or one whose amount is not positive.
     TouristTaxes { max: u32 },
     /// The hotel has no such code, or it has expired or is used up.
     UnknownPromoCode,
@@ -87,7 +88,7 @@ pub enum InvalidField {
     ChooseRoom,
     OnlyRoom,
     GuestName { chars_max: u32 },
-    /// A payment link needs it.
+    /// A payment link needs an email address.
     NoEmail,
     RoomNumber { chars_max: u32 },
     RoomNumberTaken,
@@ -136,7 +137,7 @@ pub enum InvalidField {
     LineInvoiced { number: u32 },
     /// The reservation has no such stay, or the hotel no such company.
     UnknownPayer,
-    /// Of a payment or an invoice of a reservation.
+    /// A company cannot be the payer of a reservation's payment or invoice.
     PayerIsCompany,
     ReturnUrl,
     UnknownCancellationPolicy,
@@ -147,7 +148,8 @@ pub enum InvalidField {
     OptionPaid,
     NotAnOption,
     NoUnpaidDeposit,
-    /// The hotel does not offer it for these rooms, or a limit of unpaid bookings is reached.
+    /// The hotel does not offer bank transfer for these rooms, or a limit on unpaid bookings has been
+    /// reached.
     NoTransfer,
     /// A block's code does not work after its release, and a cancelled block takes no bookings at all.
     BlockClosed,
@@ -160,24 +162,25 @@ pub enum InvalidField {
     CutOff,
     NoOrganiser,
     RoomingLines { max: u32 },
-    /// Of a line of a rooming list.
+    /// A line of a rooming list has too many guests for its room.
     RoomTooSmall,
     AlreadyInBlock,
-    /// A record of an export breaks a rule of its kind.
+    /// An exported record is not valid for its kind.
     RecordChanged,
-    /// It refers to one that is not here.
+    /// An exported record refers to one that has not been imported.
     RecordOutOfOrder,
-    /// It is another hotel's, or its id or code is in use.
+    /// An exported record belongs to another hotel, or its id or code is already in use.
     RecordConflict,
-    /// It is no standing charge, or is of another payer or stay than the discount or the refund.
+    /// The line is not an unreversed charge, or its payer or stay differs from that of the discount or
+    /// refund.
     DiscountLine { number: u32 },
-    /// The stay has fewer guests, or no tourist tax that so many of them still owe.
+    /// The stay has fewer guests than the waiver, or that many no longer owe tourist tax.
     NothingToWaive,
     WaiverStay,
     WaiverReason { chars_max: u32 },
     /// The books of an export cannot replace those of a hotel that has postings.
     BooksInUse,
-    /// The open day of an export is more than a year ago, or is still to come.
+    /// The export's current business day is more than a year ago, or in the future.
     BooksOutOfDate,
 }
 

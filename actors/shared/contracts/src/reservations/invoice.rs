@@ -8,21 +8,22 @@ use serde::{Deserialize, Serialize};
 
 use super::{BooksFilter, FolioItem, PaymentKind, PostalAddress};
 
-/// The most lines of an invoice. Equal charges share a line.
+/// The maximum number of lines on an invoice. Identical charges share a line.
 pub const INVOICE_LINES_MAX: usize = 150;
-/// The most invoices of a reservation, without their credit notes.
+/// The maximum number of invoices per reservation, not counting credit notes.
 pub const INVOICES_MAX: usize = 100;
 
 /// Staff, and whoever has the guest's rights.
 const READERS: Access = crate::any_of!(INVOICES_READ, RESERVATIONS_READ).or_services(&["ui"]);
 
-/// An issued document. Only its personal texts are ever removed, when the retention period is over.
+/// An issued invoice or credit note. It never changes, except that personal data is removed after the
+/// retention period.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Invoice {
     pub content: InvoiceContent,
     #[personal(erased = None)]
     pub recipient: Option<Recipient>,
-    /// SHA-256 of the content as an erasure leaves it.
+    /// SHA-256 of the content without personal data, so that an erasure does not change it.
     pub hash: [u8; 32],
 }
 
@@ -33,13 +34,14 @@ pub struct InvoiceContent {
     pub id: InvoiceId,
     pub hotel: HotelId,
     pub subject: InvoiceSubject,
-    /// Counts the hotel's invoices and credit notes over all series, from 1.
+    /// A running number from 1 over all of the hotel's invoices and credit notes, in all series.
     pub sequence: u64,
     pub position: DocumentNumber,
-    /// `position` with the hotel's prefix. Tests have positions of their own, and begin with `TEST-`.
+    /// `position` with the hotel's prefix. Test documents are numbered separately, and begin with `TEST-`.
     #[impersonal]
     pub number: String,
-    /// Of a credit note: the invoice that it cancels. Its amounts are those of that invoice, with the same sign.
+    /// For a credit note, the invoice that it cancels. The amounts are the same as on that invoice, and are
+    /// not negated.
     pub cancels: Option<InvoiceReference>,
     pub issued_at: Timestamp,
     /// The local date at the hotel.
@@ -60,7 +62,7 @@ pub struct InvoiceContent {
     /// One for each rate of the lines.
     #[impersonal]
     pub vat: Vec<VatAmount>,
-    /// The sum of the folio's lines, and of the net amounts and the VAT.
+    /// The gross total: the sum of the folio lines, which equals the net amounts plus VAT.
     pub total: i64,
     /// The part of the total that was paid when it was issued.
     pub paid: i64,
@@ -77,23 +79,23 @@ pub struct InvoiceContent {
     pub previous_hash: [u8; 32],
     /// For a company: its reservations, in the order of their lines.
     pub bookings: Vec<InvoicedBooking>,
-    /// For a company: whether the limits of an invoice have left charges of the requested dates for another one.
+    /// For a company: whether some charges in the requested period did not fit, and need another invoice.
     pub has_more: bool,
-    /// A credit note has that of its invoice.
+    /// A credit note has the same form as its invoice.
     #[impersonal]
     pub form: InvoiceForm,
 }
 
-/// How an invoice came about, and so whom it is addressed to. Stored: variants are only appended.
+/// How an invoice was issued, which determines its addressee. Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InvoiceForm {
-    /// Staff has named the buyer.
+    /// Staff entered the buyer.
     #[default]
     Written,
     /// Issued at the end of a day, to the guest's [invoice address](super::GuestDetails::invoice).
     Automatic,
-    /// Issued at the end of a day, to nobody: the texts of its recipient are empty. The erasure of its guest
-    /// removes the descriptions of its incidentals.
+    /// Issued at the end of a day without an addressee, so the recipient's fields are empty. Erasing the
+    /// guest removes the descriptions of its incidentals.
     Simplified,
 }
 
@@ -119,14 +121,14 @@ impl InvoiceSubject {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InvoicedBooking {
     pub reservation: ReservationId,
-    /// The number of its consecutive lines.
+    /// The number of consecutive invoice lines that belong to it.
     pub lines: u32,
 }
 
 /// The personal data of an [`InvoicedBooking`].
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct InvoicedGuests {
-    /// Of the first few rooms.
+    /// The guests of the first few rooms.
     pub names: Vec<String>,
     /// The booker's reference, such as the number of an agent's voucher.
     pub reference: Option<String>,
@@ -147,7 +149,7 @@ pub struct Seller {
     /// The hotel's own name.
     pub trading_name: String,
     pub address: PostalAddress,
-    /// Or another tax number. Without one it is empty, and the document is a plain bill.
+    /// The VAT id or another tax number. If it is empty, the document is a plain bill.
     pub vat_id: String,
     pub email: Option<String>,
     pub phone: Option<String>,
@@ -159,7 +161,7 @@ pub struct Seller {
 pub struct Buyer {
     pub name: String,
     pub address: PostalAddress,
-    /// Or another tax number.
+    /// The VAT id or another tax number.
     pub vat_id: Option<String>,
     /// The buyer's order number or cost centre.
     pub reference: Option<String>,
@@ -173,7 +175,7 @@ pub struct Recipient {
     pub guest_name: String,
     /// One for each of [`InvoiceContent::bookings`].
     pub guests: Vec<InvoicedGuests>,
-    /// Random, so that the hash does not confirm a guessed name.
+    /// Random, so that the hash cannot be used to confirm a guessed name.
     pub salt: u128,
 }
 
@@ -190,23 +192,23 @@ impl std::fmt::Debug for Recipient {
     }
 }
 
-/// Equal charges at one rate of VAT.
+/// Identical charges at one VAT rate.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct InvoiceLine {
     /// With a quantity of 1.
     pub item: FolioItem,
     /// Whether it is for the meals in the price of nights.
     pub is_meals: bool,
-    /// The dates of the first and the last charge. Nights end on the next morning, like a stay.
+    /// The dates of the first and last charge. For nights, the end date is the following morning.
     pub dates: (Date, Date),
     pub quantity: u32,
     /// Negative for a discount or a reversal.
     pub net: i64,
     /// `None`: not subject to VAT, like a tourist tax.
     pub rate: Option<Percent>,
-    /// Whether it is the part of discounts that reduces `item`.
+    /// Whether the line is the discount on `item`.
     pub is_discount: bool,
-    /// Of a service charge, or of a tax other than VAT. `item` has its name.
+    /// Set for a service charge or a tax other than VAT, whose name is in `item`.
     #[impersonal]
     pub tax: Option<LineTax>,
     /// Whether it is a tourist tax that staff has waived.
@@ -218,7 +220,7 @@ pub struct InvoiceLine {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LineTax {
     pub kind: TaxKind,
-    /// `None` for a tax with an amount for each person. The quantity of its line is the nights of these persons.
+    /// `None` for a per-person tax. The line's quantity is then the number of person-nights.
     pub rate: Option<Percent>,
 }
 
@@ -229,7 +231,7 @@ impl InvoiceLine {
     }
 }
 
-/// A payment, or the part of one, that an invoice settles.
+/// A payment, or part of one, that is applied to an invoice.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InvoicePayment {
     pub date: Date,
@@ -244,11 +246,13 @@ pub struct VatAmount {
     /// As in [`InvoiceLine`].
     pub rate: Option<Percent>,
     pub net: i64,
-    /// Taken out of the gross amount at this rate, and rounded once.
+    /// Calculated from the gross amount at this rate, and rounded once.
     pub amount: i64,
     /// The hotel's name for it; empty without a rate.
     pub name: String,
-    /// `amount` less the VAT of the charges, each of which has rounded its own. The journal has an entry for it.
+    /// `amount` less the VAT on the individual charges, which was rounded for each. The journal has an entry
+    /// for it. For example, three charges of 10.00 at 7% each contain 0.65, but 30.00 contains 1.96, so the
+    /// difference is 0.01.
     pub difference: i64,
 }
 
@@ -303,7 +307,8 @@ pub struct InvoiceStatus {
 }
 
 impl InvoiceStatus {
-    /// A hash of the parts that change after its issue. The open amount follows from the reservation, so no counter is stored.
+    /// A hash of the parts that can change after issue. No counter is stored, because the open amount is
+    /// derived from the reservation.
     pub fn version(&self) -> u64 {
         let credit_note = self.credit_note.as_ref().map(|note| note.id);
         let parts = (self.invoice.content.id, self.open, credit_note, self.invoice.recipient.is_some());
@@ -311,27 +316,29 @@ impl InvoiceStatus {
     }
 }
 
-/// Issues an invoice for charges of one payer that are on no valid one. A company is [invoiced on its account](super::InvoiceCompany).
-/// It first cancels the payer's [simplified](InvoiceForm::Simplified) invoices that have any of these charges.
+/// Issues an invoice for one payer's uninvoiced charges. Any of the payer's
+/// [simplified](InvoiceForm::Simplified) invoices that include these charges are cancelled first. A company
+/// is [invoiced on its account](super::InvoiceCompany) instead.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = InvoiceStatus, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct IssueInvoice {
     pub reservation: ReservationId,
-    /// The default, which is empty, makes it a simplified invoice.
+    /// An empty buyer, the default, gives a simplified invoice.
     pub buyer: Buyer,
-    /// `None`: that of the `lines`, or else the booker.
+    /// Defaults to the payer of `lines`, or else the booker.
     pub payer: Option<super::Payer>,
     /// The numbers of lines of the folio; `None` for [all](super::Reservation::lines_to_invoice) of the payer.
     pub lines: Option<Vec<u32>>,
     /// [`InvoiceContent::paid`]; `None` for [the usual share](super::Reservation::paid_of_lines).
     pub paid: Option<i64>,
-    /// `None`: the hotel's for a buyer with a VAT ID, and otherwise 0. With 0, the open amount is due from the guest at check-out.
+    /// The days until payment is due. Defaults to the hotel's setting for a buyer with a VAT id, and
+    /// otherwise 0. With 0, the guest pays the open amount at check-out.
     pub payment_days: Option<u8>,
-    /// `None`: that of the guest.
+    /// Defaults to the guest's language.
     #[impersonal]
     pub language: Option<String>,
     pub is_test: bool,
-    /// The member `brand` of the data of documents, as JSON.
+    /// The `brand` field of the document's data, as JSON.
     #[impersonal]
     pub letterhead: String,
     /// Refused if the reservation has another version.
@@ -350,7 +357,7 @@ pub struct IssueCreditNote {
     pub expect: Option<u64>,
 }
 
-/// A document as it was issued, with all that its PDF and its hash depend on.
+/// A document as issued, with everything needed to reproduce its PDF and its hash.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InvoiceOriginal {
     pub invoice: Invoice,
@@ -358,13 +365,13 @@ pub struct InvoiceOriginal {
     pub letterhead: Option<String>,
 }
 
-/// Continues a hotel's chain with documents that another server has issued, all or none. Their reservations must have been imported.
-/// Documents that are here already are skipped.
+/// Appends documents issued by another server to a hotel's hash chain, all or none. Their reservations must
+/// already be imported. Existing documents are skipped.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(IMPORTS_WRITE))]
 pub struct ImportInvoices {
     pub hotel: HotelId,
-    /// In the order of their issue.
+    /// In order of issue.
     pub originals: Vec<InvoiceOriginal>,
 }
 
@@ -401,8 +408,9 @@ pub struct ListInvoices {
     pub only_open: bool,
     /// 1 to 101.
     pub limit: u32,
-    /// By the date of issue. With `updated_since`, the list begins with the latest change.
+    /// Filters by date of issue. With `updated_since`, the most recently changed come first.
     pub filter: BooksFilter,
-    /// With `before` and `updated_since`: [`InvoiceStatus::updated_at`] of that document, when it was listed.
+    /// When paging with `updated_since`: the [`InvoiceStatus::updated_at`] that the document `before` had
+    /// when it was listed.
     pub before_updated_at: Option<Timestamp>,
 }

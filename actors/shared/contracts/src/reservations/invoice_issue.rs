@@ -1,4 +1,5 @@
-//! The documents that a reservation lacks: invoices for its open charges, and credit notes for invoices whose charges have changed.
+//! Works out which documents a reservation still needs: invoices for uninvoiced charges, and credit notes for
+//! invoices whose charges have changed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,11 +15,13 @@ use super::{
 const VAT_ID_COUNTRIES: &str =
     "AT BE BG CH CY CZ DE DK EE ES FI FR GB HR HU IE IT LT LU LV MT NL NO PL PT RO SE SI SK";
 
-/// The last day of a stay that is over. Its invoice is due when the open day closes.
+/// Stands in for the last day of a stay that is over, so that its invoice is issued when the current day
+/// closes.
 const ENDED: Date = Date(i32::MIN);
 
 impl Reservation {
-    /// The valid invoices of guests with a charge that was reversed or reduced since, unless a later invoice deducts that.
+    /// Guests' valid invoices with a charge that has since been reversed or reduced, unless a later invoice
+    /// includes the correction.
     pub fn outdated_invoices(&self) -> Vec<&Invoiced> {
         let mut valid: Vec<_> = self.valid_invoices().collect();
         if !valid.is_empty() {
@@ -34,7 +37,7 @@ impl Reservation {
         valid
     }
 
-    /// A company with such an invoice.
+    /// A company that has an outdated invoice.
     pub fn company_with_outdated_invoice(&self) -> Option<CompanyId> {
         self.valid_company_invoices().next()?;
         let open = self.lines_on_account();
@@ -51,7 +54,8 @@ impl Reservation {
             && (!self.outdated_invoices().is_empty() || self.company_with_outdated_invoice().is_some())
     }
 
-    /// Whether one of a payer's `open` charges corrects one of the `invoiced` lines, or the others add up to less than nothing.
+    /// Whether the payer's uninvoiced (`open`) charges make an invoice outdated: either one of them corrects
+    /// an `invoiced` line, or those that correct no invoice have a negative total.
     fn is_outdated<'a>(&self, invoiced: &[u32], open: impl Iterator<Item = &'a FolioLine>) -> bool {
         let mut others = 0;
         for line in open {
@@ -70,7 +74,7 @@ impl Reservation {
         others < 0
     }
 
-    /// Whether documents are issued for it without staff.
+    /// Whether its documents are issued automatically.
     pub fn has_automatic_invoices(&self) -> bool {
         !self.folio.lines.is_empty()
             && !self.is_invoiced_by_staff
@@ -80,7 +84,8 @@ impl Reservation {
             && !self.was_imported()
     }
 
-    /// An outdated invoice that needs no decision: it was automatic, or a cancellation has left its payer no charges.
+    /// An outdated invoice that can be credited without asking staff: it was issued automatically, or a
+    /// cancellation has left its payer with no charges.
     pub fn invoice_to_credit(&self) -> Option<&Invoiced> {
         let is_free = |one: &Invoiced| {
             matches!(self.state, State::Cancelled { .. })
@@ -96,7 +101,8 @@ impl Reservation {
             .filter(move |one| one.form == InvoiceForm::Simplified && self.payer_of_invoice(one) == payer)
     }
 
-    /// [`Self::lines_to_invoice`] of a payer, with the charges of the simplified invoices that a new one replaces.
+    /// A payer's [`Self::lines_to_invoice`], plus the charges on the simplified invoices that a new invoice
+    /// would replace.
     pub fn lines_for_new_invoice(&self, payer: Payer) -> Vec<(u32, &FolioLine)> {
         let mut without = self.clone();
         without.invoices.retain(|one| one.form != InvoiceForm::Simplified);
@@ -108,8 +114,8 @@ impl Reservation {
             .collect()
     }
 
-    /// The payers who lack an automatic document, each with the day at whose end it is issued. A payer whose outdated invoice waits for
-    /// staff gets none.
+    /// The payers who are due an automatic document, each with the day at whose end it is issued. A payer is
+    /// skipped while an outdated invoice is waiting for staff.
     pub fn payers_to_invoice(&self) -> Vec<(Date, Payer)> {
         if !self.has_automatic_invoices() {
             return Vec::new();
@@ -135,7 +141,8 @@ impl Reservation {
         self.payers_to_invoice().into_iter().map(|(day, _)| day).min()
     }
 
-    /// Not every hotel records the check-out, so the booked departure counts too.
+    /// The last day of a payer's stays. The booked departure counts too, because not every hotel records
+    /// check-outs.
     fn last_day_of_payer(&self, payer: Payer) -> Date {
         let stays = self.stays.iter().filter(|stay| payer.stay().is_none_or(|own| own == stay.number));
         let open = stays.filter(|stay| self.state == State::Confirmed && !stay.state.has_ended());
@@ -144,8 +151,11 @@ impl Reservation {
 }
 
 impl InvoiceAddress {
-    /// Guests enter an address as one text. Its town begins with the postcode, or else is its last part. Its country is that of the
-    /// VAT id, if that names one.
+    /// Parses the free-text address that a guest entered.
+    ///
+    /// The town starts at the last part that begins with a postcode, or else is the last part. For example,
+    /// `Am Markt 1, 23552 Lübeck` has the street `Am Markt 1`, the postcode `23552` and the city `Lübeck`.
+    /// The country comes from the VAT id's prefix, or else is `usual_country`.
     pub fn to_buyer(&self, usual_country: &str) -> Buyer {
         let parts = self.address.split(['\n', ',']).map(|part| part.trim_matches(is_space));
         let parts: Vec<&str> = parts.filter(|part| !part.is_empty()).collect();

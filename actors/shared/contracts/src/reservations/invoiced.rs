@@ -1,4 +1,4 @@
-//! The split of a folio: the charges that are on invoices, and the payments that settle these.
+//! Which of a folio's charges are invoiced, and which payments settle those invoices.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::{FolioItem, FolioLine, InvoiceReference, Payer, ReceivedPayment, Reservation};
 use crate::payments::HotelMethod;
 
-/// An invoice on its reservation. Amounts are in minor units.
+/// A reservation's record of an invoice. Amounts are in minor units.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Invoiced {
     pub invoice: InvoiceReference,
@@ -18,7 +18,7 @@ pub struct Invoiced {
     pub total: i64,
     /// The amount that was open when it was issued.
     pub due: i64,
-    /// Whether its buyer has time to pay. Then its open amount is not asked of the guest.
+    /// Whether the buyer has credit terms. If so, the guest is not asked for the open amount.
     pub is_on_account: bool,
     /// The length of [`Reservation::payments`] when it was issued.
     pub payments_before: u32,
@@ -27,12 +27,13 @@ pub struct Invoiced {
     pub form: super::InvoiceForm,
     /// Whether its recipient was removed.
     pub is_anonymised: bool,
-    /// Whether another server has issued it. Its document arrives after the reservation, and has another id until then.
+    /// Whether another server issued it. The document is imported after the reservation, and has a different
+    /// id until then.
     pub is_imported: bool,
     /// When it, its credit note or its open amount last changed. Saving the reservation sets it.
     #[serde(default)]
     pub updated_at: Timestamp,
-    /// When it was mailed to its payer on being issued.
+    /// When it was emailed to its payer after issue.
     #[serde(default)]
     pub mailed_at: Option<Timestamp>,
     /// The same for its credit note.
@@ -61,7 +62,7 @@ impl Reservation {
         invoiced.map(|invoiced| invoiced.invoice.id).or_else(|| Some(of_company()?.invoice.id))
     }
 
-    /// The payer of all lines of an invoice. An imported one that names none is the booker's.
+    /// The payer of an invoice's lines. An imported invoice without lines belongs to the booker.
     pub fn payer_of_invoice(&self, invoiced: &Invoiced) -> Payer {
         invoiced
             .lines
@@ -70,14 +71,15 @@ impl Reservation {
             .map_or(Payer::Booker, |line| line.payer)
     }
 
-    /// The charges that are on no valid invoice, with their numbers. A charge that was reversed before it was invoiced is left out.
+    /// The charges that are not on a valid invoice, with their line numbers. A charge that was reversed
+    /// before being invoiced is omitted, along with its reversal.
     pub fn lines_to_invoice(&self) -> Vec<(u32, &FolioLine)> {
         let invoiced: BTreeSet<u32> =
             self.valid_invoices().flat_map(|one| one.lines.iter().copied()).collect();
         let mut lines: Vec<_> = (1..).zip(&self.folio.lines).collect();
         lines
             .retain(|(number, line)| line.item.is_charge() && line.amount != 0 && !invoiced.contains(number));
-        // Those of companies are invoiced from their accounts: see `lines_on_account`.
+        // Companies' charges are invoiced from their accounts: see `lines_on_account`.
         lines.retain(|(_, line)| line.payer.company().is_none());
         let pairs = lines.iter().filter_map(|(number, line)| Some([*number, line.reverses?]));
         let void: BTreeSet<u32> =
@@ -86,9 +88,14 @@ impl Reservation {
         lines
     }
 
-    /// The valid invoices with their open amounts. A payment settles the invoice that it names, or else an earlier one with exactly
-    /// its amount, or else the earlier ones from the oldest. An invoice on account takes only a bank transfer of its amount in this
-    /// way. Other money covers its payer's charges without an invoice first, and the invoices on account last.
+    /// The valid invoices with their open amounts.
+    ///
+    /// A payment settles the invoice that it was allocated to. Otherwise it settles an earlier invoice with
+    /// exactly its amount open, or else earlier invoices from the oldest. For example, with 100 and then 60
+    /// open, a payment of 60 settles the second invoice, while one of 70 leaves 30 open on the first.
+    ///
+    /// An invoice on account is matched automatically only by a bank transfer of its exact amount. Any other
+    /// money covers the payer's uninvoiced charges first, and invoices on account last.
     pub fn open_invoices(&self) -> Vec<(&Invoiced, i64)> {
         let mut open = self.settle_invoices(|_, _, _| ());
         if open.is_empty() {
@@ -107,7 +114,8 @@ impl Reservation {
         open
     }
 
-    /// The valid invoices, each with the amount that the payments for it leave. `settles` is told each part of such a payment.
+    /// The valid invoices, each with its amount outstanding after matched payments. `settles` is called for
+    /// each allocation of a payment to an invoice.
     pub fn settle_invoices(
         &self,
         mut settles: impl FnMut(PaymentId, &Invoiced, i64),
@@ -134,7 +142,8 @@ impl Reservation {
                     Some(named) => one.invoice.id == named,
                     None => is_earlier(one) && *amount == paid && (is_transfer || !one.is_on_account),
                 });
-                // The money for a cancelled invoice is kept for its correction, and does not pay somebody else's.
+                // A payment for a cancelled invoice is reserved for its replacement, and must not settle
+                // another invoice.
                 let is_replaced = |old: &Invoiced| {
                     self.valid_invoices().any(|new| {
                         is_earlier(new) && old.lines.iter().any(|line| new.lines.binary_search(line).is_ok())
@@ -160,7 +169,7 @@ impl Reservation {
         open
     }
 
-    /// The part of a payment that the hotel keeps, by the payers whose charges it pays.
+    /// The part of a payment that was not refunded, split by the payers whose charges it covers.
     fn kept_shares(&self, payment: &ReceivedPayment) -> BTreeMap<Payer, i64> {
         let mut shares = BTreeMap::from([(payment.payer, payment.left())]);
         for line in &self.folio.lines {
@@ -179,12 +188,12 @@ impl Reservation {
         open
     }
 
-    /// The part of the booker's balance that the buyers of invoices pay later.
+    /// The part of the booker's balance that is invoiced on account.
     pub fn due_on_account(&self) -> i64 {
         on_account(&self.open_invoices_of(Payer::Booker))
     }
 
-    /// The amount that the booker and all guests still have to pay, without invoices that are paid later.
+    /// The amount that the booker and all guests still have to pay, excluding invoices on account.
     pub fn due_from_guest(&self) -> i64 {
         self.totals().due - on_account(&self.open_invoices())
     }
@@ -194,7 +203,7 @@ impl Reservation {
         self.totals_of(payer).due - on_account(&self.open_invoices_of(payer))
     }
 
-    /// The least and the most that a payer's new invoice with this total can state as paid.
+    /// The minimum and maximum that a payer's new invoice for `total` can show as paid.
     pub fn paid_range(&self, payer: Payer, total: i64) -> (i64, i64) {
         let (totals, invoices) = (self.totals_of(payer), self.open_invoices_of(payer));
         let open: i64 = invoices.iter().map(|(_, open)| open).sum();
@@ -203,7 +212,8 @@ impl Reservation {
         ((total - (totals.due - open)).clamp(0, most), most)
     }
 
-    /// The part of some charges that is paid: the stay as far as it is, and the charges that are due at the hotel as far as they are.
+    /// The paid part of `lines`. Charges for the stay and charges due at the hotel are each compared with the
+    /// payer's outstanding amount of that kind.
     pub fn paid_of_lines(&self, payer: Payer, lines: &[&FolioLine]) -> i64 {
         let sum = |wanted: fn(&FolioItem) -> bool| -> i64 {
             lines.iter().map(|line| self.folio.amount_for(line, wanted)).sum()

@@ -39,9 +39,10 @@ pub enum LedgerAccount {
     CardClearing,
     /// The money that the bank keeps during a dispute.
     Disputes,
-    /// The differences between the VAT of invoices, which is rounded once for each rate, and that of their charges.
+    /// Rounding differences between invoices, where VAT is rounded once per rate, and their individual
+    /// charges.
     Rounding,
-    /// The other side of balances that come from another system, or from earlier books.
+    /// The contra account for opening balances from another system or from earlier books.
     Opening,
     /// Expenses that were paid in cash.
     PaidOuts,
@@ -127,7 +128,7 @@ pub enum Origin {
 }
 
 impl Origin {
-    /// Its place among the entries of a day.
+    /// The sort key within a day.
     pub const fn key(self) -> (u128, u32) {
         match self {
             Self::Reservation(id) => (id.0, 0),
@@ -142,10 +143,11 @@ impl Origin {
     }
 }
 
-/// The subject of an entry. An origin has at most one entry a day for each. Stored: variants are only appended.
+/// The subject of an entry. An origin has at most one entry per subject and day. Stored: variants are only
+/// appended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Subject {
-    /// All that was due before the origin was entered in these books.
+    /// The balance from before the origin was entered in these books.
     Opening,
     /// Charges, discounts and their reversals.
     Charges,
@@ -204,11 +206,11 @@ pub struct JournalPosition {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BooksStatus {
     pub currency: Currency,
-    /// The day on which they begin. That of a hotel without any booking is today.
+    /// The day on which the books begin; today if the hotel has no bookings.
     pub first_day: Date,
     /// The first day that is not closed.
     pub open_day: Date,
-    /// Whether the bank is one for tests. Going live may then start new books.
+    /// Whether a test bank is in use. Going live may then start new books.
     pub is_test: bool,
 }
 
@@ -218,7 +220,7 @@ pub struct BooksStatus {
 pub struct GetJournal {
     pub hotel: HotelId,
     pub days: Nights,
-    /// Also the entries that the open day has so far. They can still change.
+    /// Whether to include the open day's entries so far, which can still change.
     pub with_open_day: bool,
     pub after: Option<JournalPosition>,
     /// 1 to [`JOURNAL_PAGE_MAX`].
@@ -278,7 +280,8 @@ pub struct GetBalances {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Balances {
     pub books: BooksStatus,
-    /// The trial balance. Each company, portal and agent has a row of its own, and so has each rate of an account.
+    /// The trial balance, with a separate row for each company, portal and agent, and for each rate of an
+    /// account.
     pub accounts: Vec<JournalPosting>,
     /// The names of the companies and agents among them.
     pub companies: Vec<(CompanyId, String)>,

@@ -1,10 +1,10 @@
-//! A value that is kept under an idempotency key, for operations whose reply is not that of one command.
+//! Stores a value under an idempotency key, for operations whose reply does not come from a single command.
 
 use protocol::{Request, Route, Slot};
 use serde::{Deserialize, Serialize};
 
-/// Changes nothing, and replies with `json`. Like every reply it is stored under the call's key, so a retry gets the first value.
-/// The value must not contain personal data: no erasure finds it.
+/// Changes nothing, and replies with `json`. Like every reply, it is stored under the call's key, so a retry
+/// gets the first value. The value must not contain personal data, because erasures cannot find it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = String,

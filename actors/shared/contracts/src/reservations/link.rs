@@ -1,9 +1,9 @@
-//! The secret link to a reservation: a credential of its own. Its bearer has the guest's rights to this one reservation, and
-//! no rights of the reservation's owner.
+//! The secret link to a reservation. It is a credential in itself: its bearer has the guest's rights to this
+//! one reservation, but none of the owner's other rights.
 //!
-//! A reservation has one valid link at a time. Links are numbered; a new link, or turning links off, raises the number, and
-//! earlier links stop working. The tag in the URL is derived from the reservation and the number when a mail is sent, so no
-//! secret is stored or logged.
+//! A reservation has one valid link at a time. Links are numbered, and sending a new link or revoking links
+//! increments the number, so earlier links stop working. The tag in the URL is derived from the reservation
+//! and the number when an email is sent, so no secret is stored or logged.
 
 use domain::ReservationId;
 use protocol::{Access, Principal, Request, Route};
@@ -51,18 +51,19 @@ impl BookingLink {
         let (digits, number) = subject.strip_prefix(SUBJECT_PREFIX)?.split_once('_')?;
         let reservation = format!("{}{digits}", ReservationId::PREFIX).parse().ok()?;
         let link = Self { reservation, number: number.parse().ok()? };
-        // A number can be written in several ways, but a subject is written in one.
+        // Accept only the canonical form: `012` and `+12` also parse as 12.
         (link.subject() == subject).then_some(link)
     }
 
-    /// The link whose bearer calls. Only the pages call for bearers of links, after they have verified the tag.
+    /// The link that the caller presented, if any. Only `ui` acts for bearers of links, after verifying the
+    /// tag.
     pub fn of_caller(caller: &Principal) -> Option<Self> {
         let subject = caller.on_behalf_of.as_deref().filter(|_| caller.as_service() == Some("ui"))?;
         Self::of_subject(subject)
     }
 }
 
-/// The page of a reservation without a secret: for visitors who sign in.
+/// The path of a reservation's page for signed-in users. It contains no secret.
 pub fn booking_path(reservation: ReservationId) -> String {
     format!("/bookings/{reservation}")
 }
@@ -93,8 +94,9 @@ pub struct RevokeLinks {
     pub expect: Option<u32>,
 }
 
-/// Reads how to reach the guest, with the secret link: for callers who may act as the guest (the owner, the bearer of the
-/// link), and for `payments` and `reservations`, which mail the guest. Staff and clients that may only read do not get it.
+/// Reads the guest's contact details and secret link. It is for callers who may act as the guest (the owner
+/// and the bearer of the link), and for `payments` and `reservations`, which email the guest. Staff and
+/// read-only clients are refused.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = GuestContact,
@@ -112,7 +114,7 @@ pub struct GuestContact {
     pub email: String,
     /// The valid link.
     pub link: BookingLink,
-    /// Among them, the language of mails.
+    /// Includes the language for emails.
     pub details: super::GuestDetails,
 }
 

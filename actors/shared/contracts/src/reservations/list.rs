@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Reservation, Status};
 
-/// Callers who may read reservations, as far as the state shows that these are theirs. `reservations` reads them for its own
-/// mails.
+/// Callers who may read reservations; the query then checks which ones are visible to them. `reservations`
+/// reads them for its own emails.
 const READERS: Access = crate::any_of!(RESERVATIONS_READ).or_services(&["ui", "payments", "reservations"]);
 
 /// The index that a list of reservations is read from.
@@ -69,10 +69,11 @@ pub struct ReservationPage {
     pub scanned_to: Option<Position>,
 }
 
-/// Merges the parts of all shards into one page, and returns the position after which the next page begins. A page may be
-/// short, even empty, and still have a next page: each shard scans a bounded number of reservations for one page.
+/// Merges all shards' pages into one, and returns the cursor for the next page. Each shard scans a bounded
+/// number of reservations, so a short or empty page may still have a next page.
 pub fn merge_pages(pages: Vec<ReservationPage>, limit: usize) -> (Vec<Reservation>, Option<Position>) {
-    // After the earliest position at which a shard stopped, that shard may have reservations that come first.
+    // The page is complete only up to the earliest position at which a shard stopped. If one shard scanned to
+    // rank 50 and another to 80, an item at 60 must wait: the first may have one at 55.
     let known = pages.iter().filter_map(|page| page.scanned_to).min();
     let mut items: BTreeMap<Position, Reservation> = BTreeMap::new();
     for (position, item) in pages.into_iter().flat_map(|page| page.items) {

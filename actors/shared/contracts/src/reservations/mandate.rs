@@ -1,7 +1,10 @@
-//! The mandate of a saved card: how much it may be charged without its guest.
+//! The mandate of a saved card: how much it may be charged off-session.
 //!
-//! Staff can write the folio, change the stay and set fees, so the balance is no limit. The mandate grows only when the guest agrees.
-//! The card is the booker's, and pays only the booker's lines.
+//! Staff can post to the folio, change the stay and set fees, so the balance is not a safe limit. The mandate
+//! grows only when the guest agrees. For example, if a guest books a stay of 300 and pays a deposit of 100,
+//! the card can be charged 200 for the stay, even after staff add a night of 150.
+//!
+//! The card belongs to the booker, and pays only the booker's lines.
 
 use domain::{Hotel, PaymentId};
 use protocol::{Personal, Timestamp};
@@ -9,22 +12,25 @@ use serde::{Deserialize, Serialize};
 
 use super::{FeeStep, FolioItem, FolioLine, Payer, Reservation, Status};
 
-/// The terms that the guest agreed to with the card, or with a later change. Amounts are in minor units.
+/// The terms that the guest agreed to when saving the card or making a later change. Amounts are in minor
+/// units.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Mandate {
-    /// The part of the agreed total, with the taxes that are due at the hotel, that is not paid yet.
+    /// The unpaid part of the agreed total, including taxes due at the hotel.
     pub unpaid: i64,
-    /// The fees that were on the folio then.
+    /// The fees that were already on the folio when the guest agreed.
     pub fees: i64,
     /// The cancellation fees of the agreed stay.
     pub fee_steps: Vec<FeeStep>,
-    /// The agreed total by the number of nights: the limit of incidentals, unless the hotel has set one.
+    /// The agreed total divided by the number of nights. It is the limit for incidentals, unless the hotel
+    /// has set one.
     pub night_price: i64,
-    /// The incidentals that the card was charged.
+    /// The amount charged to the card for incidentals so far.
     pub incidentals: i64,
-    /// The charges without an outcome, each with its part for incidentals.
+    /// Charges still in progress, each with its amount for incidentals.
     pub ordered: Vec<(PaymentId, i64)>,
-    /// Whether somebody other than the owner has had the secret link sent to another address. Its bearer then cannot agree to more.
+    /// Whether somebody other than the owner had the secret link sent to a different address. If so, its
+    /// bearer cannot extend the mandate.
     pub is_link_redirected: bool,
 }
 
@@ -57,7 +63,7 @@ impl Reservation {
     pub fn chargeable_for_stay(&self) -> i64 {
         let Some(mandate) = &self.mandate else { return 0 };
         let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee(_));
-        // Moving a fee does not make it a later one.
+        // A fee that was moved to another payer keeps its original time.
         let incurred_at = |(_, line): (u32, &FolioLine)| {
             line.moved_from.and_then(|first| self.folio.line(first)).unwrap_or(line).posted_at
         };

@@ -1,4 +1,4 @@
-//! The mails that staff writes about a reservation.
+//! Emails that staff write about a reservation.
 
 use domain::{InvoiceId, Payer, ReservationId};
 use protocol::{Access, Personal, Request, Route, Timestamp};
@@ -22,9 +22,9 @@ pub const MESSAGES_MAX: usize = 40;
 )]
 pub struct SendMessage {
     pub reservation: ReservationId,
-    /// Without it, the address of the invoice's payer, or without an invoice that of the guest.
+    /// Defaults to the address of the invoice's payer or, if there is no invoice, the guest's.
     pub to: Option<String>,
-    /// If it is empty, the mail names the booking or the invoice.
+    /// If empty, the subject refers to the booking or the invoice.
     pub subject: String,
     pub text: String,
     /// An invoice or a credit note of the reservation.
@@ -38,12 +38,13 @@ pub struct SendMessage {
 #[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["reservations"]))]
 pub struct MessageHandled {
     pub reservation: ReservationId,
-    /// In [`Reservation::messages`].
+    /// The index in [`Reservation::messages`].
     pub index: u16,
     pub status: MessageStatus,
 }
 
-/// A mail that staff has written. The erasure of only its recipient leaves it without address, subject and text.
+/// An email written by staff. If only its recipient is erased, the entry remains without address, subject and
+/// text.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct GuestMessage {
     pub at: Timestamp,
@@ -63,7 +64,7 @@ pub struct GuestMessage {
     pub status: MessageStatus,
 }
 
-/// Whether the mail server has taken a message.
+/// Whether the mail server has accepted a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MessageStatus {
     Queued,

@@ -5,12 +5,12 @@ use serde::{Deserialize, Serialize};
 
 use super::Nights;
 
-/// Its periods are in order, and neither overlap nor touch.
+/// A set of nights. Its periods are sorted, and neither overlap nor touch.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NightSet(Vec<Nights>);
 
 impl NightSet {
-    /// The nights of periods in any order. A reversed period has none.
+    /// Builds a set from periods in any order. A period that ends before it starts is ignored.
     pub fn of(mut periods: Vec<Nights>) -> Self {
         periods.retain(|period| period.from <= period.to);
         periods.sort_by_key(|period| period.from);

@@ -1,4 +1,4 @@
-//! The notes of staff about a reservation.
+//! Staff notes about a reservation.
 
 use domain::ReservationId;
 use protocol::{Personal, Request, Route, Timestamp};
@@ -36,7 +36,7 @@ pub struct ListNotes {
     pub reservation: ReservationId,
 }
 
-/// A note of staff about a reservation.
+/// A staff note about a reservation.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Note {
     pub at: Timestamp,

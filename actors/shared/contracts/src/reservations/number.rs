@@ -10,8 +10,9 @@ const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 /// The number of characters without the check character.
 const LENGTH: u32 = 7;
 
-/// The number of a booking: `K7QM-X3RN`. It is derived from the id, and the last character shows typing errors. Two bookings can
-/// have the same number, so it always comes with the guest's mail address.
+/// A booking number: `K7QM-X3RN`. It is derived from the id, and the last character is a check character that
+/// detects typing errors. Two bookings can have the same number, so it is always used with the guest's email
+/// address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct BookingNumber(pub u64);
 
@@ -33,14 +34,14 @@ impl BookingNumber {
         (0..LENGTH).rev().map(move |place| (self.0 >> (5 * place) & 31) as u8)
     }
 
-    /// The sum of the characters, each multiplied by another power of 2 in the field with 32 elements. So it changes with each
-    /// character, and if two are exchanged.
+    /// The sum of the characters, each multiplied by a different power of 2 in GF(32). It detects any single
+    /// wrong character, and any swap of two characters.
     fn check_digit(self) -> u8 {
         self.digits().fold(0, |sum, digit| double(sum ^ digit))
     }
 }
 
-/// A product with 2 in the field with 32 elements, modulo x⁵ + x² + 1.
+/// Multiplies by 2 in GF(32), modulo x⁵ + x² + 1.
 const fn double(value: u8) -> u8 {
     let doubled = value << 1;
     if doubled & 32 == 0 { doubled } else { doubled ^ 0b10_0101 }
@@ -96,7 +97,7 @@ pub struct MailLink {
     pub reservation: ReservationId,
 }
 
-/// Whoever asks gets nothing but a mail to the guest.
+/// These requests reveal nothing to the visitor who makes them: the only result is an email to the guest.
 const PAGES_AND_API: Access = Access::services(&["ui", "reservations"]);
 
 #[cfg(test)]

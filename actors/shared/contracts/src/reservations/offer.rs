@@ -59,11 +59,12 @@ impl Restriction {
     }
 }
 
-/// The content of a sealed offer: everything that the guest is promised, to the cent. The APIs seal it for clients
-/// (`ClusterKey::seal("offers")`) and open it again before they send [`super::Hold`].
+/// The content of a sealed offer: everything that the guest is promised, to the cent. The APIs seal it for
+/// clients (`ClusterKey::seal("offers")`) and open it again before they send [`super::Hold`].
 ///
-/// It is for equal rooms, or it [combines](Self::combine) several such quotes. Then its numbers are their sums, and its room type,
-/// rate plan, meals and terms only summarise theirs: see [`Self::parts`].
+/// A quote either is for identical rooms or [combines](Self::combine) several such quotes. In a combined
+/// quote, the numbers are sums, and the room type, rate plan, meals and terms are only a summary: see
+/// [`Self::parts`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quote {
     pub hotel: HotelId,
@@ -78,7 +79,7 @@ pub struct Quote {
     pub stay: StayDates,
     /// 1 to [`super::ROOMS_MAX`].
     pub rooms: u32,
-    /// All people, with the children.
+    /// The number of guests, including children.
     pub guests: u32,
     /// The currency of all amounts.
     pub currency: Currency,
@@ -99,33 +100,35 @@ pub struct Quote {
     pub taxes_at_hotel: Vec<TaxAmount>,
     /// The age of each child at the time of the stay.
     pub children: Vec<u8>,
-    /// Only in an offer for a change: the number of nights from check-in on that are over, and stay as they were. Rooms, guests and
-    /// rate plan describe the nights after these; prices and taxes are always those of all nights.
+    /// Only in an offer for a change: the number of past nights since check-in, which do not change. Rooms,
+    /// guests and rate plan describe the remaining nights, while prices and taxes always cover all nights.
     pub nights_over: u8,
-    /// Only in an offer for a change: the later nights that it does not touch. They keep their taxes, even if the hotel has changed these.
+    /// Only in an offer for a change: the remaining nights that it does not affect. They keep their taxes,
+    /// even if the hotel's taxes have changed.
     pub untouched_nights: Vec<Date>,
-    /// The parts of `nightly`, in the order of the rooms. Empty for one room, and for new rooms that all cost the same.
+    /// `nightly` broken down by room. Empty for a single room, and for new rooms that all cost the same.
     pub room_prices: Vec<RoomPrices>,
     pub extras: Vec<BookedExtra>,
-    /// The promotion code whose discount the prices have.
+    /// The promotion code applied to the prices.
     pub promo_code: Option<String>,
-    /// Only in an offer for a new reservation: the discounts for the length of the stay and the code, which `nightly` is without,
-    /// in minor units.
+    /// Only in an offer for a new reservation: the length-of-stay and promotion discounts already deducted
+    /// from `nightly`, in minor units.
     pub savings: i64,
     pub payment: PaymentSchedule,
-    /// The quotes that it combines, without extras; empty for equal rooms. Read them with [`Self::parts`].
+    /// The quotes that it combines, without extras; empty if all rooms are identical. Read them with
+    /// [`Self::parts`].
     pub combined: Vec<Self>,
-    /// The number of the [`BookedPart`](super::BookedPart) that equal rooms are, or become.
+    /// The number of the [`BookedPart`](super::BookedPart) that these rooms belong to, or will once booked.
     pub part_number: u16,
-    /// Only in an offer for a change: it leaves these rooms as they are.
+    /// Only in an offer for a change: whether these rooms are left unchanged.
     pub is_kept: bool,
     /// Only in an offer for a change of one room: the number of its stay.
     pub changed_room: Option<u16>,
     /// The company that a new booking is for.
     pub company: Option<domain::CompanyId>,
-    /// The payers that the guest is told. See [`Self::company_total`].
+    /// The payers as shown to the guest. See [`Self::company_total`].
     pub routing: super::Routing,
-    /// The block whose rooms and prices it has.
+    /// The block that its rooms and prices come from.
     pub block: Option<domain::BlockId>,
 }
 
@@ -138,7 +141,7 @@ pub struct RoomPrices {
 }
 
 impl Quote {
-    /// The first night that is not over. It is the check-out date if all are.
+    /// The first night that is not in the past, or the check-out date if there is none.
     pub fn first_open_night(&self) -> Date {
         self.stay.check_in().plus_days(self.nights_over.into())
     }
@@ -158,9 +161,9 @@ impl Quote {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Offer {
     pub quote: Quote,
-    /// The most guests in one room; for different rooms, in the first.
+    /// The maximum number of guests per room; for mixed rooms, that of the first.
     pub sleeps: u8,
-    /// The least number of available rooms on any night of the stay; for different rooms, of any of their types.
+    /// The lowest availability on any night of the stay; for mixed rooms, over all their types.
     pub rooms_left: u32,
 }
 
@@ -174,29 +177,36 @@ pub struct Offer {
 pub struct GetOffers {
     pub hotel: HotelId,
     pub stay: StayDates,
-    /// All people, with the children.
+    /// The number of guests, including children.
     pub guests: u32,
     pub rooms: u32,
-    /// The age of each child. `None`: there are none, or for a change, the children stay, unless too few guests are left for that.
+    /// The age of each child. `None` means no children or, for a change, the same children as before if the
+    /// party is still large enough.
     pub children: Option<Vec<u8>>,
-    /// The reservation whose stay is to change. Its own rooms count as free, and nights that it keeps in the same room type and
-    /// rate plan keep their price, for the rooms that were booked. Nights that are over stay as they were.
+    /// The reservation to change. Its own rooms count as available. Booked rooms keep their price on nights
+    /// whose room type and rate plan stay the same, and past nights do not change.
     pub change_of: Option<ReservationId>,
-    /// As the guest has typed it. `None`: there is none, or for a change, the reservation keeps its code.
+    /// As typed by the guest. `None` means no code or, for a change, the existing one.
     pub promo_code: Option<String>,
-    /// `None`: there are none, or for a change, the reservation keeps its extras.
+    /// `None` means no extras or, for a change, the existing ones.
     pub extras: Option<Vec<ExtraChoice>>,
-    /// For a new booking: asks for the one offer of exactly these rooms, in place of `stay`, `guests`, `rooms` and `children`.
+    /// For a new booking: requests a single offer for exactly these rooms. It overrides `stay`, `guests`,
+    /// `rooms` and `children`.
     pub chosen_rooms: Vec<RoomChoice>,
-    /// For a change: the number of the one stay that changes. `stay`, `guests` and `children` are then those of this room. Without
-    /// it, a reservation of different rooms has one offer: the same rooms and guests, with these dates and extras. A room
-    /// that arrives later or leaves earlier than the others keeps that date, or moves with the whole stay.
+    /// For a change: the number of the only stay to change. `stay`, `guests` and `children` then describe
+    /// that room.
+    ///
+    /// If `None`, a reservation with mixed rooms gets a single offer: the same rooms and guests, with these
+    /// dates and extras. A room that arrives later or leaves earlier than the others keeps that date, unless
+    /// the whole stay moves.
     pub changed_room: Option<u16>,
     /// For a new booking by staff: restrictions and closed nights do not apply. The limit of rooms still does.
     pub overrides_restrictions: bool,
-    /// For a new booking by staff: adds the company's private rate plans. Guests name it by its code, as `promo_code`.
+    /// For a new booking by staff: includes the company's private rate plans. Guests enter the company's code
+    /// as `promo_code` instead.
     pub company: Option<domain::CompanyId>,
-    /// For a new booking by staff: asks for the rooms of a block only. Guests name it by its code, as `promo_code`.
+    /// For a new booking by staff: offers only this block's rooms. Guests enter the block's code as
+    /// `promo_code` instead.
     pub block: Option<domain::BlockId>,
 }
 
@@ -220,7 +230,7 @@ impl GetOffers {
         }
     }
 
-    /// For a change of a reservation, or of its room with this number, that changes nothing yet.
+    /// A change request filled in with the current values of the reservation, or of its room `changed_room`.
     pub fn as_booked(reservation: &Reservation, changed_room: Option<u16>) -> Self {
         let Quote { stay, guests, rooms, children, .. } = reservation.as_quote();
         let (stay, guests, rooms, children) =
@@ -239,7 +249,7 @@ impl GetOffers {
         }
     }
 
-    /// With the values that a caller has named. Other children alone leave the number of adults as it is.
+    /// Overrides the values that the caller has given. Changing only the children keeps the number of adults.
     #[must_use]
     pub fn with_party(self, guests: Option<u32>, rooms: Option<u32>, children: Option<Vec<u8>>) -> Self {
         let before = self.children.unwrap_or_default();
@@ -254,7 +264,8 @@ impl GetOffers {
         }
     }
 
-    /// For a new booking with the stay, the party, the code and the extras of a quote, and its rooms if they differ.
+    /// A request for a new booking with the same dates, party, code and extras as `quote`, and the same rooms
+    /// if they are mixed.
     pub fn like(quote: &Quote) -> Self {
         let choice = |(extra, quantity): (&domain::Extra, u32)| ExtraChoice {
             extra: extra.id,
@@ -272,7 +283,9 @@ impl GetOffers {
     }
 }
 
-/// The children of a party that changes from `before` to `after` guests without naming any: adults join or leave, while one is left.
+/// The children in a party that changes from `before` to `after` guests, if the caller does not list them.
+/// The difference is taken to be adults as long as one adult remains; otherwise the children are dropped. For
+/// example, two adults and a child become one adult and a child for 2 guests, and one adult for 1.
 pub fn kept_children(children: Vec<u8>, before: u32, after: u32) -> Vec<u8> {
     if before == after || after as usize > children.len() { children } else { Vec::new() }
 }
@@ -282,7 +295,7 @@ pub fn kept_children(children: Vec<u8>, before: u32, after: u32) -> Vec<u8> {
 pub struct Offers {
     /// The hotel's time zone.
     pub time_zone: String,
-    /// By room type and rate plan in the hotel's own order; empty if nothing fits or is available. The last is a combination of
-    /// different rooms, if one is cheaper than all equal rooms: see [`domain::combination`].
+    /// In the hotel's order of room types and rate plans; empty if nothing fits or is available. If a mix of
+    /// rooms is cheaper than every offer of identical rooms, it comes last: see [`domain::combination`].
     pub offers: Vec<Offer>,
 }

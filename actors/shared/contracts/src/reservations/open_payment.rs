@@ -30,13 +30,13 @@ pub struct StartPayment {
 }
 
 impl StartPayment {
-    /// The most payments by card of one reservation that fail in a row.
+    /// The maximum number of consecutive failed card payments per reservation.
     pub const ATTEMPTS_MAX: u8 = 10;
 
-    /// Checks the texts. Senders do so too, so that no card number enters the log.
+    /// Validates the text fields. Senders call it too, so that no card number reaches the log.
     ///
     /// # Errors
-    /// The first field that is invalid.
+    /// The first invalid field.
     pub fn check(&self) -> Result<(), InvalidField> {
         let rest = self.payment_method.strip_prefix("pm_").unwrap_or_default();
         let plain = rest.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
@@ -51,8 +51,8 @@ impl StartPayment {
     }
 }
 
-/// Staff have taken money that is due for a reservation. It succeeds without the bank, gets a receipt, and confirms a reservation
-/// that is held. The bank cannot refund it: staff pays the guest, see [`payments::SettleRefund`].
+/// Records a payment that staff have taken for a reservation. It succeeds without the bank, gets a receipt,
+/// and confirms a held reservation. Staff pay out any refund themselves: see [`payments::SettleRefund`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = PaymentOpening, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct RecordPayment {
@@ -68,10 +68,10 @@ pub struct RecordPayment {
     pub payer: Option<Payer>,
 }
 
-/// Whether a payment was opened. The reasons against one are replies, because some of these turns write.
+/// Whether a payment was opened. Failures are replies rather than refusals, because some of them write state.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum PaymentOpening {
-    /// `payments` has it a moment later: see [`payments::AwaitPayment`].
+    /// The payment reaches `payments` shortly afterwards: see [`payments::AwaitPayment`].
     Opened(PaymentId),
     NotPayable(NotPayable),
     /// A field is invalid, another payment is open, or too many have failed.

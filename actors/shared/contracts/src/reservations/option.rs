@@ -1,7 +1,8 @@
-//! Options, and the lists of reservations that wait for their guests until a date.
+//! Options, and lists of reservations with a deadline for the guest.
 //!
-//! An option is a hold that staff has [made](super::DeskTerms::option_until) until a date. The guest is mailed an offer, and accepts it
-//! with a payment or with [`super::Confirm`]. [`super::Cancel`] declines or releases it.
+//! An option is a hold that staff have [made](super::DeskTerms::option_until) until a date. The guest is
+//! emailed an offer, and accepts it with a payment or with [`super::Confirm`]. [`super::Cancel`] declines or
+//! releases it.
 
 use domain::{Date, HotelId, ReservationId};
 use protocol::{Request, Route};
@@ -9,7 +10,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Position, Reservation, ReservationPage, State};
 
-/// Gives an open option another last day and mails the offer again, or gives an unpaid deposit another due date.
+/// Changes the last day of an open option and resends its offer, or changes the due date of an unpaid
+/// deposit.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct ExtendDeadline {
@@ -21,7 +23,7 @@ pub struct ExtendDeadline {
     pub expect: Option<u32>,
 }
 
-/// The subject of a deadline.
+/// The kind of deadline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Deadline {
     /// The last day of an open option.
@@ -49,7 +51,7 @@ impl Reservation {
         if matches!(self.state, State::Held { .. }) { self.option_until } else { None }
     }
 
-    /// The date by which it is in the list of a deadline.
+    /// The date of this deadline, if the reservation has it.
     pub fn deadline(&self, deadline: Deadline) -> Option<Date> {
         match deadline {
             Deadline::OfOption => self.open_option(),

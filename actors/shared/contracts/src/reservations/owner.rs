@@ -21,8 +21,8 @@ pub enum Owner {
 }
 
 impl Owner {
-    /// The owner of the reservations that the subject of a token makes. `None` for those that own none: anonymous callers, services,
-    /// and the bearers of a booking's link.
+    /// The owner of reservations made by a token's subject. `None` for callers that cannot own one: anonymous
+    /// callers, services, and bearers of a booking's link.
     pub fn of_subject(subject: &str) -> Option<Self> {
         if subject.is_empty() || subject.starts_with("svc:") || BookingLink::of_subject(subject).is_some() {
             return None;
@@ -42,12 +42,12 @@ impl Owner {
         }
     }
 
-    /// Whether it is this subject of a token.
+    /// Whether `subject` identifies this owner.
     pub fn is(&self, subject: &str) -> bool {
         self.subject() == subject
     }
 
-    /// Whether the guest booked in person.
+    /// Whether the guest made the booking, rather than staff or a partner.
     pub const fn is_guest(&self) -> bool {
         matches!(self, Self::Account(_) | Self::Session(_))
     }

@@ -1,4 +1,5 @@
-//! The parts of a reservation: rooms that were booked as equal rooms share their terms and the rounding of their taxes.
+//! The parts of a reservation. A part is a set of rooms that were booked as identical; they share their
+//! terms, and their taxes are rounded together.
 
 use std::borrow::Cow;
 
@@ -22,7 +23,7 @@ pub struct BookedPart {
     #[impersonal]
     pub policy: Policy,
     pub payment: PaymentSchedule,
-    /// The promotion code whose discount the prices have.
+    /// The promotion code applied to the prices.
     #[impersonal]
     pub promo_code: Option<String>,
 }
@@ -41,13 +42,14 @@ impl From<&Quote> for BookedPart {
 }
 
 impl Reservation {
-    /// Its stays as booked, in the form of a quote that has expired. Pages and documents show both alike.
+    /// The stays as booked, in the form of an expired quote, so that pages and documents can display both in
+    /// the same way.
     pub fn as_quote(&self) -> Quote {
         let parts = self.parts.iter().map(|part| self.quote_of(part)).collect();
         Quote::of_parts(parts).expect("the parts were parts of one quote").with_extras(self.extras.clone())
     }
 
-    /// [`Self::as_quote`] without the rooms that have not come, unless none has.
+    /// [`Self::as_quote`] without the parts whose rooms are all no-shows, unless that applies to every part.
     pub fn standing_quote(&self) -> Quote {
         let has_come =
             |part: &&BookedPart| self.stays_of(part).any(|stay| stay.state.status() != StayStatus::NoShow);
@@ -58,8 +60,8 @@ impl Reservation {
         Quote::of_parts(parts).expect("the parts were those of one quote").with_extras(self.owed_extras())
     }
 
-    /// The highest number that a stay has had. One that a change has dropped is left only on the folio, where its guest may still
-    /// have a balance.
+    /// The highest stay number ever used. The folio is checked too, because a stay dropped by a change
+    /// survives only there, and its guest may still have a balance.
     pub fn last_stay_number(&self) -> u16 {
         let charges = self.folio.lines.iter().filter(|line| line.item.is_charge());
         let stays = self.all_stays().map(|(stay, _)| stay.number);
@@ -76,17 +78,17 @@ impl Reservation {
         self.stays.iter().filter(move |stay| stay.part_number == number)
     }
 
-    /// Whether all stays of a part have ended. No change touches it then.
+    /// Whether all of a part's stays have ended. If so, changes no longer affect it.
     pub fn has_ended(&self, part: &BookedPart) -> bool {
         self.stays_of(part).all(|stay| stay.state.has_ended())
     }
 
-    /// The standing lines for the nights of a part.
+    /// The unreversed folio lines for a part's nights.
     pub fn folio_of(&self, part: &BookedPart) -> Folio {
         self.folio.nights_of(&self.stays_of(part).map(|stay| stay.number).collect::<Vec<_>>())
     }
 
-    /// The [part](Quote::parts) that a part is of [`Self::as_quote`], without extras.
+    /// The corresponding [part](Quote::parts) of [`Self::as_quote`], without extras.
     pub fn quote_of(&self, part: &BookedPart) -> Quote {
         let stays = || self.stays_of(part);
         let lead = stays().rev().max_by_key(|stay| stay.check_out()).expect("a part has a stay");
@@ -141,7 +143,8 @@ impl Reservation {
         self.parts.iter().find(|part| part.number == number)
     }
 
-    /// The reservation as if it had only this part, to apply the rules for equal rooms to. Its money is not that of the booking.
+    /// The reservation reduced to one part, so that the rules for identical rooms can be applied to it. Its
+    /// totals are not those of the whole booking.
     pub fn only(&self, part: &BookedPart) -> Cow<'_, Self> {
         if self.parts.len() == 1 {
             return Cow::Borrowed(self);
@@ -157,7 +160,7 @@ impl Reservation {
         Cow::Owned(only)
     }
 
-    /// The policy whose fee begins first. [`Quote::fee_steps`] has the fees of all rooms.
+    /// The policy whose fee starts earliest. [`Quote::fee_steps`] gives the fees for all rooms.
     pub fn policy(&self) -> Policy {
         match self.parts.as_slice() {
             [only] => only.policy.clone(),
@@ -165,12 +168,13 @@ impl Reservation {
         }
     }
 
-    /// The promotion code whose discount the prices have.
+    /// The promotion code applied to the prices.
     pub fn promo_code(&self) -> Option<&str> {
         self.parts.iter().find_map(|part| part.promo_code.as_deref())
     }
 
-    /// The stays without those that were given up before the check-out of their part, and without no-shows beside others.
+    /// The stays, except those given up before their part's check-out. No-shows are also excluded, unless the
+    /// whole booking is a no-show.
     pub fn current_stays(&self) -> impl Iterator<Item = &Stay> {
         let has_guests = self.status() != Status::NoShow;
         let lasts = move |stay: &&Stay| {

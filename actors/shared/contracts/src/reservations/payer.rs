@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{FolioItem, FolioLine, Reservation, Stay};
 
-/// The most lines that one request names.
+/// The maximum number of lines in one request.
 pub const NAMED_LINES_MAX: usize = 4_000;
 
 /// The payer of new charges of one kind. Stored: variants are only appended.
@@ -29,7 +29,7 @@ impl PaidBy {
     }
 }
 
-/// The payers of new charges. Lines that are posted keep theirs.
+/// The payers of new charges. Lines already posted keep their payer.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Routing {
     /// Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights that they concern.
@@ -39,7 +39,8 @@ pub struct Routing {
 }
 
 impl Routing {
-    /// The payer of a new charge. The reservation's `extras` tell whether an extra is a compulsory charge.
+    /// The payer of a new charge. `extras` are the reservation's, and are needed to recognise compulsory
+    /// charges.
     pub fn payer_of(self, line: &FolioLine, extras: &[BookedExtra]) -> Payer {
         let is_other = match &line.item {
             FolioItem::Extra { name, .. } => !extras.iter().any(|one| {
@@ -57,7 +58,7 @@ impl Routing {
     }
 }
 
-// The texts are the values of forms and of the addresses of pages.
+// The text form is used in form values and URLs.
 impl Display for PaidBy {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
@@ -74,14 +75,16 @@ text_form!(PaidBy, Self, Shape::line(1, 64), Code::new("not-listed"), Self::Book
     _ => text.parse().ok().map(Self::Company),
 });
 
-/// Moves charges that are on no valid invoice to another payer: each gets a reversal and a copy. Payments stay with their payer, who
-/// is then owed what was paid for these charges: see [`Folio::withheld`](super::Folio::withheld). Discounts go with their charges.
-/// Repeating it changes nothing.
+/// Moves uninvoiced charges, with their discounts, to another payer by reversing and reposting each.
+/// Repeating it has no effect.
+///
+/// Payments do not move, so the original payer is owed any amount paid for these charges: see
+/// [`Folio::withheld`](super::Folio::withheld).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct MoveLines {
     pub reservation: ReservationId,
-    /// At most [`NAMED_LINES_MAX`]. A charge that has moved can be named by any number that it has had.
+    /// At most [`NAMED_LINES_MAX`]. A charge that was moved before can be identified by any of its numbers.
     pub lines: Vec<u32>,
     pub payer: Payer,
     /// The version that the reservation must have.
@@ -94,7 +97,7 @@ pub struct MoveLines {
 pub struct SetRouting {
     pub reservation: ReservationId,
     pub routing: Routing,
-    /// Whether the charges that are on no valid invoice [move](MoveLines) to these payers.
+    /// Whether existing uninvoiced charges also [move](MoveLines) to these payers.
     pub moves_lines: bool,
     /// The version that the reservation must have.
     pub expect: Option<u32>,
@@ -111,8 +114,9 @@ impl Reservation {
         self.stay_of_payer(payer).and_then(|stay| stay.guest_name.as_deref()).unwrap_or(&self.guest.name)
     }
 
-    /// Without the lines, payments and invoices that the guests of its rooms have as payers. The booker can edit the names of these
-    /// guests, so a name decides nothing. Only for display: the remaining lines lose their numbers.
+    /// A copy for the booker, without the lines, payments and invoices whose payer is the guest of a room.
+    /// Names are not compared, because the booker can edit them. Only for display: the remaining lines are
+    /// renumbered.
     #[must_use]
     pub fn without_paying_guests(&self) -> Self {
         let mut own = self.clone();
@@ -129,7 +133,7 @@ impl Reservation {
         own
     }
 
-    /// The standing charges that are on no valid invoice, with their numbers.
+    /// The unreversed charges that are not on a valid invoice, with their line numbers.
     pub fn movable_lines(&self) -> impl Iterator<Item = (u32, &FolioLine)> {
         self.folio
             .standing()

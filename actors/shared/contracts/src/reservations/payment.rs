@@ -31,7 +31,7 @@ pub struct PaymentSucceeded {
 pub struct PaymentFailed {
     pub reservation: ReservationId,
     pub payment: PaymentId,
-    /// Whether it was a charge of a saved card whose issuer wants 3-D Secure.
+    /// Whether an off-session charge failed because the issuer requires 3-D Secure.
     pub needs_authentication: bool,
 }
 
@@ -44,7 +44,8 @@ pub struct PaymentAccepted {
     pub payment: PaymentId,
 }
 
-/// A refund was started, succeeded or failed, or a dispute has changed. A refund that succeeded can fail days later, so the sums are absolute.
+/// A refund was started, succeeded or failed, or a dispute changed. The sums are totals rather than
+/// increments, because a successful refund can still fail days later.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
 pub struct RefundChanged {
@@ -73,13 +74,14 @@ pub struct RefundChanged {
 )]
 pub struct GetPayable {
     pub reservation: ReservationId,
-    /// A hold takes the amount that is due now (`None`) or its total, and a change that waits its whole amount. A folio is paid in
-    /// any parts; `None` is the amount that the guest was asked for, or else all that is due.
+    /// A hold accepts the amount due now (`None`) or its total. A pending change accepts only its full
+    /// amount. A folio accepts any part payment; `None` is then the amount requested from the guest, or else
+    /// the whole balance.
     pub amount: Option<Money>,
-    /// Whether staff takes the money. Then it is not for a change that waits, and all that is due includes the taxes that are paid
-    /// at the hotel.
+    /// Whether staff take the money. Such a payment is never for a pending change, and the balance includes
+    /// taxes paid at the hotel.
     pub at_hotel: bool,
-    /// The booker or a guest, for whose lines alone it is. `None`: see
+    /// The booker or guest whose lines the payment is limited to. `None`: see
     /// [`Reservation::shares_of_payment`](super::Reservation::shares_of_payment).
     pub payer: Option<Payer>,
 }

@@ -1,14 +1,14 @@
-//! The hosted payment page of a hold: a partner sends its guest there, and needs no card form.
+//! The hosted payment page for a hold. A partner sends its guest there, and so needs no card form of its own.
 //!
-//! Its key is derived from the hold's valid [`BookingLink`] when a response is built, so it is never stored, and it ends with that
-//! link. Its tag differs from the link's, so it does not open the booking.
+//! The page's key is derived from the hold's valid [`BookingLink`] when a response is built, so it is never
+//! stored, and expires with that link. Its tag differs from the link's, so it does not open the booking.
 
 use super::{Awaited, BookingLink, Reservation};
 
-/// The beginning of the paths of the page.
+/// The prefix of the page's paths.
 pub const PAYMENT_PAGE: &str = "/pay/";
 
-/// The longest address to which the page leads back, in bytes.
+/// The maximum length of the return URL, in bytes.
 const RETURN_URL_BYTES_MAX: usize = 2_048;
 
 impl BookingLink {
@@ -25,7 +25,7 @@ impl BookingLink {
 }
 
 impl Reservation {
-    /// Whether it is a hold that a card confirms, by a payment or as a guarantee.
+    /// Whether it is a hold that is waiting for a card, as payment or as a guarantee.
     pub fn awaits_card(&self) -> bool {
         matches!(self.awaited(), Some(Awaited::Payment | Awaited::Card))
     }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Quote, tourist_taxes_with_vat};
 
-/// The cancellation policy of equal rooms, with the deadlines of their stay.
+/// The cancellation policy for identical rooms, with the deadlines for their stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Policy {
     /// Cancellation is free until this instant; `None`: it is never free.
@@ -17,26 +17,31 @@ pub struct Policy {
     /// Guests and partners can cancel until this instant: the end of the check-in day at the hotel. After it only the hotel
     /// can, until check-out.
     pub guest_until: Timestamp,
-    /// Further fees, each with the instant after which it applies. The highest fee that has begun is charged.
+    /// Further fees, each with the time after which it applies. The highest applicable fee is charged.
     pub steps: Vec<(Timestamp, Penalty)>,
-    /// The lowest fee, as a share of the price. It is a fee in nights that applied before a change gave the stay cheaper first nights.
+    /// The minimum fee, as a share of the price. It preserves a fee measured in nights when a change gives
+    /// the stay cheaper first nights. For example, a one-night fee of 200 does not fall to 100 when the guest
+    /// adds an earlier night at 100.
     pub fee_min: Option<Share>,
-    /// From the first change after a fee has begun.
+    /// Set by the first change after a cancellation fee has started to apply.
     pub discounts: Option<BookedDiscounts>,
 }
 
-/// The stay whose discounts apply to the nights that were booked when a cancellation fee began. No change earns them a higher one.
+/// The stay as booked when a cancellation fee started to apply. Its nights keep that stay's discounts, and no
+/// change can earn them a larger one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookedDiscounts {
     pub stay: StayDates,
     pub promo_code: Option<String>,
-    /// Its nights that no change has given up. They keep its discounts, also in a stay that is too short for these.
+    /// The nights that no change has given up. They keep their discounts even if the stay is now too short to
+    /// qualify.
     pub kept: Option<StayDates>,
-    /// The discounts that they keep that way, as a share of the price. The fees of changes have made up for them.
+    /// The discounts kept without qualifying, as a share of the price. Change fees have already recovered
+    /// them.
     pub unearned: Option<Share>,
 }
 
-/// A part of a price. Unlike an amount, it stays right for each room when equal rooms are split.
+/// A fraction of a price. Unlike an amount, it stays correct for each room when a part is split.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Share {
     pub part: i64,
@@ -50,7 +55,7 @@ impl Share {
     }
 }
 
-/// A cancellation fee as guests are told it.
+/// A cancellation fee as shown to guests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FeeStep {
     /// It applies after this instant; `None`: from the booking on.
@@ -65,7 +70,7 @@ impl Policy {
         self.penalties_at(now).all(Penalty::is_zero)
     }
 
-    /// The fees that have begun at `now`.
+    /// The fees that apply at `now`.
     pub fn penalties_at(&self, now: Timestamp) -> impl Iterator<Item = Penalty> {
         self.all().filter(move |(after, _)| after.is_none_or(|after| now > after)).map(|(_, penalty)| penalty)
     }
@@ -77,7 +82,8 @@ impl Policy {
 }
 
 impl Quote {
-    /// The cancellation fees of all rooms together, rising in the order of time. Empty if cancellation is always free.
+    /// The cancellation fees for all rooms together, in order of time, each higher than the last. Empty if
+    /// cancellation is always free.
     pub fn fee_steps(&self) -> Vec<FeeStep> {
         let deadlines = self.parts().iter().flat_map(|part| part.policy.all()).map(|(after, _)| after);
         let mut steps: Vec<FeeStep> = Vec::new();
@@ -101,12 +107,12 @@ impl Quote {
         self.parts().iter().map(|part| part.fee_for(part.fee_base(), now)).fold(0, i64::saturating_add)
     }
 
-    /// The fee at `now` for giving up so much of the [`Self::fee_base`] of equal rooms, in minor units.
+    /// The fee at `now` for giving up the amount `given_up` of a part's [`Self::fee_base`], in minor units.
     pub fn fee_for(&self, given_up: i64, now: Timestamp) -> i64 {
         self.highest_fee(given_up, self.policy.penalties_at(now))
     }
 
-    /// The cancellation fee of equal rooms at `now` without the fees in percent, in minor units.
+    /// A part's cancellation fee at `now`, ignoring percentage fees, in minor units.
     pub fn fee_in_nights(&self, now: Timestamp) -> i64 {
         let in_nights = self.policy.penalties_at(now).filter(|penalty| matches!(penalty, Penalty::Nights(_)));
         self.highest_fee(self.fee_base(), in_nights)
@@ -125,7 +131,8 @@ impl Quote {
             .fold(self.policy.fee_min.map_or(0, |least| least.of(given_up, self.currency)), i64::max)
     }
 
-    /// The amount of which fees are a share: the total without tourist taxes, their VAT and extras, which are owed only for nights stayed.
+    /// The amount that fees are calculated on. It is the total less extras, tourist taxes and their VAT,
+    /// which are owed only for nights actually stayed.
     pub fn fee_base(&self) -> i64 {
         let tourist_taxes = tourist_taxes_with_vat(&self.taxes, self.currency);
         self.total - self.extras_total() - tourist_taxes.iter().map(|tax| tax.amount).sum::<i64>()

@@ -1,4 +1,4 @@
-//! The requests by which `channels` has bookings applied, and the portal's side of a reservation.
+//! The requests with which `channels` applies portals' bookings, and the portal's version of a reservation.
 
 use domain::{ChannelMessageId, HotelId, RatePlanId, RoomTypeId, StayDates};
 use protocol::{Access, Personal, Request, Route};
@@ -24,7 +24,7 @@ pub struct ApplyChannelBooking {
     pub resolved_by: Option<String>,
 }
 
-/// Ends the task of a message that needed staff, and releases the rooms that the portal's side of a clash has taken.
+/// Closes the staff task for a message, and releases any rooms held for the portal's side of a clash.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.hotel.slot()), access = Access::services(&["channels"]))]
 pub struct DismissChannelBooking {
@@ -33,7 +33,8 @@ pub struct DismissChannelBooking {
     pub id: String,
 }
 
-/// A reservation as its portal last had it. A revision applies only its differences from this, so the desk's work stays.
+/// The portal's latest version of a reservation. A revision applies only its differences from this, so
+/// changes made at the front desk are kept.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct PortalRecord {
     /// `None` until the first message about an imported reservation.
@@ -44,7 +45,7 @@ pub struct PortalRecord {
     /// Empty if it is cancelled.
     #[impersonal]
     pub stays: Vec<PortalStay>,
-    /// The one that the portal has stated, in minor units.
+    /// The cancellation fee stated by the portal, in minor units.
     pub cancellation_fee: Option<i64>,
     /// The numbers of the folio's lines for the portal's cancellation.
     pub fee_lines: Vec<u32>,
@@ -52,7 +53,7 @@ pub struct PortalRecord {
     pub payment: ChannelPayment,
     #[impersonal]
     pub tourist_tax: ChannelTouristTax,
-    /// If it was imported: the length of its folio before the first message.
+    /// For an imported reservation, the number of folio lines before the portal's first message.
     pub imported_lines: Option<u32>,
     /// [`ExternalDetails::commission`](super::ExternalDetails::commission).
     pub imported_commission: i64,
@@ -64,7 +65,7 @@ pub struct PortalRecord {
 /// A room of a [`PortalRecord`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PortalStay {
-    /// That of its [`Stay`](super::Stay), which the desk may have cancelled.
+    /// The number of its [`Stay`](super::Stay), which the front desk may have cancelled.
     pub number: u16,
     /// [`ChannelStay::key`](super::channel_booking::ChannelStay::key).
     pub key: Option<String>,
@@ -75,14 +76,15 @@ pub struct PortalStay {
     pub children: Vec<u8>,
     /// The price of each night with its taxes, in minor units of the hotel's currency.
     pub gross: Vec<i64>,
-    /// The [prices](super::Night::price) that the nights got from these. Any other price is the desk's.
+    /// The [prices](super::Night::price) derived from `gross`. A night with a different price was repriced at
+    /// the front desk.
     pub prices: Vec<i64>,
     /// A checksum of the name of its guest: long enough to notice a change, and too short to identify anybody.
     pub name_check: u16,
 }
 
 impl Reservation {
-    /// The rooms that a portal has delivered, and that either side has cancelled.
+    /// The portal's rooms that were cancelled, by either side.
     pub fn cancelled_portal_stays(&self) -> impl Iterator<Item = &Stay> {
         let is_delivered = matches!(self.source, Source::Channel { .. });
         let last = self.stays.iter().filter(|_| self.status() == Status::Cancelled);

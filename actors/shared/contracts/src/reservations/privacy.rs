@@ -15,39 +15,41 @@ pub struct FindGuestReservations {
     pub slot: Slot,
     pub address: Option<AddressHash>,
     pub account: Option<UserId>,
-    /// Instead of those: the reservations that this guest has made or has a room in, and the hotel's holds with their address.
+    /// Instead of `address` and `account`: finds the reservations that this guest made or has a room in, and
+    /// the hotel's holds with the guest's address.
     pub guest: Option<GuestId>,
     pub after: Option<u128>,
 }
 
-/// A reservation with personal data of the guest in question.
+/// A reservation that contains personal data of the guest being searched for.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct GuestReservation {
     pub reservation: Reservation,
     pub hotel_name: String,
-    /// The address was replaced by another one, so the rest may be another person's.
+    /// The address has since been replaced, so the rest of the data may be another person's.
     pub is_former: bool,
     pub obstacle: Option<ErasureObstacle>,
-    /// Without their credit notes, which have the same recipients.
+    /// Credit notes are omitted, because they have the same recipients.
     pub invoices: Vec<super::Invoice>,
     /// The guest's entries in the guest register, with the numbers of documents masked.
     pub register: Vec<super::RegisterEntry>,
-    /// The last day of those, if the hotel keeps them after an erasure.
+    /// The last day of retention for those entries, if the hotel keeps them after an erasure.
     pub register_kept_until: Option<Date>,
-    /// In another person's reservation: the numbers of the guest's stays.
+    /// If it is another person's reservation, the numbers of the guest's stays.
     pub rooms: Vec<u16>,
-    /// The cause that erases the guest's part.
+    /// The cause to send in order to erase the guest's data.
     pub cause: ErasureCause,
 }
 
 impl GuestReservation {
-    /// Whether the guest has booked it, so that all its personal data is erased.
+    /// Whether the guest is the booker, so that all of its personal data is erased.
     pub fn is_own(&self) -> bool {
         !self.is_former && self.rooms.is_empty()
     }
 }
 
-/// Finds the guest records of a shard that have an address, or the one with an id. A merged id finds the record that has its data.
+/// Finds a shard's guest records by email address or id. The id of a merged record finds the record that it
+/// was merged into.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<FoundGuest>, route = Route::Slot(self.slot), access = COLLECTORS)]
 pub struct FindGuestRecords {
@@ -58,35 +60,36 @@ pub struct FindGuestRecords {
     pub guest: Option<GuestId>,
 }
 
-/// A record with personal data of the guest in question.
+/// A record that contains personal data of the guest being searched for.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FoundGuest {
     pub record: GuestRecord,
     pub part: RecordPart,
-    /// The cause that erases that part.
+    /// The cause to send in order to erase that part.
     pub cause: ErasureCause,
 }
 
-/// How much of a record a request reaches. Anybody can book with another person's name and phone number, so an address does not lead to
-/// the other reservations of its record.
+/// How much of a record a request covers. Anybody can book with another person's name and phone number, so an
+/// email address does not give access to the record's other reservations.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RecordPart {
     Whole,
-    /// The address is its own, but it has reservations without it. Only the address is erased.
+    /// It is the record's main address, but the record also has reservations without it. Only the address is
+    /// erased.
     Address,
-    /// The address is only that of an alias, which is erased.
+    /// The address belongs only to an alias, which is erased.
     Alias,
 }
 
 /// Why a guest's data is still needed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ErasureObstacle {
-    /// The stay is held, to come, or in progress.
+    /// The stay is held, upcoming or in progress.
     Stay {
         check_out: Date,
     },
     PaymentInProgress,
-    /// Staff has to reach the guest to pay a refund.
+    /// Staff have to contact the guest to pay a refund.
     RefundOwed,
 }
 
@@ -101,7 +104,7 @@ pub struct ListPastRetention {
     pub after: Option<RetentionPosition>,
 }
 
-/// A row in the index of retention: the kind of its period, the day from which that counts, and the id of its record.
+/// A row in the retention index: the kind of period, the day on which it starts, and the record's id.
 pub type RetentionPosition = (u8, Date, u128);
 
 /// The reply to [`ListPastRetention`]. A page can be empty and still have a next one.
@@ -112,8 +115,8 @@ pub struct PastRetention {
     pub next: Option<RetentionPosition>,
 }
 
-/// Removes the record of a guest unless it has a reservation, whose erasure then does it. A request by address removes at least that
-/// address. Does nothing if the cause does not apply.
+/// Deletes a guest record, unless it still has a reservation; erasing that reservation then deletes it. A
+/// request by address always removes at least that address. Does nothing if the cause does not apply.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.hotel.slot()), access = COLLECTORS)]
 pub struct EraseGuestRecord {
@@ -133,18 +136,18 @@ pub struct EraseGuest {
 /// Why personal data is erased.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ErasureCause {
-    /// Its guest or its owner has asked for it.
+    /// The guest or the owner requested it.
     Request {
         hotel: HotelId,
         address: Option<AddressHash>,
         account: Option<UserId>,
     },
     Retention(Retention),
-    /// The guest with this record has asked for it.
+    /// The guest with this record requested it.
     Record {
         hotel: HotelId,
         guest: GuestId,
-        /// The record's own. It reaches only holds, which have no record yet.
+        /// The record's own address. It is used only to find holds, which have no record yet.
         address: Option<AddressHash>,
     },
 }
@@ -159,7 +162,8 @@ impl ErasureCause {
     }
 }
 
-/// Has a shard vacuumed after an erasure, even if it has no reservation of that guest: its log has refused holds, and replaced details.
+/// Vacuums a shard after an erasure, even if it has no reservation for that guest: its log may contain
+/// refused holds and details that were since replaced.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.slot), access = COLLECTORS)]
 pub struct RequestVacuum {
@@ -167,8 +171,8 @@ pub struct RequestVacuum {
     pub slot: Slot,
 }
 
-/// Writes an export of a hotel to the security log, before its first page is read. The cursor then stands for the permission, so that
-/// a long export outlasts the recent sign-in.
+/// Records a hotel's export in the security log before the first page is read. From then on the cursor
+/// carries the permission, so a long export can continue after the sign-in is no longer recent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(EXPORTS_READ).sensitive())]
 pub struct BeginExport {
@@ -176,7 +180,7 @@ pub struct BeginExport {
 }
 
 impl Reservation {
-    /// Whether it has documents with a buyer's address. Tax law has them kept unchanged.
+    /// Whether it has documents with a buyer's address, which tax law requires to be kept unchanged.
     pub fn has_invoice(&self) -> bool {
         self.has_buyer_on_receipts()
             || self

@@ -1,4 +1,5 @@
-//! The progress of a reservation, from that of its stays: its status, its departure, and the nights and extras that remain.
+//! A reservation's progress, derived from its stays: its status, its departure, and the remaining nights and
+//! extras.
 
 use domain::party::persons;
 use domain::pricing::allocate;
@@ -32,13 +33,13 @@ impl Reservation {
         }
     }
 
-    /// The stays with their statuses, followed by those that were cancelled alone.
+    /// The stays with their statuses, followed by individually cancelled stays.
     pub fn all_stays(&self) -> impl Iterator<Item = (&Stay, StayStatus)> {
         let cancelled = self.cancelled_stays.iter().map(|stay| (stay, StayStatus::Cancelled));
         self.stays.iter().map(|stay| (stay, self.status_of(stay))).chain(cancelled)
     }
 
-    /// When an event last happened to a stay, alone or with all others.
+    /// When an event last happened to a stay, either individually or to the whole booking.
     pub fn time_for(&self, stay: u16, event: TimelineEvent) -> Option<Timestamp> {
         let entry = self
             .timeline
@@ -59,7 +60,8 @@ impl Reservation {
         self.stays.iter().filter_map(|stay| stay.state.settlement()?.refund_due_at).min()
     }
 
-    /// The amount that waits for [that time](Self::refund_due_at), in minor units. A change of the stay sends it earlier.
+    /// The amount to be refunded at [that time](Self::refund_due_at), in minor units. A change of stay
+    /// refunds it sooner.
     pub fn deferred_refund(&self) -> i64 {
         self.refund_due_at().map_or(0, |_| self.totals().refundable)
     }
@@ -80,18 +82,19 @@ impl Reservation {
         if self.is_day_use { stay.check_in() } else { stay.departure() }
     }
 
-    /// The nights since [`Self::last_day_of`] a stay that is still in house on the business date `today`. They are not on the folio.
+    /// The number of nights that an in-house stay has run past [`Self::last_day_of`], as of the business date
+    /// `today`. They are not on the folio.
     pub fn nights_overstayed_by(&self, stay: &Stay, today: Date) -> u32 {
         let nights = (today.0 - self.last_day_of(stay).0).max(0).unsigned_abs();
         if stay.state == StayState::InHouse { nights } else { 0 }
     }
 
-    /// The most [nights that a stay has overstayed](Self::nights_overstayed_by).
+    /// The longest [overstay](Self::nights_overstayed_by) of any room, in nights.
     pub fn nights_overstayed(&self, today: Date) -> u32 {
         self.stays.iter().map(|stay| self.nights_overstayed_by(stay, today)).max().unwrap_or(0)
     }
 
-    /// Whether it takes place with fewer nights than were booked, because a room has left early or has not come.
+    /// Whether it goes ahead with fewer nights than were booked, because of an early departure or a no-show.
     pub fn is_shortened(&self) -> bool {
         self.stays.iter().any(Stay::is_shortened) && self.status().takes_rooms()
     }
@@ -101,20 +104,24 @@ impl Reservation {
         self.stays.iter().flat_map(Stay::kept_nights)
     }
 
-    /// The nights for which it takes rooms.
+    /// The nights for which it occupies inventory.
     pub fn taken_nights(&self) -> impl Iterator<Item = &Night> {
         let takes_rooms = self.status().takes_rooms();
         self.kept_nights().filter(move |_| takes_rooms)
     }
 
-    /// Divides the quantity of an extra on a date among the stays of that night, if it is for persons and does not name
-    /// its stays. Others belong to the booking.
+    /// Divides an extra's quantity on a date among the stays.
+    ///
+    /// An extra that is tied to stays keeps its own split. Otherwise a per-person extra is divided among that
+    /// night's stays, and any other belongs to the booking as a whole (`None`). For example, with three rooms
+    /// of two guests, four breakfasts go to the first two rooms, two each.
     pub fn shares_of(&self, booked: &BookedExtra, date: Date) -> Vec<(Option<u16>, u32)> {
         if booked.is_of_stays() {
             return booked.stays.iter().map(|(stay, quantity)| (Some(*stay), *quantity)).collect();
         }
         let has_share = |stay: &&Stay| booked.extra.per.is_per_person() && stay.night(date).is_some();
-        // The first stays that have enough persons, so that a room which is added takes no share from the others.
+        // Use only as many stays as are needed, in order, so that an added room takes no share from the
+        // others.
         let is_same = |one: &&BookedExtra| {
             !one.is_of_stays() && one.extra.id == booked.extra.id && (one.from..one.end()).contains(&date)
         };

@@ -1,4 +1,4 @@
-//! Reconciliation with `payments`, which directs it. See [`crate::payments::Pass`].
+//! Reconciliation requests from `payments`, which runs the passes. See [`crate::payments::Pass`].
 
 use domain::{HotelId, PaymentId, ReservationId};
 use protocol::{Access, Request, Route, Slot, Timestamp};
@@ -7,18 +7,19 @@ use serde::{Deserialize, Serialize};
 use super::Status;
 use crate::payments::{CapturedPayment, Mark, MarkKind, Payable, ReconciledUntil};
 
-/// Only `payments` sends it.
+/// For requests that only `payments` sends.
 const BILLING: Access = Access::services(&["payments"]);
 
-/// The current state of a captured payment whose reservation differs. The reservation is confirmed, cancelled again or updated; if
-/// the payment can pay for no reservation, it is refunded. Answered by the event [`crate::payments::PaymentReconciled`].
+/// The current state of a captured payment that its reservation disagrees with. The reservation is confirmed,
+/// cancelled again or updated, and the reply is the event [`crate::payments::PaymentReconciled`]. A payment
+/// that matches no booking is left to staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.payment.reservation.slot()), access = BILLING)]
 pub struct ReconcilePayment {
     pub payment: CapturedPayment,
 }
 
-/// A pass begins that compares the changes between `from` and `until`.
+/// Begins a pass over the changes between `from` and `until`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.slot), access = BILLING)]
 pub struct BeginPass {
@@ -46,7 +47,8 @@ pub struct ResumeCharges {
     pub until: Timestamp,
 }
 
-/// The charge of a saved card was not made, because data was lost. Unlike after a failure, the guest is not asked to pay.
+/// A saved card's charge was postponed after a data loss. Unlike after a failure, the guest is not asked to
+/// pay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.reservation.slot()), access = BILLING)]
 pub struct ChargePostponed {
@@ -54,14 +56,16 @@ pub struct ChargePostponed {
     pub payment: PaymentId,
 }
 
-/// The bank has a mark that its reservation may lack. If it does, the answer is the event [`crate::payments::ReportFinding`].
+/// The bank has a mark that the reservation may be missing. If so, the reply is the event
+/// [`crate::payments::ReportFinding`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.mark.reservation.slot()), access = BILLING)]
 pub struct ReconcileMark {
     pub mark: Mark,
 }
 
-/// Reads the states of the reservations of payments, in their order; `None` for one that does not exist. All are of one shard.
+/// Reads the state of each payment's reservation, in the order given; `None` if it does not exist. All must
+/// belong to the same shard.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Vec<Option<BookingState>>,
@@ -72,14 +76,14 @@ pub struct GetBookingStates {
     pub payments: Vec<(ReservationId, PaymentId)>,
 }
 
-/// The facts of a reservation that are compared with the saved cards and the marks at the bank.
+/// The details of a reservation that are compared with the saved cards and marks at the bank.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookingState {
     pub status: Status,
     pub was_confirmed: bool,
-    /// Also if a portal has reinstated it since, or its lost cancellation was left to staff.
+    /// Also true if a portal has since reinstated it, or if its lost cancellation was left to staff.
     pub was_cancelled: bool,
-    /// Whether the payment saves a card, and the shard has lost nothing since it was opened.
+    /// Whether the payment saves a card and was opened after the shard's last data loss.
     pub is_card_since_loss: bool,
     /// The number of the latest change that was made, or found to be lost.
     pub change: u16,
@@ -87,7 +91,7 @@ pub struct BookingState {
 }
 
 impl BookingState {
-    /// Whether the event of a mark is missing.
+    /// Whether the reservation is missing the event that a mark records.
     pub const fn lacks(&self, kind: MarkKind) -> bool {
         match kind {
             MarkKind::Cancelled { .. } => !self.was_cancelled,
@@ -96,12 +100,12 @@ impl BookingState {
     }
 }
 
-/// Reads how far each shard was compared.
+/// Reads each shard's reconciliation progress.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = ReconciledUntil, route = Route::AllShards, access = BILLING)]
 pub struct GetReconciledUntil;
 
-/// Reads which of these payments their reservations do not agree with. All reservations are of one shard.
+/// Compares payments with their reservations. All must belong to the same shard.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Compared,
@@ -110,14 +114,15 @@ pub struct GetReconciledUntil;
 )]
 pub struct CompareCaptured {
     pub payments: Vec<CapturedPayment>,
-    /// A reservation that changed later may be in progress: it cannot differ yet.
+    /// A reservation that changed after this time may still be in progress, so it is not reported as
+    /// differing.
     pub until: Timestamp,
 }
 
 /// The reply to [`CompareCaptured`].
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Compared {
-    /// The payments that their reservations do not agree with.
+    /// The payments that differ from their reservations.
     pub differing: Vec<PaymentId>,
     /// Whether there are others that may differ, and have to be compared again later.
     pub in_progress: bool,
@@ -129,21 +134,22 @@ pub struct PaidReservation {
     pub reservation: ReservationId,
     pub hotel: HotelId,
     pub payments: Vec<PaymentId>,
-    /// When the reservation changed last.
+    /// When the reservation last changed.
     pub changed_at: Timestamp,
 }
 
-/// Lists the paid reservations that changed in a period, in the order of their changes: from every shard one page.
+/// Lists the paid reservations that changed in a period, ordered by time of change. Every shard returns one
+/// page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<PaidReservation>, route = Route::AllShards, access = BILLING)]
 pub struct ListPaid {
     pub from: Timestamp,
     pub until: Timestamp,
-    /// The last reservation of the page before, with the time of its change.
+    /// The last reservation of the previous page, with its time of change.
     pub after: Option<(Timestamp, ReservationId)>,
 }
 
-/// Reads the receipt data of a reservation, whatever its status. For a payment that has to be entered again.
+/// Reads the receipt data for a payment that is being restored, whatever the reservation's status.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Payable, route = Route::Slot(self.reservation.slot()), access = BILLING)]
 pub struct GetReceiptDetails {

@@ -9,7 +9,8 @@ use crate::payments::NotPayable;
 use crate::search::InvalidReview;
 use protocol::Timestamp;
 
-/// A refusal: a decision of the service, replicated like a reply. `Display` is for logs: the crate `wording` has the words.
+/// A refusal: a decision of the service, replicated like a reply. `Display` is for logs; the text for users
+/// is in the crate `wording`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{self:?}")]
 #[rustfmt::skip] // One line for each variant.
@@ -31,15 +32,14 @@ pub enum Refusal {
     /// The stay ends after `last`, the last departure date that is sold.
     BeyondHorizon { last: Date },
     TooManyHolds { limit: u32 },
-    /// A field is invalid.
     Invalid(InvalidField),
     /// The version is not the expected one.
     Changed,
     WrongStatus { status: Status },
-    /// An action of an earlier day. `today` is the hotel's local date.
+    /// The action was recorded on an earlier day. `today` is the hotel's local date.
     WrongDay { today: Date },
     NotPayable(NotPayable),
-    /// The caller is not staff of this hotel and no administrator.
+    /// The caller is neither staff of this hotel nor an administrator.
     NotYourHotel,
     ReferenceTaken,
     /// The inventory would be less than the rooms that are held and sold. `night` is the first such night.
@@ -57,7 +57,7 @@ pub enum Refusal {
     /// The reservation could be cancelled until `until`.
     TooLateToCancel {
         until: Timestamp,
-        /// Who asked for it: the hotel has more time than guests and partners.
+        /// Who tried to cancel. The hotel has a later deadline than guests and partners.
         by: CancelledBy,
     },
     /// More rooms than visitors may hold unpaid at a time.
@@ -84,19 +84,19 @@ pub enum Refusal {
     TooLateToChange { until: Timestamp },
     /// Free cancellation has ended, or the rate plan has none: the stay can get longer or shorter, but not move.
     DatesAreFixed,
-    /// Nothing secures the rooms of a booking that is paid at the hotel.
+    /// The change would add too much to an unpaid booking, or raise a company's charges where only staff may.
     UnpaidGrowsTooMuch,
-    /// Guests who are in the hotel keep their check-in date, and depart today or later.
+    /// In-house guests cannot change their check-in date, or depart before today.
     InHouse { check_in: Date, earliest: Date },
     NothingChanges,
     TooManyChanges { limit: u8 },
-    /// It was never made, or is too old to be kept.
+    /// The calendar change does not exist, or is no longer kept.
     NoSuchChange,
     /// A later change of the calendar concerns the same nights.
     ChangedLater { number: u32 },
     StayNotOver { from: Date },
     AlreadyReviewed,
-    /// No later erasure could find a text that is written now.
+    /// The guest was erased, and no later erasure would find text that is added now.
     GuestErased,
     InvalidReview(InvalidReview),
     /// The front desk may do this only between two times at the hotel; without `until` at any time after `from`.
@@ -107,11 +107,11 @@ pub enum Refusal {
     /// A guest's change would exceed an [`UnpaidLimit`](super::UnpaidLimit).
     TooManyUnpaidRooms,
     NoSuchRoom,
-    /// `night` is the first one on which another stay has the room, or it is out of order.
+    /// `night` is the first night on which the room is occupied or out of order.
     RoomTaken { night: Date },
     NoSuchLine,
     NotReversible,
-    /// One of several reservations that are recorded together; `index` counts from 0.
+    /// One reservation in a batch is invalid; `index` counts from 0.
     InvalidItem { index: u32, why: InvalidField },
     NoSuchInvoice,
     NoSuchFeed,
@@ -128,13 +128,14 @@ pub enum Refusal {
     Overstayed { departure: Date, today: Date },
     /// The caller works for the hotel, but its token or its role there lacks the scope.
     MissingScope { scope: String },
-    /// The line with this number has the reference, and other content.
+    /// The line with this number has the same reference but different content.
     LineReferenceTaken { line: u32 },
     WrongStayStatus { status: StayStatus },
     NoSuchGuest,
-    /// A guest cannot be its own duplicate.
+    /// A guest cannot be merged with themselves.
     SameGuest,
-    /// The duplicate has more reservations than one merge moves, or too many records were merged into the two.
+    /// The duplicate has too many reservations for one merge, or too many records have already been merged
+    /// into the two.
     TooManyToMerge { max: u32 },
     Company(super::CompanyRefusal),
     NoSuchBlock,
@@ -152,16 +153,16 @@ pub enum Refusal {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum CurrencyUse {
     OnSale,
-    /// `night` is the first one from today on.
+    /// The calendar has prices in it. `night` is the first such night from today on.
     Calendar {
         night: Date,
     },
-    /// `night` is the first one from yesterday on.
+    /// There are reservations in it. `night` is the first such night from yesterday on.
     Reserved {
         night: Date,
     },
     /// A company has open items, or charges that are on no invoice.
     Accounts,
-    /// Closed days have entries, and the bank is not one for tests.
+    /// Closed days have journal entries, and the bank is not a test bank.
     Books,
 }

@@ -97,7 +97,8 @@ impl IdentityDocumentKind {
 }
 
 impl IdentityDocument {
-    /// The number as callers without the scope see it. A short one shows none of its characters.
+    /// The number as shown to callers without the scope: only its last three characters, or none if it is
+    /// short.
     fn masked_number(&self) -> String {
         let length = self.number.chars().count();
         MASK.chars().chain(self.number.chars().skip(if length < 7 { length } else { length - 3 })).collect()
@@ -126,7 +127,7 @@ impl PersonDetail {
 }
 
 impl RegisteredPerson {
-    /// Whether the date of birth is absent, or one that a living person can have.
+    /// Whether the date of birth is absent or plausible.
     pub fn can_be_born_by(&self, today: Date) -> bool {
         self.born_on.is_none_or(|date| (today.plus_days(-130 * 365)..=today).contains(&date))
     }
@@ -138,7 +139,7 @@ impl Registration {
         self.people.get(index)?.home.as_ref().or(self.people[0].home.as_ref())
     }
 
-    /// The details that a hotel asks for and that are missing, each with the index of its person.
+    /// The required details that are missing, each with the person's index.
     pub fn missing(&self, settings: RegisterSettings, check_in: Date) -> Vec<(usize, PersonDetail)> {
         let mut missing = Vec::new();
         for (index, person) in self.people.iter().enumerate() {
@@ -174,14 +175,16 @@ impl Registration {
         }
     }
 
-    /// Replaces the numbers that [`Self::mask`] has hidden by the `stored` ones, and removes the documents that have none there.
+    /// Restores the numbers that [`Self::mask`] hid from the `stored` people. A masked document with no
+    /// stored match is removed.
     pub fn unmask(&mut self, stored: &[RegisteredPerson]) {
         for (index, person) in self.people.iter_mut().enumerate() {
             let Some(mut document) = person.identity_document.take_if(|own| own.number.starts_with(MASK))
             else {
                 continue;
             };
-            // People can be renamed or reordered, and two numbers can end alike.
+            // Match by name first, then by position: people can be renamed or reordered, and two numbers can
+            // have the same ending.
             let namesake = stored
                 .iter()
                 .find(|old| (&old.given_name, &old.family_name) == (&person.given_name, &person.family_name));
@@ -204,7 +207,7 @@ pub struct RegisterEntry {
     pub check_in: Date,
     /// The day on which its guests leave, or have left.
     pub check_out: Date,
-    /// The door of its first night. Only [`ListRegister`] has it.
+    /// The room number for its first night. Set only by [`ListRegister`].
     pub room_number: Option<String>,
     pub registration: Registration,
 }
@@ -219,7 +222,7 @@ impl RegisterEntry {
 }
 
 impl Reservation {
-    /// The first stay whose guests are still to come, and of whom nobody is registered.
+    /// The first expected stay for which nobody is registered.
     pub fn unregistered_stay(&self) -> Option<u16> {
         let lacks =
             |stay: &&super::Stay| stay.registered_people == 0 && self.status_of(stay) == StayStatus::Expected;
@@ -227,7 +230,8 @@ impl Reservation {
     }
 }
 
-/// Stores or replaces the registration of a stay of a confirmed reservation. Guests can until it is checked in, and staff also later.
+/// Stores or replaces the registration for one stay of a confirmed reservation. Guests can do so until
+/// check-in, and staff afterwards too.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = super::hold::OWNER_OR_STAFF)]
 pub struct Register {

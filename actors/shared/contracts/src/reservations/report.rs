@@ -27,8 +27,9 @@ pub struct Comparison {
     pub books: BooksStatus,
 }
 
-/// The figures of a period, from the books. A night counts on its date, whether it is over or only booked. Any other line of a folio,
-/// and any correction of a closed day, counts on the business date of its posting.
+/// The figures for a period, from the books. A night counts on its own date, whether it is past or future.
+/// Any other folio line, and any correction to a closed day, counts on the business date on which it was
+/// posted.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
     /// One for each date.
@@ -68,10 +69,10 @@ pub struct Performance {
     pub other_revenue: i64,
     pub fee_revenue: i64,
     pub service_charges: i64,
-    /// That of a portal counts on the day of arrival, and that of an agent on the day of departure.
+    /// A portal's commission counts on the day of arrival, and an agent's on the day of departure.
     pub commission: i64,
-    /// The room nights that were booked in the last [`PICK_UP_DAYS`] days, less those that were cancelled. For a closed day, these are
-    /// the days before its end.
+    /// The room nights booked in the last [`PICK_UP_DAYS`] days, less cancellations. For a closed day, the
+    /// period ends with that day.
     pub pick_up: i64,
 }
 
@@ -82,7 +83,8 @@ pub type ReportDay = (Date, Performance);
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupFigures {
     pub name: String,
-    /// Only its rooms, guests and room revenue. A room type also has its inventory, and a source its commission.
+    /// Only rooms, guests and room revenue are filled in, plus inventory for a room type and commission for a
+    /// source.
     pub sums: Performance,
 }
 
@@ -98,12 +100,12 @@ pub struct TaxFigures {
     pub amount: i64,
 }
 
-/// A tourist tax. Its nights are those of persons.
+/// A tourist tax. Nights are counted as person-nights.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TouristTaxFigures {
     pub name: String,
     pub taxable_nights: i64,
-    /// All other nights: of children, beyond the most that are taxed, and those that are waived.
+    /// All other nights: children's nights, nights beyond the taxable maximum, and waived nights.
     pub exempt_nights: i64,
     pub waived_nights: i64,
     /// The amount on which it is due, if it is a percentage.
@@ -111,7 +113,7 @@ pub struct TouristTaxFigures {
     pub amount: i64,
 }
 
-/// The money that came in one way.
+/// The totals for one payment method.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PaymentFigures {
     pub method: PaymentKind,
@@ -119,13 +121,13 @@ pub struct PaymentFigures {
     pub refunded: i64,
 }
 
-/// The ways in which money comes in.
+/// The payment methods in reports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum PaymentKind {
     /// By card, at the bank.
     Online,
     AtHotel(HotelMethod),
-    /// At a portal, or in an unknown way before an import.
+    /// Collected by a portal, or by an unknown method before an import.
     Elsewhere,
 }
 
@@ -153,7 +155,7 @@ impl Performance {
         ratio(self.rooms_sold.saturating_mul(1_000), self.rooms_available)
     }
 
-    /// The average daily rate: the room revenue for each room that is sold at a price.
+    /// The average daily rate: room revenue per room sold, excluding unpriced rooms.
     pub fn adr(self) -> i64 {
         ratio(self.room_revenue, self.rooms_sold.saturating_sub(self.unpriced_rooms))
     }
@@ -204,7 +206,8 @@ impl PaymentKind {
     }
 }
 
-/// Reads the decisions that the past business days have left to staff. A day ends by itself, at the time that the hotel has set.
+/// Reads the open tasks for staff from past business days. Days close automatically, at the time that the
+/// hotel has set.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = NightAudit, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
 pub struct GetNightAudit {
@@ -216,7 +219,7 @@ pub struct GetNightAudit {
 pub struct NightAudit {
     /// The present business date.
     pub today: Date,
-    /// By kind. A task of one stay has its number.
+    /// Ordered by kind. A task for a single stay includes the stay's number.
     pub tasks: Vec<(AuditTask, ReservationId, Option<u16>)>,
     /// By night, from today on.
     pub overbookings: Vec<Overbooking>,
@@ -226,7 +229,7 @@ pub struct NightAudit {
     pub waiting_messages: u32,
 }
 
-/// A decision about a stay or a reservation.
+/// A task for staff about a stay or a reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum AuditTask {
     /// The guest is neither checked in nor a no-show.

@@ -51,14 +51,14 @@ pub struct Reservation {
     /// The terms of the stays; at least one.
     pub parts: Vec<BookedPart>,
     pub guest: Guest,
-    /// The [record](super::GuestRecord) of the guest, from the confirmation until an erasure. A hold has it only if staff has picked it.
-    /// It shows that the hotel knows the guest, so only staff may see it.
+    /// The guest's [record](super::GuestRecord), from confirmation until an erasure. A hold has one only if
+    /// staff selected it. It reveals that the guest is known to the hotel, so only staff may see it.
     pub guest_id: Option<domain::GuestId>,
-    /// The guest's earlier addresses since the confirmation, the oldest first. One that was erased is empty.
+    /// The guest's earlier email addresses since confirmation, oldest first. An erased one is empty.
     pub former_emails: Vec<String>,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
-    /// In the order of time.
+    /// Oldest first.
     pub timeline: Vec<TimelineEntry>,
     /// The number of the valid secret link, from 1. See [`BookingLink`].
     pub link: u32,
@@ -84,63 +84,67 @@ pub struct Reservation {
     pub notes: Vec<Note>,
     /// When the guest's personal data was erased.
     pub erased_at: Option<Timestamp>,
-    /// After an early departure, these are still the charges that were booked.
+    /// The extras as booked, even after an early departure.
     #[impersonal]
     pub extras: Vec<BookedExtra>,
-    /// The rooms that were cancelled alone, as they were booked.
+    /// Individually cancelled rooms, as they were booked.
     pub cancelled_stays: Vec<Stay>,
     #[personal(erased = None)]
     pub card: Option<SavedCard>,
     pub email_check: EmailCheck,
     pub unpaid_limit: Option<UnpaidLimit>,
     pub collection: Option<Collection>,
-    /// Whether it was confirmed for a company to pay, or rooms that could be paid later were cancelled or changed since. See
-    /// [`Self::is_on_credit`].
+    /// Whether it was once on credit: it was confirmed for a company to pay, or had pay-later rooms that have
+    /// since been cancelled or changed. See [`Self::is_on_credit`].
     pub had_credit: bool,
-    /// Its deadline and account, if the reservation does not wait for it to be confirmed.
+    /// The deposit's due date and bank account, if the reservation is confirmed before the deposit is paid.
     pub deposit: Option<Box<Deposit>>,
     /// The last day of an option, also after it has ended. See [`Self::open_option`].
     pub option_until: Option<Date>,
-    /// Whether staff has chosen the cancellation policy. Changes of the stay then keep it.
+    /// Whether staff chose the cancellation policy. If so, changes of stay keep it.
     pub has_own_policy: bool,
     #[impersonal]
     pub source: Source,
-    /// In the order of their issue.
+    /// In order of issue.
     pub invoices: Vec<Invoiced>,
-    /// Whether only staff issues its documents: it ended on another server, or while its hotel's invoices were turned off.
+    /// Whether automatic invoicing is off for it, because it ended on another server or while the hotel's
+    /// invoicing was disabled.
     pub is_invoiced_by_staff: bool,
-    /// Whether the guest has had the mail before arrival.
+    /// Whether the pre-arrival email has been sent.
     pub invited_to_register: bool,
-    /// The guests leave on the day of their arrival. The price is an incidental, and the stays have one night without a price, which
-    /// keeps their rooms until check-out.
+    /// Whether the guests leave on the day that they arrive. The price is posted as an incidental, and each
+    /// stay has one unpriced night that holds its room until check-out.
     pub is_day_use: bool,
-    /// The bank for tests that was in use when it was booked. `None` for real bookings, and for those of imports and portals.
+    /// The test bank in use when it was booked. `None` for real bookings, and for bookings from imports and
+    /// portals.
     pub test_bank: Option<crate::payments::BankMode>,
     /// The number of changes that have left a [mark](crate::payments::MarkKind::Changed) at the bank.
     pub marked_changes: u16,
-    /// The number of such a change that a restore or a recovery has lost, [`u16::MAX`] for a cancellation that could not be entered
-    /// again, or 0. While `marked_changes` is lower, only staff collects money.
+    /// The number of a marked change that was lost in a restore or recovery; [`u16::MAX`] for a lost
+    /// cancellation that could not be applied again; otherwise 0. Automatic collection is suspended while
+    /// `marked_changes` is lower.
     pub lost_change: u16,
-    /// The limit of the charges of `card`.
+    /// The limit on charges to `card`.
     pub mandate: Option<Box<Mandate>>,
-    /// The booker's page, to which the hosted payment page leads back.
+    /// The booker's URL that the hosted payment page returns to.
     #[serde(default)]
     pub return_url: Option<String>,
-    /// The company that has booked, or whose rate it has. [`Folio::routing`] has the charges that it pays.
+    /// The company that booked it, or whose rate it has. [`Folio::routing`] determines which charges the
+    /// company pays.
     pub company: Option<domain::CompanyId>,
     /// The commission of `company`, as it was agreed.
     pub commission: domain::Percent,
-    /// The invoices of companies that have some of its charges, in the order of their issue. Guests are not shown them.
+    /// The company invoices that include some of its charges, in order of issue. Not shown to guests.
     pub company_invoices: Vec<super::CompanyInvoiced>,
-    /// The block that it is a pick-up of. It never changes.
+    /// The block that it was picked up from. It never changes.
     pub block: Option<domain::BlockId>,
-    /// Whether it is a test whose bank has been replaced. It then has no guest records, no entries in the register, and no balance in
-    /// the night audit.
+    /// Whether it is a test booking whose bank has been replaced. It then has no guest records, no register
+    /// entries, and no balance in the night audit.
     pub is_discarded: bool,
-    /// Only a booking from a portal has it.
+    /// Set only for a booking from a portal.
     #[serde(default)]
     pub portal: Option<Box<super::PortalRecord>>,
-    /// The mails that staff has written, the oldest first. Only staff are shown them.
+    /// Emails written by staff, oldest first. Shown only to staff.
     #[serde(default)]
     #[personal(erased = Vec::new())]
     pub messages: Vec<super::GuestMessage>,
@@ -235,7 +239,7 @@ impl Reservation {
         }
     }
 
-    /// Takes over the rooms, prices and terms of a quote. The caller exchanges the rooms and posts the difference.
+    /// Adopts a quote's rooms, prices and terms. The caller updates the inventory and posts the difference.
     pub fn accept(&mut self, quote: &Quote) {
         self.had_credit = self.was_confirmed() && self.is_on_credit();
         self.stays = quote.stays(&self.stays, self.last_stay_number());
@@ -260,12 +264,13 @@ impl Reservation {
         StayDates::new(check_in, self.lead_stay().check_out()).expect("stays lie within the dates of a quote")
     }
 
-    /// The stay with this number, unless it was cancelled alone.
+    /// The stay with this number, unless it was cancelled individually.
     pub fn stay(&self, number: u16) -> Option<&Stay> {
         self.stays.iter().find(|stay| stay.number == number)
     }
 
-    /// The first of the stays that last until check-out. Summaries of the reservation name its room type and rate plan.
+    /// The first of the stays with the latest check-out. Summaries of the reservation show its room type and
+    /// rate plan.
     pub fn lead_stay(&self) -> &Stay {
         self.stays.iter().rev().max_by_key(|stay| stay.check_out()).expect("a reservation has a stay")
     }
@@ -300,7 +305,7 @@ impl Reservation {
         self.stays.iter().filter_map(move |stay| stay.night(date))
     }
 
-    /// The number and the name of the rooms of a night that was spent in other rooms than the last one.
+    /// The count and name of the rooms occupied on `date`, if they differ from those of the last night.
     pub fn other_rooms_on(&self, date: Date) -> Option<(u32, &str)> {
         let mut lines = self.folio.lines.iter().rev().filter(|_| self.parts.len() == 1);
         let name = lines.find_map(|line| match &line.item {
@@ -315,12 +320,12 @@ impl Reservation {
             .filter(|rooms| *rooms != (self.rooms(), &self.lead_stay().room_name))
     }
 
-    /// The change of the stay that waits for its payment.
+    /// The change of stay that is awaiting payment.
     pub fn pending_change(&self) -> Option<&StayChange> {
         self.changes.pending.as_ref().map(|pending| &pending.change)
     }
 
-    /// The change that waits for its payment, else the latest one.
+    /// The change that is awaiting payment, or else the latest one.
     pub fn change(&self) -> Option<&StayChange> {
         self.pending_change().or(self.changes.latest.as_deref())
     }
@@ -345,13 +350,13 @@ impl Reservation {
         self.time_of(event).is_some()
     }
 
-    /// Whether it was ever confirmed: then the guest has had mail with a link.
+    /// Whether it was ever confirmed, and so the guest has been emailed a link.
     pub fn was_confirmed(&self) -> bool {
         self.has_event(TimelineEvent::Confirmed)
     }
 
-    /// [`Self::as_quote`]. If it [is shortened](Self::is_shortened), it has the rooms that take place, and the prices and taxes of
-    /// their remaining nights only.
+    /// [`Self::as_quote`]. If it [is shortened](Self::is_shortened), no-show rooms are excluded, and prices
+    /// and taxes cover only the remaining nights.
     pub fn price(&self) -> Quote {
         let is_shortened = self.is_shortened();
         let mut quote = if is_shortened { self.standing_quote() } else { self.as_quote() };
@@ -404,12 +409,15 @@ impl Reservation {
         self.time_of(TimelineEvent::Cancelled)
     }
 
-    /// The fee of a cancellation by the guest at `now`, in minor units: [`Quote::penalty_at`], up to [`Self::fee_max`]. It is 0 for a hold.
+    /// The fee if the guest cancels at `now`, in minor units: [`Quote::penalty_at`], capped at
+    /// [`Self::fee_max`]. It is 0 for a hold.
     pub fn penalty_at(&self, now: Timestamp) -> i64 {
         if self.was_confirmed() { self.standing_quote().penalty_at(now).min(self.fee_max()) } else { 0 }
     }
 
-    /// The refund of a cancellation with this fee, in minor units. Fees of earlier changes and incidentals stay.
+    /// The refund for a cancellation with this fee, in minor units. Incidentals and the fees for earlier
+    /// changes are not refunded. For example, with 300 paid, an earlier change fee of 20 and a `fee` of 100,
+    /// the refund is 180.
     pub fn refund_with(&self, fee: i64) -> i64 {
         let (folio, totals) = (&self.folio, self.totals());
         let kept = folio.net_of_guests(FolioItem::is_incidental) - self.day_price_of_guests();
@@ -434,7 +442,7 @@ impl Reservation {
         prices.filter_map(|(number, _)| rests.get(&number)).sum()
     }
 
-    /// The refund of a cancellation by the guest at `now`: 0 if nothing is paid or the guest cannot cancel any more.
+    /// The refund if the guest cancels at `now`; 0 if nothing is paid or it is too late to cancel.
     pub fn refund_at(&self, now: Timestamp) -> Money {
         let can_cancel = self.status() == Status::Confirmed && self.guest_can_cancel_at(now);
         Money::new(if can_cancel { self.refund_with(self.penalty_at(now)) } else { 0 }, self.currency)

@@ -1,4 +1,4 @@
-//! The revenue in the charges of a folio. The journal, reports and invoices share this division.
+//! Splits a folio's charges into kinds of revenue. The journal, reports and invoices all use this split.
 
 use std::borrow::Cow;
 
@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Folio, FolioItem, FolioLine};
 
-/// The most by which the base of a night's tax misses its net price, because each is spread over the nights separately.
+/// The maximum rounding difference between a night's tax base and its net price, which are spread over the
+/// nights separately.
 const SPREAD_ERROR_MAX: i64 = 2;
 
 /// A kind of revenue. Stored: variants are only appended.
@@ -25,7 +26,7 @@ pub enum RevenueKind {
     ServiceCharges,
 }
 
-/// A part of a charge without its taxes.
+/// One part of a charge, net of taxes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Revenue {
     pub kind: RevenueKind,
@@ -35,10 +36,10 @@ pub struct Revenue {
     pub net: i64,
 }
 
-/// The share of one line in a discount. Its amounts have the sign of the discount's line.
+/// The part of a discount that applies to one line. Its amounts have the same sign as the discount's line.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reduction {
-    /// The number of an earlier charge, which is no discount.
+    /// The number of an earlier charge that is not itself a discount.
     pub line: u32,
     /// In minor units, with its taxes.
     pub amount: i64,
@@ -49,7 +50,7 @@ pub struct Reduction {
 }
 
 impl Reduction {
-    /// Its share in the line that reverses its discount.
+    /// The opposite reduction, for the line that reverses the discount.
     #[must_use]
     pub fn reversed(&self) -> Self {
         let taxes = self.taxes.iter().map(|(amount, base)| (-amount, -base)).collect();
@@ -63,8 +64,8 @@ impl FolioLine {
         self.amount - self.taxes.iter().map(|tax| tax.amount).sum::<i64>()
     }
 
-    /// The revenue of a charge. With the taxes other than service charges, it adds up to the amount. That of a reversal is the exact
-    /// opposite. Ask it of the [parts](Folio::parts_of) of a discount.
+    /// The revenue in a charge. Revenue plus taxes other than service charges equals the amount, and a
+    /// reversal gives the exact opposite. For a discount, call this on each of its [parts](Folio::parts_of).
     pub fn revenue(&self) -> Vec<Revenue> {
         let (net, mut parts) = (self.net(), self.net_weights());
         let weights: Vec<_> = parts.iter().map(|part| part.net).collect();
@@ -80,12 +81,13 @@ impl FolioLine {
         parts
     }
 
-    /// The rate of the VAT that is due on another of its taxes; of several, the first.
+    /// The rate of VAT charged on `tax`; the first, if there are several.
     pub fn vat_on(&self, tax: &TaxAmount) -> Option<Percent> {
         vats_on(&self.taxes, tax).first()?.0.rate
     }
 
-    /// The amount of another tax, by the rate of the VAT that is due on it. A tax on room and meals can have the rates of both.
+    /// Splits the amount of `tax` by the rate of VAT charged on it. A tax on both room and meals can have
+    /// both rates.
     pub fn shares_by_vat(&self, tax: &TaxAmount) -> Vec<(Option<Percent>, i64)> {
         let vats = vats_on(&self.taxes, tax);
         if vats.is_empty() {
@@ -94,7 +96,8 @@ impl FolioLine {
         vats.into_iter().map(|(vat, share)| (vat.rate, share)).collect()
     }
 
-    /// The part of the net price on which one of its VATs is due, as a weight. The base of a compound one contains other taxes too.
+    /// The part of the net price that is subject to `vat`, as a weight. Other taxes are deducted, because the
+    /// base of a compound VAT includes them.
     fn net_base(&self, vat: &TaxAmount) -> i64 {
         let others = self.taxes.iter().filter(|tax| tax.kind != TaxKind::Vat);
         let shares = others.flat_map(|tax| self.shares_by_vat(tax));
@@ -114,7 +117,8 @@ impl FolioLine {
             vat,
             net: weight.abs(),
         };
-        // Prices without any tax in them are exact, while a base can contain a tourist tax that has a line of its own.
+        // Prefer the prices if they are net of all tax, since they are exact. A tax base can include a
+        // tourist tax that is on a separate line.
         let has_net_prices = self.meals != 0 && self.taxes.iter().all(|tax| !tax.included);
         let vats: Vec<_> = self.taxes.iter().filter(|tax| tax.kind == TaxKind::Vat).collect();
         let has_two = vats.len() == 2;
@@ -141,8 +145,11 @@ impl FolioLine {
 }
 
 impl Folio {
-    /// A line as it counts. A discount has a part for each line that it reduces, with the item, the stay and the taxes of that line, and
-    /// with the later of their dates. The parts add up to the line.
+    /// Splits a line into the parts that accounting uses, which add up to the line.
+    ///
+    /// A discount has one part for each line that it reduces, with that line's item, stay and taxes, and the
+    /// later of the two dates. For example, a discount of 30 on nights of 200 and 100 becomes two room-night
+    /// parts of −20 and −10. Any other line is its own only part.
     pub fn parts_of<'a>(&self, line: &'a FolioLine) -> Vec<(Cow<'a, FolioLine>, Option<&'a Reduction>)> {
         if line.reduces.is_empty() {
             return vec![(Cow::Borrowed(line), None)];
@@ -172,7 +179,7 @@ impl Folio {
     }
 }
 
-/// The part of each VAT among the `taxes` of a charge or a stay that is due on another of them.
+/// For each VAT in `taxes`, the part that is charged on `tax`.
 pub fn vat_due_on(taxes: &[TaxAmount], tax: &TaxAmount, currency: Currency) -> Vec<TaxAmount> {
     let due = |(vat, base): (&TaxAmount, i64)| {
         let exact = i128::from(base.abs()) * vat.rate.map_or(0, Percent::millionths);
@@ -181,7 +188,7 @@ pub fn vat_due_on(taxes: &[TaxAmount], tax: &TaxAmount, currency: Currency) -> V
     vats_on(taxes, tax).into_iter().map(due).collect()
 }
 
-/// The tourist taxes among some `taxes`, and the VAT on them. No fee contains these.
+/// The tourist taxes in `taxes`, and the VAT on them. Fees never include these.
 pub fn tourist_taxes_with_vat(taxes: &[TaxAmount], currency: Currency) -> Vec<TaxAmount> {
     let mut found = Vec::new();
     for tax in taxes.iter().filter(|tax| tax.is_tourist_tax()) {
@@ -191,7 +198,7 @@ pub fn tourist_taxes_with_vat(taxes: &[TaxAmount], currency: Currency) -> Vec<Ta
     found
 }
 
-/// The VATs among `taxes` that are due on another of them, each with its share of that tax.
+/// The VATs in `taxes` that are charged on `tax`, each with its share of that tax's amount.
 fn vats_on<'a>(taxes: &'a [TaxAmount], tax: &TaxAmount) -> Vec<(&'a TaxAmount, i64)> {
     let place = taxes.iter().position(|own| own.is_same_tax(tax));
     let is_due = |index: usize, vat: &TaxAmount| match vat.due_on {

@@ -8,7 +8,8 @@ use super::hold::OWNER_OR_STAFF;
 use super::{Reservation, Status};
 use crate::search::ReviewText;
 
-/// Reviews a stay: once, and only whoever has the guest's rights. `search` publishes it after an operator's decision.
+/// Reviews a stay. Only a caller with the guest's rights can do so, and only once. `search` publishes the
+/// review after an operator approves it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = (), route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct ReviewStay {

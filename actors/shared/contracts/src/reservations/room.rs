@@ -14,7 +14,7 @@ pub const NUMBERED_ROOMS_MAX: usize = 2_000;
 /// The longest reason for a period out of order or an overridden restriction, in characters.
 pub const REASON_CHARS_MAX: usize = 200;
 
-/// A numbered room. The inventory is that of its room type, however many rooms have a number.
+/// A numbered room. Inventory is set on the room type, regardless of how many rooms are numbered.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Room {
     /// Contains the hotel's slot.
@@ -25,7 +25,7 @@ pub struct Room {
     /// As on the door: `12`, `Garden`. Unique in the hotel.
     pub number: String,
     pub room_type: RoomTypeId,
-    /// As it was last set. A night in the room makes it dirty too: see [`RoomStatus::condition`].
+    /// The condition as last set. An overnight stay also makes the room dirty: see [`RoomStatus::condition`].
     pub condition: Condition,
     pub condition_set: Signature,
     /// In the order of time, without overlap.
@@ -37,7 +37,8 @@ pub struct Room {
     pub updated_at: Timestamp,
     /// The portals' feeds that close it.
     pub feeds: Vec<FeedId>,
-    /// The nights of their closures without a stay or an outage. Each takes one room of the inventory.
+    /// The nights that those feeds close and that have no stay or outage. Each takes one room out of
+    /// inventory.
     pub closed: NightSet,
 }
 
@@ -96,7 +97,7 @@ impl Condition {
     }
 }
 
-/// The author and the time of a change.
+/// Who made a change, and when.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Signature {
     /// A user or a client.
@@ -148,7 +149,8 @@ pub struct RoomStatus {
 }
 
 impl RoomStatus {
-    /// A night makes a room dirty without a write, and so without a time: such a room always counts.
+    /// Whether the room has changed since `since`. An overnight stay makes a room dirty without a write or a
+    /// timestamp, so such a room always counts as changed.
     pub fn has_changed_since(&self, since: Timestamp) -> bool {
         self.room.updated_at >= since || self.condition != self.room.condition
     }
@@ -161,7 +163,7 @@ pub struct ListRooms {
     pub hotel: HotelId,
 }
 
-/// Adds rooms, all or none, and gives them to the stays that have none.
+/// Adds rooms, all or none, and assigns them to stays that have no room.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<Room>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
 pub struct AddRooms {
@@ -170,7 +172,8 @@ pub struct AddRooms {
     pub rooms: Vec<(String, RoomTypeId)>,
 }
 
-/// Renames a room or corrects its type. A room changes its type like one that is [removed](RemoveRoom) and added.
+/// Renames a room or corrects its type. Changing the type is like [removing](RemoveRoom) the room and adding
+/// it again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
 pub struct UpdateRoom {
@@ -182,7 +185,8 @@ pub struct UpdateRoom {
     pub room_type: Option<RoomTypeId>,
 }
 
-/// Removes a room. Its stays get other rooms. Refused if guests are in it, or staff has chosen it for a stay that is not over.
+/// Removes a room, and reassigns its stays. Refused if it is occupied, or if staff have assigned it to a
+/// current or future stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
 pub struct RemoveRoom {
@@ -205,8 +209,8 @@ pub struct SetCondition {
     pub expect: Option<u32>,
 }
 
-/// Takes a room out of order. Its stays get other rooms. Refused if that oversells a night, if guests are in it, or if staff has
-/// chosen it for a stay.
+/// Puts a room out of order, and reassigns its stays. Refused if that would oversell a night, if the room is
+/// occupied, or if staff have assigned it to a stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct AddOutage {
@@ -219,7 +223,7 @@ pub struct AddOutage {
     pub expect: Option<u32>,
 }
 
-/// Returns a room to service. Nights that are over stay out of order.
+/// Returns a room to service. Past nights remain out of order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct EndOutage {

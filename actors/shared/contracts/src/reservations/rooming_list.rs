@@ -9,7 +9,7 @@ use super::{BookForGuest, Guest, Refusal};
 /// The most lines of a rooming list. One turn books them all.
 pub const ROOMING_LINES_MAX: usize = 200;
 
-/// One room of a rooming list. The block provides the values that it lacks.
+/// One room of a rooming list. Missing values come from the block.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RoomingLine {
     pub guest: Guest,
@@ -29,7 +29,7 @@ impl std::fmt::Debug for RoomingLine {
     }
 }
 
-/// Prices the lines of a rooming list, each with the rooms that the lines before it leave.
+/// Prices the lines of a rooming list in order, each against the rooms left by the previous lines.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = PricedRoomingList, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct PriceRoomingList {

@@ -1,4 +1,5 @@
-//! When a stay is paid: at once, or in part or not at all until a saved card is charged or the guest arrives.
+//! Payment schedules: how much of a stay is paid at booking, charged to a saved card later, or paid at the
+//! hotel.
 
 use domain::PaymentDue;
 use domain::pricing::share;
@@ -7,13 +8,13 @@ use serde::{Deserialize, Serialize};
 
 use super::{FolioItem, PaidBy, Policy, Quote, Reservation, Status, TransferTerms, UnpaidLimit};
 
-/// The [payment terms](domain::PaymentTerms) of equal rooms, with the date of their stay.
+/// The [payment terms](domain::PaymentTerms) for identical rooms, applied to the dates of their stay.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PaymentSchedule {
     pub due: PaymentDue,
     /// The deposit, in percent of the total.
     pub percent: u8,
-    /// When the saved card is charged the rest. `None`: any rest is paid at the hotel.
+    /// When the balance is charged to the saved card. `None`: any balance is paid at the hotel.
     pub charge_at: Option<Timestamp>,
     /// `None`: the guest cannot choose to pay the deposit by transfer.
     pub transfer: Option<TransferTerms>,
@@ -27,20 +28,20 @@ pub struct ScheduledCharge {
     pub amount: i64,
 }
 
-/// The time of the booking: before every charge.
+/// Stands for the time of booking, which is earlier than every scheduled charge.
 pub(super) const BOOKING: Timestamp = Timestamp(i64::MIN);
 
 impl PaymentSchedule {
     pub const AT_HOTEL: Self = Self { due: PaymentDue::AtHotel, percent: 0, charge_at: None, transfer: None };
 
-    /// The same for rooms with this policy and no saved card: a rest that is due on the day of arrival is paid at the hotel.
+    /// The schedule if no card is saved: a balance due on the day of arrival is then paid at the hotel.
     #[must_use]
     pub fn without_card(self, policy: &Policy) -> Self {
         let day_before = policy.guest_until.plus_secs(-86_400);
         Self { charge_at: self.charge_at.filter(|at| *at <= day_before), ..self }
     }
 
-    /// Whether no bank takes cards, so that its deposit is transferred.
+    /// Whether the deposit must be paid by transfer, because the server cannot take cards.
     pub fn needs_transfer(self) -> bool {
         self.transfer.is_some_and(|transfer| transfer.is_required)
     }
@@ -52,8 +53,11 @@ impl PaymentSchedule {
 }
 
 impl Quote {
-    /// The amount that confirms a booking, in minor units. A deposit is raised to the bank's minimum, or to the total if the rest
-    /// would be below that. A total that no card can be charged is paid at the hotel.
+    /// The payment needed to confirm a booking, in minor units.
+    ///
+    /// A deposit is raised to the bank's minimum charge, or to the total if the balance would be below that
+    /// minimum. A total below the minimum is paid at the hotel. For example, with a minimum of 0.50, a 10%
+    /// deposit on 3.00 is 0.50, on 0.80 it is 0.80, and on 0.40 nothing is due now.
     pub fn due_now(&self) -> i64 {
         let (min, max) = self.currency.charge_limits().into_inner();
         let due = match self.due_by(BOOKING) {
@@ -64,12 +68,12 @@ impl Quote {
         due.min(max)
     }
 
-    /// The amount that is due in advance, without the limits of cards, in minor units.
+    /// The amount due in advance, ignoring the bank's limits for cards, in minor units.
     pub fn deposit(&self) -> i64 {
         self.due_by(BOOKING)
     }
 
-    /// The later charges of the saved card, in the order of time. Whatever is left of the total is paid at the hotel.
+    /// The later charges to the saved card, earliest first. The rest of the total is paid at the hotel.
     pub fn scheduled_charges(&self) -> Vec<ScheduledCharge> {
         self.charges_after(self.due_now(), BOOKING)
     }
@@ -92,7 +96,8 @@ impl Quote {
         charges
     }
 
-    /// The part of the total that is due by then. Extras are paid as early as all rooms are.
+    /// The part of the total that is due by `at`. With mixed rooms, extras are due at the lowest percentage
+    /// of any room.
     fn due_by(&self, at: Timestamp) -> i64 {
         let of_rooms = |part: &Self| share(part.total, part.payment.percent_by(at), self.currency);
         if self.combined.is_empty() {
@@ -107,7 +112,7 @@ impl Quote {
 }
 
 impl Reservation {
-    /// The amount without which a hold is not confirmed, in minor units. The guest may always pay the total instead.
+    /// The payment needed to confirm a hold, in minor units. The guest may always pay the total instead.
     pub fn due_now(&self) -> i64 {
         if self.deposit.is_some() { 0 } else { self.due_in_advance() }
     }
@@ -127,8 +132,9 @@ impl Reservation {
         matches!(self.folio.routing.rooms, PaidBy::Company(_))
     }
 
-    /// Whether its terms let, or have let, the guest pay later. Then fees are owed in full, and not only as far as they are paid. The
-    /// guest of a portal or of an import has agreed to terms that are unknown here.
+    /// Whether its terms allow, or once allowed, the guest to pay later. Fees are then owed in full instead
+    /// of being capped at the amount paid. False for portal and imported bookings, whose terms are unknown
+    /// here.
     pub fn is_on_credit(&self) -> bool {
         let pays_later = self.parts.iter().any(|part| part.payment.due != PaymentDue::Now);
         (pays_later || self.had_credit || self.deposit.is_some()) && self.source.external_id().is_none()
@@ -140,13 +146,13 @@ impl Reservation {
         self.is_on_credit() || self.folio.sum(of_nights) != self.folio.sum_of_guests(of_nights)
     }
 
-    /// The highest fee of a cancellation or change, in minor units.
+    /// The maximum fee for a cancellation or change, in minor units.
     pub fn fee_max(&self) -> i64 {
         let paid = self.totals().fee_max;
         if self.owes_fees_in_full() { paid.max(self.standing_quote().fee_base()) } else { paid }
     }
 
-    /// The amount that the schedule and the fees make due by `now`, and that is not paid, in minor units.
+    /// The unpaid amount that is due by `now` under the schedule, including fees, in minor units.
     pub fn overdue_at(&self, now: Timestamp) -> i64 {
         let due = (self.totals().due_for_stay - self.due_on_account()).max(0);
         match self.status() {
@@ -179,7 +185,7 @@ impl Reservation {
         }
     }
 
-    /// The part of the total that is settled. Payments cover fees first, so it is negative while one is unpaid.
+    /// The paid part of the total. Payments cover fees first, so this is negative while a fee is unpaid.
     fn paid_for_total(&self) -> i64 {
         self.folio.sum(FolioItem::is_in_total) - self.totals().due_for_stay
     }

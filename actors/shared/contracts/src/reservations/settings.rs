@@ -1,4 +1,4 @@
-//! Settings of the service, replicated so that every replica decides alike.
+//! Settings of the service. They are replicated, so that every replica makes the same decisions.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ pub struct Configure {
     pub settings: Settings,
 }
 
-/// Has one shard send all its hotels and calendars to `search` again, which has lost updates.
+/// Makes one shard resend all its hotels and calendars to `search`, after `search` has lost updates.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.slot), access = Access::services(&["cluster"]))]
 pub struct Reindex {
@@ -27,26 +27,27 @@ pub struct Reindex {
 /// The settings of one shard.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {
-    /// The most unpaid reservations of an account or of a guest's session at one hotel.
+    /// The maximum number of unpaid reservations per account or guest session at one hotel.
     pub unpaid_holds_max: u32,
     /// The same for OAuth clients by their id. Users of these clients are not limited by address.
     pub client_unpaid_holds_max: BTreeMap<String, u32>,
     /// How long a hold lasts, in seconds.
     pub hold_secs: u32,
-    /// By how much a payment that the bank has accepted extends a hold, once, in seconds.
+    /// The one-off extension of a hold when the bank accepts its card, in seconds.
     pub hold_extension_secs: u32,
     /// How many days ahead nights are sold.
     pub horizon_days: u32,
-    /// The most unpaid reservations of an OAuth client that is not listed.
+    /// The limit on unpaid reservations for an OAuth client that is not listed.
     pub client_unpaid_holds_default: u32,
-    /// The most rooms of one property that one address holds unpaid at a time.
+    /// The maximum number of unpaid rooms that one IP address can hold at a property at a time.
     pub address_property_rooms_max: u32,
-    /// The most rooms of a hotel that one email address, account or card has booked without paying anything.
+    /// The maximum number of rooms that one email address, account or card can book at a hotel without
+    /// paying.
     pub guest_unpaid_rooms_max: u32,
-    /// The most rooms of a hotel that visitors have booked for a night with neither a payment nor a card, in percent. One room is
-    /// always allowed, unless it is 0.
+    /// The maximum percentage of a hotel's rooms on a night that visitors can book with neither a payment nor
+    /// a card. One room is always allowed, unless the percentage is 0.
     pub unguaranteed_rooms_percent: u8,
-    /// As `guest_unpaid_rooms_max`, for the nights of these rooms together.
+    /// Like `guest_unpaid_rooms_max`, but for the total number of room nights.
     pub guest_unpaid_room_nights_max: u32,
 }
 

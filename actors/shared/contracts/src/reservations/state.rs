@@ -18,7 +18,7 @@ pub enum State {
     Cancelled {
         /// `None` if reconciliation has restored a cancellation that was lost.
         by: Option<CancelledBy>,
-        /// The refund that the cancellation has ordered, in minor units.
+        /// The refund requested by the cancellation, in minor units.
         refund: i64,
     },
 }
@@ -36,7 +36,8 @@ pub enum StayState {
         settlement: Option<Settlement>,
     },
     NoShow {
-        /// The end of the business day on which it was recorded, as the hotel had set it then.
+        /// The end of the business day on which it was recorded, according to the hotel's setting at the
+        /// time.
         final_at: Timestamp,
         settlement: Settlement,
     },
@@ -45,9 +46,9 @@ pub enum StayState {
 /// The effect of a no-show or an early departure on the folio. Both can be undone until the hotel's day ends.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settlement {
-    /// The length of the folio before: undoing returns to these charges.
+    /// The number of folio lines beforehand. Undoing restores the charges as of that point.
     pub lines_before: u32,
-    /// Its length afterwards.
+    /// The number of folio lines afterwards.
     pub lines_after: u32,
     /// When the refund is sent; `None` if there is none to send.
     pub refund_due_at: Option<Timestamp>,
@@ -63,7 +64,7 @@ impl StayState {
         }
     }
 
-    /// Whether the guests have left, or have not come.
+    /// Whether the guests have departed or were a no-show.
     pub const fn has_ended(self) -> bool {
         matches!(self, Self::Departed { .. } | Self::NoShow { .. })
     }
@@ -89,7 +90,7 @@ pub enum StayStatus {
     Expected,
     InHouse,
     Departed,
-    /// Alone or with its reservation, or its hold has expired.
+    /// Cancelled individually or with its reservation, or its hold expired.
     Cancelled,
     NoShow,
 }

@@ -30,16 +30,17 @@ pub struct Stay {
     pub nights: Vec<Night>,
     /// The number of its [`BookedPart`](super::BookedPart).
     pub part_number: u16,
-    /// Who sleeps there, if that is not the guest who has booked.
+    /// The guest in this room, if different from the booker.
     pub guest_name: Option<String>,
     /// The record of `guest_name`, like [`Reservation::guest_id`](super::Reservation::guest_id).
     pub guest_id: Option<domain::GuestId>,
-    /// Whether staff has chosen its numbered room. Automatic assignment then leaves it there.
+    /// Whether staff chose its room. If so, automatic assignment does not move it.
     pub is_room_locked: bool,
     pub state: StayState,
-    /// The number of people who were entered into the guest register for it. It outlasts the retention of their entry.
+    /// The number of people entered in the guest register for it. It is kept after the register entry is
+    /// deleted.
     pub registered_people: u32,
-    /// Whether a portal or an import has delivered it. A portal's revision changes only these stays.
+    /// Whether it came from a portal or an import. A portal's revision changes only such stays.
     pub is_external: bool,
 }
 
@@ -56,7 +57,8 @@ pub struct Night {
     pub room: Option<RoomId>,
     /// The room type that the guest gets in place of `room_type`, at the same price.
     pub upgrade: Option<RoomTypeId>,
-    /// The type of the room that a pick-up has taken from its block. It outlasts a change to a type that the block lacks.
+    /// The room type picked up from the block. It is kept if the stay changes to a type that is not in the
+    /// block.
     #[serde(default)]
     pub block_type: Option<RoomTypeId>,
 }
@@ -67,7 +69,7 @@ impl Night {
         self.upgrade.unwrap_or(self.room_type)
     }
 
-    /// The room type as which it counts against the block of its reservation.
+    /// The room type under which it counts towards its block's pick-up.
     pub fn picked_up_type(&self) -> RoomTypeId {
         self.block_type.unwrap_or(self.room_type)
     }
@@ -84,7 +86,8 @@ impl Stay {
         self.last_night().date.plus_days(1)
     }
 
-    /// The day after its last night that is not released: earlier than booked after an early departure, and check-in for a no-show.
+    /// The actual departure date: earlier than booked after an early departure, and the check-in date for a
+    /// no-show.
     pub fn departure(&self) -> Date {
         match self.state {
             StayState::Expected | StayState::InHouse => self.check_out(),
@@ -108,7 +111,7 @@ impl Stay {
         if matches!(self.state, StayState::Departed { .. }) { self.departure() } else { self.check_out() }
     }
 
-    /// The night that its guests spend on a date, or have spent last, or will spend first.
+    /// The night of `date`, or the nearest night of the stay if `date` is outside it.
     pub fn night_around(&self, date: Date) -> &Night {
         let last = self.departure().plus_days(-1).max(self.check_in());
         self.night(date.clamp(self.check_in(), last)).unwrap_or(&self.nights[0])
@@ -143,8 +146,8 @@ impl Stay {
     }
 }
 
-/// The stays that a change to `rooms` rooms continues on `from`, its first night that is not over. Those that were booked last are given up
-/// first, so that adding a room and giving one up leaves the original price.
+/// The stays that continue from `from`, the first remaining night, after a change to `rooms` rooms. The most
+/// recently booked are given up first, so adding a room and then removing one restores the original price.
 pub fn continued_stays(stays: &[Stay], from: Date, rooms: u32) -> Vec<&Stay> {
     let check_out = stays.iter().map(Stay::check_out).max();
     // A room that was given up today can be taken again. It then comes after those that are still booked.
@@ -155,8 +158,8 @@ pub fn continued_stays(stays: &[Stay], from: Date, rooms: u32) -> Vec<&Stay> {
 }
 
 impl Quote {
-    /// The stays of a reservation that has `before` and accepts this quote; `before` is empty for a new one. New stays are
-    /// numbered after [`last`](super::Reservation::last_stay_number).
+    /// The stays that result from applying this quote to the stays `before`, which is empty for a new
+    /// reservation. New stays are numbered after [`last`](super::Reservation::last_stay_number).
     pub fn stays(&self, before: &[Stay], last: u16) -> Vec<Stay> {
         let mut new_numbers = (last..=u16::MAX).skip(1);
         let mut stays = Vec::new();
@@ -169,8 +172,8 @@ impl Quote {
         stays
     }
 
-    /// Guests are spread evenly over the rooms. Nights that are over stay as they were, and so does the price of a room that keeps its
-    /// type and rate plan.
+    /// The stays for a quote of identical rooms, with the guests spread evenly over them. Past nights do not
+    /// change, nor does the price of a room that keeps its type and rate plan.
     fn equal_stays(&self, before: &[Stay], new_numbers: &mut impl Iterator<Item = u16>) -> Vec<Stay> {
         let from = self.first_open_night();
         let slept = |stay: &Stay| -> Vec<Night> {
@@ -208,11 +211,12 @@ impl Quote {
                 stays.iter_mut().zip(self.divide(date, price, &continued)).enumerate()
             {
                 let Self { room_type, rate_plan, .. } = *self;
-                // A night keeps its numbered room, also if the upgrade becomes the booked room type.
+                // A night keeps its numbered room, even if its upgrade becomes the booked room type.
                 let kept = continued.get(index).and_then(|old| old.night(date));
                 let kept = kept.filter(|old| old.room_type == room_type || old.upgrade == Some(room_type));
                 let upgrade = kept.and_then(|old| old.upgrade).filter(|upgrade| *upgrade != room_type);
-                // Only a change to another of the block's room types gives the block its room back.
+                // The picked-up room returns to the block only on a change to another of the block's room
+                // types.
                 let nearest = continued.get(index).map(|old| old.night_around(date));
                 let nearest = nearest.filter(|old| self.block.is_none() || old.room_type == room_type);
                 stay.nights.push(Night {
@@ -229,10 +233,12 @@ impl Quote {
         let ended = before.iter().filter(|old| continued.iter().all(|kept| kept.number != old.number));
         stays.extend(ended.map(|old| {
             let nights = slept(old);
-            // Its guests leave with the change, unless no room is left: then the desk checks them out.
+            // The guests of a dropped room depart with the change. If no rooms remain, the front desk checks
+            // them out.
             let leaves = old.state == StayState::InHouse && rooms > 0;
             let state = if leaves { StayState::Departed { on: from, settlement: None } } else { old.state };
-            // The move to another room may have been for the nights that are now given up.
+            // An earlier room move may have applied only to the nights now given up, so take the names from
+            // the quote.
             if nights.last().is_some_and(|night| night.rate_plan == self.rate_plan) {
                 let (room_name, plan_name) = (self.room_name.clone(), self.plan_name.clone());
                 let Self { meal_plan, meal_amount, .. } = *self;
@@ -266,8 +272,10 @@ impl Quote {
         distribute(self.guests, &self.children, rooms).into_iter().map(stay).collect()
     }
 
-    /// Divides the price of a night among the rooms as it was quoted. Where staff has set another price, the rooms that have an agreed
-    /// price keep it, and the others get equal parts of the rest.
+    /// Divides a night's price among the rooms as quoted.
+    ///
+    /// If staff have set a different price, rooms with an agreed price keep it, and the others share the rest
+    /// equally. For example, 280 for three rooms, one of them agreed at 100, gives 100, 90 and 90.
     fn divide(&self, date: Date, price: i64, continued: &[&Stay]) -> Vec<i64> {
         let night = date.0.abs_diff(self.stay.check_in().0) as usize;
         let of_rooms =
@@ -279,7 +287,7 @@ impl Quote {
         let agreed = |room: usize| continued.get(room)?.agreed_price(date, (self.room_type, self.rate_plan));
         let mut agreed: Vec<_> = (0..self.rooms as usize).map(agreed).collect();
         let mut rest = price - agreed.iter().flatten().sum::<i64>();
-        // The quote was not made for these stays.
+        // The agreed prices do not fit the quote, so split the whole price equally.
         if rest < 0 || (rest > 0 && agreed.iter().all(Option::is_some)) {
             agreed.fill(None);
             rest = price;

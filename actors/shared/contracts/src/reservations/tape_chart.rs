@@ -26,7 +26,8 @@ pub struct TapeChart {
     pub rooms: Vec<RoomStatus>,
     /// By their first night.
     pub bars: Vec<Bar>,
-    /// The [closed](super::Room::closed) nights of the rooms, each under one feed. They can reach beyond the chart.
+    /// The rooms' [closed](super::Room::closed) nights, each attributed to one feed. They can extend beyond
+    /// the chart.
     pub closures: Vec<super::Closure>,
 }
 
@@ -44,7 +45,7 @@ pub struct Bar {
     pub room_type: RoomTypeId,
     /// `None` if no room is free for all its nights.
     pub room: Option<RoomId>,
-    /// They can reach beyond the chart.
+    /// They can extend beyond the chart.
     pub nights: Nights,
     pub is_locked: bool,
     /// Whether the reservation has an amount to pay.
@@ -82,8 +83,8 @@ pub struct AssignRoom {
     pub from: Option<Date>,
 }
 
-/// Two stays of a hotel exchange their rooms, each as with [`AssignRoom`], or neither moves. It needs no free room. The reply is the
-/// reservation of `one`.
+/// Swaps the rooms of two stays at a hotel atomically, each as with [`AssignRoom`]. No spare room is needed.
+/// The reply is the reservation of `one`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.one.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct SwapRooms {
@@ -99,13 +100,13 @@ pub struct SwappedStay {
     pub expect: Option<u32>,
     /// The number of the stay.
     pub stay: u16,
-    /// Its new room. The command names it so that a retry does not swap back.
+    /// Its new room. It is given explicitly so that a retry does not swap back.
     pub room: RoomId,
     /// The first night in this room. `None`: the first that is not over.
     pub from: Option<Date>,
 }
 
-/// A reason to hesitate before a check-in.
+/// A warning to show before check-in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RoomWarning<'a> {
     /// The hotel has numbered rooms, and a stay has none.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// How many days a hotel can be ahead of the server.
 pub const TEST_CLOCK_DAYS_MAX: u32 = 730;
 
-/// Gives a hotel a test clock. It shows the server's time, and goes on with it, until it is advanced.
+/// Gives a hotel a test clock. It follows the server's time until it is advanced.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
 pub struct CreateTestClock {
@@ -16,8 +16,11 @@ pub struct CreateTestClock {
     pub to: Option<Timestamp>,
 }
 
-/// Sets a test clock forward, and ends the holds and sends the refunds that are due until then, in order, each at its time.
-/// One turn does this for a limited number: then the clock is at the time of the last one, and the request has to be repeated.
+/// Advances a test clock. Holds that expire and refunds that fall due on the way are processed in order, each
+/// at its own time.
+///
+/// One turn processes a limited number of them. If more remain, the clock stops at the last one processed,
+/// and the request has to be repeated.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
 pub struct AdvanceTestClock {
@@ -25,9 +28,9 @@ pub struct AdvanceTestClock {
     pub to: Timestamp,
 }
 
-/// Removes a test clock: the hotel is back at the server's time. Its open holds end first, and due refunds are sent, because
-/// their times may be far in the future. If they are too many for one turn, the reply is `false`, and the request has to be
-/// repeated.
+/// Removes a test clock, which returns the hotel to the server's time. Open holds are ended and scheduled
+/// refunds sent first, because their times may be far in the future. If there are too many for one turn, the
+/// reply is `false`, and the request has to be repeated.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = bool, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
 pub struct DeleteTestClock {
@@ -67,5 +70,3 @@ pub struct TestClock {
     /// The server's time at its creation.
     pub created_at: Timestamp,
 }
-
-// Offers disclose it, too.

@@ -1,4 +1,4 @@
-//! Fields with one line of text, and their check.
+//! Validation of single-line text fields.
 
 use serde::{Deserialize, Serialize};
 

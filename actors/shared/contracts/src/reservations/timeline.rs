@@ -21,7 +21,7 @@ pub struct TimelineEntry {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TimelineEvent {
     Held,
-    /// The bank accepted the card of a payment that takes longer, which extended the hold.
+    /// The hold was extended, because the bank accepted the card but the payment needs more time.
     HoldExtended,
     PaymentStarted,
     PaymentFailed,
@@ -49,15 +49,16 @@ pub enum TimelineEvent {
     RoomsTakenAgain,
     /// The secret link was replaced: earlier links open nothing.
     LinkReplaced,
-    /// A change of the stay waits for its payment. The rooms of both stays are held.
+    /// A change of stay is awaiting payment. The rooms of both stays are held.
     ChangeHeld,
     /// The change was not paid in time, or was given up: the stay is as before.
     ChangeEnded,
     /// The reservation has other dates, rooms, guests or another rate.
     StayChanged,
-    /// Staff booked for a guest who pays at the hotel, or another system has the booking. [`Self::Confirmed`] follows.
+    /// Staff booked for a guest who pays at the hotel, or the booking came from another system.
+    /// [`Self::Confirmed`] follows.
     PayAtHotel,
-    /// A payment of a booking that was confirmed before it.
+    /// A payment was made after the booking had been confirmed.
     PaidLater,
     /// The bank saved a card for later charges.
     CardSaved,
@@ -70,7 +71,8 @@ pub enum TimelineEvent {
     RoomAssigned,
     /// The registration form was filled in.
     Registered,
-    /// The portal has cancelled or changed a stay after the desk had recorded its arrival or its end. The desk's record stands.
+    /// The portal cancelled or changed a stay after the front desk had recorded its arrival or its end. The
+    /// revision was not applied.
     RevisionNotApplied,
     /// Staff made or extended an option, and the guest was mailed its offer.
     Offered,

@@ -1,29 +1,33 @@
-//! The amounts that are paid, due and refundable. Each payer has their own: one guest's money never pays for another's charges,
-//! unless a payment was [shared](Reservation::shares_of_payment) when it came in.
+//! The amounts that are paid, due and refundable. Each payer has separate totals: one guest's money never
+//! pays for another's charges, unless the payment was [shared](Reservation::shares_of_payment) when it was
+//! received.
 
 use std::collections::BTreeMap;
 
 use super::{FolioItem, Payer, Reservation, Status};
 
-/// The money of a payer, or of all payers who are no company. Amounts are in minor units.
+/// The totals for one payer, or for all payers except companies. Amounts are in minor units.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Totals {
     /// Nights, extras, taxes and fees, less discounts. For a hold, its total.
     pub charges: i64,
-    /// Payments, less the refunds that were made or ordered.
+    /// Payments, less refunds made or requested.
     pub paid: i64,
-    /// The sum of the lines; for a hold, its total. Negative if the guest is owed money that is not on its way.
+    /// The sum of the lines; for a hold, its total. Negative if the guest is owed money that is not yet being
+    /// refunded.
     pub balance: i64,
     /// The amount that is still to be paid.
     pub due: i64,
-    /// The part of `due` that is not for charges which [are due at the hotel](FolioItem::is_due_at_hotel). Of a whole reservation it
-    /// is the booker's, because schedules, saved cards and payment links collect it.
+    /// `due` without the charges that [are due at the hotel](FolioItem::is_due_at_hotel). For a whole
+    /// reservation it is the booker's amount only, because that is all that schedules, saved cards and
+    /// payment links collect.
     pub due_for_stay: i64,
-    /// The overpayment for which no refund is ordered yet.
+    /// The overpayment for which no refund has been requested yet.
     pub overpaid: i64,
     /// The part of `overpaid` that is not [withheld](super::Folio::withheld).
     pub refundable: i64,
-    /// The part of `paid` from which a cancellation fee can be kept: neither earlier fees nor taxes paid at the hotel.
+    /// The part of `paid` that is available for a cancellation fee. It excludes earlier fees and taxes paid
+    /// at the hotel.
     pub fee_max: i64,
 }
 
@@ -37,7 +41,7 @@ struct Sums {
     paid_elsewhere: i64,
     /// The payer's shares of all payments.
     received: i64,
-    /// Of the payer's own payments.
+    /// The sum of the payer's own payments.
     captured: i64,
     given_back: i64,
     for_due_at_hotel: i64,
@@ -47,15 +51,18 @@ struct Sums {
 impl Sums {
     fn totals(&self, has_left: bool) -> Totals {
         let Self { balance, charges, fees, .. } = *self;
-        // A discount on the lines of other payers can exceed the price of the stay. It makes no second refund due.
+        // A discount on other payers' lines can exceed the price of the stay. That must not make a second
+        // refund due.
         let at_hotel = self.at_hotel.min(charges.max(0));
         let paid_here = self.received - self.given_back;
         let paid = paid_here + self.paid_elsewhere;
-        // A share of the booker's payment is usually for the minibar.
+        // A guest's share of the booker's payment is assumed to be for charges at the hotel, such as the
+        // minibar.
         let shares = (self.received - self.captured).max(0);
         let paid_at_hotel = (self.for_due_at_hotel + shares).min(at_hotel).min(paid);
         let (due, unpaid_stay) = (charges - paid, (charges - at_hotel) - (paid - paid_at_hotel));
-        // Charges that are due at the hotel are not taken out of a refund, unless the guest has left without paying them.
+        // Charges due at the hotel are deducted from a refund only after check-out. If the stay is overpaid
+        // by 100 and 12 of city tax is unpaid, the overpayment is 100 before check-out and 88 after it.
         let excess = if has_left { -due } else { -unpaid_stay };
         let overpaid = excess.min(paid_here).max(0);
         Totals {
@@ -88,17 +95,17 @@ impl Reservation {
         all
     }
 
-    /// Those of one payer. A company's are 0, because its lines go to its account.
+    /// The totals for one payer. A company's are 0, because its lines go to its account.
     pub fn totals_of(&self, payer: Payer) -> Totals {
         self.totals_by_payer().remove(&payer).unwrap_or_default()
     }
 
-    /// The booker's, which the booker's pages and mails state.
+    /// The booker's totals, as shown on the booker's pages and in emails.
     pub fn booker_totals(&self) -> Totals {
         self.totals_of(Payer::Booker)
     }
 
-    /// Those of the booker, and then of each guest who has a line.
+    /// The totals for the booker, and for each guest who has a folio line.
     pub fn totals_by_payer(&self) -> BTreeMap<Payer, Totals> {
         let status = self.status();
         if status == Status::Held {
@@ -138,8 +145,11 @@ impl Reservation {
         sums.into_iter().map(|(payer, own)| (payer, own.totals(status == Status::CheckedOut))).collect()
     }
 
-    /// Divides a new payment among payers, with its own payer first. A payment that names none is the booker's: beyond what the booker
-    /// owes, it pays for the other guests, in the order of their stays.
+    /// Divides a new payment among payers, with its own payer first.
+    ///
+    /// A payment without a payer is the booker's. Once it has covered the booker's balance, it pays for the
+    /// other guests in the order of their stays, and any excess stays with the booker. For example, if the
+    /// booker owes 100 and a guest owes 30, a payment of 150 is split into 120 and 30.
     pub fn shares_of_payment(&self, amount: i64, payer: Option<Payer>) -> Vec<(Payer, i64)> {
         if let Some(payer) = payer {
             return vec![(payer, amount)];

@@ -1,4 +1,5 @@
-//! Moves a hotel's records to another server in their stored form, so that nothing that was agreed or posted is computed again.
+//! Moves a hotel's records to another server in their stored form, so that agreed prices and postings are not
+//! recalculated.
 
 use domain::{Currency, Date, HotelId};
 use protocol::{Request, Route};
@@ -17,26 +18,26 @@ pub enum MovedRecord {
     Company(Box<Company>),
     Guest(Box<GuestRecord>),
     Block(Box<Block>),
-    /// One that was confirmed, or an open option.
+    /// A reservation that has been confirmed, or an open option.
     Reservation(Box<MovedReservation>),
     /// It also needs its [invoice](super::ImportInvoices), and the earlier entries of its account.
     AccountEntry(Box<MovedEntry>),
     /// These come before all others.
     Books(Box<MovedBooks>),
-    /// It follows the reservations and the entries of accounts, and the earlier entries of the cash book.
+    /// These come after the reservations and account entries, in the order of the cash book.
     CashEntry(Box<super::MovedCashEntry>),
 }
 
-/// A part of the books. The days that are open are not exported: their entries follow from the other records.
+/// A part of the books. Open days are not exported, because their entries are derived from the other records.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MovedBooks {
     /// It comes first.
     Header(BooksHeader),
-    /// The statistics that an import has brought for a day.
+    /// Imported statistics for a past day.
     PastDay(Date, Figures),
     /// The next rows of a closed day, by the keys of their origins.
     Rows(Date, Vec<JournalRow>),
-    /// It follows its rows.
+    /// It comes after its rows.
     Day(ClosedDay),
 }
 
@@ -47,7 +48,7 @@ pub struct BooksHeader {
     pub first_day: Date,
     /// The first day that is not closed.
     pub open_day: Date,
-    /// The rooms of each type on the days before the first.
+    /// The number of rooms of each type before the first day.
     pub rooms_before: Vec<(String, u32)>,
 }
 
@@ -78,7 +79,7 @@ pub struct RecordOriginal {
     pub names: Vec<(u128, String)>,
 }
 
-/// The place of a record in an export: its list, its date there, its id, and the number of an entry.
+/// A record's position in an export: its list, its date in that list, its id, and an entry number.
 pub type RecordPosition = (u8, Date, u128, u32);
 
 /// Reads one page of a hotel's records, in an order in which they can be imported. The caller adds the reviews.
@@ -98,8 +99,8 @@ pub struct RecordPage {
     pub next: Option<RecordPosition>,
 }
 
-/// Adds records of an export with their ids, all or none. Those that are here already are skipped. The inventory cannot refuse them, and
-/// nobody is mailed.
+/// Imports exported records with their ids, all or none. Existing records are skipped. Availability is not
+/// enforced, and no emails are sent.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = Imported, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(IMPORTS_WRITE))]
 pub struct ImportRecords {

@@ -5,7 +5,8 @@ use domain::Hotel;
 use super::Quote;
 
 impl Quote {
-    /// A copy to display, never to book: room type, rate plan and extras have their names in a language (ISO 639-1).
+    /// A copy with the names of the room type, rate plan and extras in `language` (ISO 639-1). It is for
+    /// display only, and must never be booked.
     #[must_use]
     pub fn translated(&self, hotel: &Hotel, language: &str) -> Self {
         let mut quote = self.clone();
@@ -14,7 +15,8 @@ impl Quote {
             *name = hotel.translate(language, name).to_owned();
         }
         quote.combined = self.combined.iter().map(|part| part.translated(hotel, language)).collect();
-        // Only the names follow from the parts: after an early departure, the amounts are not their sums.
+        // Take only the names from the parts: after an early departure, the amounts are not the sums of the
+        // parts.
         match quote.clone().added_up() {
             Ok(Self { room_name, plan_name, .. }) => Self { room_name, plan_name, ..quote },
             Err(_) => quote,
