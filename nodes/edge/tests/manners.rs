@@ -146,8 +146,9 @@ async fn the_preferred_content_coding_is_used() {
     let server = server().endpoint();
     for (accepted, coding) in [
         ("gzip, deflate, br, zstd", "zstd"),
-        ("gzip;q=1, br;q=0.5", "gzip"),
-        ("gzip;q=0, br", "br"),
+        ("gzip, deflate, br", "gzip"),
+        ("gzip;q=1, zstd;q=0.5", "gzip"),
+        ("gzip;q=0, zstd", "zstd"),
         ("gzip;q=0", ""),
         ("identity, gzip;q=0.5", ""),
     ] {

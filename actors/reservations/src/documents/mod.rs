@@ -213,6 +213,7 @@ fn language_name(reader: language::Locale, tag: &str) -> &str {
         .map_or(tag, |known| if is_english { known.english_name() } else { known.name() })
 }
 
-fn instant(at: Timestamp) -> String {
+/// RFC 3339, in UTC.
+pub(crate) fn instant(at: Timestamp) -> String {
     jiff::Timestamp::from_millisecond(at.millis()).unwrap_or(jiff::Timestamp::UNIX_EPOCH).to_string()
 }

@@ -12,6 +12,8 @@ use group::{Call, Client, Failure};
 use guest_texts::{Locale, guest_name, tax_name, text};
 use serde_json::{Value, json};
 
+use crate::documents::instant;
+
 /// Renders the file. `call` is in the name of `reservations`.
 ///
 /// # Errors
@@ -62,7 +64,7 @@ fn data(document: &InvoiceDocument) -> Value {
     json!({
         "language": content.language, "number": content.number, "test": content.is_test,
         "cancels": content.cancels.as_ref().map(|one| json!({ "number": one.number, "issued_on": one.issued_on.to_string() })),
-        "issued_at": edge::Instant::from(content.issued_at).to_string(), "issued_on": content.issued_on.to_string(),
+        "issued_at": instant(content.issued_at), "issued_on": content.issued_on.to_string(),
         "due_on": content.due_on.to_string(),
         "seller": {
             "name": terms.legal_name.as_ref().unwrap_or(&seller.trading_name), "trading_name": seller.trading_name,

@@ -47,7 +47,7 @@ use std::time::Duration;
 use futures::future::BoxFuture;
 use poem::endpoint::BoxEndpoint;
 use poem::http::Method;
-use poem::middleware::{AddData, CookieJarManager};
+use poem::middleware::AddData;
 use poem::{Endpoint, EndpointExt, IntoEndpoint, Response, Route};
 use poem_openapi::OpenApi;
 use token::Verifier;
@@ -424,7 +424,7 @@ impl Server {
             route = route.at(path, undocumented);
         }
         let pages = self.pages.map(|pages| pages.with(AddData::new(operations)).boxed());
-        let route = route.nest_no_strip("/", routes::Fallback(pages)).with(CookieJarManager::new());
+        let route = route.nest_no_strip("/", routes::Fallback(pages));
         let special =
             middleware::Special { fast_routes, body_limits: self.body_limits, overload: self.overload };
         middleware::Middleware::new(route, special, self.settings, self.error_page, requests, shutdown)

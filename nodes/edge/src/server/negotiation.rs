@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use async_compression::tokio::bufread::{GzipEncoder, ZstdEncoder};
 use http_body_util::combinators::BoxBody;
 use poem::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
-use poem::web::{Compress, CompressionAlgo};
 use poem::{Body, IntoResponse, Response};
+use tokio::io::BufReader;
 
 use super::weights::weighted;
 use crate::assets::Asset;
@@ -14,9 +15,32 @@ use crate::etag::ETag;
 /// Smaller bodies are not compressed, in bytes.
 const COMPRESSED_MIN: usize = 1024;
 
-/// The codings, in the order in which they are chosen among equals: zstd compresses faster, and these texts better.
-const CODINGS: [(&str, CompressionAlgo); 3] =
-    [("zstd", CompressionAlgo::ZSTD), ("br", CompressionAlgo::BR), ("gzip", CompressionAlgo::GZIP)];
+/// A content coding that compresses.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Compression {
+    Zstd,
+    Gzip,
+}
+
+impl Compression {
+    /// In the order in which they are chosen among equals: zstd compresses faster, and these texts better.
+    const ALL: [Self; 2] = [Self::Zstd, Self::Gzip];
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Zstd => "zstd",
+            Self::Gzip => "gzip",
+        }
+    }
+
+    fn compress(self, body: Body) -> Body {
+        let plain = BufReader::new(body.into_async_read());
+        match self {
+            Self::Zstd => Body::from_async_read(ZstdEncoder::new(plain)),
+            Self::Gzip => Body::from_async_read(GzipEncoder::new(plain)),
+        }
+    }
+}
 
 /// Answers with 304 if the client has the current version.
 pub(crate) fn apply_if_none_match(response: &mut Response, request: &Negotiation) {
@@ -42,7 +66,7 @@ pub(crate) struct Negotiation {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Coding {
     /// The preferred compression, unless the client prefers none.
-    pub compression: Option<CompressionAlgo>,
+    pub compression: Option<Compression>,
     /// Whether a body without compression is acceptable.
     pub identity: bool,
 }
@@ -69,8 +93,8 @@ impl Coding {
         let others = named("*");
         let identity = named("identity").or(others.filter(|weight| *weight == 0));
         let mut best = (identity.unwrap_or(0), None);
-        for (name, algorithm) in CODINGS {
-            let weight = named(name).or(others).unwrap_or(0);
+        for algorithm in Compression::ALL {
+            let weight = named(algorithm.name()).or(others).unwrap_or(0);
             // `identity` wins against a coding of the same weight only if it is named.
             if weight > best.0 {
                 best = (weight, Some(algorithm));
@@ -124,14 +148,15 @@ pub(crate) async fn encode(mut response: Response, request: &Negotiation) -> Res
     if !compress {
         return response;
     }
-    let asset = response.data::<Arc<Asset>>().filter(|_| matches!(algorithm, CompressionAlgo::ZSTD));
+    response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static(algorithm.name()));
+    response.headers_mut().remove(header::CONTENT_LENGTH);
+    let asset = response.data::<Arc<Asset>>().filter(|_| algorithm == Compression::Zstd);
     if let Some(compressed) = asset.and_then(|asset| asset.compressed()) {
-        response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static("zstd"));
-        response.headers_mut().remove(header::CONTENT_LENGTH);
         response.set_body(compressed);
         return response;
     }
-    let mut response = Compress::new(response, algorithm).into_response();
+    let compressed = algorithm.compress(response.take_body());
+    response.set_body(compressed);
     // At once: an encoder takes megabytes, which a client that does not read would keep in use.
     if length.is_some() {
         match response.take_body().into_bytes().await {
@@ -148,12 +173,13 @@ mod tests {
 
     #[test]
     fn the_coding_with_the_highest_weight_is_chosen() {
-        let (zstd, br, gzip) =
-            (Some(CompressionAlgo::ZSTD), Some(CompressionAlgo::BR), Some(CompressionAlgo::GZIP));
+        let zstd = Some(Compression::Zstd);
+        let gzip = Some(Compression::Gzip);
         for (accepted, compression, identity) in [
             ("gzip, deflate, br, zstd", zstd, true),
-            ("gzip, br", br, true),
-            ("gzip, br;q=0.9", gzip, true),
+            ("gzip, br", gzip, true),
+            ("br", None, true),
+            ("gzip, zstd;q=0.9", gzip, true),
             ("GZIP;q=0.001", gzip, true),
             ("gzip;q=0", None, true),
             ("gzip;q=0.000, br;q=0.0", None, true),
