@@ -9,11 +9,11 @@ FROM rust:1.95-bookworm AS build
 ENV RUSTUP_TOOLCHAIN=1.95.0
 WORKDIR /source
 COPY . .
-RUN cargo build --profile dist --locked
+RUN cargo build --release --locked
 
 FROM debian:bookworm-slim
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
-COPY --from=build /source/target/dist/auberge /usr/local/bin/
+COPY --from=build /source/target/release/auberge /usr/local/bin/
 RUN useradd --uid 10001 --home-dir /var/lib/auberge --no-create-home --shell /usr/sbin/nologin auberge \
     && install --directory --owner=auberge --group=auberge --mode=0700 /var/lib/auberge
 USER 10001:10001

@@ -9,9 +9,10 @@ export const BEFORE = "bd4d5d95";
 
 const cargo = (cwd, ...words) => execFileSync("cargo", words, { cwd, stdio: "inherit" });
 
-// The code of `cargo build --release`, with the symbols that a profile needs.
+// The program that ships. A profile needs its symbols, which change none of its code.
 function release(source, target) {
-  cargo(source, "rustc", "--locked", "--release", "--bin", "auberge", "--target-dir", target, "--", "-C", "strip=none");
+  const build = ["--locked", "--release", "--bin", "auberge", "--target-dir", target];
+  cargo(source, ...(options.profile ? ["rustc", ...build, "--", "-C", "strip=none"] : ["build", ...build]));
   return join(target, "release/auberge");
 }
 
