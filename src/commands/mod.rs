@@ -17,7 +17,6 @@ mod findings;
 mod health;
 mod import;
 mod keys;
-mod load;
 mod login;
 mod node;
 mod openapi;
@@ -68,8 +67,6 @@ pub enum Command {
     /// Export or erase a guest's personal data.
     #[command(subcommand)]
     Privacy(privacy::Arguments),
-    /// Generate load on a server and measure it.
-    Load(load::Arguments),
     /// Check whether this installation is fit for real guests, and say what to do.
     Doctor(doctor::Arguments),
     /// Check every invariant of a store or of a running server.
@@ -124,7 +121,6 @@ impl Command {
             Self::Admin(arguments) => admin::run(arguments).await,
             Self::User(arguments) => user::run(arguments).await,
             Self::Privacy(arguments) => privacy::run(arguments).await,
-            Self::Load(arguments) => load::run(arguments).await,
             Self::Check(arguments) => check::run(arguments).await,
             Self::Health(arguments) => health::run(arguments).await,
             Self::Openapi(arguments) => openapi::run(&arguments),

@@ -32,7 +32,7 @@ fn folders_do_not_import_each_other_in_a_cycle() {
 /// The source folders of the workspace's crates.
 fn sources(root: &Path) -> Vec<PathBuf> {
     let mut found: Vec<PathBuf> =
-        ["commands", "admin-client", "globals", "load", "local-files", "server", "services"]
+        ["commands", "admin-client", "globals", "local-files", "server", "services"]
             .map(|name| root.join("src").join(name))
             .into();
     let mut open: Vec<PathBuf> = ["nodes", "actors", "openapi/api-docs", "openapi/mcp", "tests"]

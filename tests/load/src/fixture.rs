@@ -75,10 +75,9 @@ struct OfferItem {
 impl Partner {
     /// Creates a partner. One that manages the hotels has no limit of unpaid holds.
     pub async fn create(server: &ApiClient, manages_hotels: bool) -> anyhow::Result<Self> {
-        let mut body = json!({"name": "auberge load", "scope": SCOPE, "grant_types": ["client_credentials"]});
+        let mut body = json!({"name": "auberge-load", "scope": SCOPE, "grant_types": ["client_credentials"]});
         if manages_hotels {
-            (body["scope"], body["hotels"]) =
-                (json!(format!("{SCOPE} hotel:manage")), json!([contracts::ALL_HOTELS]));
+            (body["scope"], body["hotels"]) = (json!(format!("{SCOPE} hotel:manage")), json!(["*"]));
         }
         server.post("/v1/clients", &body).await.context("creating the partner's client")
     }

@@ -1,4 +1,5 @@
-//! The load generator behind `auberge load`: sends requests to a server and measures the responses.
+//! The load generator: sends requests to a server and measures the responses. The system tests call it, and `auberge-load` is its
+//! command line.
 //!
 //! Only successes are counted, after a warm-up of a second. By default each connection sends the next request after the response
 //! (a closed loop). With `--per-second`, requests are sent when they are due, however slow the server is (an open loop), and
@@ -28,7 +29,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, bail};
-use clap::Args;
+use clap::Parser;
 use domain::Date;
 use protocol::Timestamp;
 use tokio::signal::unix::{SignalKind, signal};
@@ -61,9 +62,8 @@ const PER_SECOND_MAX: u64 = 100_000;
 const RECOVERY_PER_SECOND_MIN: u64 = 50;
 const TICK: Duration = Duration::from_millis(250);
 
-/// Generate load on a server and measure it. Responses with status 429 or 503 count as refused, not as failed. All mixes except
-/// `search` book hotels of their own, and create a partner for the run: they need the administrator's file.
-#[derive(Debug, Args)]
+/// The options of a run.
+#[derive(Debug, Parser)]
 pub struct Options {
     /// The mix of requests.
     #[arg(long, value_enum, default_value = "search")]

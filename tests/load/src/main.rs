@@ -1,13 +1,15 @@
-//! `auberge load`: runs the load generator and prints its report.
+//! `auberge-load`: runs the load generator and prints its report.
 
-use anyhow::bail;
-use clap::Args;
+use anyhow::{Context, bail};
+use clap::Parser;
 use load::{Latency, Recovery, Report};
+use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
-use super::output;
-
-#[derive(Debug, Args)]
-pub struct Arguments {
+/// Generate load on a server and measure it. Responses with status 429 or 503 count as refused, not as failed. All mixes except
+/// `search` book hotels of their own, and create a partner for the run: they need the administrator's file.
+#[derive(Debug, Parser)]
+#[command(name = "auberge-load")]
+struct Arguments {
     #[command(flatten)]
     options: load::Options,
     /// Print JSON.
@@ -15,11 +17,16 @@ pub struct Arguments {
     json: bool,
 }
 
-/// Runs the command.
-pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
+#[tokio::main]
+async fn main() -> anyhow::Result<()> {
+    let arguments = Arguments::parse();
+    // Each connection needs a descriptor, and many systems start processes with 1,024.
+    let maximum = getrlimit(Resource::Nofile).maximum;
+    setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum })
+        .context("raising the limit of file descriptors")?;
     load::run(&arguments.options, |report| {
         if arguments.json {
-            output::print_json(report)?;
+            println!("{}", serde_json::to_string_pretty(report)?);
         } else {
             print(report);
         }
@@ -40,17 +47,14 @@ fn print(report: &Report) {
         "{} at {}, {} connections{due}, {:.1} s counted after a warm-up\n",
         report.mix, report.url, report.connections, report.seconds
     );
-    let mut rows = vec![row(report, report.mix, report.successes, &report.latency_ms)];
-    rows.extend(
-        report
-            .steps
-            .iter()
-            .map(|(name, step)| row(report, &format!("  {name}"), step.successes, &step.latency_ms)),
-    );
-    if let Some(events) = &report.events {
-        rows.push(row(report, "events received", events.successes, &events.latency_ms));
+    println!("{:24} successes   a second     p50 ms     p95 ms     p99 ms     max ms", "");
+    print_row(report, report.mix, report.successes, &report.latency_ms);
+    for (name, step) in &report.steps {
+        print_row(report, &format!("  {name}"), step.successes, &step.latency_ms);
     }
-    output::print_table(&["", "successes", "a second", "p50 ms", "p95 ms", "p99 ms", "max ms"], rows);
+    if let Some(events) = &report.events {
+        print_row(report, "events received", events.successes, &events.latency_ms);
+    }
     if let Some(server) = &report.server {
         println!(
             "{:.2} s of server CPU: {:.0} successes a CPU-second",
@@ -83,9 +87,8 @@ fn print(report: &Report) {
     }
 }
 
-fn row(report: &Report, name: &str, successes: u64, latency: &Latency) -> Vec<String> {
-    let mut row =
-        vec![name.to_owned(), successes.to_string(), format!("{:.0}", successes as f64 / report.seconds)];
-    row.extend([latency.p50, latency.p95, latency.p99, latency.max].map(|time| format!("{time:.2}")));
-    row
+fn print_row(report: &Report, name: &str, successes: u64, latency: &Latency) {
+    let rate = successes as f64 / report.seconds;
+    let Latency { p50, p95, p99, max } = latency;
+    println!("{name:24} {successes:9} {rate:10.0} {p50:10.2} {p95:10.2} {p99:10.2} {max:10.2}");
 }
