@@ -14,7 +14,7 @@
 //!     }
 //! }
 //! ```
-//! The caller is the first argument, so that 401 precedes 400. `examples/tutorial.rs` shows every kind of operation.
+//! The caller is the first argument, so that 401 precedes 400. `tests/tutorial.rs` shows every kind of operation.
 //!
 //! Invariants:
 //! - every error response is `application/problem+json` and contains no input of the client except names of

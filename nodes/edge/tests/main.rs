@@ -10,3 +10,5 @@ mod responses;
 mod sockets;
 mod strict;
 mod support;
+#[allow(dead_code, reason = "it is documentation, which only has to compile")]
+mod tutorial;

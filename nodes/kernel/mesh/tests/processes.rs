@@ -1,13 +1,48 @@
 //! Peers that are killed or stopped, in processes of their own, and clients that never send a handshake.
 
-use std::io::{BufRead, BufReader};
+use std::io::{BufRead, BufReader, Read};
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
+use std::sync::Arc;
 use std::time::Duration;
 
-use crate::common::{TIMEOUT, TestCluster, down, seed, unanswered_call, up};
-use mesh::{Mesh, MeshError, PeerState, Seed, TrafficClass};
+use crate::common::{Echo, TIMEOUT, TestCluster, down, seed, unanswered_call, up};
+use mesh::{Limits, Mesh, MeshError, Options, PeerState, Seed, TlsFiles, TrafficClass};
 use rustix::process::{Pid, Signal, kill_process};
+
+/// Precedes the address that [`echo_node`] prints, among the output of the test harness.
+const LISTENING: &str = "listening on ";
+
+/// A node that echoes calls, until its standard input ends.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "the process that the other tests start"]
+async fn echo_node() {
+    let variable = |name: &str| std::env::var(name).expect("started by another test");
+    let directory = PathBuf::from(variable("NODE_CERTIFICATES"));
+    let tls = TlsFiles {
+        ca: directory.join("ca.pem"),
+        certificate: directory.join("node.pem"),
+        key: directory.join("node.key"),
+    };
+    let own = mesh::certificates::read_certificate(&tls.certificate).expect("a certificate").identity;
+    let peers = variable("NODE_PEERS");
+    let options = Options {
+        cluster: own.cluster,
+        node: own.node,
+        node_id: own.node_id,
+        listen: variable("NODE_LISTEN").parse().expect("an address"),
+        advertise: None,
+        seeds: peers.split(' ').filter_map(|peer| peer.split_once('=')).map(Seed::from).collect(),
+        tls: Some(tls),
+        insecure: false,
+        denied: Vec::new(),
+        limits: Limits::default(),
+    };
+    let mesh = Mesh::start(options, Arc::new(Echo)).await.expect("a mesh");
+    println!("{LISTENING}{}", mesh.address());
+    let _ = tokio::task::spawn_blocking(|| std::io::stdin().read_to_end(&mut Vec::new())).await;
+    mesh.shutdown().await;
+}
 
 /// A node in a process of its own. Dropping it kills the process.
 struct Process {
@@ -18,20 +53,22 @@ struct Process {
 impl Process {
     fn start(cluster: &TestCluster, node: &str, listen: &str, peers: &[&Mesh]) -> Self {
         cluster.files(node);
-        let test = std::env::current_exe().expect("a path");
-        let target = test.parent().and_then(std::path::Path::parent).expect("target/PROFILE/deps");
-        let program: PathBuf = target.join("examples/mesh_node");
-        let mut child = Command::new(program)
-            .arg(cluster.dir.path().join(node))
-            .args([node, listen])
-            .args(peers.iter().map(|peer| format!("{}={}", peer.identity().node, peer.address())))
+        let peers: Vec<_> =
+            peers.iter().map(|peer| format!("{}={}", peer.identity().node, peer.address())).collect();
+        let mut child = Command::new(std::env::current_exe().expect("a path"))
+            .args(["processes::echo_node", "--exact", "--ignored", "--nocapture"])
+            .env("NODE_CERTIFICATES", cluster.dir.path().join(node))
+            .env("NODE_LISTEN", listen)
+            .env("NODE_PEERS", peers.join(" "))
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .spawn()
-            .expect("the example is built with the tests");
-        let mut address = String::new();
-        BufReader::new(child.stdout.take().expect("a pipe")).read_line(&mut address).expect("a line");
-        Self { child, address: address.trim().to_owned() }
+            .expect("a process");
+        let address = BufReader::new(child.stdout.as_mut().expect("a pipe"))
+            .lines()
+            .find_map(|line| Some(line.expect("a line").split_once(LISTENING)?.1.to_owned()))
+            .expect("the node prints its address");
+        Self { child, address }
     }
 
     fn send(&self, signal: Signal) {
