@@ -51,7 +51,6 @@ mod rooms;
 mod shards;
 mod state;
 mod stay_events;
-mod stored;
 mod test_clock;
 mod timers;
 mod transfer;
@@ -224,10 +223,6 @@ impl Service for Reservations {
             return Some(inventory::ari_watch::TIMER_SECS_MAX);
         }
         timers::secs_max(turn, timer)
-    }
-
-    fn resolve(turn: &Turn<'_, Self>, reference: &[u8]) -> Reply {
-        stored::resolve(turn, reference).into()
     }
 
     fn summarise(notes: &[Self::Note]) -> Vec<group::Outgoing> {

@@ -12,7 +12,7 @@ use group::Turn;
 use crate::access::require_version;
 use crate::booking::guest::erase::require_guest;
 use crate::booking::{find, find_with_scope};
-use crate::state::{COMPANIES, GUESTS, INVOICES};
+use crate::state::{COMPANIES, GUESTS, INVOICES, RESERVATIONS};
 use crate::{Effect, Reservations, clock};
 
 /// The limit of SMTP.
@@ -49,7 +49,7 @@ pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendMessage) -> R
     // No writes above this line, no refusals below it.
     let index = reservation.messages.len() as u16;
     reservation.messages.push(message);
-    crate::stored::put(turn, &reservation);
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
     // An ordering key of its own: a confirmation to a wrong address must not hold up the mail to the right one.
     turn.effect(id.0 ^ 2, &Effect::MailMessage { reservation: id, index, invoice });
     Ok(reservation)
@@ -59,7 +59,7 @@ pub(crate) fn handled(turn: &mut Turn<'_, Reservations>, report: MessageHandled)
     let Some(mut reservation) = find(turn, report.reservation) else { return };
     let Some(message) = reservation.messages.get_mut(usize::from(report.index)) else { return };
     message.status = report.status;
-    crate::stored::put(turn, &reservation);
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
 }
 
 /// Whether its texts are within their limits.

@@ -27,7 +27,6 @@ pub(crate) const ROOM_TYPES: Tree<RoomTypeId, RoomTypeFacts> = Tree::new(33, "ro
 /// 32 nights of a room type, by the day number divided by 32. An absent row has no restrictions, and no rooms are taken.
 pub(crate) const CALENDAR: Tree<(RoomTypeId, i32), Chunk> = Tree::new(34, "calendar");
 
-/// Only [`crate::stored`] writes it.
 pub(crate) const RESERVATIONS: Tree<ReservationId, Reservation> = Tree::new(35, "reservations");
 
 /// The reservations of an owner, newest first: hash of the owner, [`rank`], id.

@@ -40,13 +40,14 @@ fn rows_with_the_guest(bench: &ReservationBench) -> usize {
 }
 
 #[test]
-fn a_hold_that_only_expires_is_stored_once() {
+fn a_repeated_hold_gets_its_first_reply_after_its_expiry() {
     let bench = open();
     let send = repeated(&bench);
     let first = send();
     for (secs, expected) in [(0, Status::Held), (900, Status::Expired)] {
         bench.advance_secs(secs);
-        assert_eq!((status(&bench, first.id), rows_with_the_guest(&bench)), (expected, 1));
+        // The reservation and the stored reply.
+        assert_eq!((status(&bench, first.id), rows_with_the_guest(&bench)), (expected, 2));
         assert_eq!(send(), first);
     }
 }

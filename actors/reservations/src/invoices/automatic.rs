@@ -12,7 +12,7 @@ use crate::booking::{find, save};
 use crate::books::state::BOOKS;
 use crate::clock::{self, HotelClock};
 use crate::state::{
-    BANK, HOTELS, INVOICE_SEQUENCE, INVOICES, INVOICES_DUE, LAST_INVOICE, LETTERHEADS, Timer,
+    BANK, HOTELS, INVOICE_SEQUENCE, INVOICES, INVOICES_DUE, LAST_INVOICE, LETTERHEADS, RESERVATIONS, Timer,
 };
 
 /// The rooms whose reservations one turn writes, so that holds go on between the turns of a large day.
@@ -85,7 +85,7 @@ fn issue_for(
         write_all(turn, hotel, &mut reservation, open_day, letterhead).is_err();
     if reservation.invoices == before {
         // No reader sees a change, so it keeps its version.
-        crate::stored::put(turn, &reservation);
+        turn.put(&RESERVATIONS, &reservation.id, &reservation);
     } else {
         let now = clock::now(turn, hotel.id);
         save(turn, reservation, now);

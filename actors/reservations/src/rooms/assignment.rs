@@ -42,7 +42,7 @@ pub(crate) fn write(
         }
         segments::put(turn, &new);
     }
-    crate::stored::replace(turn, before, &after);
+    turn.put(&RESERVATIONS, &id, &after);
     let is_option = before.and_then(Reservation::open_option).or(after.open_option()).is_some();
     if has_rooms || (is_option && turn.has(&CHART_REVISIONS, &hotel)) {
         count_change(turn, hotel);
@@ -174,7 +174,7 @@ pub(crate) fn store_stay(turn: &mut Turn<'_, Reservations>, id: ReservationId, s
     segments::remove(turn, &segments::of_reservation(&reservation));
     reservation.stays.iter_mut().filter(|old| old.number == stay.number).for_each(|old| old.clone_from(stay));
     segments::put(turn, &segments::of_reservation(&reservation));
-    crate::stored::put(turn, &reservation);
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
 }
 
 /// Gives a stored segment another room.
@@ -183,7 +183,7 @@ pub(crate) fn move_to(turn: &mut Turn<'_, Reservations>, row @ ((.., id, _), _):
     segments::remove(turn, &segments::of_reservation(&reservation));
     segments::set_room(&mut reservation, row, room);
     segments::put(turn, &segments::of_reservation(&reservation));
-    crate::stored::put(turn, &reservation);
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
     closures::follow(turn, reservation.hotel, &[row, (row.0, Segment { room, ..row.1 })]);
 }
 
@@ -316,5 +316,5 @@ fn announce_move(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     changes::next_version(turn, &mut after, now);
     let of_stays = crate::stay_events::of_assignment(turn, &after, now);
     changes::announce(turn, Some(&before), &mut after, of_stays, now);
-    crate::stored::put(turn, &after);
+    turn.put(&RESERVATIONS, &after.id, &after);
 }

@@ -6,7 +6,7 @@ use protocol::{Slot, codec};
 use serde::de::DeserializeOwned;
 use store::Fault;
 
-use crate::engine::{Content, StoredReply};
+use crate::engine::StoredReply;
 use crate::service::{Reply, Service};
 use crate::tree::{Key, Tree, Value};
 
@@ -111,10 +111,8 @@ impl Distribution {
     /// large ones matter.
     #[must_use]
     pub fn replies<S: Service>(mut self, slot: fn(&Reply<S>) -> Option<Slot>) -> Self {
-        self.reply = Box::new(move |bytes| match StoredReply::<S::Contract>::decode(bytes).ok()?.content {
-            Content::Result(result) => slot(&result.ok()?),
-            Content::Reference(reference) => Some(reference.slot),
-        });
+        self.reply =
+            Box::new(move |bytes| slot(&StoredReply::<S::Contract>::decode(bytes).ok()?.result.ok()?));
         self
     }
 

@@ -77,11 +77,6 @@ pub trait Service: Send + Sync + Sized + 'static {
         None
     }
 
-    /// The reply that a turn has stored as a reference: see [`Turn::store_reply_as`].
-    fn resolve(_turn: &Turn<'_, Self>, _reference: &[u8]) -> Reply<Self> {
-        unreachable!("this service stores no references")
-    }
-
     /// Events that report the notes of all turns of one log entry. They follow those of the turns, and commit with them. Commands and
     /// timers share entries under load, and so share these rows of the outbox. Keep each event small: it cannot be refused.
     fn summarise(_notes: &[Self::Note]) -> Vec<Outgoing> {

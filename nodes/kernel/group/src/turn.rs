@@ -9,9 +9,7 @@ use protocol::{Contract, Principal, RequestMessage, Slot, Timestamp, Variant, co
 use serde::{Deserialize, Serialize};
 use store::State;
 
-use crate::engine::{
-    Content, RECENT_REPLIES, REPLIES, Reference, SERVICES, StoredReply, TIME_ZONES, TimeZoneCache, VACUUM,
-};
+use crate::engine::{SERVICES, TIME_ZONES, TimeZoneCache, VACUUM};
 use crate::scan::Rows;
 use crate::service::Service;
 use crate::source::{RowsRead, Source};
@@ -93,7 +91,6 @@ pub(crate) struct TurnOutput<S: Service> {
     pub created: Vec<u128>,
     /// See [`Turn::audit`].
     pub is_sensitive: bool,
-    pub reference: Option<Reference>,
 }
 
 impl<S: Service> Default for TurnOutput<S> {
@@ -104,7 +101,6 @@ impl<S: Service> Default for TurnOutput<S> {
             notes: Vec::new(),
             created: Vec::new(),
             is_sensitive: false,
-            reference: None,
         }
     }
 }
@@ -129,21 +125,12 @@ pub struct Turn<'a, S: Service> {
     pub(crate) output: TurnOutput<S>,
     context: TurnContext<'a>,
     generated: u64,
-    pub(crate) command: Option<u128>,
 }
 
 impl<'a, S: Service> Turn<'a, S> {
     /// `earlier`: the writes of earlier turns of the same batch, which are not in `state` yet.
     pub(crate) fn new(state: &'a dyn State, earlier: &'a Overlay, context: TurnContext<'a>) -> Self {
-        Self {
-            state,
-            earlier,
-            writes: Overlay::new(),
-            output: TurnOutput::default(),
-            context,
-            generated: 0,
-            command: None,
-        }
+        Self { state, earlier, writes: Overlay::new(), output: TurnOutput::default(), context, generated: 0 }
     }
 
     /// The verified sender of the command, which the contract allows to send it. The service checks ownership.
@@ -326,33 +313,6 @@ impl<'a, S: Service> Turn<'a, S> {
     pub fn request_vacuum(&mut self) {
         let vacuum = self.get(&VACUUM, &0).unwrap_or_default().requested(self.now());
         self.put(&VACUUM, &0, &vacuum);
-    }
-
-    /// The id under which this turn's reply is stored. Timers and events have none.
-    pub fn command_id(&self) -> Option<u128> {
-        self.command
-    }
-
-    /// Stores `reference` instead of the reply, for a reply that a record in `slot` has. [`Service::resolve`] must return the same reply
-    /// from it: call [`Turn::copy_reply`] before a write after which it could not. A reference has no personal data.
-    pub fn store_reply_as(&mut self, slot: Slot, reference: &impl Value) {
-        self.output.reference = Some(Reference { slot, bytes: codec::encode(reference) });
-    }
-
-    /// If the reply to an earlier command is still stored as a reference, replaces that by the reply.
-    pub fn copy_reply(&mut self, command: u128) {
-        if self.command == Some(command) {
-            return;
-        }
-        for tree in [&RECENT_REPLIES, &REPLIES] {
-            let key = tree.key(&command);
-            let Some(bytes) = self.bytes(self.source(tree), &key) else { continue };
-            let StoredReply::<S::Contract> { digest, content } = StoredReply::read(&bytes);
-            if let Content::Reference(reference) = content {
-                let reply = Ok(S::resolve(self, &reference.bytes));
-                self.writes.insert(key, Some(StoredReply::<S::Contract>::encode(digest, &reply, None)));
-            }
-        }
     }
 
     /// Passes a note to [`Service::summarise`], and to [`Service::committed`] once this turn is committed.

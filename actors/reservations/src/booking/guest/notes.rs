@@ -8,6 +8,7 @@ use super::erase::require_guest;
 use crate::access::require_version;
 use crate::booking::find_visible;
 use crate::guests::edit::{check_note, check_note_count};
+use crate::state::RESERVATIONS;
 use crate::{Reservations, access, clock};
 
 pub(crate) fn add_note(turn: &mut Turn<'_, Reservations>, request: AddNote) -> Result<(), Refusal> {
@@ -28,6 +29,6 @@ pub(crate) fn add_note(turn: &mut Turn<'_, Reservations>, request: AddNote) -> R
     // No writes above this line, no refusals below it.
     notes.push(Note { at: clock::now(turn, hotel), by, text, is_override: false });
     // Not a new version: guests and partners see no change.
-    crate::stored::put(turn, &reservation);
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
     Ok(())
 }

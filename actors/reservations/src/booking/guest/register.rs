@@ -18,7 +18,7 @@ use super::erase::require_guest;
 use crate::access::{self, require_version};
 use crate::booking::{find, find_visible, has_mail_text, mail_guest, record_for, save};
 use crate::clock::HotelClock;
-use crate::state::{HOTELS, REGISTER, Timer};
+use crate::state::{HOTELS, REGISTER, RESERVATIONS, Timer};
 use crate::{Occasion, Reservations, clock, zone};
 
 /// How long before arrival the invitation is sent. Guests who book later find the form on their booking's page.
@@ -112,7 +112,7 @@ pub(crate) fn invite(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     }
     // Not a new version: no response shows it.
     reservation.invited_to_register = true;
-    crate::stored::put(turn, &reservation);
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
     mail_guest(turn, id, Occasion::RegistrationInvited);
 }
 

@@ -19,7 +19,7 @@ use crate::booking::{author, record, save};
 use crate::folio::Posting;
 use crate::inventory::taken::{self, Rooms};
 use crate::rooms::outages::check_reason;
-use crate::state::{HOTELS, ROOMS};
+use crate::state::{HOTELS, RESERVATIONS, ROOMS};
 use crate::{Reservations, access, clock, guests};
 
 pub(crate) fn book_for_guest(
@@ -97,7 +97,7 @@ pub(crate) fn book_for_guest(
     if let Some(text) = override_reason {
         let by = turn.caller().effective_subject().to_owned();
         reservation.notes.push(Note { at: now, by, text, is_override: true });
-        crate::stored::put(turn, &reservation);
+        turn.put(&RESERVATIONS, &reservation.id, &reservation);
     }
     let held = reservation.clone();
     reservation.guest_id = picked.map(|record| record.id).or(held.guest_id);

@@ -21,10 +21,7 @@ use crate::{Reservations, access, zone};
 
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<Reservation, Refusal> {
     let owner = Owner::of_subject(turn.caller().effective_subject());
-    let held =
-        hold_for(turn, request, owner.ok_or(Refusal::Invalid(InvalidField::NoOwner))?, Restrictions::Apply)?;
-    crate::stored::refer_to(turn, &held);
-    Ok(held)
+    hold_for(turn, request, owner.ok_or(Refusal::Invalid(InvalidField::NoOwner))?, Restrictions::Apply)
 }
 
 /// Whether the restrictions and closed nights of the calendar can refuse a hold.
@@ -96,7 +93,6 @@ pub(crate) fn hold_for(
     let by = if owner.is(turn.caller().effective_subject()) { None } else { author(turn) };
     let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by, stay: None };
     let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
-    reservation.hold_command = turn.command_id();
     reservation.test_bank = turn.get(&BANK, &0).filter(|bank| bank.is_test());
     if let Some(agreement) = agreement {
         agreement.store_in(&mut reservation);

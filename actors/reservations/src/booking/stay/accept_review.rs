@@ -8,7 +8,7 @@ use protocol::{Timestamp, codec};
 use crate::access::require_version;
 use crate::booking::find_visible;
 use crate::booking::guest::erase::require_guest;
-use crate::state::ROOM_TYPES;
+use crate::state::{RESERVATIONS, ROOM_TYPES};
 use crate::{Reservations, access, clock, zone};
 
 pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay) -> Result<(), Refusal> {
@@ -37,7 +37,7 @@ pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
     // No writes above this line, no refusals below it.
     // Not a new version: no response shows it.
     send(turn, &mut reservation, content, turn.now());
-    crate::stored::put(turn, &reservation);
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
     Ok(())
 }
 

@@ -9,7 +9,7 @@ use protocol::Timestamp;
 use super::arrival;
 use crate::booking::{find, has_mail_text, mail_guest};
 use crate::clock::HotelClock;
-use crate::state::Timer;
+use crate::state::{RESERVATIONS, Timer};
 use crate::{Occasion, Reservations, zone};
 
 pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
@@ -45,6 +45,6 @@ pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: Reservatio
     }
     // Not a new version: no response shows it.
     reservation.invited_to_review = true;
-    crate::stored::put(turn, &reservation);
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
     mail_guest(turn, id, Occasion::ReviewInvited);
 }

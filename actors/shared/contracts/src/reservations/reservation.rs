@@ -147,9 +147,6 @@ pub struct Reservation {
     /// The payments by card that were started since the last success.
     #[serde(default)]
     pub card_attempts: u8,
-    /// The id of the command that made the hold. Its stored reply may refer to this record.
-    #[serde(default)]
-    pub hold_command: Option<u128>,
 }
 
 impl Reservation {
@@ -230,7 +227,6 @@ impl Reservation {
             is_discarded: false,
             portal: None,
             card_attempts: 0,
-            hold_command: None,
             return_url,
         }
     }

@@ -8,9 +8,7 @@ use store::{Batch, Row};
 
 use super::batch::PendingBatch;
 use super::recent::{is_recent, may_be_recent};
-use super::rows::{
-    Content, EFFECTS_HELD, LAST_CHECK, META, ParkReason, RECENT_REPLIES, REPLIES, StoredReply, TIMERS,
-};
+use super::rows::{EFFECTS_HELD, LAST_CHECK, META, ParkReason, RECENT_REPLIES, REPLIES, StoredReply, TIMERS};
 use super::skip::Turns;
 use super::{
     CommandHead, Dropped, Engine, Entry, EntryResult, Halt, LogEntry, ReportHead, Stamp, check_supported,
@@ -168,12 +166,10 @@ impl<S: Service> Engine<S> {
         if let Some(bytes) = known.or_else(|| batch.bytes(state, &REPLIES.key(&id))) {
             return awaited.then(|| {
                 let stored = StoredReply::<S::Contract>::read(&bytes);
-                match stored.content {
-                    _ if stored.digest != digest => EntryResult::KeyReused,
-                    Content::Result(result) => EntryResult::Repeated(result),
-                    Content::Reference(reference) => {
-                        EntryResult::Repeated(Ok(S::resolve(&batch.reader(state), &reference.bytes)))
-                    }
+                if stored.digest == digest {
+                    EntryResult::Repeated(stored.result)
+                } else {
+                    EntryResult::KeyReused
                 }
             });
         }
@@ -182,11 +178,8 @@ impl<S: Service> Engine<S> {
         let needs_audit = self.checks_audits.load(Ordering::Relaxed)
             && caller.as_service().is_none()
             && S::Contract::command_access(&command).is_sensitive;
-        let mut reference = None;
         let result = self.turn(batch, caller, stamp, |turn, service| {
-            turn.command = Some(id);
             let result = service.apply(turn, command);
-            reference = turn.output.reference.take();
             if needs_audit && result.is_ok() && !turn.output.is_sensitive {
                 let is_idle = turn.writes.is_empty() && turn.output.outgoing.is_empty();
                 assert!(is_idle, "a sensitive command changed something without `Turn::audit`");
@@ -201,7 +194,8 @@ impl<S: Service> Engine<S> {
             Ok(result) => result,
             Err(dropped) => return awaited.then_some(EntryResult::Dropped(dropped)),
         };
-        let bytes = Some(StoredReply::<S::Contract>::encode(digest, &result, reference));
+        let stored = StoredReply::<S::Contract> { digest, result };
+        let bytes = Some(stored.encode());
         match recent.filter(|_| is_recent(id, digest, sent_at)) {
             Some(key) => drop(batch.overlay.insert(key, bytes)),
             None => {
@@ -209,7 +203,7 @@ impl<S: Service> Engine<S> {
                 batch.remember(state, u32::try_from(sent_at.seconds() / 3600).unwrap_or_default(), id);
             }
         }
-        awaited.then(|| match result {
+        awaited.then(|| match stored.result {
             Ok(reply) => EntryResult::Reply(reply),
             Err(refusal) => EntryResult::Refused(refusal),
         })

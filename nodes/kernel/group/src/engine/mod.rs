@@ -37,9 +37,7 @@ pub use divided::{Contents, Division};
 pub use entry::{CommandHead, Dropped, Entry, EntryResult, ReportHead, Stamp};
 pub use poll::poll;
 pub use restored::{begin_epoch, hold_effects, release_effects};
-pub(crate) use rows::{
-    Content, META, RECENT_REPLIES, REPLIES, Reference, SERVICES, StoredReply, TIME_ZONES, VACUUM,
-};
+pub(crate) use rows::{META, SERVICES, StoredReply, TIME_ZONES, VACUUM};
 pub use rows::{Meta, Parked};
 pub(crate) use time_zones::TimeZoneCache;
 pub use vacuum::Vacuum;
@@ -410,7 +408,7 @@ impl<S: Service> Engine<S> {
 
 /// Whether a row of a service's state is finished: see [`Service::IS_FINISHED`].
 pub fn is_finished<S: Service>(key: &[u8], value: &[u8]) -> bool {
-    S::IS_FINISHED.is_some_and(|is_finished| REPLIES.contains(key) || is_finished(key, value))
+    S::IS_FINISHED.is_some_and(|is_finished| rows::REPLIES.contains(key) || is_finished(key, value))
 }
 
 /// The name of a service, from its contract.

@@ -1,6 +1,6 @@
 //! The kernel's trees in each state. Prefix 0 belongs to consensus.
 
-use protocol::{Contract, Slot, Timestamp, codec};
+use protocol::{Contract, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
 use super::entry::Dropped;
@@ -12,7 +12,7 @@ use crate::turn::Outgoing;
 /// `0` → the clock of the last turn and the last row number.
 pub(crate) const META: Tree<u8, Meta> = Tree::kernel(1, "meta");
 /// Idempotency key → a [`StoredReply`].
-pub(crate) const REPLIES: Tree<u128, ()> = Tree::kernel(2, "replies");
+pub(super) const REPLIES: Tree<u128, ()> = Tree::kernel(2, "replies");
 /// (hour since 1970, row) → some of the idempotency keys of that hour, in the order of the log.
 pub(super) const BUCKETS: Tree<(u32, u64), Vec<u128>> = Tree::kernel(3, "buckets");
 /// Row → a message to be delivered or an effect to be performed.
@@ -42,7 +42,7 @@ pub(super) const TIME_ZONE_RELEASE: Tree<u8, String> = Tree::kernel(12, "time zo
 pub(super) const LAST_CHECK: Tree<u8, LastCheck> = Tree::kernel(13, "last check");
 
 /// Id of a command without an idempotency key → its [`StoredReply`], for some minutes: see [`super::recent`].
-pub(crate) const RECENT_REPLIES: Tree<u128, ()> = Tree::kernel(14, "recent replies");
+pub(super) const RECENT_REPLIES: Tree<u128, ()> = Tree::kernel(14, "recent replies");
 /// `0` → the group's vacuums. Absent until a turn has asked for one.
 pub(crate) const VACUUM: Tree<u8, super::Vacuum> = Tree::kernel(15, "vacuum");
 
@@ -83,59 +83,28 @@ impl Meta {
 pub(crate) struct StoredReply<C: Contract> {
     /// The digest of the command.
     pub digest: u64,
-    pub content: Content<C>,
+    pub result: Result<C::Reply, C::Refusal>,
 }
 
-/// See [`StoredReply`].
-pub(crate) enum Content<C: Contract> {
-    Result(Result<C::Reply, C::Refusal>),
-    Reference(Reference),
-}
-
-/// See [`Turn::store_reply_as`](crate::Turn::store_reply_as).
-#[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Reference {
-    pub slot: Slot,
-    #[serde(with = "serde_bytes")]
-    pub bytes: Vec<u8>,
-}
-
-/// Follows the digest. A reply or a refusal comes last.
-#[derive(Serialize, Deserialize)]
-enum Kind {
-    Reply,
-    Refusal,
-    Reference(Reference),
-}
-
+/// The bytes are those of the tuple `(digest, result)`.
 impl<C: Contract> StoredReply<C> {
-    /// The bytes of a result, or of the reference that replaces it.
-    pub fn encode(
-        digest: u64,
-        result: &Result<C::Reply, C::Refusal>,
-        reference: Option<Reference>,
-    ) -> Vec<u8> {
-        codec::encode_with(|bytes| match (result, reference) {
-            (Ok(_), Some(reference)) => codec::encode_into(bytes, &(digest, Kind::Reference(reference))),
-            (Ok(reply), None) => {
-                codec::encode_into(bytes, &(digest, Kind::Reply));
-                (C::codecs().reply.encode_into)(bytes, reply);
-            }
-            (Err(refusal), _) => {
-                codec::encode_into(bytes, &(digest, Kind::Refusal));
-                (C::codecs().refusal.encode_into)(bytes, refusal);
+    pub fn encode(&self) -> Vec<u8> {
+        codec::encode_with(|bytes| {
+            codec::encode_into(bytes, &(self.digest, self.result.as_ref().map(drop).map_err(drop)));
+            match &self.result {
+                Ok(reply) => (C::codecs().reply.encode_into)(bytes, reply),
+                Err(refusal) => (C::codecs().refusal.encode_into)(bytes, refusal),
             }
         })
     }
 
     pub fn decode(bytes: &[u8]) -> Result<Self, codec::DecodeError> {
-        let ((digest, kind), rest): ((u64, Kind), _) = codec::decode_head(bytes)?;
-        let content = match kind {
-            Kind::Reply => Content::Result(Ok(C::codecs().reply.decode_tail(rest)?)),
-            Kind::Refusal => Content::Result(Err(C::codecs().refusal.decode_tail(rest)?)),
-            Kind::Reference(reference) => Content::Reference(reference),
+        let ((digest, outcome), rest): ((u64, Result<(), ()>), _) = codec::decode_head(bytes)?;
+        let result = match outcome {
+            Ok(()) => Ok(C::codecs().reply.decode_tail(rest)?),
+            Err(()) => Err(C::codecs().refusal.decode_tail(rest)?),
         };
-        Ok(Self { digest, content })
+        Ok(Self { digest, result })
     }
 
     /// As [`Self::decode`], in a running replica, which damage stops.

@@ -8,7 +8,7 @@ use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
 use super::batch::PendingBatch;
-use super::rows::{Content, OUTBOX, PARKED, RECENT_REPLIES, REPLIES, StoredReply, VACUUM};
+use super::rows::{OUTBOX, PARKED, RECENT_REPLIES, REPLIES, StoredReply, VACUUM};
 use super::{Engine, Stamp};
 use crate::service::Service;
 use crate::turn::Outgoing;
@@ -83,10 +83,9 @@ impl<S: Service> Engine<S> {
         let reader = batch.reader(&**self.state());
         let rows = reader.encoded_after(tree, position.after.as_ref(), REPLIES_PER_ENTRY);
         let redacted = rows.iter().filter_map(|(id, bytes)| {
-            let StoredReply::<S::Contract> { digest, content } = StoredReply::read(bytes);
-            let Content::Result(Ok(mut reply)) = content else { return None };
-            self.service().redact(&reader, &mut reply);
-            Some((tree.key(id), Some(StoredReply::<S::Contract>::encode(digest, &Ok(reply), None))))
+            let mut stored = StoredReply::<S::Contract>::read(bytes);
+            self.service().redact(&reader, stored.result.as_mut().ok()?);
+            Some((tree.key(id), Some(stored.encode())))
                 .filter(|(_, redacted)| redacted.as_ref() != Some(bytes))
         });
         let redacted: Vec<_> = redacted.collect();
