@@ -355,7 +355,6 @@ pub fn mount_apis(
         publishable_key: apis.publishable_key.clone(),
         bank: apis.bank_client().ok(),
     };
-    let offers = || apis.key.seal(purpose::OFFERS);
     #[cfg(feature = "auth")]
     let server = server
         .service(
@@ -402,14 +401,13 @@ pub fn mount_apis(
             reservations_api::api(
                 client(),
                 credentials(),
-                offers(),
+                apis.key.seal(purpose::OFFERS),
                 apis.booking_links(),
                 apis.visitor_limits.clone(),
                 cursors(),
                 limits,
             ),
         )
-        .fast_path(reservations_api::LIST_OFFERS, reservations_api::fast_path(client(), offers()))
         .body_limit(reservations_api::IMPORT_PATHS[0], reservations_api::IMPORT_BYTES_MAX)
         .body_limit(reservations_api::IMPORT_PATHS[1], reservations_api::IMPORT_BYTES_MAX)
         .problems(reservations_api::PROBLEMS);

@@ -58,37 +58,6 @@ async fn pay(api: &TestApi, id: &str) {
 }
 
 #[tokio::test]
-async fn offers_are_the_same_by_the_fast_path() {
-    let api = opened(false).await;
-    let offers = format!("/v1/hotels/{}/offers", hotel());
-    let none = format!("/v1/hotels/{}/offers", HotelId::of_reference("none"));
-    for (path, query) in [
-        (&offers, STAY.to_owned()),
-        (&offers, format!("{STAY}&guests=3&rooms=2")),
-        (&offers, format!("{STAY}&guests=1&rooms=2")),
-        (&offers, format!("{STAY}&rooms=51")),
-        (&offers, "check_in=2026-12-24".to_owned()),
-        (&offers, "check_in=2026-12-24&check_out=2026-12-23".to_owned()),
-        (&offers, "check_in=2026-11-01&check_out=2026-11-02".to_owned()),
-        (&none, STAY.to_owned()),
-        (&"/v1/hotels/htl_7/offers".to_owned(), STAY.to_owned()),
-    ] {
-        let fast = api.get(&Principal::anonymous(), &format!("{path}?{query}")).await;
-        // A request that names no children means the same, and is left to the operation.
-        let usual = api.get(&Principal::anonymous(), &format!("{path}?{query}&children=")).await;
-        let [fast, usual] = [fast, usual].map(|mut answer| {
-            for offer in answer.json["items"].as_array_mut().into_iter().flatten() {
-                // Sealed anew for each response.
-                offer["offer"] = json!(offer["offer"].as_str().unwrap().starts_with("v4.local."));
-            }
-            answer.json.as_object_mut().unwrap().remove("instance");
-            (answer.status, answer.json)
-        });
-        assert_eq!(fast, usual, "{path} {query}");
-    }
-}
-
-#[tokio::test]
 async fn an_offer_becomes_a_reservation() {
     let api = opened(false).await;
     let offer = offer(&api).await;

@@ -158,10 +158,7 @@ pub fn test_api(sandbox: bool) -> TestApi {
         edge::Cursors::random(),
         visitor::attempts::AttemptLimits::in_memory(),
     );
-    let fast_path = reservations_api::fast_path(services.client(), key.seal("offers"));
-    let server = edge::Server::new(edge::Settings::default())
-        .service("reservations", "Reservations", api)
-        .fast_path(reservations_api::LIST_OFFERS, fast_path);
+    let server = edge::Server::new(edge::Settings::default()).service("reservations", "Reservations", api);
     let server =
         Box::new(poem::endpoint::ToDynEndpoint(server.problems(reservations_api::PROBLEMS).endpoint()));
     TestApi { services, links, outbox, server }

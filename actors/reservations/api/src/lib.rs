@@ -38,7 +38,6 @@ use reservations::documents::booking_links::BookingLinks;
 use reservations::documents::hotel_time;
 
 pub use books::InvoiceWriter;
-pub use offers::fast_path::{LIST_OFFERS, fast_path};
 pub use problems::ALL as PROBLEMS;
 pub use transfer::export::{IMPORT_BYTES_MAX, IMPORT_PATHS};
 

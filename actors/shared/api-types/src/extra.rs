@@ -3,7 +3,6 @@
 use contracts::reservations;
 use edge::ApiError;
 use poem_openapi::Object;
-use serde::Serialize;
 
 /// An extra to book.
 #[derive(Debug, Clone, Object)]
@@ -47,7 +46,7 @@ impl ExtraChoice {
 }
 
 /// An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each period.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct BookedExtra {
     /// The extra.
@@ -59,12 +58,10 @@ pub struct BookedExtra {
     /// The date of its first charge.
     pub date: edge::Date,
     /// The number of nights. Absent if it is charged once.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub night_count: Option<u32>,
     /// Its price for all of these, in minor units, without a tax that is added.
     pub amount: i64,
     /// True for a compulsory charge, which cannot be removed. Absent for an extra that was chosen.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub compulsory: Option<bool>,
 }
 

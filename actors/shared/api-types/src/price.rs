@@ -2,12 +2,11 @@
 
 use domain::{Percent, TaxAmount, TaxKind};
 use poem_openapi::Object;
-use serde::{Serialize, Serializer};
 
 use crate::Schema;
 
 /// The price of one night for all rooms.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct Nightly {
     /// The date on which the night begins.
     pub date: edge::Date,
@@ -15,28 +14,24 @@ pub struct Nightly {
     pub amount: i64,
     /// The room type of this night, if the guest has moved to another one since.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub room_type_id: Option<String>,
 }
 
 /// A tax or fee.
-#[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Tax {
     /// The name, as shown to guests.
     pub name: String,
     /// Its kind.
-    #[serde(serialize_with = "write_kind")]
     pub kind: Schema<TaxKind>,
     /// The amount, in minor units of the currency.
     pub amount: i64,
     /// Whether the amounts of the nights include this tax.
     pub included: bool,
     /// The rate. Absent for a tax with an amount for each person.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub percent: Option<f64>,
     /// The amount on which `percent` is due, in minor units: the net price for an included tax.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub taxable_amount: Option<i64>,
 }
 
@@ -46,8 +41,4 @@ impl From<TaxAmount> for Tax {
         let kind = tax.kind.into();
         Self { name: tax.name, kind, amount: tax.amount, included: tax.included, percent, taxable_amount }
     }
-}
-
-fn write_kind<S: Serializer>(kind: &Schema<TaxKind>, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.serialize_str(kind.0.as_str())
 }

@@ -30,8 +30,6 @@ pub trait FastPath: Send + Sync + 'static {
 /// A `GET` request without a body, whose head is valid.
 #[derive(Debug)]
 pub struct PlainRequest<'a> {
-    /// The segment of the path that is a parameter, as it was sent; empty if the path has none.
-    pub segment: &'a str,
     query: &'a str,
     headers: &'a HeaderMap,
 }
@@ -56,42 +54,22 @@ pub fn set_once<T>(parameter: &mut Option<T>, value: Option<T>) -> Option<()> {
 
 /// The fast path of a route.
 pub(crate) struct FastRoute {
-    /// The path up to its parameter, and what follows the parameter if there is one.
-    path: (String, Option<String>),
+    path: String,
     pub route: Arc<RouteMetrics>,
     inputs: Inputs,
     operation: Box<dyn FastPath>,
 }
 
 impl FastRoute {
-    /// `template` is the path as in the document, with at most one parameter.
-    pub fn new(template: &str, inputs: Inputs, operation: Box<dyn FastPath>) -> Self {
-        let path = match template.split_once('{') {
-            None => (template.to_owned(), None),
-            Some((before, rest)) => {
-                let after = rest.split_once('}').map(|(_, after)| after.to_owned());
-                (before.to_owned(), after)
-            }
-        };
-        Self { path, route: Arc::new(RouteMetrics::new(template)), inputs, operation }
-    }
-
-    /// The parameter of a path that belongs to this route.
-    fn segment<'a>(&self, path: &'a str) -> Option<&'a str> {
-        let rest = path.strip_prefix(&*self.path.0)?;
-        let segment = match &self.path.1 {
-            None => return rest.is_empty().then_some(rest),
-            Some(after) => rest.strip_suffix(&**after)?,
-        };
-        let plain = segment.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
-        (plain && !segment.is_empty()).then_some(segment)
+    pub fn new(path: &str, inputs: Inputs, operation: Box<dyn FastPath>) -> Self {
+        Self { path: path.to_owned(), route: Arc::new(RouteMetrics::new(path)), inputs, operation }
     }
 
     /// Whether the route answers this request, by its method, path and headers.
     pub fn serves(&self, request: &Request) -> bool {
         let headers = request.headers();
         *request.method() == Method::GET
-            && self.segment(request.uri().path()).is_some()
+            && request.uri().path() == self.path
             && !headers.contains_key(header::CONTENT_LENGTH)
             && !headers.contains_key(header::TRANSFER_ENCODING)
             && is_readable_once(headers.get_all(header::ACCEPT_LANGUAGE).iter())
@@ -100,9 +78,8 @@ impl FastRoute {
 
     /// The answer to a request that the route serves. `None` leaves it to the operation.
     pub fn answer(&self, request: &Request, caller: Caller) -> Option<FastAnswer<'_>> {
-        let segment = self.segment(request.uri().path())?;
         let query = request.uri().query().unwrap_or_default();
-        self.operation.answer(&PlainRequest { segment, query, headers: request.headers() }, caller)
+        self.operation.answer(&PlainRequest { query, headers: request.headers() }, caller)
     }
 }
 

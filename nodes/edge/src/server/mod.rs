@@ -264,11 +264,10 @@ impl Server {
         self
     }
 
-    /// Has plain requests of an operation answered by a [`FastPath`]. `template` is the operation's path as in the document:
-    /// `/v1/notes/{note_id}`.
+    /// Has plain requests of an operation answered by a [`FastPath`]. Its `path` has no parameter.
     #[must_use]
-    pub fn fast_path(mut self, template: &str, fast_path: impl FastPath) -> Self {
-        self.fast_paths.push((template.to_owned(), Box::new(fast_path)));
+    pub fn fast_path(mut self, path: &str, fast_path: impl FastPath) -> Self {
+        self.fast_paths.push((path.to_owned(), Box::new(fast_path)));
         self
     }
 

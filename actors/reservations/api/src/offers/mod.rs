@@ -1,4 +1,3 @@
 //! Offers: the prices of a stay.
 
-pub(super) mod fast_path;
 pub(super) mod operations;

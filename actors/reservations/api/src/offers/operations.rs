@@ -1,12 +1,11 @@
 //! Offers: the prices of a stay.
 
-use contracts::reservations::{GetHotel, GetOffers, GetReservation, Offers, Quote, Refusal, default_guests};
+use contracts::reservations::{GetHotel, GetOffers, GetReservation, Quote, Refusal, default_guests};
 use domain::{HotelId, ReservationId};
 use edge::{ApiError, Caller, ClientAddress, Json, OptionalLimit, Page, Paging};
 use group::{Call, Failure};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Parameter};
-use token::Seal;
 
 use crate::reservation::response::OfferItem;
 use crate::{Shared, Tag, problem};
@@ -111,20 +110,12 @@ impl Api {
         };
         let (Shared { client, attempts, offers: seal, .. }, address) = (&self.0, ClientAddress::of(http));
         let found = visitor::promo_codes::offers(client, &caller.call(), attempts, address, request).await?;
+        let found = found.map_err(|failure| edge::api_error(failure, problem))?;
+        let items = found.offers.iter().map(|offer| OfferItem::seal(offer, seal, change_of)).collect();
         let key =
             |item: &OfferItem| (item.room_type_id.clone(), item.rate_plan_id.clone(), item.parts.is_some());
-        paging.page(&self.0.cursors, limit.0, page(found, seal, change_of)?.items, key).map(Json)
+        paging.page(&self.0.cursors, limit.0, items, key).map(Json)
     }
-}
-
-/// The offers for a stay, each sealed.
-pub(crate) fn page(
-    found: Result<Offers, Failure<Refusal>>,
-    seal: &Seal,
-    change_of: Option<ReservationId>,
-) -> Result<Page<OfferItem>, ApiError> {
-    let found = found.map_err(|failure| edge::api_error(failure, problem))?;
-    Ok(Page::single(found.offers.iter().map(|offer| OfferItem::seal(offer, seal, change_of)).collect()))
 }
 
 impl Shared {

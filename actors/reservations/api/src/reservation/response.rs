@@ -6,7 +6,6 @@ use contracts::reservations::{self, BookingNumber, ChangeOffer, Offer, Quote, Re
 use domain::{Date, ReservationId, RoomTypeId};
 use poem_openapi::Object;
 use protocol::Timestamp;
-use serde::Serialize;
 use token::Seal;
 use use_cases::offers;
 
@@ -16,8 +15,7 @@ use super::terms::{CancellationTerms, OfferPayment, ReservationPayment};
 use crate::ReservationStatus;
 
 /// A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
-// `Serialize` is for the fast path, and must agree with `Object`: see docs/adr/0009-json.md.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "Offer", skip_serializing_if_is_none)]
 pub struct OfferItem {
     /// The room type.
@@ -43,28 +41,22 @@ pub struct OfferItem {
     /// The number of guests, with the children.
     pub guests: u32,
     /// The age of each child. Omitted if there are none.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub children: Option<Vec<u8>>,
     /// The price of each night for all rooms, in minor units.
     pub nightly: Vec<Nightly>,
     /// The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there are none.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub savings: Option<Money>,
     /// The promotion code. Omitted if there is none, or if the rate plan excludes it.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub promo_code: Option<String>,
     /// The part of the total that goes to a company's account. Omitted if there is none.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub company_total: Option<Money>,
     /// The extras in the total. Omitted if there are none.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<BookedExtra>>,
     /// Mandatory taxes and fees, of the nights and the extras.
     pub taxes: Vec<Tax>,
     /// The total price, with all taxes and fees except `taxes_at_hotel`.
     pub total: Money,
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub taxes_at_hotel: Option<Vec<TaxAtHotel>>,
     /// The cancellation terms.
     pub cancellation: CancellationTerms,
@@ -72,10 +64,8 @@ pub struct OfferItem {
     pub payment: OfferPayment,
     /// The different rooms of a combination. Its own room type and rate plan are those of the first, or of the room that changes, and
     /// its names list all. Omitted for equal rooms.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub parts: Option<Vec<OfferPart>>,
     /// The meals in the price, if the hotel states them.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<api_types::MealPlan>,
     /// The hotel's time zone.
     pub time_zone: String,

@@ -4,7 +4,6 @@ use api_types::Money;
 use contracts::reservations::{self as contract, Night, Quote, Reservation, Stay, StayState};
 use edge::ApiError;
 use poem_openapi::{Enum, Object};
-use serde::Serialize;
 
 use super::operations::line;
 use crate::Shared;
@@ -103,7 +102,7 @@ pub(crate) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
 }
 
 /// Equal rooms in a combination.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct OfferPart {
     /// The room type.
     pub room_type_id: String,

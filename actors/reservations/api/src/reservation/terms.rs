@@ -5,10 +5,9 @@ use contracts::reservations::{self, Awaited, BookingNumber, Quote, RequestReason
 use domain::Currency;
 use poem_openapi::{Enum, Object};
 use protocol::Timestamp;
-use serde::Serialize;
 
 /// The cancellation terms.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct CancellationTerms {
     /// Cancellation is free until this instant; null: never free.
     #[oai(nullable)]
@@ -17,14 +16,13 @@ pub struct CancellationTerms {
     pub penalty: Money,
     /// Higher fees that begin later, the earliest first. Omitted if there are none.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub steps: Option<Vec<CancellationStep>>,
     /// Guests and partners can cancel until this instant, the end of the check-in day at the hotel.
     pub cancellable_until: edge::Instant,
 }
 
 /// A later cancellation fee.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct CancellationStep {
     /// The fee applies after this instant.
     pub begins_at: edge::Instant,
@@ -48,7 +46,7 @@ impl From<&Quote> for CancellationTerms {
 }
 
 /// When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct OfferPayment {
     /// What confirms the booking; for different rooms, the most that one of them asks for.
@@ -56,19 +54,16 @@ pub struct OfferPayment {
     /// The amount that confirms the booking.
     pub now: Money,
     /// The later charges of the saved card. Omitted if there are none.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub later: Option<Vec<ScheduledCharge>>,
     /// Present if `now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the hold with
     /// `by_transfer`.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub transfer_days: Option<u8>,
     /// Present and true if no cards are taken. The hold then has a `payment.deposit`, and only awaits its confirmation.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub by_transfer: Option<bool>,
 }
 
 /// A later charge of the saved card. Without a card, the guest is mailed a payment link then.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct ScheduledCharge {
     /// When it is due.
     pub at: edge::Instant,
