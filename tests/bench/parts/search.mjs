@@ -26,6 +26,12 @@ async function setUp(build) {
   return { server, queries };
 }
 
+async function atFullLoad({ server, queries }) {
+  const requests = queries.map((query) => [`/v1/hotels?${query}&limit=20`]), before = server.cpuMs();
+  const sample = await saturate(server.url, requests, 3);
+  return { ...sample, cpu: 1000 * (server.cpuMs() - before) / sample.count };
+}
+
 async function underAttack({ server, queries }) {
   const [attacker, ...guests] = list(21, () => new Visitor(server.url, { isRemote: true }));
   const expensive = async (index) => {
@@ -45,12 +51,13 @@ async function underAttack({ server, queries }) {
 export default async function search(builds) {
   const subjects = await prepare(builds, setUp);
   const { memory } = await inTurns("memory", 1, subjects, ({ server }) => ({ memory: memoryMB(server.pid()) }));
-  const { rate, pageMs } = await inTurns("searches", size(5, 1), subjects, async ({ server, queries }) => ({
-    ...await profiled("search", server, () => saturate(server.url, queries.map((query) => [`/v1/hotels?${query}&limit=20`]), 3)),
+  const { rate, cpu, pageMs } = await inTurns("searches", size(5, 1), subjects, async ({ server, queries }) => ({
+    ...await profiled("search", server, () => atFullLoad({ server, queries })),
     pageMs: await medianMs(size(51, 3), (index) => send("GET", `${server.url}/search?${queries[index]}`), (page) => ok(page, "<main")),
   }));
   figure("The results page", "ms", pageMs);
   figure("API searches per second", "", rate, { ratioMin: 1, headline: "Searches per second" });
+  figure("CPU per search", "µs", cpu);
   const { p99, failed } = await inTurns("expensive searches", 1, subjects, async (subject) => {
     const sample = await profiled("expensive-searches", subject.server, () => underAttack(subject));
     // It may have minutes of work queued.
