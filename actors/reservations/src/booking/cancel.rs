@@ -1,6 +1,6 @@
-//! Cancels a reservation. A hold is released free of charge. A guest or partner who cancels a paid reservation pays the fee that
-//! its policy sets at this instant, and can cancel until the end of the check-in day. The hotel can cancel until check-out; then
-//! everything is refunded, unless staff sets a fee.
+//! Cancels a reservation. A hold is released free of charge. A guest or partner can cancel a confirmed
+//! reservation until the end of the check-in day, and pays the fee that its policy sets at that moment. The
+//! hotel can cancel until check-out, with a full refund unless staff set a fee.
 
 use contracts::reservations::{
     Cancel, CancelledBy, FeeKind, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
@@ -68,7 +68,7 @@ pub(crate) fn carry_out(
     save(turn, reservation, now)
 }
 
-/// Who asks for a change, and whether this is staff that handles the hotel's bookings.
+/// The caller of a change or cancellation, and whether they work at the hotel's front desk.
 #[derive(Clone, Copy)]
 pub(crate) struct Caller<'a> {
     pub principal: &'a Principal,
@@ -83,8 +83,8 @@ impl<'a> Caller<'a> {
     }
 }
 
-/// Who cancels or changes. A person's own booking is cancelled by the guest, even if this person works for the hotel, unless the request
-/// sets the fee.
+/// The party that cancels or changes a reservation. Staff count as the guest on their own bookings, unless
+/// the request sets a fee.
 pub(crate) fn cancelled_by(
     Caller { principal: caller, is_staff }: Caller<'_>,
     reservation: &Reservation,
@@ -103,7 +103,8 @@ pub(crate) fn cancelled_by(
     Ok(if is_guest { CancelledBy::Guest } else { CancelledBy::Partner })
 }
 
-/// Until when a paid reservation can be cancelled. Afterwards the hotel records a no-show or refunds the payment.
+/// The cancellation deadline of a confirmed reservation. Afterwards the hotel records a no-show or refunds
+/// the payment.
 fn cancellable_until(turn: &Turn<'_, Reservations>, reservation: &Reservation, by: CancelledBy) -> Timestamp {
     match by {
         CancelledBy::Guest | CancelledBy::Partner => reservation.policy().guest_until,
@@ -135,7 +136,8 @@ fn paid_penalty(
     }
 }
 
-/// The fee that staff has set, in minor units; 0 without one. Above `max` it is refused as `too_high`.
+/// Validates a fee set by staff, and returns it in minor units (0 if there is none). A fee outside `0..=max`
+/// is refused as `too_high`.
 pub(super) fn checked_fee(
     reservation: &Reservation,
     fee: Option<Money>,

@@ -1,4 +1,4 @@
-//! The invariants that one reservation has on its own. They also decide whether an import is accepted.
+//! The invariants of a single reservation. Imports are checked against them too.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +26,8 @@ pub(crate) fn violated(found: &Reservation) -> Option<&'static str> {
     )
 }
 
-/// Each stay has a number of its own and consecutive nights. Only the stays of a confirmed reservation have begun.
+/// Each stay has a unique number and consecutive nights. Only a confirmed reservation has stays that have
+/// begun.
 fn stays_have_consecutive_nights(found: &Reservation) -> bool {
     let is_whole = |stay: &Stay| {
         !stay.nights.is_empty() && stay.nights.is_sorted_by(|one, next| one.date.plus_days(1) == next.date)
@@ -42,8 +43,8 @@ fn stays_have_consecutive_nights(found: &Reservation) -> bool {
         && found.departure() >= found.dates().check_in()
 }
 
-/// A hold has no folio. The folio has one line for each night of a stay that takes a room, with its price, and no other.
-/// Its extras and taxes are those that were quoted.
+/// A hold has no folio. Otherwise the folio has exactly one line for each night that occupies a room, at that
+/// night's price. Its extras and taxes match the quote.
 fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> bool {
     let stays = found.stays.iter().filter(|_| found.status().takes_rooms());
     let nights = stays
@@ -74,8 +75,9 @@ fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> bool {
     }
 }
 
-/// The folio has each accepted payment with its refunds, and no other. No more than a payment is refunded. A reservation was
-/// confirmed by a payment, unless nothing was due, or its deposit is due by a date.
+/// The folio has exactly the accepted payments and their refunds, and no refund exceeds its payment. A
+/// confirmed reservation has a payment, unless nothing was due, it was on credit, or its deposit has a due
+/// date.
 fn the_folio_has_the_accepted_payments(found: &Reservation) -> bool {
     let is_posted = |payment: &ReceivedPayment| {
         let sum = |item: FolioItem| found.folio.sum(|posted| *posted == item);
@@ -93,20 +95,20 @@ fn the_folio_has_the_accepted_payments(found: &Reservation) -> bool {
     found.payments.iter().all(is_posted) && (was_paid || may_be_unpaid)
 }
 
-/// A change that waits for its payment has an expiry time, and its reservation is confirmed.
+/// A change that is awaiting payment has an expiry time, and its reservation is confirmed.
 fn a_change_waits_for_a_limited_time(found: &Reservation) -> bool {
     found.pending_change().is_none_or(|change| {
         found.status() == Status::Confirmed && change.payable > 0 && change.expires_at.is_some()
     })
 }
 
-/// A timeline is in the order of time, from creation to the last change.
+/// The timeline is in chronological order, from creation to the last change.
 fn the_timeline_is_ordered(found: &Reservation) -> bool {
     let times: Vec<_> = found.timeline.iter().map(|entry| entry.at).collect();
     times.is_sorted() && times.first() == Some(&found.created_at) && times.last() <= Some(&found.updated_at)
 }
 
-/// The first link of a reservation has the number 1, and each event that replaced it raised the number.
+/// A reservation's first link has the number 1, and each replacement increases the number.
 fn links_are_numbered_from_one(found: &Reservation) -> bool {
     let replaced = found.events().filter(|event| *event == TimelineEvent::LinkReplaced).count();
     // Long timelines do not contain all events.
@@ -130,8 +132,9 @@ fn moves_change_only_the_payer(found: &Reservation) -> bool {
     lines.iter().enumerate().all(is_right)
 }
 
-/// A discount has the taxes of its reductions, and its reversal their opposite. While it stands, so do its charges. None is reduced below 0,
-/// and one that is reduced in full has no tax left.
+/// A discount carries the taxes of its reductions, and its reversal carries the opposite amounts. A charge
+/// cannot be reversed while a discount on it is in force. No charge is reduced below 0, and a fully
+/// discounted charge has no tax left.
 fn discounts_take_back_the_taxes_of_their_charges(found: &Reservation) -> bool {
     let folio = &found.folio;
     if folio.lines.iter().all(|line| line.reduces.is_empty()) {
@@ -141,7 +144,7 @@ fn discounts_take_back_the_taxes_of_their_charges(found: &Reservation) -> bool {
         Some(reversed) => reversed.reduces.iter().map(Reduction::reversed).eq(line.reduces.iter().cloned()),
         None if line.reduces.is_empty() => true,
         None => {
-            // The part that has found no charge has no taxes.
+            // Any remainder that is not allocated to a charge has no taxes.
             let mut rest = folio.parts_of(line).into_iter().filter(|(_, reduction)| reduction.is_none());
             line.item.is_charge()
                 && line.reduces.iter().all(|reduction| reduction.amount < 0)

@@ -1,4 +1,5 @@
-//! Ends a hold or a change that was not paid in time, releases its rooms, and has its open payment cancelled at the bank.
+//! Expires a hold or a change that was not paid in time: releases its rooms and cancels its open payment at
+//! the bank.
 
 use contracts::reservations::{State, TimelineEvent};
 use domain::ReservationId;

@@ -35,11 +35,11 @@ use crate::state::{
 };
 use crate::{Effect, Occasion, Recipient, Reservations, access, changes, guests};
 
-/// The length of a timeline after which only changes of status are recorded, so that failed payments do not grow a row
-/// without bound.
+/// The timeline length beyond which only status changes are recorded, so that failed payments cannot grow a
+/// row without bound.
 const TIMELINE_MAX: usize = 60;
 
-/// The same for a portal that keeps cancelling and reinstating a stay that has begun.
+/// The corresponding limit for a portal that keeps cancelling and reinstating a stay that has begun.
 const PORTAL_TIMELINE_MAX: usize = 1000;
 
 pub(crate) fn find(turn: &Turn<'_, Reservations>, id: ReservationId) -> Option<Reservation> {
@@ -52,7 +52,8 @@ pub(crate) fn find_visible(turn: &Turn<'_, Reservations>, id: ReservationId) -> 
     found.ok_or(Refusal::NoSuchReservation)
 }
 
-/// The reservation, for staff with a scope at its hotel. It does not exist for those who could not read it either.
+/// The reservation, for staff with `scope` at its hotel. A caller who may not read it either gets
+/// `NoSuchReservation`.
 pub(crate) fn find_with_scope(
     turn: &Turn<'_, Reservations>,
     id: ReservationId,
@@ -75,17 +76,16 @@ fn find_expected(
     require_version(reservation.version, expect).map(|()| reservation)
 }
 
-/// Appends an event of the whole reservation to the timeline.
 fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
     record_for(reservation, None, now, event);
 }
 
-/// Appends to the timeline. If the group's clock was ahead and was set back, the times before are in the future: the order stays
-/// that of the events.
+/// Appends an event to the timeline. Its time is never before that of the previous entry, which can be in the
+/// future if the group's clock ran ahead and was reset.
 fn record_for(reservation: &mut Reservation, stay: Option<u16>, now: Timestamp, event: TimelineEvent) {
     let at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
     let changes_status = match event {
-        // These begin and end a task of the night audit.
+        // These events open and close a night audit task.
         TimelineEvent::RevisionNotApplied => {
             !is_cancelled_at_portal(reservation) && reservation.timeline.len() < PORTAL_TIMELINE_MAX
         }
@@ -126,7 +126,8 @@ fn record_for(reservation: &mut Reservation, stay: Option<u16>, now: Timestamp, 
     }
 }
 
-/// Until a later revision, or a change by staff, shows that the stay goes on.
+/// Whether a portal's revision could not be applied, and no later revision or change by staff has shown that
+/// the stay continues.
 pub(crate) fn is_cancelled_at_portal(found: &Reservation) -> bool {
     use TimelineEvent::{Changed, RevisionNotApplied, StayChanged};
     let is_decisive = |event: &TimelineEvent| matches!(event, Changed | RevisionNotApplied | StayChanged);
@@ -149,7 +150,7 @@ fn save_with(
     other_events: Vec<Change>,
     now: Timestamp,
 ) -> Reservation {
-    // A change that waits for its payment ends with the reservation, and when the guest arrives.
+    // A pending change is dropped when the reservation ends or the guest checks in.
     if reservation.status() != Status::Confirmed {
         end_pending_change(turn, &mut reservation, now);
     }
@@ -167,8 +168,8 @@ fn save_with(
     write(turn, before.as_ref(), reservation, other_events, now)
 }
 
-/// Writes and publishes a reservation, and returns it with its numbered rooms. `before` is the stored one. The `other_events` go into
-/// the same message.
+/// Writes and publishes a reservation, and returns it with its room assignments. `before` is the stored
+/// version. The `other_events` go into the same message.
 fn write(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -180,7 +181,8 @@ fn write(
     write_linked(turn, before, after, other_events, now, false)
 }
 
-/// [`write()`], for a reservation that has the records of its guests. `is_moved`: it comes from another server.
+/// [`write()`], for a reservation that is already linked to its guest records. `is_moved` is set if it was
+/// transferred from another server.
 fn write_linked(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -205,16 +207,16 @@ fn write_linked(
     stored
 }
 
-/// The author of the turn's entries in a timeline. Services and timers are no authors.
+/// The author of this turn's timeline entries. `None` for services and timers.
 fn author(turn: &Turn<'_, Reservations>) -> Option<String> {
     let subject = turn.caller().effective_subject();
     (!subject.is_empty() && !subject.starts_with("svc:")).then(|| subject.to_owned())
 }
 
-/// Enters a state. A hold that was paid or has ended does not count as unpaid any more.
+/// Sets the state. A hold that was paid or has ended no longer counts as an unpaid hold.
 fn set_state(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, state: State) {
     if matches!(reservation.state, State::Held { .. }) {
-        // An unpaid booking counts for the visitor's address like a hold that is released.
+        // An unpaid booking counts against the visitor's IP address, like a released hold.
         let is_paid = state == State::Confirmed && !sale::unpaid::is_unpaid(reservation);
         hold_limits::end(turn, reservation.id, if is_paid { End::Settled } else { End::Unpaid });
     }
@@ -246,13 +248,13 @@ fn confirm(
     mail(turn, reservation.id, Occasion::Confirmed);
 }
 
-/// Enters a reservation into the indices of confirmed ones.
+/// Adds a reservation to the indices of confirmed reservations.
 fn list_for_staff(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
     turn.put(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id), &());
     turn.put(&BY_NUMBER, &(BookingNumber::from(reservation.id).0, reservation.id), &());
 }
 
-/// Enters a new reservation into the indices of its owner.
+/// Adds a new reservation to its owner's indices.
 fn list_for_owner(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
     let (owner, rank) = (short_hash(&reservation.owner.subject()), rank(reservation.created_at));
     turn.put(&BY_OWNER, &(owner, rank, reservation.id), &());
@@ -261,12 +263,12 @@ fn list_for_owner(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) 
     }
 }
 
-/// Ends a change that waits for its payment. Its price is that of the stays as they were.
+/// Drops a change that is awaiting payment, because it was priced for the stays as they were.
 fn end_pending_change(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     change::pending::end(turn, reservation, now);
 }
 
-/// Gives a hold or a change more time, once.
+/// Extends the expiry of a hold or a pending change, at most once.
 fn extend_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, for_change: bool) {
     let (extended, expires_at) = match (reservation.changes.pending.as_deref_mut(), &mut reservation.state) {
         (Some(pending), _) if for_change => (&mut pending.extended, pending.change.expires_at.as_mut()),
@@ -287,11 +289,12 @@ fn release_rooms(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, n
     taken::exchange(turn, reservation, &taken::of_nights(reservation.kept_nights()), &Rooms::default(), now);
 }
 
-/// The hold has ended: its open payment is cancelled at the bank. If that is too late, payments reports the success.
+/// Cancels the open payment of a reservation that has ended. If the bank has already taken the money,
+/// `payments` reports the success.
 fn cancel_open_payment(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
     if let Some(payment) = reservation.open_payment {
         turn.emit(reservation.id.0, payments::CancelPayment { payment, expect: None });
-        // A payment that was lost would stay open otherwise, and prevent the guest's erasure.
+        // Otherwise a lost payment would stay open and block the guest's erasure.
         turn.emit(reservation.id.0, payments::CheckOpenPayment { payment, reservation: reservation.id });
     }
 }

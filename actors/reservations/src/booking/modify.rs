@@ -1,5 +1,5 @@
-//! Changes guest details or special requests, until check-out. A new mail address gets a new secret link, and the one that
-//! was sent to the old address stops working. That address is told so.
+//! Updates guest details or special requests, until check-out. A new email address gets a new secret link.
+//! The old link stops working, and the old address is notified.
 
 use contracts::reservations::{
     BookingLink, DetailsChange, InvalidField, Modify, Refusal, Reservation, Status, TimelineEvent,
@@ -12,7 +12,7 @@ use super::sale::hold::check_guest_name;
 use super::{find_expected, mail_guest, record, save};
 use crate::{Occasion, Reservations, clock};
 
-/// The most changes of a confirmed reservation's address: enough for typing errors, and too few to send spam with.
+/// How often a confirmed reservation's email address can change: enough for typos, too few for sending spam.
 const EMAIL_CHANGES_MAX: u32 = 3;
 
 pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Result<Reservation, Refusal> {
@@ -25,11 +25,11 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
     let details = DetailsChange { language: request.details.language.clone(), ..DetailsChange::default() };
     let only_language = Modify { details, ..only_address.clone() };
     match reservation.status() {
-        // Invoices and mails follow the stay.
+        // Invoices and mails are still sent after the stay, so their language can change.
         _ if request.details.language.is_some()
             && reservation.was_confirmed()
             && request == only_language => {}
-        // It turns a simplified invoice into a full one.
+        // Adding a billing address turns a simplified invoice into a full one.
         _ if adds_address && reservation.was_confirmed() && request == only_address => {}
         Status::Held | Status::Confirmed | Status::CheckedIn => {}
         status @ (Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow) => {
@@ -37,7 +37,7 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
         }
     }
     let moves = request.guest.as_ref().is_some_and(|guest| guest.email != reservation.guest.email);
-    // Whoever was given the link could otherwise lock the guest out.
+    // Otherwise anyone with the link could lock the guest out.
     if moves && BookingLink::of_caller(turn.caller()).is_some() {
         return Err(Refusal::Invalid(InvalidField::EmailByLink));
     }
@@ -52,7 +52,7 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
     }
     let is_stay = |number| reservation.stays.iter().any(|stay| stay.number == number);
     for (number, name) in &request.guest_names {
-        // A reservation that is written back lists its cancelled rooms too.
+        // A client that sends back the reservation it has read includes the cancelled rooms.
         let is_as_cancelled =
             reservation.cancelled_stays.iter().any(|stay| stay.number == *number && stay.guest_name == *name);
         check_guest_name(name.as_deref(), is_stay(*number) || is_as_cancelled)?;
@@ -77,7 +77,8 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
             replace_link(&mut reservation, now);
             super::dues::mandate::address_changed(turn, &mut reservation);
             (reservation.email_check.is_confirmed, reservation.email_check.code) = (false, None);
-            // The confirmation of a hold goes to the new address, and so does the offer of an option.
+            // An unconfirmed hold needs no notice: its confirmation, or an option's offer, goes to the new
+            // address.
             if reservation.was_confirmed() {
                 let number = reservation.link;
                 mail_guest(turn, reservation.id, Occasion::LinkReplaced { number });

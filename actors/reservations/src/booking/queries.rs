@@ -1,4 +1,4 @@
-//! Reads one reservation, and what it would cost to pay or change it.
+//! Queries for a reservation, its amount payable and previews of changes.
 
 use contracts::payments::{NotPayable, Payable};
 use contracts::reservations::{
@@ -19,7 +19,7 @@ use crate::hotel::queries::hotel;
 use crate::state::{BY_NUMBER, HOTELS, RESERVATIONS};
 use crate::{Reservations, access, clock};
 
-/// How many earlier links are recognized as replaced, so that a request costs little.
+/// How many earlier links are recognised as replaced. This limits the cost of a request.
 const EARLIER_LINKS_CHECKED: u32 = 32;
 
 pub(crate) fn get_reservations(
@@ -46,12 +46,12 @@ pub(crate) fn get_reservation_by_link(
     if is_tag_of(found.link) {
         return Ok(found);
     }
-    // Only whoever has had a valid link learns that there is a newer one.
+    // Only the holder of a previously valid link is told that it was replaced.
     let earlier = found.link.saturating_sub(EARLIER_LINKS_CHECKED)..found.link;
     if earlier.rev().any(is_tag_of) { Err(Refusal::LinkReplaced) } else { Err(Refusal::NoSuchReservation) }
 }
 
-/// How to reach the guest. Staff do not get the link: they act in their own name.
+/// The guest's contact details and secret link. Staff do not get the link: they act in their own name.
 pub(crate) fn get_guest_contact(
     view: &View<'_>,
     caller: &Principal,
@@ -75,7 +75,7 @@ pub(crate) fn list_notes(
     Ok(found.notes)
 }
 
-/// The booking with this number and this mail address.
+/// The booking with this number and email address.
 pub(crate) fn find_booking(view: &View<'_>, request: &FindBooking) -> Option<ReservationId> {
     let number = (request.number.0,);
     let mut ids = view.scan_back(&BY_NUMBER, &number).map(|((_, id), ())| id);
@@ -159,7 +159,8 @@ pub(crate) fn get_receipt_details(view: &View<'_>, request: &GetReceiptDetails) 
     Ok(receipt::of_lost_payment(found, request.payment, request.amount, &hotel))
 }
 
-/// A payment is open here from before `payments` has it until its outcome is applied.
+/// Whether the payment's outcome has been applied. A payment is marked as open here before `payments`
+/// receives it, and stays open until then.
 pub(crate) fn is_applied(view: &View<'_>, caller: &Principal, request: AwaitPaymentApplied) -> bool {
     visible(view, caller, request.reservation)
         .ok()

@@ -1,4 +1,4 @@
-//! The disputes that payments reports: the mail to the hotel, and the refund that has waited.
+//! Disputes reported by `payments`: notifies the hotel, and resumes refunds that a dispute had blocked.
 
 use contracts::payments::{DisputeState, DisputeStatus, RefundReason, RefundSums};
 use contracts::reservations::{ReceivedPayment, Reservation};
@@ -9,7 +9,8 @@ use protocol::Timestamp;
 use crate::folio::{Posting, refund};
 use crate::{Effect, Occasion, Recipient, Reservations};
 
-/// Records the disputes in a report, before its refunds. The caller saves the reservation.
+/// Records the disputes in a payment's report. Call this before posting its refunds. The caller saves the
+/// reservation.
 pub(super) fn follow(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
@@ -36,7 +37,8 @@ pub(super) fn follow(
     }
 }
 
-/// Staff knows that it has sent its evidence.
+/// Whether to notify the hotel. The move to "under review" needs no mail: staff submitted the evidence
+/// themselves.
 fn is_news(before: Option<DisputeState>, after: DisputeState) -> bool {
     before.is_none_or(|before| {
         let is_answered =
@@ -45,7 +47,7 @@ fn is_news(before: Option<DisputeState>, after: DisputeState) -> bool {
     })
 }
 
-/// Repeats the order for the refunds of a payment. It is for their total, so nothing is refunded twice.
+/// Repeats a payment's refund order. The order states the total to refund, so nothing is refunded twice.
 fn order_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, payment: &ReceivedPayment) {
     let reason = match reservation.status() {
         _ if !payment.is_accepted => RefundReason::TooLate,

@@ -1,4 +1,4 @@
-//! The events of payments, and the handling of those that do not match a reservation.
+//! Events from `payments`, and the reconciliation of payments that do not match a reservation.
 
 mod dispute;
 pub(crate) mod payment;

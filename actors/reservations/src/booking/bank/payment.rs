@@ -1,5 +1,5 @@
-//! The reports of payments. A payment that succeeds confirms a hold, makes a change take effect, or pays a part of the folio. One that
-//! does none of these is refunded in full, unless its reservation was lost: then staff decides.
+//! Payment outcomes. A successful payment confirms a hold, applies a pending change, or pays part of the
+//! folio. Otherwise it is refunded in full, unless its reservation was lost, in which case staff decide.
 
 use contracts::payments::{PaymentUnmatched, RefundStatus};
 use contracts::reservations::{
@@ -18,7 +18,8 @@ use crate::folio::{Posting, refund};
 use crate::inventory::taken::{self, Rooms};
 use crate::{Effect, Occasion, Recipient, Reservations, clock};
 
-/// The bank accepted the card of an open payment, which takes longer: extends the hold or the change that waits for it, once.
+/// The bank has accepted the card, but the payment is still in progress. Extends the hold or pending change,
+/// at most once.
 pub(crate) fn accepted(turn: &mut Turn<'_, Reservations>, request: PaymentAccepted) {
     let found = find(turn, request.reservation).filter(|found| found.open_payment == Some(request.payment));
     let Some(before) = found else { return };
@@ -64,7 +65,7 @@ pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucce
     if !receive(turn, &mut reservation, payment, amount, payer, now) {
         refund::reject(turn, &mut reservation, payment, amount);
         record(&mut reservation, now, TimelineEvent::PaidTooLate);
-        // It was for more than is due by now.
+        // The automatic charge exceeded the amount that is now due, so collect again.
         if collect::is_charge(&reservation, payment) {
             reservation.collection = None;
             collect::collect(turn, &mut reservation, now);
@@ -124,7 +125,7 @@ pub(super) fn receive(
     true
 }
 
-/// Confirms a hold, even an expired one, if a payment of `amount` suffices, and returns whether it does.
+/// Confirms a hold, even an expired one, with a payment of `amount`. Returns whether it was confirmed.
 fn confirm_paid(
     turn: &mut Turn<'_, Reservations>,
     hold: &mut Reservation,
@@ -152,8 +153,8 @@ fn confirm_paid(
     true
 }
 
-/// Takes the rooms of an expired hold again, for all nights or for none. Restrictions do not count: the hotel had promised the
-/// stay when it was held. The stay must not have begun before the business date.
+/// Takes the rooms of an expired hold again, for all nights or for none. Restrictions are ignored, because
+/// the stay met them when it was held. Check-in must not be before the business date.
 fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) -> bool {
     let now = clock::now(turn, reservation.hotel);
     let (today, rooms) =

@@ -1,5 +1,6 @@
-//! A reservation differs from its payments or from its marks at the bank, because one of the groups has lost entries. Only facts are
-//! entered again. No fee is inferred from the money that is left: staff decides.
+//! Reconciles a reservation with its payments and with the cancellations and changes recorded at the bank,
+//! after a group has lost log entries. Only known facts are re-entered. A fee is never inferred from the
+//! remaining balance: staff decide.
 
 use contracts::payments::{
     CapturedPayment, FindingKind, FindingOutcome, LeaveMark, Mark, MarkKind, PAGE_MAX, PaymentReconciled,
@@ -29,7 +30,7 @@ pub(crate) fn compare_captured(view: &View<'_>, request: &CompareCaptured) -> Co
         if difference(found.as_ref(), payment).is_none() {
             continue;
         }
-        // A reservation of a hotel whose test clock is ahead may have changed in the future.
+        // With a test clock that is ahead, `updated_at` can be in the future.
         let just_now =
             |found: Reservation| found.updated_at > request.until && found.updated_at <= view.now();
         if found.is_some_and(just_now) {
@@ -73,7 +74,8 @@ fn booking_state(found: &Reservation) -> BookingState {
     }
 }
 
-/// Has the bank record that a reservation which is written was cancelled, or that its saved card owes another amount.
+/// Records at the bank that a reservation was cancelled, or that the amount to charge to its saved card has
+/// changed.
 pub(in crate::booking) fn leave_mark(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -90,7 +92,7 @@ pub(in crate::booking) fn leave_mark(
         State::Cancelled { .. } => return,
         _ if card.is_some() && is_hidden_from_bank(before, after) => {
             after.marked_changes = after.marked_changes.saturating_add(1).min(u16::MAX - 1);
-            // The last lost change is entered again. A charge may have become due meanwhile.
+            // The last lost change has now been re-entered. A charge may have fallen due meanwhile.
             if after.marked_changes == after.lost_change {
                 turn.schedule(turn.now(), Timer::Collect(after.id));
             }
@@ -101,7 +103,8 @@ pub(in crate::booking) fn leave_mark(
     turn.emit(after.id.0, LeaveMark { mark: Mark { reservation: after.id, payment, kind } });
 }
 
-/// Whether a restored `before` would charge its card wrongly, and no charge at the bank shows why.
+/// Whether restoring `before` from a backup would charge the card wrongly, with no charge at the bank to
+/// reveal the change. For example, the guest has paid the balance in cash, or has shortened the stay.
 fn is_hidden_from_bank(before: &Reservation, after: &Reservation) -> bool {
     let terms = |reservation: &Reservation| (reservation.dates(), reservation.booked_total());
     let by_card = |of: &Reservation| of.accepted_payments().filter(|paid| paid.method.is_none()).count();
@@ -117,24 +120,25 @@ fn fees(reservation: &Reservation) -> i64 {
     reservation.folio.sum(|item| matches!(item, FolioItem::Fee(_)))
 }
 
-/// A booking that was lost as a whole has a finding of its own.
+/// Reapplies a lost cancellation, or reports a lost change. A booking that was lost entirely has a separate
+/// finding.
 pub(crate) fn reconcile_mark(turn: &mut Turn<'_, Reservations>, mark: Mark) {
     let lacks = |found: &Reservation| found.was_confirmed() && booking_state(found).lacks(mark.kind);
     let Some(mut reservation) = find(turn, mark.reservation).filter(lacks) else { return };
     let now = clock::now(turn, reservation.hotel);
     let (kind, is_settled) = match mark.kind {
         MarkKind::Cancelled { fee } if reservation.status() == Status::Confirmed => {
-            // The bank's dashboard can edit a mark.
+            // The fee can be edited in the bank's dashboard, so it is clamped.
             let fee =
                 fee.saturating_sub(fees(&reservation)).clamp(0, *reservation.currency.charge_limits().end());
             cancel_again(turn, &mut reservation, fee, now);
-            // The orders are for totals, so the refunds that the bank has made count.
+            // Refund orders state totals, so refunds that the bank has already made are not repeated.
             let refund = refund::refund_overpayment(turn, &mut reservation);
             let earlier: i64 = reservation.accepted_payments().map(|paid| paid.refunds.sent()).sum();
             reservation.state = State::Cancelled { by: None, refund: refund + earlier };
             (FindingKind::CancellationLost, reservation.totals().due == 0)
         }
-        // The desk has recorded an arrival or a no-show since.
+        // The front desk has since recorded an arrival or a no-show.
         MarkKind::Cancelled { .. } => {
             reservation.lost_change = u16::MAX;
             (FindingKind::CancellationLost, false)
@@ -186,7 +190,8 @@ pub(crate) fn mark_reconciled(turn: &mut Turn<'_, Reservations>, request: MarkRe
     turn.put(&RECONCILED, &0, &compared);
 }
 
-/// `None` if the payment pays for nothing. The guest may have a confirmation, so it is not refunded without staff.
+/// `None` if the payment matches nothing that is due. The guest may hold a confirmation, so only staff can
+/// refund it.
 fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Option<FindingOutcome> {
     let (id, captured) = (payment.reservation, payment.captured);
     let found = find(turn, id);
@@ -205,7 +210,7 @@ fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Opti
             refund::order(turn, id, payment.payment, Money::new(due, captured.currency), reason);
             return Some(FindingOutcome::Refunded);
         }
-        // As the event that was lost would have.
+        // This has the same effect as the lost event.
         Difference::Receive if receive(turn, &mut reservation, payment.payment, captured, None, now) => {
             FindingOutcome::Confirmed
         }
@@ -234,8 +239,9 @@ fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Opti
     Some(outcome)
 }
 
-/// A refund shows that the reservation was cancelled, and there is no mark with the fee. The money that is left may be a fee, or a
-/// refund that never reached the bank, so it stays on the folio as owed to the guest.
+/// Cancels a reservation when a refund is the only evidence of its cancellation, so the fee is unknown. The
+/// remaining money may be a fee, or a refund that never reached the bank, so it stays on the folio as owed to
+/// the guest.
 fn cancel_by_refund(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
@@ -263,7 +269,7 @@ fn cancel_by_refund(
     reservation.state = State::Cancelled { by, refund };
 }
 
-/// Enters a cancellation that was lost. The guest was already notified.
+/// Re-enters a lost cancellation. The guest has already been notified.
 fn cancel_again(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, fee: i64, now: Timestamp) {
     if reservation.status().takes_rooms() {
         release_rooms(turn, reservation, now);

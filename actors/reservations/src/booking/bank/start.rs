@@ -60,7 +60,8 @@ fn start(
         return PaymentOpening::Refused(payments::Refusal::TooManyAttempts { limit: limit.into() });
     }
     let now = clock::now(turn, reservation.hotel);
-    // Other bookings may have been confirmed since the hold was made. The guest is told so before any money moves.
+    // Other bookings may have been confirmed since the hold was made, so the limits are checked again before
+    // the guest is charged.
     if reservation.status() == Status::Held
         && payable.amount.amount > 0
         && let Err(limit) = unpaid::check(turn, &reservation, payable.amount.amount, now)

@@ -1,4 +1,5 @@
-//! Adds rooms to a reservation: a change that keeps all its parts, and has those of an offer for a new booking besides.
+//! Adds rooms to a reservation. This is a change that keeps all existing parts and appends those of an offer
+//! for a new booking.
 
 use contracts::reservations::{AddStays, InvalidField, PaymentSchedule, Quote, Refusal, Reservation, Status};
 use contracts::scope;
@@ -21,7 +22,8 @@ pub(crate) fn add_stays(
 ) -> Result<Reservation, Refusal> {
     let AddStays { reservation: id, quote: added, guest_names, expect } = request;
     let mut reservation = find_with_scope(turn, id, scope::DESK_WRITE)?;
-    // A retry, because the first reply was lost. A caller who has the present version wants the same rooms once more.
+    // A retry, because the first reply was lost. A caller who sends the current version is adding the same
+    // rooms again on purpose.
     if expect != Some(reservation.version) && was_added(&reservation, &added) {
         return Ok(reservation);
     }
@@ -103,8 +105,8 @@ fn together(reservation: &Reservation, added: Quote, last: u16) -> Result<Quote,
     Ok(Quote::of_parts(parts)?.with_extras(extras))
 }
 
-/// The extras of a reservation, as those of its stays. Several items for several rooms remain the booking's, because dividing them would
-/// replace lines that may be moved or invoiced.
+/// The reservation's extras, split by stay. Multiple items shared by several rooms stay on the booking,
+/// because splitting them would replace folio lines that may have been moved or invoiced.
 fn own_extras(reservation: &Reservation) -> Vec<domain::BookedExtra> {
     let (shared, extras): (Vec<_>, Vec<_>) =
         reservation.extras.iter().cloned().partition(|one| {
@@ -113,7 +115,7 @@ fn own_extras(reservation: &Reservation) -> Vec<domain::BookedExtra> {
     [shared, Reservation { extras, ..reservation.clone() }.extras_of_stays()].concat()
 }
 
-/// Whether the latest change has added the rooms of this very offer.
+/// Whether the latest change added the rooms of this exact offer.
 fn was_added(reservation: &Reservation, added: &Quote) -> bool {
     let of = |part: &Quote| (part.expires_at, part.rate_plan, part.stay, part.rooms, part.guests);
     let latest = reservation.changes.latest.as_ref().filter(|latest| !latest.quote.combined.is_empty());

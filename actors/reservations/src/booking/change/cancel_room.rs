@@ -1,4 +1,4 @@
-//! Cancels one of several rooms: a change that leaves the others as they are, for the fee that this room's policy sets.
+//! Cancels one of several rooms, for the fee that its policy sets. The other rooms are unchanged.
 
 use contracts::reservations::{
     CancelRoom, CancelledBy, ChangeStatus, ChangedReservation, InvalidField, OFFER_SECS, Quote, Refusal,
@@ -36,7 +36,8 @@ pub(crate) fn cancel_room(
     if folio::is_full(&reservation) {
         return Err(Refusal::TooManyChanges { limit: super::CHANGES_MAX });
     }
-    // The room that has paid for the booking must not be a way around the limits.
+    // If the whole payment is refunded, the remaining rooms are unpaid, and the limits on unpaid bookings
+    // apply.
     if !caller.is_staff && change.refund > 0 && change.refund == reservation.paid() {
         let (mut changed, posting) = (reservation.clone(), Posting::at(turn, &reservation, now));
         posting.change(&mut changed, &change);
@@ -63,7 +64,7 @@ pub(crate) fn cancel_room(
     Ok(ChangedReservation { reservation: save(turn, reservation, now), change })
 }
 
-/// The change that the cancellation is. The room is a part of its own: see [`split::for_change`].
+/// The cancellation, expressed as a change. The room must be in a separate part: see [`split::for_change`].
 pub(crate) fn terms(
     caller: Caller<'_>,
     reservation: &Reservation,
@@ -92,7 +93,8 @@ pub(crate) fn terms(
                 && (stay.state == StayState::Expected || stay.check_in() >= today) => {}
         status => return Err(Refusal::WrongStatus { status }),
     }
-    // Beside no-shows, its refund would mark the booking as cancelled at the bank, although these can still be undone.
+    // If only no-shows remained, the refund would mark the booking as cancelled at the bank, although
+    // no-shows can still be undone.
     let mut other_stays = reservation.stays.iter().filter(|other| other.part_number != stay.part_number);
     if other_stays.all(|other| matches!(other.state, StayState::NoShow { .. })) {
         return Err(Refusal::Invalid(InvalidField::OnlyRoom));
@@ -124,7 +126,7 @@ pub(crate) fn terms(
         _ => terms::settle(reservation, quote, room.penalty_at(now).min(reservation.fee_max()), false, now),
     };
     let mut change = StayChange { cancelled_room: Some(request.stay), ..change };
-    // The portal's money for this room pays for no other.
+    // Money that the portal collected for this room is not applied to other rooms.
     if reservation.folio.paid_elsewhere() > 0 {
         let (mut changed, posting) = (reservation.clone(), Posting::on(now, today));
         changed.cancelled_stays.push(stay.clone());

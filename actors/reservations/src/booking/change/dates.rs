@@ -1,4 +1,4 @@
-//! The dates to which a stay can change: the restrictions that its guest already has behind them do not count.
+//! The dates to which a stay can change. Restrictions that the existing booking has already met are waived.
 
 use contracts::reservations::{Refusal, Reservation, Status};
 use domain::{Date, Obstacle, RatePlan, StayDates};
@@ -28,8 +28,10 @@ pub(crate) fn check(
     window.check_end(stay)
 }
 
-/// Whether a change is offered although a restriction of the rate plan forbids such a stay: the reservation has this rate
-/// plan, and the change does not make the restriction's case worse.
+/// Whether a rate plan's restriction is waived for a change. The reservation must already have this rate
+/// plan, and either the guest is in house or the change does not make the violation worse. For example, if
+/// the minimum stay has risen to five nights, a booking of three can be extended to four, but not shortened
+/// to two.
 pub(crate) fn is_waived(
     obstacle: Obstacle,
     reservation: &Reservation,
@@ -43,7 +45,7 @@ pub(crate) fn is_waived(
         plan.rules.advance_days_max.is_some_and(|most| stay.check_in() > today.plus_days(most.into()));
     let is_as_booked = match obstacle {
         Obstacle::Window if is_too_far && stay.check_in() != old.check_in() => false,
-        // Or one early night would open the rate for any number of rooms and nights.
+        // Otherwise one night booked early would unlock the rate for any number of rooms and nights.
         Obstacle::Window if by_guest => contains(old, stay) && rooms <= reservation.rooms(),
         Obstacle::Window | Obstacle::Arrival => stay.check_in() == old.check_in(),
         Obstacle::Departure => stay.check_out() == old.check_out(),
@@ -53,8 +55,8 @@ pub(crate) fn is_waived(
     plan.id == reservation.rate_plan() && (is_as_booked || reservation.status() == Status::CheckedIn)
 }
 
-/// Shows a calendar as it is for the guest of a reservation: its own rooms are free, and restrictions that its stay already has
-/// behind it do not count. The calendar must not be written.
+/// Adjusts a calendar for a change to this reservation: its own rooms count as free, and restrictions that it
+/// has already met are lifted. The adjusted calendar must not be stored.
 pub(crate) fn open_for(
     calendar: &mut Calendar,
     own: &Taken,
@@ -65,7 +67,7 @@ pub(crate) fn open_for(
 ) {
     let (old, in_house) = (reservation.dates(), reservation.status() == Status::CheckedIn);
     for night in stay.nights() {
-        // A night that is over stays in the rooms that it had.
+        // Past nights keep their rooms, so a stop-sell does not affect them.
         if night < today {
             let (chunk, index) = calendar.at_mut(night);
             chunk.set_stop_sell(index, false);
@@ -94,7 +96,8 @@ pub(crate) fn open_for(
     }
 }
 
-/// The part of [`open_for`] for the restrictions of single rate plans. A guest has met only those of the booked one.
+/// The part of [`open_for`] that lifts rate plan restrictions. For a guest, arrival, departure and length
+/// restrictions are lifted only on the booked rate plan.
 fn open_rate_plans(
     calendar: &mut Calendar,
     reservation: &Reservation,

@@ -1,5 +1,9 @@
-//! The fee of a guest's change once cancellation is no longer free. No sequence of changes costs less than the direct one, and
-//! cancelling afterwards costs no less than cancelling at once.
+//! The fee for a guest's change after free cancellation has ended. No sequence of changes costs less than
+//! making the same change in one step, and cancelling after a change costs no less than cancelling straight
+//! away.
+//!
+//! For example, with a 50% cancellation fee, shortening four nights at 100 to three costs 50. Cancelling the
+//! rest costs 150, so the guest pays 200, as for cancelling all four.
 
 use contracts::reservations::{Quote, Share};
 use domain::Penalty;
@@ -8,7 +12,7 @@ use protocol::Timestamp;
 
 use super::dates::contains;
 
-/// The part of the cancellation fee of equal rooms that their change to `new` makes due.
+/// The share of the cancellation fee that falls due when identical rooms change from `old` to `new`.
 pub(super) fn of_policy(old: &Quote, new: &Quote, now: Timestamp) -> i64 {
     if only_adds_nights(old, new) {
         return 0;
@@ -19,8 +23,8 @@ pub(super) fn of_policy(old: &Quote, new: &Quote, now: Timestamp) -> i64 {
     share(given_up(old, new), percent, old.currency).max(in_nights)
 }
 
-/// The discounts that the booked nights keep although this change loses them. The fee is at least that, so that the stay costs
-/// no less than a booking of it.
+/// The discount that the booked nights keep although the changed stay no longer qualifies for it. This is the
+/// minimum fee, so that the stay costs no less than if it had been booked that way.
 pub(super) fn discount_lost(old: &Quote, new: &Quote) -> i64 {
     let unearned = |quote: &Quote| {
         let share = quote.policy.discounts.as_ref().and_then(|discounts| discounts.unearned);
@@ -29,7 +33,8 @@ pub(super) fn discount_lost(old: &Quote, new: &Quote) -> i64 {
     if only_adds_nights(old, new) { 0 } else { (unearned(new) - unearned(old)).max(0) }
 }
 
-/// Keeps the rest of a fee in nights with the new stay, whose own first nights may be cheaper. `new` has its final prices.
+/// Carries the uncharged part of a fee in nights over to the new stay as a minimum fee, because the new
+/// stay's first nights may be cheaper. `new` must have its final prices.
 pub(super) fn carry_over(old: &Quote, new: &mut Quote, now: Timestamp) {
     new.policy.fee_min = None;
     let left = left_in_nights(old, new, now);
@@ -38,20 +43,21 @@ pub(super) fn carry_over(old: &Quote, new: &mut Quote, now: Timestamp) {
     }
 }
 
-/// The part of a fee in nights that the change does not charge: that of the rooms which stay, as far as their price covers it.
+/// The part of a fee in nights that the change does not charge: the share of the remaining rooms, capped at
+/// their price.
 fn left_in_nights(old: &Quote, new: &Quote, now: Timestamp) -> i64 {
     let of_rooms = i128::from(old.fee_in_nights(now)) * i128::from(new.rooms.min(old.rooms));
     round(of_rooms, old.rooms.into(), old.currency).min(new.fee_base())
 }
 
-/// A longer stay can earn a discount, which is no price reduction to charge a fee on.
+/// Extending a stay is free of fees, even if it earns a discount that lowers the price.
 fn only_adds_nights(old: &Quote, new: &Quote) -> bool {
     contains(new.stay, old.stay)
         && (old.rate_plan, old.rooms, old.guests, &old.children)
             == (new.rate_plan, new.rooms, new.guests, &new.children)
 }
 
-/// The price of the nights and rooms that `new` lacks, with their taxes but without tourist taxes.
+/// The price of the nights and rooms that the change drops, including taxes other than tourist taxes.
 fn given_up(old: &Quote, new: &Quote) -> i64 {
     let price_in = |quote: &Quote, night| {
         quote.priced_nights().find(|(own, _)| *own == night).map_or(0, |(_, price)| price)

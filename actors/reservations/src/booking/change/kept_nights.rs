@@ -1,4 +1,5 @@
-//! The nights that a change keeps with their rooms, their price and their taxes: those that are over, and those that it does not touch.
+//! Nights that keep their rooms, prices and taxes through a change: past nights, and nights that the change
+//! does not affect.
 
 use std::collections::BTreeMap;
 
@@ -6,8 +7,8 @@ use contracts::reservations::{BookedPart, FolioItem, Quote, Reservation, Status}
 use domain::tourist_tax::{Occupancy, TaxDue, due};
 use domain::{Date, Hotel, StayDates, TaxAmount, pricing};
 
-/// The number of nights that are over on the business date `today`, and that a change to `dates` keeps. Nobody has slept in a
-/// hold, or in a stay whose arrival moves.
+/// The number of nights before the business date `today` that a change to `dates` keeps. It is 0 for a hold,
+/// and if the check-in date changes.
 pub(crate) fn count_over(reservation: &Reservation, dates: StayDates, today: Date) -> u8 {
     let booked = reservation.dates();
     if reservation.status() == Status::Held || booked.check_in() != dates.check_in() {
@@ -16,12 +17,13 @@ pub(crate) fn count_over(reservation: &Reservation, dates: StayDates, today: Dat
     dates.nights().take_while(|night| *night < today.min(booked.check_out())).count() as u8
 }
 
-/// The part of an offer for a part that the change leaves as it is.
+/// The quote for a part that the change does not affect.
 pub(crate) fn kept(reservation: &Reservation, part: &BookedPart) -> Quote {
     Quote { is_kept: true, ..reservation.quote_of(part) }
 }
 
-/// Whether the nights that are over in `quote` are those of `booked`. They are not if the stay has changed since the offer.
+/// Whether the past nights of `quote` match those of `booked`. They may differ if the stay has changed since
+/// the offer.
 pub(super) fn are_kept(quote: &Quote, booked: &Quote) -> bool {
     let over = usize::from(quote.nights_over);
     let extras = |of: &Quote| of.extras_before(quote.first_open_night());
@@ -29,7 +31,8 @@ pub(super) fn are_kept(quote: &Quote, booked: &Quote) -> bool {
         && (over == 0 || extras(quote) == extras(booked))
 }
 
-/// Gives `quote` the reservation's first `over` nights, and the taxes and the total that follow from the nights that are kept.
+/// Copies the prices of the reservation's first `over` nights into `quote`, and recalculates its taxes and
+/// total so that past and unaffected nights keep the taxes already posted.
 pub(crate) fn keep(quote: &mut Quote, reservation: &Reservation, over: u8, hotel: &Hotel) {
     let booked = reservation.as_quote();
     quote.nights_over = over;
@@ -41,7 +44,7 @@ pub(crate) fn keep(quote: &mut Quote, reservation: &Reservation, over: u8, hotel
     if kept == 0 {
         return;
     }
-    // Each night on the folio has a rounded part of each tax.
+    // The tolerance: each night on the folio has a rounded share of each tax.
     let rounding = (kept + 1) * quote.currency.rounding_increment();
 
     let charged = [FolioItem::is_in_room_price, FolioItem::is_tax_at_hotel];
@@ -57,8 +60,12 @@ pub(crate) fn keep(quote: &mut Quote, reservation: &Reservation, over: u8, hotel
     set_taxes(quote, if is_unchanged { unchanged } else { taxes });
 }
 
-/// Makes the nights of `quote` cost as much together as the reservation's. Each night that was booked keeps its price. That of the
-/// nights that are given up goes to those that are added, or else to those that are left. From then on, these are the agreed prices.
+/// Reprices `quote` so that its nights add up to the same amount as the reservation's. Each booked night
+/// keeps its price. The price of dropped nights is spread over the added nights or, if there are none, over
+/// the remaining future nights. These become the agreed prices.
+///
+/// For example, Monday at 100 and Tuesday at 120 move to Tuesday and Wednesday. Tuesday still costs 120, and
+/// Wednesday costs 100, whatever its current rate.
 pub(super) fn keep_price(quote: &mut Quote, reservation: &Reservation, hotel: &Hotel) {
     let mut booked: BTreeMap<Date, i64> = reservation.as_quote().priced_nights().collect();
     let nights: Vec<_> = quote.priced_nights().map(|(date, price)| (booked.remove(&date), price)).collect();
@@ -77,7 +84,8 @@ pub(super) fn keep_price(quote: &mut Quote, reservation: &Reservation, hotel: &H
     keep(quote, reservation, quote.nights_over, hotel);
 }
 
-/// `quote` with these prices for its nights that are not over. Taxes for each person stay as they are: a portal may have collected them.
+/// `quote` with these prices for its remaining nights. Per-person taxes are unchanged, because a portal may
+/// have collected them.
 pub(super) fn with_prices(quote: &Quote, prices: &[i64], reservation: &Reservation, hotel: &Hotel) -> Quote {
     let mut priced = Quote { room_prices: Vec::new(), savings: 0, ..quote.clone() };
     priced.nightly[usize::from(quote.nights_over)..].copy_from_slice(prices);
@@ -87,7 +95,7 @@ pub(super) fn with_prices(quote: &Quote, prices: &[i64], reservation: &Reservati
         keep(&mut priced, reservation, quote.nights_over, hotel);
     }
     let mut taxes = priced.taxes.clone();
-    // A complimentary stay had none in its price.
+    // A complimentary stay had no per-person taxes in its price.
     if quote.total > 0 {
         taxes.retain(|tax| tax.rate.is_some());
         taxes.extend(quote.taxes.iter().filter(|tax| tax.rate.is_none()).cloned());
@@ -102,13 +110,13 @@ fn set_taxes(quote: &mut Quote, taxes: Taxes) {
     quote.total = quote.nightly.iter().copied().chain(added).fold(quote.extras_total(), i64::saturating_add);
 }
 
-/// The nights after those that are over for which nothing changes that their taxes depend on.
+/// The remaining nights whose taxes the change does not affect.
 fn untouched(quote: &Quote, reservation: &Reservation, booked: &Quote, hotel: &Hotel) -> Vec<Date> {
     let is_per_person = |tax: &TaxAmount| tax.rate.is_none();
     let has_tax_per_person = !hotel.tourist_taxes.is_empty()
         || booked.taxes.iter().chain(&booked.taxes_at_hotel).any(is_per_person);
     let is_same_party = (quote.guests, &quote.children) == (booked.guests, &booked.children);
-    // A limit of nights counts from check-in.
+    // A tourist tax's cap on nights counts from check-in.
     let is_same_arrival = quote.stay.check_in() == booked.stay.check_in();
     if (has_tax_per_person && !(is_same_party && is_same_arrival)) || (quote.meals() > 0 && !is_same_party) {
         return Vec::new();
@@ -121,11 +129,11 @@ fn untouched(quote: &Quote, reservation: &Reservation, booked: &Quote, hotel: &H
     quote.priced_nights().skip(quote.nights_over.into()).filter(is_untouched).map(|(date, _)| date).collect()
 }
 
-/// The taxes of some nights: those in the total, and those that are paid at the hotel.
+/// The taxes on some nights: first those in the total, then those payable at the hotel.
 struct Taxes([Vec<TaxAmount>; 2]);
 
 impl Taxes {
-    /// By the hotel's current rules, for the quote's own rate plan and guests.
+    /// Calculates the taxes under the hotel's current rules, for the quote's rate plan and guests.
     fn of(quote: &Quote, nights: impl Fn(Date) -> bool, hotel: &Hotel) -> Self {
         let priced = quote.priced_nights().filter(|(night, _)| nights(*night));
         let percentages = pricing::price_stay(priced, 1, quote.meals(), &hotel.taxes, hotel.currency).taxes;
@@ -144,7 +152,7 @@ impl Taxes {
             .fold(Self([percentages, Vec::new()]), add_night)
     }
 
-    /// These and `factor` times the others.
+    /// `self + factor * others`, tax by tax.
     fn plus(mut self, others: &Self, factor: i64) -> Self {
         for (sums, others) in self.0.iter_mut().zip(&others.0) {
             others.iter().for_each(|tax| tax.clone().add_to(sums, factor));
@@ -153,7 +161,7 @@ impl Taxes {
         self
     }
 
-    /// Whether no percentage differs by more than `rounding` minor units, and no other tax at all.
+    /// Whether percentage taxes differ by at most `rounding` minor units, and all other taxes are equal.
     fn is_within(&self, rounding: i64, other: &Self) -> bool {
         let difference = Self(self.0.clone()).plus(other, -1);
         let is_rounding =

@@ -34,7 +34,7 @@ use crate::inventory::taken::{self, Taken};
 use crate::state::{BY_HOTEL, HOTELS, ROOM_TYPES, SETTINGS};
 use crate::{Occasion, Reservations, access, zone};
 
-/// The most changes of a confirmed reservation.
+/// The maximum number of changes to a confirmed reservation.
 const CHANGES_MAX: u8 = 63;
 
 pub(crate) fn change_stay(
@@ -85,7 +85,7 @@ pub(crate) fn change_stay(
     }
     let after = if waits { taken::of_both(&taken::of_nights(reservation.kept_nights()), &new) } else { new };
     let today = Posting::at(turn, &reservation, now).today;
-    // The hotel's day has ended since the offer was made.
+    // The business date has changed since the offer was made.
     if change.quote.nights_over != kept_nights::count_over(&reservation, change.quote.stay, today) {
         return Err(Refusal::OfferExpired);
     }
@@ -97,7 +97,7 @@ pub(crate) fn change_stay(
     // No writes above this line, no refusals below it.
     taken::exchange(turn, &reservation, &before, &after, now);
     if is_held {
-        // A hold that staff changes still counts for its guest.
+        // A hold changed by staff still counts against the guest's limits.
         if !by_staff {
             hold_limits::end(turn, id, End::Settled);
             hold_limits::begin(turn, id, counts);
@@ -127,7 +127,7 @@ pub(crate) fn withdraw_change(
     request: WithdrawChange,
 ) -> Result<Reservation, Refusal> {
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
-    // Withdrawn before, or ended by itself.
+    // The change was already withdrawn, or has ended.
     if reservation.changes.pending.is_none() {
         return Ok(reservation);
     }
@@ -137,14 +137,15 @@ pub(crate) fn withdraw_change(
     Ok(save(turn, reservation, now))
 }
 
-/// The change that this very quote has made, or that waits for its payment.
+/// The applied or pending change that was made with this exact quote.
 fn made(reservation: &Reservation, quote: &Quote, keep_price: bool) -> Option<StayChange> {
     let made = reservation.change()?;
     let quote = &Quote { total: if keep_price { made.quote.total } else { quote.total }, ..quote.clone() };
     (made.quote.expires_at == quote.expires_at && terms::is_same(&made.quote, quote)).then(|| made.clone())
 }
 
-/// Rooms that were given up count too: each can end up in a part of its own, and all parts have to fit into one quote.
+/// Limits the number of stays. Dropped rooms count too: each can end up in a separate part, and all parts
+/// must fit into one quote.
 fn check_stay_count(reservation: &Reservation, quote: &Quote) -> Result<(), Refusal> {
     let stays = quote.stays(&reservation.stays, reservation.last_stay_number()).len();
     if stays > ROOMS_MAX as usize { Err(Refusal::Invalid(PartyError::Rooms.into())) } else { Ok(()) }
@@ -186,8 +187,8 @@ fn check_sold(
     if is_of_block { Ok(()) } else { calendar.check_restrictions(Some(quote.rate_plan), stay) }
 }
 
-/// Nothing is paid: the hold gets the new stay and total. If the payment that is cancelled here succeeds all the same, it has the
-/// former total and is refunded.
+/// Gives a hold its new stay and total. If the payment that is cancelled here succeeds anyway, it is for the
+/// old total and is refunded.
 fn change_hold(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
@@ -205,8 +206,8 @@ fn change_hold(
     super::sale::confirm_unpaid::confirm_if_free(turn, reservation, now);
 }
 
-/// Gives a reservation that is not a hold its new stay, with the payment of the change if it has one. The rooms are exchanged by the
-/// caller.
+/// Applies a change to a confirmed reservation, and posts the change's payment if there is one. The caller
+/// updates the inventory.
 fn take_effect(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,

@@ -1,4 +1,5 @@
-//! A change that waits for its payment. The rooms of both stays are held for as long as a hold lasts; then the old stay stands.
+//! A change that is awaiting payment. The rooms of both the old and the new stay are held for the usual hold
+//! time. If it expires, the old stay remains.
 
 use contracts::payments::CancelPayment;
 use contracts::reservations::{ChangeStatus, PendingChange, Reservation, StayChange, TimelineEvent};
@@ -24,7 +25,7 @@ pub(super) fn begin(turn: &mut Turn<'_, Reservations>, reservation: &mut Reserva
     clock.schedule(turn, expires_at, reservation.id, Timer::ExpireHold(reservation.id));
 }
 
-/// Ends the change that waits, if there is one, and releases the rooms that only the new stay needs.
+/// Ends the pending change, if any, and releases the rooms that only the new stay needs.
 pub(crate) fn end(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     let Some(change) = reservation.pending_change() else { return };
     let old = taken::of_nights(reservation.kept_nights());
@@ -33,7 +34,7 @@ pub(crate) fn end(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservati
     give_up(turn, reservation, now);
 }
 
-/// Ends the change that waits, if there is one. The caller releases its rooms.
+/// Ends the pending change, if any. The caller releases its rooms.
 pub(super) fn give_up(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     let Some(pending) = reservation.changes.pending.take() else { return };
     if let Some(payment) = pending.change.payment {
@@ -43,7 +44,7 @@ pub(super) fn give_up(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
     record(reservation, now, TimelineEvent::ChangeEnded);
 }
 
-/// Changes the stay if this is the payment that it waits for, and returns whether it is.
+/// Applies the pending change if this is its payment, and returns whether it did.
 pub(crate) fn pay(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,

@@ -1,4 +1,4 @@
-//! A price that staff agrees for rooms that are already booked. It becomes the price of their nights that are not over.
+//! A price that staff agree for rooms that are already booked. It applies to their remaining nights.
 
 use contracts::reservations::{
     AgreedPrice, FolioItem, InvalidField, OFFER_SECS, PreviewPrice, Quote, Refusal, Reservation, RoomPrices,
@@ -10,7 +10,7 @@ use protocol::Timestamp;
 use super::kept_nights;
 use crate::hotel::limits::AMOUNT_MAX;
 
-/// The quote for the change. The stay of the request is a part of its own in `reservation`.
+/// The quote for the change. If the request names a stay, that stay must be a separate part of `reservation`.
 pub(crate) fn quote(
     reservation: &Reservation,
     hotel: &Hotel,
@@ -36,7 +36,7 @@ pub(crate) fn quote(
         let past = price_of_first(&booked, over);
         charged += past;
         if u32::from(over) < part.stay.length() {
-            // Rooms that only get another price take nothing more from their block.
+            // Rooms that are only repriced pick up nothing more from their block.
             part.block = part.block.filter(|_| !part.is_kept);
             (part.is_kept, part.nights_over) = (false, over);
             open.push((part, booked, past));
@@ -59,7 +59,7 @@ fn unchanged(reservation: &Reservation, changed_room: Option<u16>, (now, today):
     Quote { nights_over, changed_room, expires_at: now.plus_secs(OFFER_SECS), ..quote }
 }
 
-/// With the taxes that were added.
+/// The price of the first `nights` nights, including taxes added on top.
 fn price_of_first(booked: &Reservation, nights: u8) -> i64 {
     let end = booked.dates().check_in().plus_days(nights.into());
     let taxes = booked.folio.taxes_on(|night| night < end, FolioItem::is_in_room_price);
@@ -67,7 +67,7 @@ fn price_of_first(booked: &Reservation, nights: u8) -> i64 {
     booked.as_quote().nightly.into_iter().take(nights.into()).chain(added).sum()
 }
 
-/// The price of the open nights of each part. `charged` is that of the nights that are over.
+/// The price of each part's remaining nights. `charged` is the price of the past nights.
 fn shares(parts: &[&Quote], price: AgreedPrice, charged: i64, increment: i64) -> Option<Vec<i64>> {
     let (mut nights, mut prices) = (Vec::<i64>::new(), Vec::<i64>::new());
     for part in parts {
@@ -77,7 +77,7 @@ fn shares(parts: &[&Quote], price: AgreedPrice, charged: i64, increment: i64) ->
     }
     let (sum, weights) = match price {
         AgreedPrice::Night(each) => (each.saturating_mul(nights.iter().sum()), nights),
-        // A room that had no price must not stay free.
+        // Split by room nights, because a split by price would leave a free room free.
         AgreedPrice::Stay(all) if prices.contains(&0) => (all.saturating_sub(charged), nights),
         AgreedPrice::Stay(all) => (all.saturating_sub(charged), prices),
     };
@@ -85,14 +85,15 @@ fn shares(parts: &[&Quote], price: AgreedPrice, charged: i64, increment: i64) ->
         .then(|| allocate(sum, &weights, increment))
 }
 
-/// Equal rooms whose open nights cost `share` with their taxes. `None` if that does not cover the taxes for each person.
+/// Prices identical rooms so that their remaining nights cost `share`, including taxes. `None` if `share`
+/// does not cover the per-person taxes.
 fn priced(part: &Quote, booked: &Reservation, hotel: &Hotel, (past, share): (i64, i64)) -> Option<Quote> {
     let (increment, total) = (part.currency.rounding_increment(), past + share);
     let equal = vec![1; part.nightly.len() - usize::from(part.nights_over)];
     let at = |steps: i64| {
         kept_nights::with_prices(part, &allocate(steps * increment, &equal, increment), booked, hotel)
     };
-    // The highest price of the nights that leaves room for the taxes which are added.
+    // Binary search for the highest room price that, with taxes added, does not exceed the total.
     let (mut low, mut high) = (0, share / increment);
     if at(high).total <= total {
         low = high;
@@ -102,13 +103,14 @@ fn priced(part: &Quote, booked: &Reservation, hotel: &Hotel, (past, share): (i64
         (low, high) = if at(middle).total <= total { (middle, high) } else { (low, middle - 1) };
     }
     let mut quote = at(low);
-    // Rounded taxes skip some totals.
+    // Tax rounding makes some totals unreachable. The difference goes into the last added percentage tax.
     if share > 0 && quote.total != total {
         let missing = Some(total - quote.total).filter(|missing| *missing > 0)?;
         quote.taxes.iter_mut().rfind(|tax| !tax.included && tax.rate.is_some())?.amount += missing;
         quote.total = total;
     }
-    // Or the booked rooms would keep their prices, and leave only the rest to the new ones.
+    // Split the price evenly. Otherwise the booked rooms would keep their prices, and the new rooms would get
+    // only the remainder.
     if quote.rooms > booked.rooms() {
         let rooms = vec![1; quote.rooms as usize];
         let nights: Vec<_> = quote.nightly.iter().map(|price| allocate(*price, &rooms, increment)).collect();

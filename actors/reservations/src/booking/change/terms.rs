@@ -1,9 +1,9 @@
 //! The cost of changing a stay, and who may change it. Queries and turns use the same rules.
 //!
-//! Guests and partners can change anything while cancellation is free, and get the whole difference back. After that, or if the
-//! rate plan has no free cancellation, the stay can get longer or shorter, and the nights and rooms that they give up incur its cancellation
-//! fee, whatever else they add. Its dates cannot move then, and the new stay is not free to cancel either: otherwise a change would be a way around the
-//! fee. [`fees`] has its amount.
+//! While cancellation is free, guests and partners can change anything and get the whole difference back.
+//! After that, or on a rate without free cancellation, they can extend or shorten the stay but not move it.
+//! Dropped nights and rooms incur the cancellation fee, whatever else is added, and the new stay is not free
+//! to cancel either. Otherwise a change would be a way around the fee. [`fees`] calculates the amount.
 
 use contracts::reservations::{
     BookedDiscounts, CancelledBy, ChangeStatus, FolioItem, InvalidField, Owner, PaymentSchedule, Policy,
@@ -21,7 +21,7 @@ use crate::folio::Posting;
 /// The factor by which a guest's changes can raise the total of a booking that [is paid later](pays_later).
 const UNPAID_GROWTH_MAX: i64 = 2;
 
-/// The change of `reservation` at `now`, the time at the hotel.
+/// The terms of a change to `reservation` at `now`, the time at the hotel.
 pub(crate) fn terms(
     caller: Caller<'_>,
     reservation: &Reservation,
@@ -37,7 +37,7 @@ pub(crate) fn terms(
     if reservation.is_day_use {
         return Err(Refusal::Invalid(InvalidField::DayUseFixed));
     }
-    // The hotel has offered these very rooms, for longer than visitors can hold any.
+    // An option holds specific rooms for longer than a visitor could, so only staff can change it.
     if reservation.open_option().is_some() && !caller.is_staff {
         return Err(Refusal::WrongStatus { status: Status::Held });
     }
@@ -73,10 +73,10 @@ pub(crate) fn terms(
         Status::Held if penalty.is_some_and(|fee| fee.amount != 0) => {
             return Err(Refusal::Invalid(InvalidField::FeeOfHold));
         }
-        // Nothing is paid yet: the new total is.
+        // Nothing has been paid yet, so the guest simply pays the new total.
         Status::Held => return Ok(preview(old.total, quote)),
         Status::Confirmed | Status::CheckedIn if keep_price && has_open_night => 0,
-        // No night is left that could take the price.
+        // No night remains to carry the price, so the difference becomes a fee.
         Status::Confirmed | Status::CheckedIn if keep_price => cheaper.max(0),
         Status::Confirmed | Status::CheckedIn if by_hotel => {
             let difference = cheaper.max(0);
@@ -94,14 +94,16 @@ pub(crate) fn terms(
     Ok(settle(reservation, quote, fee, !by_hotel && !pays_later, now))
 }
 
-/// Whether a guest's change takes effect without a payment by card: the deposit is due by a date, or the hotel has booked without a card.
+/// Whether a guest's change takes effect without a card payment: the deposit has a due date, or the hotel
+/// made the booking without a card.
 fn pays_later(reservation: &Reservation) -> bool {
     let is_open = reservation.is_on_credit() || reservation.totals().due_for_stay > 0;
     reservation.deposit.is_some()
         || (matches!(reservation.owner, Owner::Hotel(_)) && reservation.card.is_none() && is_open)
 }
 
-/// The change to `quote` with this fee, and the money that follows. `pays_first`: it waits for the amount that it makes due.
+/// The change to `quote` with this fee, and the resulting payment or refund. With `pays_first`, the amount
+/// that falls due must be paid before the change takes effect.
 pub(super) fn settle(
     reservation: &Reservation,
     quote: Quote,
@@ -114,7 +116,7 @@ pub(super) fn settle(
     let mut changed = reservation.clone();
     Posting::on(now, old.stay.check_in()).change(&mut changed, &change);
     change.discount_used = reservation.folio.discount_on_stay() - changed.folio.discount_on_stay();
-    // The booker is not asked for the nights that a company or another guest pays.
+    // The booker is not charged for nights that a company or another guest pays for.
     let of_others = |of: &Reservation| {
         let lines = of.folio.lines.iter().filter(|line| line.payer != contracts::reservations::Payer::Booker);
         lines
@@ -124,7 +126,8 @@ pub(super) fn settle(
     };
     let difference = change.difference() - (of_others(&changed) - of_others(reservation));
     let due = if changed.is_on_credit() {
-        // Stricter terms or an earlier arrival make more due than the difference. The fee is collected afterwards.
+        // Stricter terms or an earlier arrival can make more than the price difference fall due. The fee is
+        // collected afterwards.
         let overdue = changed.overdue_at(now);
         difference.min(overdue).max(overdue - reservation.overdue_at(now) - fee)
     } else {
@@ -140,7 +143,7 @@ pub(super) fn settle(
     }
 }
 
-/// Refuses a quote whose parts are not the parts of the reservation as they are now. A hold can get any rooms.
+/// Refuses a quote whose parts do not match the reservation's current parts. A hold can change to any rooms.
 fn match_parts(quote: &mut Quote, reservation: &Reservation, old: &Quote) -> Result<(), Refusal> {
     if quote.combined.is_empty() && old.combined.is_empty() {
         quote.part_number = old.part_number;
@@ -167,7 +170,7 @@ fn match_parts(quote: &mut Quote, reservation: &Reservation, old: &Quote) -> Res
     if is_current { Ok(()) } else { Err(Refusal::OfferExpired) }
 }
 
-/// The fee of a change by the guest, if the guest may make it.
+/// The fee for a guest's change, or a refusal if the guest may not make it.
 fn guests_fee(
     reservation: &Reservation,
     old: &Quote,
@@ -191,12 +194,12 @@ fn guests_fee(
     if pays_later && new.total > agreed.saturating_mul(UNPAID_GROWTH_MAX) {
         return Err(Refusal::UnpaidGrowsTooMuch);
     }
-    // A lost discount is a part of the price, so it is owed even if nothing is paid.
+    // A lost discount is part of the price, so it is owed even if nothing has been paid.
     Ok(fee.min(reservation.fee_max()).max(least))
 }
 
-/// A guest can also change to an offer for a new booking, whose prices ignore the [`BookedDiscounts`]. Refuses one that may have
-/// higher discounts than these.
+/// A guest can also change to an offer for a new booking, whose prices ignore the [`BookedDiscounts`].
+/// Refuses such an offer if its discounts may be higher than the booked ones.
 fn limit_discounts(quote: &mut Quote, booked: &Reservation, now: Timestamp) -> Result<(), Refusal> {
     let old = &booked.parts[0];
     if booked.status() == Status::Held || old.policy.is_free_at(now) || quote.policy.discounts.is_some() {
@@ -242,7 +245,7 @@ pub(crate) fn is_same(one: &Quote, other: &Quote) -> bool {
         && one.extras == other.extras
 }
 
-/// Gives the quote for a change of equal rooms the terms that they have afterwards.
+/// Sets the cancellation policy and payment schedule that identical rooms have after the change.
 pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) {
     let is_held = booked.status() == Status::Held;
     if is_held && booked.option_until.is_none() {
@@ -271,7 +274,7 @@ pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool
     }
 }
 
-/// Gives such a quote, once it has its final prices, the part of a fee in nights that the change does not charge.
+/// Carries the uncharged part of a fee in nights over to the quote, which must have its final prices.
 pub(crate) fn keep_fee(quote: &mut Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) {
     if booked.status() != Status::Held && keeps_fee(quote, booked, by_hotel, now) {
         fees::carry_over(&booked.quote_of(&booked.parts[0]), quote, now);
@@ -283,7 +286,7 @@ fn keeps_fee(quote: &Quote, booked: &Reservation, by_hotel: bool, now: Timestamp
     !booked.parts[0].policy.is_free_at(now) && (quote.rate_plan == booked.rate_plan() || !by_hotel)
 }
 
-/// The fees of the `old` policy, for the arrival of the `new` one.
+/// The fees of the `old` policy, with its deadlines shifted to the arrival date of the `new` one.
 fn moved(old: &Policy, new: &Policy) -> Policy {
     let later = |at: Timestamp| at.plus_secs(new.guest_until.seconds() - old.guest_until.seconds());
     let steps = old.steps.iter().map(|(after, penalty)| (later(*after), *penalty)).collect();

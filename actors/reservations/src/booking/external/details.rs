@@ -1,4 +1,4 @@
-//! The details of a reservation from another system, besides its stays.
+//! The guest details and charges of a reservation from another system.
 
 use contracts::reservations::{
     DESCRIPTION_CHARS_MAX, ExternalCharge, ExternalReservation, FolioItem, GuestDetails, InvalidField,
@@ -7,7 +7,7 @@ use contracts::reservations::{
 use crate::folio::LINES_MAX;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 
-/// The most taxes of a charge: those of a hotel, and its tourist taxes.
+/// The maximum number of taxes on a charge, including tourist taxes.
 const TAXES_MAX: usize = 15;
 
 pub(super) fn of_guest(external: &ExternalReservation) -> GuestDetails {

@@ -1,5 +1,6 @@
-//! Records reservations that a portal has sold, or that an import brings along. They are facts: a night without a free room is
-//! marked as overbooked, and the hotel is mailed. Guests get no mail, because the other system has confirmed their booking.
+//! Records reservations from portals and imports. They are already sold, so they are never refused for lack
+//! of rooms: such nights are marked as overbooked, and the hotel is notified of a portal's overbooking.
+//! Guests get no mail, because the other system has confirmed their booking.
 
 mod details;
 pub(crate) mod moved;
@@ -37,7 +38,7 @@ pub(crate) fn record_reservations(
     record_all(turn, request)
 }
 
-/// Records reservations, whoever the caller is.
+/// Records reservations without checking the caller's rights.
 pub(crate) fn record_all(
     turn: &mut Turn<'_, Reservations>,
     request: RecordReservations,
@@ -101,7 +102,7 @@ fn check(caller: &Principal, request: &RecordReservations) -> Result<(), Refusal
     Ok(())
 }
 
-/// An import's row, if it may have become a stay by a feed already.
+/// The details by which to match an imported row to a stay that was already created from a calendar feed.
 fn arrived(external: &ExternalReservation) -> Option<Arrived<'_>> {
     let (Source::Import { name: Some(channel), .. }, [stay]) = (&external.source, &external.stays[..]) else {
         return None;
@@ -132,7 +133,8 @@ pub(crate) fn key(hotel: HotelId, source: &Source) -> (HotelId, u128) {
     (hotel, booking_key(channel, id))
 }
 
-/// The keys under which it may be known: the same file may have been imported without its sources before.
+/// The keys under which a reservation may be stored. The same file may have been imported before without
+/// channel names.
 fn keys(hotel: HotelId, source: &Source) -> impl Iterator<Item = (HotelId, u128)> {
     let unnamed = if let Source::Import { id, name: Some(_) } = source {
         Some((hotel, booking_key("", id)))
@@ -142,20 +144,20 @@ fn keys(hotel: HotelId, source: &Source) -> impl Iterator<Item = (HotelId, u128)
     std::iter::once(key(hotel, source)).chain(unnamed)
 }
 
-/// The start of a key in [`BY_NUMBER`], if an import's id is a booking number: the export of this very store is imported. The ids of
-/// the rows of further rooms continue after a slash.
+/// The key prefix in [`BY_NUMBER`] if an imported id is one of our booking numbers, as when this store's own
+/// export is imported. Rows for additional rooms have a suffix after a slash.
 fn own_number(source: &Source) -> Option<(u64,)> {
     let Source::Import { id, .. } = source else { return None };
     Some((id.split('/').next()?.parse::<BookingNumber>().ok()?.0,))
 }
 
-/// The facts that all reservations of a request share.
+/// The context shared by all reservations of a request.
 struct Recorder<'a> {
     hotel: &'a Hotel,
     /// Empty unless the request names rooms.
     rooms: Vec<Room>,
     posting: Posting,
-    /// The business date by the server's time, to which a hotel with a test clock can come back.
+    /// The business date by the server's clock. A hotel with a test clock can return to this date.
     server_date: Date,
 }
 
@@ -192,11 +194,11 @@ impl<'a> Recorder<'a> {
             return Recorded { reservation, outcome, overbooked: Vec::new() };
         }
         let mut reservation = self.create(turn, external, priced);
-        // Staff has entered it, as it does a booking at the desk.
+        // Staff entered it, so it gets the hotel's language, like a front desk booking.
         if external.source.is_provisional() {
             reservation.details.language = self.hotel.language.clone().unwrap_or_default();
         }
-        // Its portal may revise it after the desk has changed it.
+        // Keep a merge base: the portal may revise the booking after the front desk has changed it.
         if matches!(external.status, ExternalStatus::Confirmed | ExternalStatus::CheckedIn)
             && reservation.dates().check_out() >= self.posting.today
             && external.source.external_id().is_some_and(|(channel, _)| !channel.is_empty())
@@ -209,9 +211,10 @@ impl<'a> Recorder<'a> {
         Recorded { reservation: saved.id, outcome: RecordOutcome::Created, overbooked }
     }
 
-    /// Saves a reservation that has taken its rooms, and returns it with its nights that are overbooked.
+    /// Saves a reservation that has taken its rooms, and returns it with its overbooked nights.
     fn save(&self, turn: &mut Turn<'_, Reservations>, reservation: Reservation) -> (Reservation, Vec<Date>) {
-        // Saving it can put it into a room that a feed has closed for it, where both count once.
+        // Save first: the stay may be assigned to a room that a feed has closed for it, and the two then
+        // count once.
         let saved = save(turn, reservation, self.posting.now);
         let mut overbooked =
             taken::mark_overbooked(turn, &taken::of_reservation(&saved).taken, self.server_date);
@@ -223,7 +226,7 @@ impl<'a> Recorder<'a> {
         (saved, overbooked)
     }
 
-    /// Makes a reservation and takes its rooms. The caller saves it.
+    /// Creates a reservation and takes its rooms. The caller saves it.
     fn create(
         &self,
         turn: &mut Turn<'_, Reservations>,
@@ -247,7 +250,7 @@ impl<'a> Recorder<'a> {
         let id = ReservationId(turn.fresh_id(self.hotel.id.slot()));
         let entry = TimelineEntry { at: booked_at, event: TimelineEvent::Held, by: None, stay: None };
         let held = Reservation::held(id, Owner::Hotel(self.hotel.id), hold, entry, now);
-        // Saving it makes the first version.
+        // Saving increments the version to 1.
         let mut reservation = Reservation {
             version: 0,
             state: State::Confirmed,
@@ -274,7 +277,7 @@ impl<'a> Recorder<'a> {
         record(&mut reservation, booked_at, TimelineEvent::Confirmed);
         list_for_owner(turn, &reservation);
         list_for_staff(turn, &reservation);
-        // The money of a past stay belongs into the reports of its time.
+        // A past stay is posted on its check-out date, so that it appears in the reports for that period.
         let posting = Posting { today: self.posting.today.min(dates.check_out()), ..self.posting };
         let (mut paid, fee) = (external.paid, if details.charges.is_none() { external.paid } else { 0 });
         match external.status {

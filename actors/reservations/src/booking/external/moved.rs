@@ -1,4 +1,4 @@
-//! Writes a reservation of another server as it was there. `transfer` has checked it.
+//! Stores a reservation from another server unchanged. `transfer` has validated it.
 
 use contracts::reservations::{BookingNumber, InvalidField, MovedReservation};
 use domain::Date;
@@ -14,7 +14,7 @@ use crate::inventory::taken::{self, Rooms};
 use crate::state::{BY_BLOCK, BY_EXTERNAL_ID, BY_NUMBER, Timer};
 use crate::{Reservations, changes, guests, zone};
 
-/// `server_date` is the business date by the server's time. A refusal drops the writes of the turn.
+/// `server_date` is the business date by the server's clock. A refusal discards the turn's writes.
 pub(crate) fn insert(
     turn: &mut Turn<'_, Reservations>,
     moved: MovedReservation,
@@ -25,7 +25,8 @@ pub(crate) fn insert(
     let now = clock.now;
     let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
     for (stay, registration) in entries {
-        // The party may have become smaller since, and the hotel may ask for other details now.
+        // A lenient check: since the registration, the party may have shrunk or the hotel may require other
+        // details.
         register::check(&registration, QUANTITY_MAX, today)?;
         register::entries::put(turn, &mut reservation, stay, registration);
     }
@@ -43,7 +44,7 @@ pub(crate) fn insert(
     if reservation.source.external_id().is_some() {
         turn.put(&BY_EXTERNAL_ID, &super::key(reservation.hotel, &reservation.source), &id);
     } else if reservation.was_confirmed() {
-        // Only timers that are still to come: the other server has fired the earlier ones.
+        // Only future timers: the other server has fired the earlier ones.
         collect::schedule(turn, &reservation, now);
         register::schedule(turn, &reservation);
         if invite_to_review::due_at(turn, &reservation) > now {
@@ -59,7 +60,7 @@ pub(crate) fn insert(
     let rooms = taken::of_reservation(&reservation);
     taken::exchange(turn, &reservation, &Rooms::default(), &rooms, now);
     taken::mark_overbooked(turn, &rooms.taken, server_date);
-    // Not `save`, which would make the importer the author of its history, and link its guests anew.
+    // `save` would make the importer the author of the timeline, and would relink the guests.
     reservation.version = 0;
     changes::next_version(turn, &mut reservation, now);
     collect::update_request(turn, None, &mut reservation);

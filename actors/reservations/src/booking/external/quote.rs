@@ -91,7 +91,7 @@ pub(super) fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Re
     let (guests, mut children) =
         (stay.adults.saturating_add(stay.children.len() as u32), stay.children.clone());
     children.sort_unstable();
-    // Children can have a room of their own.
+    // Children can have a room of their own, so the check assumes one more adult.
     check_party(guests, 1).and_then(|()| check_children(guests.saturating_add(1), &children))?;
     let people = Occupancy { nights: stay.dates.length(), guests, children: &children };
     let [taxes, taxes_at_hotel] =

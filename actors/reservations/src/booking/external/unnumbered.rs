@@ -1,4 +1,5 @@
-//! Stays that were made from closures. A feed has no booking numbers, so they have provisional ids until their booking arrives.
+//! Stays created from closures. A calendar feed has no booking numbers, so these stays have provisional ids
+//! until the portal's booking arrives.
 
 use contracts::channels::booking_key;
 use contracts::reservations::{Reservation, Source, Status};
@@ -10,7 +11,7 @@ use crate::Reservations;
 use crate::booking::list_for_owner;
 use crate::state::{BY_EXTERNAL_ID, BY_REFERENCE, rank, short_hash};
 
-/// A portal's booking of one room, whose number is not known here.
+/// A portal's single-room booking whose number is not stored yet.
 pub(super) struct Arrived<'a> {
     pub channel: &'a str,
     pub name: &'a str,
@@ -33,7 +34,8 @@ pub(crate) fn next_id(
 }
 
 impl Arrived<'_> {
-    /// The stay that is certainly this booking. A guess could merge two bookings, and so lose one.
+    /// The provisional stay that definitely matches this booking. A guess could merge two bookings and lose
+    /// one.
     pub(super) fn find(
         &self,
         hotel: &Hotel,
@@ -54,7 +56,8 @@ impl Arrived<'_> {
     }
 }
 
-/// Lists a stay under the number that its source has just got. The provisional key remains, so that later ones are still found.
+/// Indexes a stay under its newly received booking number. The provisional key remains, because the search
+/// for provisional ids stops at the first gap.
 pub(super) fn number(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
     turn.put(&BY_EXTERNAL_ID, &super::key(reservation.hotel, &reservation.source), &reservation.id);
     let number = reservation.source.external_id().map(|(_, id)| id.to_owned());

@@ -1,4 +1,5 @@
-//! Anonymises reservations. Their [types](Personal) decide which texts go; dates, rooms and amounts stay.
+//! Anonymises reservations. [`Personal`] determines which texts are erased. Dates, rooms and amounts are
+//! kept.
 
 use contracts::payments::ErasePayer;
 use contracts::privacy::{AddressHash, Retention};
@@ -21,14 +22,14 @@ use crate::{Reservations, clock, guests};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Extent {
     FormerAddress(AddressHash),
-    /// The guest of some rooms, who has not booked them.
+    /// A guest who occupies some of the rooms but is not the booker.
     Rooms(GuestId),
-    /// All personal data but that on its invoices and receipts.
+    /// All personal data except that on invoices and receipts.
     Guest,
     Everything,
 }
 
-/// The extent of a guest's request. `None` if the reservation has nothing of theirs.
+/// The extent of a guest's erasure request. `None` if the reservation has none of their data.
 pub(super) fn requested(reservation: &Reservation, cause: ErasureCause) -> Option<Extent> {
     let has = |address: Option<AddressHash>| address.is_some_and(|own| own.matches(&reservation.guest.email));
     if cause.hotel() != Some(reservation.hotel) {
@@ -44,7 +45,7 @@ pub(super) fn requested(reservation: &Reservation, cause: ErasureCause) -> Optio
                 .map(Extent::FormerAddress)
         }
         ErasureCause::Record { guest, address, .. } => {
-            // Two records can have one address, so it counts only where there is no record.
+            // Two guest records can share an address, so the address is compared only if there is no record.
             if reservation.guest_id.map_or_else(|| has(address), |own| own == guest) {
                 return Some(Extent::Guest);
             }
@@ -54,7 +55,7 @@ pub(super) fn requested(reservation: &Reservation, cause: ErasureCause) -> Optio
     }
 }
 
-/// The numbers of a guest's stays, also of cancelled ones.
+/// The numbers of a guest's stays, including cancelled ones.
 pub(super) fn rooms_of(reservation: &Reservation, guest: GuestId) -> Vec<u16> {
     let stays = reservation.all_stays().filter(|(stay, _)| stay.guest_id == Some(guest));
     stays.map(|(stay, _)| stay.number).collect()
@@ -103,7 +104,7 @@ pub(super) fn obstacle(reservation: &Reservation, today: Date) -> Option<Erasure
     }
 }
 
-/// The data whose retention period is over.
+/// The extent of the data whose retention period has ended.
 pub(super) fn past_retention(
     reservation: &Reservation,
     retention: Retention,
@@ -134,7 +135,7 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
     match extent {
         None => return,
         Some(Extent::FormerAddress(address)) => {
-            // The entry stays: mails that are on their way name it by its index.
+            // Clear the entry but keep its place: queued mails refer to it by index.
             reservation
                 .former_emails
                 .iter_mut()
@@ -150,7 +151,8 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
                 anonymise_invoices(turn, &mut reservation);
             }
             anonymise_simplified(turn, &mut reservation, |_| true);
-            // The retention of reservations does not shorten that of the register.
+            // The guest register has its own retention period, so only an erasure request removes its
+            // entries.
             if !matches!(request.cause, ErasureCause::Retention(_)) {
                 register::entries::erase(turn, &reservation, None);
             }
@@ -172,14 +174,13 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
     turn.request_vacuum();
 }
 
-/// Refuses a transition that stores personal data or resumes the stay. An erased reservation has no address by which another erasure
-/// could find it.
+/// Refuses a transition that would store personal data in an erased reservation, or resume its stay. It has
+/// no email address left, so a later erasure could not find that data.
 pub(crate) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
     if reservation.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
 }
 
-/// Removes the guest of some rooms, with the descriptions of their charges, their messages, their entries in the register and
-/// their receipts.
+/// Erases the guest of some rooms, with their charge descriptions, messages, register entries and receipts.
 fn erase_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, guest: GuestId) {
     let (id, hotel, rooms) = (reservation.id, reservation.hotel, rooms_of(reservation, guest));
     register::entries::erase(turn, reservation, Some(rooms.as_slice()));
@@ -195,7 +196,7 @@ fn erase_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
             message.erase();
         }
     }
-    // A charge that has moved to the guest also has lines of other payers.
+    // A charge that was moved to this guest also has lines under its earlier payers.
     let is_paid = |line: &&FolioLine| line.payer.stay().is_some_and(|stay| rooms.contains(&stay));
     let paid: Vec<_> =
         reservation.folio.lines.iter().filter(is_paid).map(|line| (line.item.clone(), line.stay)).collect();
@@ -218,10 +219,10 @@ fn erase_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
 
 fn anonymise(reservation: &mut Reservation, keeps_documents: bool, now: Timestamp) {
     reservation.erase_keeping(keeps_documents);
-    // Saving it removes the records that have no other reservation.
+    // Saving then removes the guest records that have no other reservation.
     reservation.detach_guests();
     (reservation.collection, reservation.email_check.code) = (None, None);
-    // The hash of the text.
+    // Erase the hash of the review's text, but remember that there was a review.
     reservation.review = reservation.review.and(Some(0));
     if reservation.erased_at.is_none() {
         reservation.erased_at = Some(now);
@@ -231,7 +232,8 @@ fn anonymise(reservation: &mut Reservation, keeps_documents: bool, now: Timestam
 
 /// Removes the recipients of a reservation's documents, and the descriptions of their incidentals.
 fn anonymise_invoices(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
-    // The retention period of a company's invoice is over with that of its first reservation, which counts from the invoice's date.
+    // A company invoice is anonymised with the first of its reservations, whose retention period counts from
+    // the invoice date.
     for invoiced in &mut reservation.company_invoices {
         invoiced.is_anonymised = true;
         for document in std::iter::once(&invoiced.invoice).chain(&invoiced.credit_note) {
@@ -241,7 +243,8 @@ fn anonymise_invoices(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
     reservation.invoices.iter_mut().for_each(|invoiced| anonymise_documents(turn, invoiced));
 }
 
-/// A simplified invoice has no buyer, so its texts are not kept for one. Only those with a `wanted` line are anonymised.
+/// Anonymises the simplified invoices that have a `wanted` line. They name no buyer, so their texts need not
+/// be kept.
 fn anonymise_simplified(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
@@ -265,8 +268,8 @@ fn anonymise_documents(turn: &mut Turn<'_, Reservations>, invoiced: &mut Invoice
     }
 }
 
-/// Gives the reservation of an account or a browser to its hotel: the owner's id would identify the guest. Any owner's reference leaves
-/// its index.
+/// Transfers a reservation from an account or browser session to its hotel, because the owner's id would
+/// identify the guest. The reference is removed from the index for every kind of owner.
 fn disown(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
     let (old, rank, id) =
         (short_hash(&reservation.owner.subject()), rank(reservation.created_at), reservation.id);
@@ -285,7 +288,7 @@ fn disown(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
     turn.put(&BY_OWNER, &(new, rank, id), &());
 }
 
-/// Replaces the record in a stored reply by the present one, if data of it has been erased.
+/// Replaces the record in a stored reply with its current version if any of its data has been erased.
 pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
     let stored = match reply {
         Reply::Reservation(reservation) => reservation,
@@ -297,7 +300,7 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
             }
             return;
         }
-        // Staff erases a person who is a company, or names a block, by renaming it.
+        // Staff erase a person's name from a company or a block by renaming it.
         Reply::Company(stored) => {
             let present = turn.get(&COMPANIES, &(stored.hotel, stored.id));
             if let Some(present) = present.filter(|present| present.details.name != stored.details.name) {

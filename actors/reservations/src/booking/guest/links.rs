@@ -1,5 +1,5 @@
-//! Replaces the secret link to a reservation: when its guest or the hotel asks for it, and when the guest's mail address
-//! changes.
+//! Replaces a reservation's secret link, at the request of the guest or the hotel, or when the guest's email
+//! address changes.
 
 use contracts::reservations::{MailLink, Refusal, Reservation, RevokeLinks, SendLink, TimelineEvent};
 use group::Turn;
@@ -16,11 +16,11 @@ pub(crate) fn send_link(
     request: SendLink,
 ) -> Result<Reservation, Refusal> {
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
-    // Before the confirmation the guest has had no mail, and nobody has shown that the address is the guest's.
+    // Until confirmation, nothing shows that the address belongs to the guest.
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
-    // Mails are limited by the server's time, whatever time it is at the hotel.
+    // The rate limit uses the server's clock, not the hotel's.
     let server_now = turn.now();
     if let Some(sent_at) = reservation.link_sent_at {
         let wait = sent_at.plus_secs(SEND_INTERVAL_SECS).millis() - server_now.millis();
@@ -37,8 +37,8 @@ pub(crate) fn send_link(
     Ok(save(turn, reservation, now))
 }
 
-/// Mails the valid link once more. Whoever knows a booking number and the address must not be able to make the guest's link
-/// invalid, and nothing tells them whether a mail was sent.
+/// Resends the current link. It is not replaced, because knowing a booking number and email address must not
+/// be enough to invalidate the guest's link. The reply does not reveal whether a mail was sent.
 pub(crate) fn mail_link(turn: &mut Turn<'_, Reservations>, request: MailLink) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
     let server_now = turn.now();
@@ -63,7 +63,7 @@ pub(crate) fn revoke_links(
     Ok(save(turn, reservation, now))
 }
 
-/// Makes the current link invalid.
+/// Invalidates the current link.
 pub(crate) fn replace_link(reservation: &mut Reservation, now: Timestamp) {
     reservation.link = reservation.link.saturating_add(1);
     record(reservation, now, TimelineEvent::LinkReplaced);

@@ -42,7 +42,7 @@ pub(crate) fn merge_guests(
         ids.filter(|id| **id == Some(old)).for_each(|id| *id = Some(new));
         save(turn, reservation, now);
     }
-    // The reservations may have filled further gaps.
+    // Saving the reservations may have filled in more of the record's empty fields.
     Ok(guests::find(turn, hotel, new).unwrap_or(kept))
 }
 

@@ -1,4 +1,4 @@
-//! Notes of staff about a reservation.
+//! Staff notes on a reservation.
 
 use contracts::reservations::{AddNote, Note, Refusal};
 use contracts::scope;

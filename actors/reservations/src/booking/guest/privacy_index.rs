@@ -11,7 +11,7 @@ use protocol::Personal;
 use crate::state::{BY_PERSON, GUESTS, GUESTS_BY_PERSON, RETENTION, guest_key, period};
 use crate::{Reservations, guests};
 
-/// Keeps [`BY_PERSON`] and [`RETENTION`] in step with a reservation that is written.
+/// Updates [`BY_PERSON`] and [`RETENTION`] when a reservation is written.
 pub(in crate::booking) fn update(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -47,7 +47,8 @@ fn retention_row(reservation: &Reservation) -> Option<RetentionPosition> {
     Some((kind, since, reservation.id.0))
 }
 
-/// The invariants: the indices have exactly the rows of the reservations and the guest records, and an erased reservation stays so.
+/// Checks that the indices match the reservations and guest records exactly, and that erased reservations
+/// contain no personal text.
 #[derive(Default)]
 pub(crate) struct Check {
     people: usize,
@@ -73,7 +74,7 @@ impl Check {
         has_text.then(|| format!("{} is erased, and has personal text", found.id))
     }
 
-    /// Finds the missing rows of guest records, and other rows, once all reservations are added.
+    /// Reports missing rows of guest records, and surplus rows. Call it after adding all reservations.
     pub fn finish(mut self, view: &View<'_>) -> Vec<String> {
         let (mut violations, mut of_guests) = (Vec::new(), 0);
         for ((_, id), record) in view.all(&GUESTS) {

@@ -1,4 +1,4 @@
-//! Finds the personal data of one person, and the data whose retention period is over. All of it is read through indices.
+//! Finds one person's data, and data whose retention period has ended. All reads go through indices.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,7 @@ use crate::state::{
 };
 use crate::{clock, zone};
 
-/// The rows of [`RETENTION`] that one page reads.
+/// The number of [`RETENTION`] rows read per page.
 const PAGE: usize = 200;
 
 pub(crate) fn find_reservations(
@@ -44,7 +44,7 @@ pub(crate) fn find_reservations(
     let rows = ids.filter_map(|id| Some((id.0, view.get(&RESERVATIONS, &id)?)));
     Scanned::of(rows, |found: Reservation| {
         let cause = match &record {
-            // A merge does not change holds.
+            // A merge does not update holds, so they may still have the duplicate's id.
             Some(record) => {
                 let guest = found.guest_id.filter(|id| record.merged.contains(id)).unwrap_or(record.id);
                 ErasureCause::Record { hotel: record.hotel, guest, address }
@@ -126,7 +126,7 @@ fn own_address(record: &GuestRecord) -> Option<AddressHash> {
 
 pub(crate) fn list_past_retention(view: &View<'_>, request: &ListPastRetention) -> PastRetention {
     let retention = request.retention;
-    // The periods of a hotel with a test clock follow that.
+    // Hotels with a test clock measure retention by that clock, so scan up to the latest one.
     let ahead = view.all(&TEST_CLOCKS).map(|(_, row)| row.ahead_millis).max().unwrap_or(0);
     let today = period::day(clock::plus_millis(view.now(), ahead));
     let mut rows: Vec<(RetentionPosition, HotelId)> = Vec::new();
@@ -154,7 +154,8 @@ pub(crate) fn list_past_retention(view: &View<'_>, request: &ListPastRetention) 
     past
 }
 
-/// If not, neither is the period of any later row of its kind.
+/// Whether this row's retention period may have ended. If not, the same is true of all later rows of its
+/// kind.
 fn may_be_over((kind, since, _): RetentionPosition, retention: Retention, today: Date) -> bool {
     let days = match kind {
         period::DOCUMENTS => return retention.invoice_kept_until(since).is_some_and(|until| today > until),

@@ -1,5 +1,5 @@
-//! Online check-in: the guest or the desk enters the people of a room into the guest register. A mail invites the guest to, before
-//! arrival.
+//! Online check-in: the guest or the front desk enters a room's occupants in the guest register. The guest is
+//! invited by email before arrival.
 
 pub(crate) mod entries;
 pub(crate) mod invariants;
@@ -33,7 +33,7 @@ pub(crate) fn register(turn: &mut Turn<'_, Reservations>, request: Register) -> 
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
     let stay = reservation.stay(number).ok_or(Refusal::NoSuchStay)?;
-    // The desk has seen the documents of guests who are checked in, so only it corrects them.
+    // After check-in only the front desk can make corrections, because it has seen the guests' documents.
     let is_open = stay.state == StayState::Expected
         || (entries::takes_place(&reservation, stay) && access::is_desk(turn.caller(), reservation.hotel));
     if !is_open {
@@ -65,7 +65,7 @@ pub(crate) fn register(turn: &mut Turn<'_, Reservations>, request: Register) -> 
     Ok(save(turn, reservation, now))
 }
 
-/// Refuses a registration that cannot be stored for a room of so many guests.
+/// Validates a registration for a room with `booked` guests.
 pub(in crate::booking) fn check(
     registration: &Registration,
     booked: u32,
@@ -90,7 +90,7 @@ pub(in crate::booking) fn check(
     Ok(())
 }
 
-/// Sets the timer of the invitation, if its time is still to come.
+/// Schedules the invitation, unless its time has passed.
 pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
     let (clock, at) = (HotelClock::of(turn, reservation.hotel), due_at(turn, reservation));
     if at > clock.now && is_invited(reservation) {
@@ -101,7 +101,7 @@ pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservat
 pub(crate) fn invite(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id).filter(is_invited) else { return };
     let (now, at) = (clock::now(turn, reservation.hotel), due_at(turn, &reservation));
-    // A stay that was moved has another timer. After an outage, the stay may have begun.
+    // A stay that was moved has a new timer. After an outage, the stay may already have begun.
     if now < at || now > at.plus_secs(i64::from(INVITATION_DAYS) * 86_400) {
         return;
     }
@@ -110,7 +110,7 @@ pub(crate) fn invite(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     {
         return;
     }
-    // Not a new version: no response shows it.
+    // Not a new version: the flag appears in no response.
     reservation.invited_to_register = true;
     crate::stored::put(turn, &reservation);
     mail_guest(turn, id, Occasion::RegistrationInvited);
@@ -123,7 +123,7 @@ fn is_invited(reservation: &Reservation) -> bool {
         && !reservation.invited_to_register
 }
 
-/// Whether it was booked or moved too late for the mail before arrival.
+/// Whether the reservation was made or moved too late for the pre-arrival mail.
 pub(crate) fn misses_invitation(reservation: &Reservation) -> bool {
     is_invited(reservation)
         && reservation.updated_at >= due_in(&zone::named(&reservation.time_zone), reservation)
@@ -133,7 +133,8 @@ fn due_at(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Timestamp
     due_in(&zone::in_turn(turn, &reservation.time_zone), reservation)
 }
 
-/// In the morning. The second keeps it apart from the reservation's other timers, which are at whole minutes.
+/// The invitation is sent at 09:00:01. The extra second separates it from the reservation's other timers,
+/// which fall on whole minutes.
 fn due_in(time_zone: &TimeZone, reservation: &Reservation) -> Timestamp {
     let day = reservation.dates().check_in().plus_days(-INVITATION_DAYS);
     TimeOfDay::hour(9).on(day, time_zone).plus_secs(1)

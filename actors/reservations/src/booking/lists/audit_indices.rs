@@ -1,4 +1,4 @@
-//! The indices of money that is owed to guests, of open disputes and of late payments, for the night audit and exports.
+//! Indices for the night audit and exports: money owed to guests, open disputes and late payments.
 
 use contracts::reservations::Reservation;
 use domain::{HotelId, ReservationId};
@@ -12,7 +12,7 @@ type Index = (Tree<(HotelId, ReservationId), ()>, fn(&Reservation) -> bool);
 const INDICES: [Index; 3] =
     [(OWED_TO_GUESTS, is_owed), (DISPUTED, is_disputed), (PAID_TOO_LATE, is_paid_too_late)];
 
-/// Keeps them in step with a reservation that is written.
+/// Updates the indices when a reservation is written.
 pub(in crate::booking) fn update(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -27,7 +27,7 @@ pub(in crate::booking) fn update(
     }
 }
 
-/// Whether a reservation is in each exactly if it belongs there.
+/// Whether a reservation is in exactly the indices that it belongs in.
 pub(crate) fn are_right_for(view: &View<'_>, found: &Reservation) -> bool {
     INDICES.iter().all(|(tree, belongs)| belongs(found) == view.has(tree, &(found.hotel, found.id)))
 }

@@ -1,4 +1,4 @@
-//! The stays of a hotel on a date. The index decides which are listed, so that a list reads only its own reservations.
+//! A hotel's stays on a date. The index alone selects them, so only the listed reservations are read.
 
 use std::collections::BTreeMap;
 
@@ -38,7 +38,7 @@ pub(crate) fn list_stays(
     let ListStays { status, date, .. } = *request;
     let (is_desk, is_in_house) =
         (staff_may(caller, request.hotel, scope::RESERVATIONS_READ), status == StayStatus::InHouse);
-    // A till cannot read dates, so it cannot filter by them either.
+    // A till may not read dates, so it may not filter by them either.
     let is_for_till = !is_desk && is_in_house && date.is_none();
     access::require(
         caller,
@@ -62,7 +62,7 @@ pub(crate) fn list_stays(
         }
     }
     let mut stays = Reader::new(view, &hotel).stays(ids, if is_in_house { today } else { day });
-    // A stay that moves is also in the index for the rooms of its other nights.
+    // A stay with a room move is also indexed under the rooms of its other nights.
     stays.retain(|stay| {
         request.room_number.is_none() || stay.occupant.room_number.as_deref().is_some_and(is_wanted)
     });
@@ -88,7 +88,7 @@ pub(crate) fn list_payment_requests(
     Ok(ReservationPage { items, scanned_to: None })
 }
 
-/// Reads the stays of a hotel, and each reservation once.
+/// Reads a hotel's stays, loading each reservation only once.
 pub(crate) struct Reader<'a> {
     view: &'a View<'a>,
     hotel: &'a Hotel,
@@ -120,7 +120,7 @@ impl<'a> Reader<'a> {
         Some(listed)
     }
 
-    /// Each once, by check-in date and booking.
+    /// The stays without duplicates, sorted by check-in date and reservation.
     fn stays(&mut self, ids: Vec<StayId>, date: Date) -> Vec<ListedStay> {
         let mut stays: Vec<_> = ids.into_iter().filter_map(|id| self.stay(id, date)).collect();
         stays.sort_by_key(|stay| (stay.check_in, stay.occupant.reservation, stay.occupant.stay));
@@ -129,7 +129,8 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// The stays of a list. Today's lists read few rows besides their own, and those of other dates at most the rows of the longest stay.
+/// The stays on a list. Today's lists scan few extra rows. For other dates, the scan is bounded by the
+/// maximum length of a stay.
 pub(crate) fn ids(view: &View<'_>, hotel: &Hotel, date: Date, list: DayList) -> Vec<StayId> {
     use StayStatus::{Departed, Expected, InHouse};
     let (earliest, latest) = (date.plus_days(-StayDates::NIGHTS_MAX), date.plus_days(StayDates::NIGHTS_MAX));
@@ -171,7 +172,8 @@ const fn id_of(&((.., id, stay), _): &Row) -> StayId {
     (id, stay)
 }
 
-/// Between midnight and the end of the business day, both dates are today.
+/// Between midnight and the end of the business day, both the business date and the calendar date count as
+/// today.
 fn is_today(view: &View<'_>, hotel: &Hotel, date: Date) -> bool {
     let (zone, now) = (zone::named(&hotel.time_zone), clock::now_in(view, hotel.id));
     date == hotel.times.business_date(&zone, now) || date == zone::today(&zone, now)

@@ -12,7 +12,7 @@ use crate::hotel::queries::{business_date, hotel};
 use crate::state::{DEADLINES, DeadlineKey};
 use crate::{Reservations, access};
 
-/// The most open options that the tape chart and the search read: those that end first.
+/// The maximum number of open options that the tape chart and the search read, earliest deadline first.
 const OPTIONS_MAX: usize = 500;
 
 pub(crate) fn list(
@@ -36,7 +36,7 @@ pub(crate) fn list(
     Ok(ReservationPage { items: items.collect(), scanned_to })
 }
 
-/// The open options of a hotel. They are neither in the index of stays nor in that of guests.
+/// A hotel's open options. They are in neither the stay index nor the guest index.
 pub(crate) fn open_options(view: &View<'_>, hotel: HotelId) -> Vec<Reservation> {
     let prefix = (hotel, Deadline::OfOption as u8);
     let rows = view.scan(&DEADLINES, &prefix).take(OPTIONS_MAX);
@@ -50,7 +50,7 @@ pub(crate) fn overdue_deposits(view: &View<'_>, hotel: HotelId, today: Date) -> 
     rows.map(|((.., id), ())| id).collect()
 }
 
-/// Keeps the index in step with a reservation that is written.
+/// Updates the index when a reservation is written.
 pub(in crate::booking) fn update(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -68,7 +68,7 @@ pub(crate) fn is_indexed(view: &View<'_>, found: &Reservation) -> bool {
     key(found).is_none_or(|key| view.has(&DEADLINES, &key))
 }
 
-/// The index has no other rows.
+/// Every row of the index matches a reservation's deadline.
 pub(crate) fn rows_have_their_deadlines(view: &View<'_>) -> Vec<String> {
     let is_stale = |row: &DeadlineKey| reservation(view, row.3).as_ref().and_then(key) != Some(*row);
     let stale = view.all(&DEADLINES).map(|(row, ())| row).filter(is_stale);

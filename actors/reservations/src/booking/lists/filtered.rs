@@ -1,4 +1,5 @@
-//! The list of all bookings of a hotel. Its index has all that it is filtered by, so only the reservations of a page are read.
+//! The list of all bookings of a hotel. Its index contains every filter field, so only the reservations on
+//! the page are read.
 
 use contracts::reservations::{
     DateType, LISTED_MAX, ListHotelReservations, Position, Refusal, Reservation, ReservationPage, Source,
@@ -14,11 +15,11 @@ use crate::hotel::queries::hotel;
 use crate::state::{BOOKING_LIST, BookingListRow, short_hash};
 use crate::{Reservations, access, zone};
 
-/// The orders of [`BOOKING_LIST`].
+/// The sort orders of [`BOOKING_LIST`].
 const BY_CHECK_IN: u8 = 0;
 const BY_CREATION: u8 = 1;
 
-/// The most rows of the index that are scanned for one page.
+/// The maximum number of index rows scanned per page.
 const SCANNED_MAX: usize = 20_000;
 
 type Row = ((HotelId, u8, i64, ReservationId), BookingListRow);
@@ -95,7 +96,7 @@ pub(crate) fn rows(reservation: &Reservation) -> Vec<Row> {
     ranks.map(|(order, rank)| ((reservation.hotel, order, rank, reservation.id), row)).into()
 }
 
-/// Keeps [`BOOKING_LIST`] in step with a reservation that is written.
+/// Updates [`BOOKING_LIST`] when a reservation is written.
 pub(in crate::booking) fn update_index(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,

@@ -11,7 +11,7 @@ use protocol::{Principal, Timestamp};
 use crate::access;
 use crate::state::{BY_CHANGE, FOLIO_DATES, RESERVATIONS};
 
-/// The most folios that are read for one page.
+/// The maximum number of folios read per page.
 const SCANNED_MAX: usize = 1_000;
 
 pub(crate) fn list(
@@ -21,7 +21,7 @@ pub(crate) fn list(
 ) -> Result<FolioLinePage, Refusal> {
     let ListFolioLines { hotel, filter, after, .. } = *request;
     access::require(caller, hotel, scope::INVOICES_READ)?;
-    // The folio at which the last page has ended may have further lines.
+    // The last folio of the previous page may have more lines.
     let start = after.map(|after| (after.rank, ReservationId(after.reservation.0.saturating_sub(1))));
     let prefix = (hotel,);
     if let Some(since) = filter.updated_since {
@@ -41,7 +41,8 @@ pub(crate) fn list(
     Ok(page(view, rows, request, |rank, _, _, line| i64::from(line.date.0) == rank))
 }
 
-/// `rows` has the rank and the id of each reservation. `is_wanted` takes that rank, and a line with its number.
+/// `rows` yields each reservation's rank and id. `is_wanted` receives the rank, the reservation, and a line
+/// with its number.
 fn page(
     view: &View<'_>,
     rows: impl Iterator<Item = (i64, ReservationId)>,
@@ -70,7 +71,7 @@ fn page(
     FolioLinePage { items, next: None }
 }
 
-/// A line names its invoice, so it changes with each invoice that it is or was on.
+/// When a line last changed. It shows its invoice, so it changes with every invoice that it is or was on.
 fn changed_at(reservation: &Reservation, number: u32, line: &FolioLine) -> Timestamp {
     let invoices =
         reservation.invoices.iter().filter(|invoiced| invoiced.lines.binary_search(&number).is_ok());

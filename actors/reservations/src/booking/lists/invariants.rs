@@ -6,12 +6,12 @@ use group::View;
 use super::stay_index;
 use crate::state::{NO_SHOWS, OCCUPIED_ROOMS, OccupiedKey, STAYS};
 
-/// The number of rows that the reservations so far have in each index.
+/// The expected number of rows in each index, for the reservations added so far.
 #[derive(Default)]
 pub(crate) struct StayIndices([usize; 3]);
 
 impl StayIndices {
-    /// Finds the rows of a reservation that are missing. `occupied` has its keys in [`OCCUPIED_ROOMS`].
+    /// Reports a reservation's missing rows. `occupied` has its keys in [`OCCUPIED_ROOMS`].
     pub fn add(&mut self, view: &View<'_>, found: &Reservation, occupied: &[OccupiedKey]) -> Option<String> {
         let (stays, no_shows) = (stay_index::of_reservation(found), stay_index::no_shows(found));
         for (sum, rows) in self.0.iter_mut().zip([stays.len(), no_shows.len(), occupied.len()]) {
@@ -23,7 +23,7 @@ impl StayIndices {
         (!is_complete).then(|| format!("a stay of {} is missing in an index", found.id))
     }
 
-    /// Finds other rows, once all reservations are added.
+    /// Reports surplus rows. Call it after adding all reservations.
     pub fn finish(self, view: &View<'_>) -> Option<String> {
         let rows = [view.all(&STAYS).count(), view.all(&NO_SHOWS).count(), view.all(&OCCUPIED_ROOMS).count()];
         (rows != self.0).then(|| format!("the indices of stays have {rows:?} rows instead of {:?}", self.0))

@@ -1,4 +1,4 @@
-//! The indices of the reservations that lack an automatic invoice, and of those whose invoice is outdated.
+//! Indices of reservations that are due an automatic invoice, or whose invoice is outdated.
 
 use contracts::reservations::Reservation;
 use group::Turn;
@@ -7,7 +7,7 @@ use crate::Reservations;
 use crate::books::Books;
 use crate::state::{INVOICES_DUE, OUTDATED_INVOICES, Timer};
 
-/// Keeps them in step with a reservation that is written.
+/// Updates the indices when a reservation is written.
 pub(in crate::booking) fn update(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -16,7 +16,7 @@ pub(in crate::booking) fn update(
     let (hotel, id) = (after.hotel, after.id);
     let (old, new) = (before.and_then(Reservation::next_invoice_day), after.next_invoice_day());
     if old != new {
-        // No day that is closed gets a row, so a late charge waits for the end of its own day.
+        // Closed days get no new rows, so a late charge is invoiced at the end of the open day.
         let open_day = Books::current(turn, hotel).open_day;
         if let Some(day) = old {
             turn.remove(&INVOICES_DUE, &(hotel, day.max(open_day), id));

@@ -1,4 +1,4 @@
-//! Finds guests by the details that they give at the desk. It reads the index of their terms, and a bounded number of records.
+//! Guest search at the front desk. It reads the index of search terms and a bounded number of records.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -21,23 +21,24 @@ use crate::guests::terms::{self, DETAIL, NAME, SORTED, Term};
 use crate::hotel::queries::{business_date, hotel};
 use crate::state::{BY_NUMBER, BY_REFERENCE, GUEST_TERMS, GUESTS, OCCUPIED_ROOMS, ROOMS, short_hash};
 
-/// The most rows of the index that are read for one word.
+/// The maximum number of index rows read per word.
 const ROWS_MAX: usize = 2_000;
-/// The most words whose rows are read. Further ones are compared with the records.
+/// The maximum number of words looked up in the index. Any others are compared with the records.
 const WORDS_MAX: usize = 3;
-/// The most records that are read for one page.
+/// The maximum number of records read per page.
 const READS_MAX: usize = 250;
-/// The most reservations with one reference that are read for one page.
+/// The maximum number of reservations with the same reference read per page.
 const NAMED_MAX: usize = 25;
-/// Shorter numbers are those of rooms. As words they would find house numbers.
+/// Shorter numbers are treated as room numbers. As search words they would match house numbers.
 const DIGITS_MIN: usize = 4;
-/// The kind of the rows of guests whose reservation or room the text names. They come before those of the index. Their term
-/// is the position after which the reservations with the reference are read.
+/// The row kind for guests found by reservation or room number. These rows come before the index rows. Their
+/// term is the position after which to continue reading reservations with the same reference.
 const NAMED: u8 = 0;
 
 type Row = (HotelId, u8, String, GuestId);
 
-/// A word of a search: the beginnings of terms of which a guest needs one. They are sorted, and none begins with another.
+/// A search word, as a set of term prefixes of which a guest must match one. They are sorted, and none is a
+/// prefix of another.
 struct Word(Vec<Term>);
 
 pub(crate) fn list_guests(
@@ -52,7 +53,7 @@ pub(crate) fn list_guests(
     let start = at.map_or("", |at| at.term.as_str());
     let (named, rest) =
         if text.is_empty() { (Vec::new(), None) } else { named_reservations(view, own, text, today, start) };
-    // The index follows the last reservation with the reference.
+    // The index is searched only after the last reservation with this reference.
     let rest = rest.filter(|_| request.after.is_none() || at.is_some());
     let words = if rest.is_some() { Vec::new() } else { words_of(text) };
     let guests: BTreeSet<GuestId> = named.iter().filter_map(|(_, guest)| *guest).collect();
@@ -71,7 +72,7 @@ pub(crate) fn list_guests(
     Ok(GuestPage { items, next, reservations })
 }
 
-/// The open options whose guests have all words.
+/// The open options whose guests match all words.
 fn options_with(view: &View<'_>, hotel: HotelId, words: &[Word]) -> Vec<Reservation> {
     let mut options = if words.is_empty() { Vec::new() } else { deadlines::open_options(view, hotel) };
     options.retain(|option| {
@@ -81,7 +82,8 @@ fn options_with(view: &View<'_>, hotel: HotelId, words: &[Word]) -> Vec<Reservat
     options
 }
 
-/// One page of the `named` guests, and then of those with all words. It follows the rows of the rarest word.
+/// One page of results: first the `named` guests, then guests who match all words. The scan follows the index
+/// rows of the rarest word.
 fn search(
     view: &View<'_>,
     request: &ListGuests,
@@ -95,7 +97,7 @@ fn search(
         words.iter().take(compared).map(|word| word.rows(view, own, None).take(ROWS_MAX).collect()).collect();
     let rarest = (0..of_words.len()).min_by_key(|nth| of_words[*nth].len()).unwrap_or(0);
     let lead = request.after.as_ref().map_or(rarest, |at| usize::from(at.word));
-    // The rows of a word that were all read exclude other guests without a look at their records.
+    // If all rows of a word were read, guests outside them can be skipped without reading their records.
     let complete = of_words.iter().filter(|rows| rows.len() < ROWS_MAX);
     let required: Vec<BTreeSet<GuestId>> =
         complete.map(|rows| rows.iter().map(|row| row.3).collect()).collect();
@@ -105,7 +107,7 @@ fn search(
     rows.retain(|row| after.as_ref().is_none_or(|after| row > after));
     let indexed = words.get(lead).into_iter().flat_map(|word| word.rows(view, own, after.as_ref()));
 
-    // A guest with several terms that begin with the word is listed at the first.
+    // A guest with several matching terms is listed only at the first.
     let is_listed_at = |record: &GuestRecord, row: &Row| {
         let all = terms::of_record(record);
         words.iter().all(|word| all.iter().any(|term| word.matches(term)))
@@ -137,7 +139,7 @@ fn search(
     (items, last.filter(|_| is_cut).map(position))
 }
 
-/// The longest words come first, because they are the rarest.
+/// Splits a search text into words, longest first, because those tend to be the rarest.
 fn words_of(mut text: &str) -> Vec<Word> {
     if text.is_empty() {
         return vec![Word::of([(SORTED, String::new())])];
@@ -167,11 +169,11 @@ fn words_of(mut text: &str) -> Vec<Word> {
     typed.into_iter().map(word).collect()
 }
 
-/// A phone number in either form, its beginning, or a postcode.
+/// The terms for digits, which may be a postcode or the start of a national or international phone number.
 fn number_terms(number: &str) -> Vec<Term> {
     let digits: String = number.chars().filter(char::is_ascii_digit).collect();
     let mut all = vec![(DETAIL, digits), (DETAIL, phone::national(number)), terms::of_phone(number)];
-    // `0664` has three digits after its zero.
+    // One digit fewer is allowed, because `0664` has only three without its leading zero.
     all.retain(|(_, digits)| digits.len() + 1 >= DIGITS_MIN);
     all
 }
@@ -188,7 +190,7 @@ impl Word {
         self.0.iter().any(|(kind, start)| *kind == term.0 && term.1.starts_with(start.as_str()))
     }
 
-    /// Its rows after a position, in the order of the index.
+    /// The word's index rows after a position, in index order.
     fn rows(&self, view: &View<'_>, hotel: HotelId, after: Option<&Row>) -> impl Iterator<Item = Row> {
         self.0.iter().flat_map(move |(kind, start)| {
             let first = (hotel, *kind, start.clone(), GuestId(0));
@@ -199,8 +201,9 @@ impl Word {
     }
 }
 
-/// The reservations whose id, booking number or reference the text is, or that are in house in the room with this number. Each has
-/// the guest in question. It continues after the position `start`, and returns the next one if more reservations have the reference.
+/// The reservations whose id, booking number or reference is `text`, or that are in house in the room with
+/// that number, each with the relevant guest. Continues after the position `start`, and returns the next
+/// position if more reservations have this reference.
 fn named_reservations(
     view: &View<'_>,
     own: HotelId,
@@ -219,7 +222,7 @@ fn named_reservations(
             ids.extend(view.scan(&BY_NUMBER, &prefix).map(|((_, id), ())| (id, None)));
         }
     }
-    // The hotel owns the reservations of its desk, of portals and of imports.
+    // The hotel owns the reservations from its front desk, portals and imports.
     let owner = short_hash(&Owner::Hotel(own).subject());
     let (rank, last) = after.unwrap_or((0, ReservationId(0)));
     let mut rows = BTreeSet::new();
@@ -251,7 +254,7 @@ fn in_room(view: &View<'_>, own: HotelId, text: &str, today: Date) -> Vec<(Reser
     let of_room = (room.id,);
     let stays: BTreeSet<_> =
         view.scan(&OCCUPIED_ROOMS, &of_room).map(|((_, id, stay, _), ())| (id, stay)).collect();
-    // A stay that moves has a row for each of its rooms.
+    // A stay with a room move has a row for each of its rooms.
     let is_there = |(id, stay): &(ReservationId, u16)| {
         reservation(view, *id).and_then(|found| found.stay(*stay)?.room_on(today)) == Some(room.id)
     };

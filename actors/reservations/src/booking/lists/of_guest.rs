@@ -1,4 +1,4 @@
-//! A guest, and the reservations of that guest.
+//! A guest record and its reservations.
 
 use contracts::reservations::{
     GuestRecord, ListGuestReservations, Refusal, Reservation, ReservationPage, Status,
@@ -13,7 +13,7 @@ use crate::access;
 use crate::booking::queries::reservation;
 use crate::state::{GUEST_RESERVATIONS, GUESTS, MERGED_GUESTS};
 
-/// How many of a guest's coming reservations a search shows.
+/// How many of a guest's upcoming reservations a search shows.
 const COMING_MAX: usize = 3;
 
 pub(crate) fn get_guest(
@@ -46,7 +46,7 @@ pub(crate) fn list(
     Ok(ReservationPage { items, scanned_to })
 }
 
-/// The first of a guest's reservations that are in house or expected.
+/// A guest's next few reservations that are in house or expected.
 pub(super) fn current(view: &View<'_>, guest: GuestId, today: Date) -> Vec<Reservation> {
     let (prefix, start) = ((guest,), (guest, today, ReservationId(0)));
     let read = |is_past: bool, count: usize| {

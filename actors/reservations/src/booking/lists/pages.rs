@@ -10,8 +10,8 @@ use crate::access;
 use crate::booking::queries::reservation;
 use crate::state::{BY_CHANGE, BY_HOTEL, BY_OWNER, BY_REFERENCE, short_hash};
 
-/// The most reservations that are scanned for one page. No turn is applied during a query, so this bound keeps a page to a
-/// few milliseconds. A page that ends here is short and has a next page.
+/// The maximum number of reservations scanned per page. No turn is applied during a query, so this bound
+/// keeps a page to a few milliseconds. A page that hits the bound is short and has a next page.
 const SCANNED_MAX: usize = 1_000;
 
 pub(crate) fn list_reservations(
@@ -60,7 +60,7 @@ fn by_owner(view: &View<'_>, caller: &Principal, request: &ListReservations) -> 
 }
 
 fn by_hotel(view: &View<'_>, hotel: HotelId, request: &ListReservations) -> ReservationPage {
-    // After every reservation of the day before the first.
+    // Start after the last reservation of the day before `check_in_from`.
     let first =
         request.check_in_from.map(|from| position_by_check_in(from.plus_days(-1), ReservationId(u128::MAX)));
     let after = request.after.max(first);

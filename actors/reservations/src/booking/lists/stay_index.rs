@@ -27,7 +27,7 @@ pub(super) fn of_reservation(found: &Reservation) -> Vec<Row> {
     if found.was_confirmed() { found.all_stays().map(row).collect() } else { Vec::new() }
 }
 
-/// Its keys in [`NO_SHOWS`]. An imported no-show has none.
+/// A reservation's keys in [`NO_SHOWS`]. An imported no-show has none.
 pub(super) fn no_shows(found: &Reservation) -> Vec<(HotelId, Timestamp, ReservationId, u16)> {
     let absent = found.stays.iter().filter(|stay| stay.state.status() == StayStatus::NoShow);
     let key = |stay: &Stay| {
@@ -36,7 +36,7 @@ pub(super) fn no_shows(found: &Reservation) -> Vec<(HotelId, Timestamp, Reservat
     absent.filter_map(key).collect()
 }
 
-/// Keeps both in step with a reservation that is written.
+/// Updates both indices when a reservation is written.
 pub(in crate::booking) fn update(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -50,7 +50,7 @@ pub(in crate::booking) fn update(
     new.iter().filter(|key| !old.contains(key)).for_each(|key| turn.put(&NO_SHOWS, key, &()));
 }
 
-/// The stays of a hotel with a status whose keys have these dates.
+/// A hotel's stays with this status whose index date is within `dates`.
 pub(crate) fn with_status(
     view: &View<'_>,
     hotel: HotelId,
@@ -62,7 +62,8 @@ pub(crate) fn with_status(
     rows.through(&(hotel, status as u8, *dates.end())).collect()
 }
 
-/// The last departure of the stays that begin on `date` or earlier, and at least the next day, on which the night of a day use ends.
+/// The latest departure of the stays that begin on or before `date`. It is at least the next day, because a
+/// day use occupies its room for one night.
 pub(crate) fn last_departure(view: &View<'_>, hotel: HotelId, date: Date) -> Date {
     use StayStatus::{Departed, Expected, InHouse};
     let (earliest, latest) = (date.plus_days(-StayDates::NIGHTS_MAX), date.plus_days(StayDates::NIGHTS_MAX));

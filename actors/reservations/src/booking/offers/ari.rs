@@ -1,4 +1,5 @@
-//! The offers to guests, night by night. Rooms, restrictions and prices come from the functions that [`super::sale`] calls.
+//! Availability, rates and inventory (ARI), night by night. They come from the same functions as the offers
+//! in [`super::sale`].
 
 use contracts::reservations::{Ari, AriNight, AriPlan, AriRate, GetAri, InexpressibleRule, Refusal};
 use contracts::scope;
@@ -59,8 +60,9 @@ pub(crate) fn get_ari(view: &View<'_>, caller: &Principal, request: &GetAri) -> 
     })
 }
 
-/// The restrictions of a rate plan's own rules. No stay contains a night before its advance-purchase window, but a stay that begins
-/// within the window can end after it.
+/// The restrictions that follow from a rate plan's rules. Nights before its advance-purchase window are
+/// closed. Nights after it are only closed to arrival, because a stay that begins within the window can end
+/// after it.
 fn of_rules(plan: &RatePlan, day: Date, today: Date) -> DayRestrictions {
     plan.rules.on(day).and(DayRestrictions {
         closed: day < today.plus_days(plan.rules.advance_days_min.into()),

@@ -1,4 +1,4 @@
-//! The offers of a block, by the [rules of pick-ups](crate::blocks::pick_up).
+//! Offers from a block, under the [pick-up rules](crate::blocks::pick_up).
 
 use contracts::reservations::{
     Block, BlockStatus, GetOffers, InvalidField, PaymentSchedule, Quote, Refusal, Reservation, RoomNights,
@@ -12,13 +12,13 @@ use crate::access;
 use crate::blocks::{pick_up, queries};
 use crate::inventory::calendar::Calendar;
 
-/// The block that offers are for.
+/// The block from which rooms are offered.
 pub(super) struct PickUp {
     pub block: Block,
-    /// Whether the request's promotion code is that of the block.
+    /// Whether the request selected the block by its code.
     pub is_by_code: bool,
     remaining: RoomNights,
-    /// The rate plans of the reservation that changes; none for a new one.
+    /// The rate plans of the reservation being changed. Empty for a new booking.
     booked: Vec<RatePlanId>,
     /// See [`pick_up::is_confined`].
     is_confined: bool,
@@ -40,7 +40,7 @@ impl PickUp {
         }
     }
 
-    /// The block that a request names, or that of the reservation which it changes.
+    /// The block named by the request, or the block of the reservation being changed.
     pub fn of_request(
         view: &View<'_>,
         caller: &Principal,
@@ -88,7 +88,8 @@ impl PickUp {
         self.remaining.get(&(room_type, night)).copied().unwrap_or(0)
     }
 
-    /// In place of [`Calendar::free`]. The calendar counts the `own` rooms of a reservation that changes as free.
+    /// Replaces [`Calendar::free`] for a pick-up. `own` is the number of rooms of the reservation being
+    /// changed, which the calendar already counts as free.
     pub fn free(&self, calendar: &Calendar, night: Date, inventory: Inventory, own: u32) -> u32 {
         let remaining = self.remaining(calendar.room_type(), night);
         let blocked = if self.block.details.status == BlockStatus::Definite { remaining } else { 0 };
@@ -105,9 +106,9 @@ impl PickUp {
         (self.booked.is_empty() || (self.is_confined && !self.booked.contains(&plan))).then_some(false)
     }
 
-    /// Makes a quote that of a pick-up. A change keeps the payers of its reservation.
+    /// Marks a quote as a pick-up from this block. A change keeps the reservation's payers.
     pub fn mark(&self, quote: &mut Quote) {
-        // An upgrade is no offer of the block, so that the stay goes on counting against the room that it took.
+        // An upgrade is not marked, so that the stay still counts against the room type that it picked up.
         let is_upgrade = !self.booked.is_empty()
             && !self.is_confined
             && !self.block.has_rooms(quote.room_type, quote.stay);

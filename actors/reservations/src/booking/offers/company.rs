@@ -1,4 +1,4 @@
-//! The company that offers are for: its private rate plans, and the charges that go to its account.
+//! A company's terms in offers: its private rate plans, and the charges billed to its account.
 
 use contracts::reservations::{Company, GetOffers, Offer, Refusal, Reservation, Routing};
 use contracts::scope;
@@ -12,19 +12,20 @@ use crate::{access, companies};
 /// The terms that a company adds to offers. By default there are none.
 #[derive(Default)]
 pub(super) struct CompanyTerms {
-    /// Only for a new booking, so that the offer for a change cannot be booked on the company's account.
+    /// Set only for a new booking, so that an offer for a change cannot be used to book on the company's
+    /// account.
     pub company: Option<CompanyId>,
     /// The company's code, if the request has it as `promo_code`.
     pub code: Option<String>,
     pub routing: Routing,
     /// The private rate plans that are offered.
     pub rate_plans: Vec<RatePlanId>,
-    /// The most that the company may pay after a guest's change, in minor units.
+    /// The maximum that the company may be charged after a guest's change, in minor units.
     total_max: Option<i64>,
 }
 
 impl CompanyTerms {
-    /// `code` is the typed code in capitals, and `found` the reservation that changes.
+    /// `code` is the entered code in upper case, and `found` is the reservation being changed.
     pub fn of(
         view: &View<'_>,
         caller: &Principal,
@@ -59,7 +60,7 @@ impl CompanyTerms {
         })
     }
 
-    /// A booking keeps its rate plans, even if its company has lost them.
+    /// A booking keeps its rate plans, even if its company no longer has access to them.
     fn of_change(found: &Reservation, company: Option<Company>, is_staff: bool) -> Self {
         let routing = found.folio.routing;
         let may_charge =
@@ -71,7 +72,7 @@ impl CompanyTerms {
         Self { company: None, code: None, routing, rate_plans, total_max }
     }
 
-    /// Removes the offers by which a guest would raise the charges of a company that lets only staff do so.
+    /// Removes offers that would raise the company's charges, if only staff may bill its account.
     pub fn limit(&self, offers: &mut Vec<Offer>) -> Result<(), Refusal> {
         let Some(max) = self.total_max.filter(|_| !offers.is_empty()) else { return Ok(()) };
         offers.retain(|offer| offer.quote.company_total() <= max);

@@ -1,4 +1,5 @@
-//! Offers that combine different rooms: the cheapest for a party, those that a guest has chosen, and changes of such a booking.
+//! Offers that combine different rooms: the cheapest combination for a party, a guest's own selection, and
+//! changes to such a booking.
 
 use contracts::reservations::{
     BookedPart, GetOffers, InvalidField, Offer, PARTS_MAX, PartyError, Quote, Refusal, Reservation,
@@ -12,7 +13,8 @@ use crate::booking::change::kept_nights;
 use crate::booking::sale::hold::rooms_needed;
 use crate::inventory::taken;
 
-/// The cheapest combination, unless equal rooms for the total `equal` are as cheap.
+/// The cheapest combination of rooms. `None` unless it is cheaper than `equal`, the best total for identical
+/// rooms.
 pub(super) fn cheapest(
     sale: &Sale<'_>,
     guests: u32,
@@ -65,7 +67,7 @@ pub(super) fn chosen(shop: &Shop<'_>, choices: &[RoomChoice]) -> Result<Option<O
     offers.map_or(Ok(None), |offers| together(offers, Quote::combine))
 }
 
-/// The offers for one room of a reservation, or the one for all its rooms.
+/// The offers for changing one room of a reservation, or the single offer for changing all its rooms.
 pub(super) fn for_change(
     shop: &Shop<'_>,
     request: &GetOffers,
@@ -109,7 +111,7 @@ fn for_one_room(
     Ok(offers)
 }
 
-/// The same rooms and guests. Their dates [`follow`] those of the reservation.
+/// The same rooms and guests on new dates. Each room's dates [`follow`] the reservation's.
 fn for_all_rooms(
     shop: &Shop<'_>,
     request: &GetOffers,
@@ -146,8 +148,13 @@ fn for_all_rooms(
     offers.map_or(Ok(None), |offers| together(offers, Quote::of_parts))
 }
 
-/// The dates of a room when those of its reservation change from `old` to `new`. A room that arrives later or leaves earlier than the
-/// others keeps that date, or moves with the whole stay.
+/// A room's dates when its reservation's dates change from `old` to `new`. A date that the room shares with
+/// the reservation changes with it. A later arrival or earlier departure is kept, unless both of the
+/// reservation's dates change: then it shifts by as many days as the check-in.
+///
+/// For example, a reservation runs from the 1st to the 5th, and one room from the 2nd to the 5th. Extending
+/// to the 6th gives that room the 2nd to the 6th. Moving the reservation by a week gives it the 9th to the
+/// 12th.
 fn follow(room: StayDates, old: StayDates, new: StayDates) -> Result<StayDates, Refusal> {
     let days = if new.check_out() == old.check_out() { 0 } else { new.check_in().0 - old.check_in().0 };
     let moved = |own: domain::Date, old, new| if own == old { new } else { own.plus_days(days) };
@@ -168,7 +175,7 @@ fn offer_of(shop: &Shop<'_>, choice: &RoomChoice, own: Option<&Own<'_>>) -> Resu
     Ok(offers.into_iter().find(|offer| offer.quote.rate_plan == choice.rate_plan))
 }
 
-/// Unlike a booking, one of its rooms may have children only.
+/// Validates a room's party. Unlike a whole booking, a single room may contain only children.
 fn check_room(guests: u32, children: &[u8], rooms: u32) -> Result<(), Refusal> {
     let are_children = children.len() <= guests as usize && children.iter().all(|age| *age <= CHILD_AGE_MAX);
     let checked =
@@ -176,7 +183,7 @@ fn check_room(guests: u32, children: &[u8], rooms: u32) -> Result<(), Refusal> {
     checked.map_err(|error| Refusal::Invalid(error.into()))
 }
 
-/// One offer of all these; `None` if there are not enough rooms for all.
+/// Combines offers into one. `None` if there are not enough rooms for all of them.
 fn together(
     offers: Vec<Offer>,
     combine: fn(Vec<Quote>) -> Result<Quote, InvalidField>,

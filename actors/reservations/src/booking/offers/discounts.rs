@@ -1,12 +1,14 @@
-//! The discounts of each night of an offer: for the length of the stay, and by a promotion code.
+//! The discounts on each night of an offer: for length of stay, and by promotion code.
 //!
-//! Once a cancellation fee applies, a change neither earns nor loses a discount on the nights that were booked by then. An earned
-//! one would refund money that the fee keeps, and a lost one would come on top of the fee. See [`BookedDiscounts`].
+//! Once a cancellation fee applies, a change neither earns nor loses a discount on the nights already booked.
+//! Earning one would refund money that the fee retains, and losing one would add to the fee. For example, if
+//! seven nights earn 10% off and the guest extends six to seven, only the new night is discounted. See
+//! [`BookedDiscounts`].
 
 use contracts::reservations::{BookedDiscounts, Reservation, Status};
 use domain::{Date, Promotion, StayDates};
 
-/// The length of stay and the promotion that the price of a night is calculated with.
+/// The length of stay and the promotion used to price a night.
 pub(super) type Discount<'a> = (u32, Option<&'a Promotion>);
 
 /// The discounts of a stay.
@@ -17,7 +19,7 @@ pub(super) struct Discounts<'a> {
     booked: Option<Booked<'a>>,
 }
 
-/// [`BookedDiscounts`] with the promotion of its code.
+/// [`BookedDiscounts`], with its code resolved to a promotion.
 #[derive(Clone, Copy)]
 struct Booked<'a> {
     stay: StayDates,
@@ -26,7 +28,7 @@ struct Booked<'a> {
 }
 
 impl<'a> Discounts<'a> {
-    /// `find` returns the promotion of a code that was booked.
+    /// `find` looks up the promotion for a booked code.
     pub fn new(
         stay: StayDates,
         promotion: Option<&'a Promotion>,
@@ -41,7 +43,7 @@ impl<'a> Discounts<'a> {
         Self { stay, promotion: promotion.filter(|one| one.applies_to(stay)), booked }
     }
 
-    /// Those that the price of a night has.
+    /// The discounts applied to a night's price.
     pub fn on(self, night: Date) -> Discount<'a> {
         match self.booked {
             Some(booked) if booked.kept.is_some_and(|kept| has(kept, night)) => {
@@ -51,7 +53,7 @@ impl<'a> Discounts<'a> {
         }
     }
 
-    /// Those of them whose conditions the stay meets.
+    /// The discounts on a night that the stay actually qualifies for.
     pub fn earned_on(self, night: Date) -> Discount<'a> {
         match self.booked.filter(|booked| has(booked.stay, night)) {
             Some(booked) => (
@@ -63,7 +65,7 @@ impl<'a> Discounts<'a> {
     }
 }
 
-/// The record of equal rooms that are `booked`, after a change to `stay`. `None` until `has_fee`.
+/// The discount record of the `booked` rooms after a change to `stay`. `None` until a fee applies.
 pub(super) fn after_change(
     booked: &Reservation,
     stay: StayDates,
@@ -71,7 +73,7 @@ pub(super) fn after_change(
     by_guest: bool,
 ) -> Option<BookedDiscounts> {
     let before = before_change(booked, has_fee)?;
-    // Staff charges no fee in place of a lost discount, so the nights themselves lose it.
+    // A change by staff has no fee that recovers a lost discount, so the nights are repriced without it.
     let is_repriced = !by_guest
         && booked.status() == Status::Confirmed
         && before.unearned.is_none()
@@ -86,7 +88,8 @@ pub(super) fn after_change(
     })
 }
 
-/// The record of equal rooms that are `booked`. The first change after a fee has begun starts it.
+/// The discount record of the `booked` rooms before a change. It is created by the first change after a fee
+/// applies.
 pub(super) fn before_change(booked: &Reservation, has_fee: bool) -> Option<BookedDiscounts> {
     let (stay, part) = (booked.dates(), &booked.parts[0]);
     let first =

@@ -108,7 +108,7 @@ fn for_change(shop: &Shop<'_>, request: &GetOffers, found: &Reservation) -> Resu
     Ok(Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, request.rooms))
 }
 
-/// The ages of the children, ascending: a party is the same in any order.
+/// The children's ages, sorted so that their order does not affect comparisons.
 fn children(request: &GetOffers, booked: Option<&Quote>) -> Vec<u8> {
     let booked = booked.map(|booked| kept_children(booked.children.clone(), booked.guests, request.guests));
     let mut children = request.children.clone().or(booked).unwrap_or_default();

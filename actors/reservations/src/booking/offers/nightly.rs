@@ -1,7 +1,9 @@
 //! The price of each room and night of an offer.
 //!
-//! In a change, a room that keeps its room type and rate plan keeps its agreed price. If the change gives it other guests, or earns or
-//! loses a discount, that price changes in the same proportion as the current one.
+//! In a change, a room that keeps its room type and rate plan keeps its agreed price. If its guests change,
+//! or it earns or loses a discount, the agreed price changes in the same proportion as the current price. For
+//! example, a night was agreed at 80, and now sells at 100 for one guest and 125 for two. Adding a second
+//! guest makes it 100.
 
 use contracts::reservations::{Block, Night, RoomPrices, Stay};
 use domain::party::RoomParty;
@@ -17,13 +19,13 @@ pub(super) struct Wanted<'a> {
     pub parties: Vec<RoomParty>,
     /// For rooms and nights without an agreed price.
     pub discounts: Discounts<'a>,
-    /// The hotel's date. These rooms and nights get no promotion that has expired by then.
+    /// The hotel's date. New rooms and nights get no promotion that has expired by then.
     pub today: Date,
-    /// The booked rooms that the first of `parties` continue.
+    /// The booked stays that correspond to the first entries of `parties`.
     pub continued: Vec<&'a Stay>,
-    /// The discounts of agreed prices before the change and after it.
+    /// The discounts on agreed prices, before and after the change.
     pub agreed: [Discounts<'a>; 2],
-    /// The block whose prices replace those of the rate plan, on the nights that it has one for.
+    /// The block whose prices, where it has any, replace the rate plan's.
     pub block: Option<&'a Block>,
 }
 
@@ -32,7 +34,7 @@ pub(super) struct Priced {
     pub nightly: Vec<i64>,
     pub room_prices: Vec<RoomPrices>,
     pub savings: i64,
-    /// The part of the discounts in `nightly` whose conditions the stay does not meet.
+    /// The amount of the discounts in `nightly` that the stay does not qualify for.
     pub unearned: i64,
     /// Whether some night has an agreed price or a promotion.
     pub can_have_code: bool,
@@ -70,8 +72,8 @@ impl Wanted<'_> {
                             let booked = RoomUse { party: &stay.party(), nights, promotion };
                             let before = fixed.or_else(|| rates.price(plan, night, booked)).unwrap_or(after);
                             can_have_code = true;
-                            // Nights that staff has added for free take over the price of those that are given up, or a guest could
-                            // keep only the free ones.
+                            // Complimentary nights added by staff take over the price of dropped nights.
+                            // Otherwise a guest could keep only the free ones.
                             let taken_over = if is_free { given_up.min(before) } else { 0 };
                             given_up -= taken_over;
                             let changed = |to| in_proportion(agreed + taken_over, before, to, rates.currency);
@@ -108,8 +110,9 @@ impl Wanted<'_> {
     }
 }
 
-/// The agreed price after a change that takes the current price from `before` to `after`. A difference in place of the proportion
-/// would make a room free once the hotel has raised its prices enough.
+/// The agreed price after a change that takes the current price from `before` to `after`. It scales in
+/// proportion, because subtracting the difference would make the room free once the hotel's prices had risen
+/// enough.
 fn in_proportion(agreed: i64, before: i64, after: i64, currency: Currency) -> i64 {
     if before == after {
         agreed

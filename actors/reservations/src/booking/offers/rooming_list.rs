@@ -62,9 +62,10 @@ struct List<'a> {
     /// The business date.
     today: Date,
     pick_up: PickUp,
-    /// The names, in lower case, and the dates of the block's reservations. A list that is sent twice must not book twice.
+    /// The lower-case guest names and dates of the block's reservations, so that a list sent twice does not
+    /// book twice.
     booked: Vec<(String, StayDates)>,
-    /// The rooms of the lines so far.
+    /// The rooms taken by earlier lines.
     taken: Taken,
 }
 
@@ -89,7 +90,8 @@ impl List<'_> {
         Ok(quote)
     }
 
-    /// The first entry of the block that fits the line and has a room left, or else the first with one in general inventory.
+    /// Chooses the first block entry that fits the line and has a room left. Failing that, chooses the first
+    /// that has a room in general inventory.
     fn choose(&self, line: &RoomingLine) -> Result<RoomChoice, Refusal> {
         let mut entries: Vec<_> =
             self.pick_up.block.details.rooms.iter().filter_map(|rooms| self.entry(rooms, line)).collect();
@@ -120,7 +122,8 @@ impl List<'_> {
         Err(refusal.unwrap_or(Refusal::Invalid(InvalidField::RoomTooSmall)))
     }
 
-    /// The room of a line with the defaults of an entry of the block; `None` if the entry has no such room on its nights.
+    /// The room for a line, with defaults from a block entry. `None` if the entry does not match the line's
+    /// room type or dates.
     fn entry<'b>(
         &'b self,
         rooms: &'b BlockRooms,

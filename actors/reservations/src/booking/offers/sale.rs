@@ -1,4 +1,4 @@
-//! Quotes for equal rooms.
+//! Quotes for one or more identical rooms.
 
 use std::borrow::Cow;
 
@@ -23,7 +23,7 @@ use crate::inventory::calendar::Calendar;
 use crate::inventory::taken::{self, Taken};
 use crate::zone;
 
-/// The facts that all offers of a request share.
+/// The context shared by all offers of a request.
 pub(super) struct Shop<'a> {
     pub view: &'a View<'a>,
     pub caller: &'a Principal,
@@ -33,19 +33,19 @@ pub(super) struct Shop<'a> {
     /// The business date.
     pub today: Date,
     pub window: BookingWindow,
-    /// As the guest has typed it.
+    /// As entered by the guest.
     pub promo_code: Option<&'a str>,
     pub pick_up: Option<super::block::PickUp>,
     pub company: super::company::CompanyTerms,
-    /// Whether restrictions and closed nights do not apply.
+    /// Whether restrictions and closed nights are ignored.
     pub is_overridden: bool,
     /// Whether cards can be charged.
     pub has_bank: bool,
 }
 
-/// The rooms of a reservation that change.
+/// The rooms being changed in an existing reservation.
 pub(super) struct Own<'a> {
-    /// [`Reservation::only`] their part.
+    /// The reservation, reduced to their part by [`Reservation::only`].
     found: Cow<'a, Reservation>,
     /// The rooms that count as free.
     pub taken: Taken,
@@ -61,17 +61,17 @@ impl<'a> Own<'a> {
     }
 }
 
-/// A room type that is sold for the dates.
+/// A room type that is on sale for the dates.
 pub(super) struct Stock<'a> {
     pub room_type: &'a RoomType,
     pub calendar: Calendar,
-    /// The least number of available rooms on any night that is not over.
+    /// The lowest availability on any remaining night.
     pub rooms_left: u32,
     /// Whether the restrictions of the calendar apply.
     is_restricted: bool,
 }
 
-/// The sale of a hotel's rooms for some dates.
+/// A hotel's rooms on sale for given dates.
 pub(super) struct Sale<'a> {
     pub shop: &'a Shop<'a>,
     pub stock: Vec<Stock<'a>>,
@@ -108,7 +108,8 @@ impl<'a> Sale<'a> {
         });
         // Guests who have arrived keep their discounts, as in an early departure.
         let is_fixed = has_fee && own.is_some_and(|own| own.found.status() == Status::CheckedIn);
-        // Guests who overstay have had their rooms, whatever was sold. By the server's time, because a hotel can come back to it.
+        // When an overstay is extended, past nights need no availability. This uses the server's clock,
+        // because a hotel with a test clock can return to it.
         let is_sold =
             |night: &Date| own.is_none() || *night >= hotel.times.business_date(time_zone, shop.view.now());
         let nights_over = own.map_or(0, |own| kept_nights::count_over(&own.found, stay, today));
@@ -272,7 +273,8 @@ impl<'a> Sale<'a> {
         })
     }
 
-    /// Gives a quote the terms and the nights that a change keeps. That for a new booking gets its compulsory charges.
+    /// Applies the terms and nights that a change keeps. A quote for a new booking gets its compulsory
+    /// charges instead.
     fn as_change(&self, mut quote: Quote) -> Option<Quote> {
         if let Some(pick_up) = &self.shop.pick_up {
             pick_up.mark(&mut quote);
@@ -283,7 +285,7 @@ impl<'a> Sale<'a> {
         quote.part_number = found.parts[0].number;
         terms::keep_terms(&mut quote, found, !by_guest, self.shop.now);
         if found.was_confirmed() && found.currency == quote.currency {
-            // There is nothing to choose when no night is left.
+            // If no night remains, only the booked rate plan is offered.
             let is_last = |night: &Night| night.rate_plan == quote.rate_plan;
             if u32::from(self.nights_over) == self.stay.length()
                 && !found.nights_on(self.stay.check_out().plus_days(-1)).any(is_last)
@@ -297,8 +299,9 @@ impl<'a> Sale<'a> {
     }
 }
 
-/// The promotion that applies to the stay, and its code. A change without a code keeps the `booked` one while the stay meets its
-/// conditions. If that has expired or was withdrawn, only the agreed prices have its discount.
+/// The promotion that applies to the stay, and its code. A change without a code keeps the `booked` promotion
+/// while the stay meets its conditions. If that promotion has expired or was withdrawn, its discount remains
+/// only in the agreed prices.
 fn promotion<'a>(
     hotel: &'a Hotel,
     typed: Option<&str>,

@@ -1,4 +1,5 @@
-//! Prices that were agreed as a total: at the desk, on a portal or in another system. Nights and taxes follow from it.
+//! Prices agreed as a total, at the front desk, on a portal or in another system. Nightly prices and taxes
+//! are derived from the total.
 
 use contracts::reservations::{ExternalCharge, FolioItem, InvalidField, Quote};
 use domain::Hotel;
@@ -6,7 +7,8 @@ use domain::pricing::{PriceBreakdown, allocate, price_stay};
 
 use crate::hotel::limits::AMOUNT_MAX;
 
-/// The quote with this price for its rooms, which its parts share in proportion to their own. Its extras and compulsory charges are added.
+/// The quote with `price` as the total for its rooms, split between its parts in proportion to their current
+/// totals. Extras and compulsory charges are added on top.
 pub(super) fn of_booking(mut quote: Quote, price: i64, hotel: &Hotel) -> Result<Quote, InvalidField> {
     let extras = quote.extras.clone();
     quote = quote.with_extras(Vec::new());
@@ -21,8 +23,8 @@ pub(super) fn of_booking(mut quote: Quote, price: i64, hotel: &Hotel) -> Result<
     Ok(quote.added_up()?.with_extras(extras))
 }
 
-/// Takes the price off the night of a quote, and returns the charge for the day, which covers its compulsory charges too. Nobody sleeps
-/// there, so no tourist tax is due.
+/// Sets the quote's night to a price of 0, and returns the day-use charge, which includes the compulsory
+/// charges. There is no overnight stay, so no tourist tax is due.
 pub(in crate::booking) fn of_day_use(
     quote: &mut Quote,
     price: i64,
@@ -40,8 +42,10 @@ pub(in crate::booking) fn of_day_use(
     Ok(ExternalCharge { date: quote.stay.check_in(), item, amount: price, taxes })
 }
 
-/// Gives equal rooms without extras a total with all taxes. The nights share it in proportion to their `weights`, or without any, equally.
-/// Taxes for each person stay as they are.
+/// Sets the total, including all taxes, of identical rooms without extras. It is split between the nights in
+/// proportion to `weights`, or equally if there are none. Per-person taxes are unchanged.
+///
+/// For example, a total of 226 with a tourist tax of 6 and 10% VAT added on top gives two nights at 100 each.
 pub(in crate::booking) fn set_total(
     quote: &mut Quote,
     total: i64,
@@ -67,7 +71,7 @@ pub(in crate::booking) fn set_total(
             allocate(steps * increment, if weights.is_empty() { &equal } else { weights }, increment);
         price_stay(quote.stay.nights().zip(nightly), 1, quote.meals(), &hotel.taxes, currency)
     };
-    // The highest price of the nights that leaves room for the taxes which are added.
+    // Binary search for the highest room price that, with taxes added, does not exceed the total.
     let (mut low, mut high) = (0, rest / increment);
     if hotel.night_taxes().all(|tax| tax.included) {
         low = high;
@@ -77,7 +81,7 @@ pub(in crate::booking) fn set_total(
         (low, high) = if price(middle).total <= rest { (middle, high) } else { (low, middle - 1) };
     }
     let PriceBreakdown { nightly, mut taxes, total: reached } = price(low);
-    // Rounded taxes skip some totals.
+    // Tax rounding makes some totals unreachable. The difference goes into the last added tax.
     match taxes.iter_mut().rfind(|tax| !tax.included) {
         Some(tax) => tax.amount += rest - reached,
         None if reached == rest => {}

@@ -1,5 +1,5 @@
-//! Staff book for a guest. Such a booking belongs to the hotel, so that it does not depend on who made it. It is confirmed at once,
-//! unless it is an option or waits for a card.
+//! Bookings that staff make for a guest. The hotel owns them, not the member of staff who made them. They are
+//! confirmed at once, unless they are options or await a card.
 
 use contracts::payments::{HotelMethod, NotPayable, Tender};
 use contracts::reservations::{
@@ -133,7 +133,8 @@ fn check_link(quote: &Quote, guest: &Guest) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// The room, if the quote's stay can have it. A room of another type also has to be free for sale.
+/// The room, if it is available for the quote's stay. A room of another type also needs availability in that
+/// type.
 fn free_room(turn: &Turn<'_, Reservations>, quote: &Quote, id: RoomId) -> Result<Room, Refusal> {
     let room = turn.get(&ROOMS, &(quote.hotel, id)).ok_or(Refusal::NoSuchRoom)?;
     let mut stays = quote.stays(&[], 0);
@@ -144,7 +145,7 @@ fn free_room(turn: &Turn<'_, Reservations>, quote: &Quote, id: RoomId) -> Result
     Ok(room)
 }
 
-/// Gives the room to the first stay of its type, or else to the first stay, and returns that stay.
+/// Assigns the room to the first stay of its type, or else to the first stay, and returns that stay.
 fn put_into<'a>(stays: &'a mut [Stay], room: &Room) -> Option<&'a Stay> {
     let of_type =
         stays.iter().position(|stay| stay.nights.iter().all(|night| night.room_type == room.room_type));
@@ -153,7 +154,7 @@ fn put_into<'a>(stays: &'a mut [Stay], room: &Room) -> Option<&'a Stay> {
     Some(stay)
 }
 
-/// Mails the payment link, or tells `payments` of the money that staff has taken.
+/// Emails the payment link, or sends `payments` the payment that staff have taken.
 fn begin_payment(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
@@ -170,7 +171,7 @@ fn begin_payment(
             let amount = Some(Money::new(totals.due, reservation.currency));
             let by = turn.caller().effective_subject().to_owned();
             let tender = Tender::AtHotel { method, mode, invoice: None, by };
-            // Otherwise the amount stays due, where staff sees it.
+            // If it is not payable, the amount stays due on the folio, where staff see it.
             if let Ok(payable) = open::payable(turn, reservation, amount, None, &tender) {
                 open::open(turn, reservation, payable, None, tender, now);
             }

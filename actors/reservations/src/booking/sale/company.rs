@@ -10,7 +10,7 @@ use group::Turn;
 use crate::state::COMPANIES;
 use crate::{Reservations, access, companies};
 
-/// The terms of a company that a new reservation stores.
+/// The company terms stored on a new reservation.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Agreement {
     company: CompanyId,
@@ -19,7 +19,8 @@ pub(super) struct Agreement {
 }
 
 impl Agreement {
-    /// `None` for a quote without a company. The code of a company gives its rates, but its account only if its record allows that.
+    /// `None` for a quote without a company. A company's code unlocks its rates, but bills its account only
+    /// if the company's settings allow it.
     pub fn of(turn: &Turn<'_, Reservations>, quote: &Quote) -> Result<Option<Self>, Refusal> {
         if quote.combined.iter().any(|part| (part.company, part.routing) != (quote.company, quote.routing)) {
             return Err(CompanyRefusal::MixedOffers.into());
@@ -31,7 +32,7 @@ impl Agreement {
         }
         let (found, is_staff) =
             (turn.get(&COMPANIES, &(quote.hotel, company)), access::is_desk(turn.caller(), quote.hotel));
-        // The organiser of a block has agreed to its pick-ups.
+        // A block's organiser has agreed to its pick-ups, so the company need not be bookable.
         let Company { details, .. } = match found {
             Some(found) if quote.block.is_some() => found,
             found => companies::bookable(found)
@@ -50,8 +51,8 @@ impl Agreement {
     }
 }
 
-/// Gives the quote of a booking by staff the company that staff has named. If a company pays the rooms, nothing is asked of the
-/// guest in advance, whatever else was chosen.
+/// Applies the company that staff have named to a quote. If the company pays for the rooms, the guest pays
+/// nothing in advance, whatever terms were chosen.
 pub(super) fn choose(
     turn: &Turn<'_, Reservations>,
     quote: &mut Quote,
@@ -82,7 +83,8 @@ pub(super) fn choose(
     Ok(())
 }
 
-/// The charge for day use, which was just posted, is an incidental. A company that pays the room pays it all the same.
+/// Bills the day-use charge that was just posted to the company that pays for the room. As an incidental, it
+/// would not be routed there.
 pub(super) fn bill_day_use(folio: &mut Folio) {
     if let Some((company, line)) = folio.routing.rooms.company().zip(folio.lines.last_mut()) {
         line.payer = Payer::Company(company);

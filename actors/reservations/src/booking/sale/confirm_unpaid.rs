@@ -1,5 +1,5 @@
-//! Confirms a hold for which nothing is due now. It may need a saved card. A visitor then proves the email address with a code, and
-//! has to be within the [limits of unpaid bookings](super::unpaid).
+//! Confirms a hold with nothing due now, which may require a saved card. A visitor must verify their email
+//! address with a code, and stay within the [limits of unpaid bookings](super::unpaid).
 
 use contracts::reservations::{
     Awaited, CardSaved, Confirm, EmailCheck, EmailCode, InvalidField, Refusal, Reservation, Status,
@@ -15,7 +15,7 @@ use crate::booking::{
 };
 use crate::{Occasion, Reservations, access, clock};
 
-/// The least time between two mails with the same code, in seconds.
+/// The minimum time between two mails with the same code, in seconds.
 const MAIL_INTERVAL_SECS: i64 = 60;
 
 pub(crate) fn confirm_hold(
@@ -33,7 +33,8 @@ pub(crate) fn confirm_hold(
     let (mut reservation, now) = (before.clone(), clock::now(turn, before.hotel));
     let check = &mut reservation.email_check;
     let is_right = request.code.is_some() && request.code == check.code && !check.is_used_up();
-    // The sender has compared the address before this turn. A new address has a new link.
+    // The caller compared the account's address before this turn. If the link is still the first one, the
+    // address has not changed since.
     if is_right || (request.has_verified_account && before.link == 1) {
         (check.is_confirmed, check.code) = (true, None);
     }
@@ -51,7 +52,8 @@ pub(crate) fn confirm_hold(
     Ok(if reservation == before { before } else { save(turn, reservation, now) })
 }
 
-/// Lets a hold do without the card that it waits for, if a transfer is asked for, or if staff confirms an option.
+/// Defers the deposit of a hold that awaits a card, if the guest chooses a bank transfer or staff confirm an
+/// option.
 fn defer_deposit(
     turn: &Turn<'_, Reservations>,
     hold: &mut Reservation,
@@ -76,7 +78,7 @@ pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) 
     let Some(before) = find(turn, id) else { return };
     let (mut reservation, now) = (before.clone(), clock::now(turn, before.hotel));
     reservation.open_payment.take_if(|open| ends_payment && *open == card.payment);
-    // The deposit that follows may still take the rooms of an expired hold again.
+    // An expired hold accepts the card if a deposit follows, because that payment may take its rooms again.
     let is_wanted =
         reservation.status() == Status::Held || (reservation.status() == Status::Expired && !ends_payment);
     if is_wanted && reservation.erased_at.is_none() && reservation.card.as_ref() != Some(&card) {
@@ -92,7 +94,8 @@ pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) 
     }
 }
 
-/// Confirms a new or changed hold with a total of 0, unless a visitor has to prove an address first. The caller saves it.
+/// Confirms a new or changed hold with a total of 0, unless a visitor must first verify their email address.
+/// The caller saves it.
 pub(in crate::booking) fn confirm_if_free(
     turn: &mut Turn<'_, Reservations>,
     hold: &mut Reservation,
@@ -107,7 +110,7 @@ fn needs_code(turn: &Turn<'_, Reservations>, hold: &Reservation) -> bool {
     hold.owner.is_guest() && !hold.email_check.is_confirmed && !access::is_desk(turn.caller(), hold.hotel)
 }
 
-/// Takes the next step of a hold that waits for neither a payment nor a card.
+/// Sends the email code or confirms the hold, if it awaits neither a payment nor a card.
 fn advance(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     if !matches!(reservation.awaited(), Some(Awaited::EmailCode | Awaited::Confirmation)) {
         return;
@@ -115,7 +118,7 @@ fn advance(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now
     if needs_code(turn, reservation) {
         return mail_code(turn, reservation, now);
     }
-    // Only now, because a limit tells that an address has other bookings.
+    // Checked only after verification, because hitting a limit reveals that the address has other bookings.
     match unpaid::check(turn, reservation, 0, now) {
         Ok(checked) => {
             cancel_open_payment(turn, reservation);

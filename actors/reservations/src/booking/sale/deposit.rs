@@ -1,4 +1,4 @@
-//! Deposits that are due by a date: the offers that allow one, and the deadline and the account that a hold gets.
+//! Deposits with a due date: which offers allow one, and the deadline and bank account that a hold gets.
 
 use contracts::reservations::{BankAccount, Deposit, PaymentSchedule, Reservation, TransferTerms};
 use domain::{Date, Hotel, PaymentDue, PaymentTerms};
@@ -8,19 +8,20 @@ use protocol::Timestamp;
 use crate::state::HOTELS;
 use crate::{Reservations, zone};
 
-/// The facts of a stay from which payment terms become a schedule.
+/// The details of a stay that are needed to turn payment terms into a schedule.
 #[derive(Clone, Copy)]
 pub(in crate::booking) struct Booking<'a> {
     pub hotel: &'a Hotel,
     pub has_bank: bool,
     pub check_in: zone::CheckIn,
-    /// The days until the arrival.
+    /// The number of days until arrival.
     pub days_ahead: i32,
     pub now: Timestamp,
 }
 
 impl Booking<'_> {
-    /// Without a bank, a deposit is still due. No card can be a guarantee then, and the total can be asked for only with an IBAN.
+    /// The payment schedule for these terms. Without a bank, cards cannot be used: a deposit is due by
+    /// transfer, full prepayment is too if the hotel has an IBAN, and everything else is paid at the hotel.
     pub fn schedule(self, terms: PaymentTerms) -> PaymentSchedule {
         let (hotel, schedule) = (self.hotel, self.check_in.payment(terms, self.now));
         let has_account = hotel.invoicing.iban.is_some();
@@ -33,7 +34,7 @@ impl Booking<'_> {
             return PaymentSchedule::AT_HOTEL;
         };
         PaymentSchedule {
-            // As `PaymentSchedule::without_card`.
+            // The same rule as in `PaymentSchedule::without_card`.
             charge_at: schedule.charge_at.filter(|_| self.has_bank || terms.charge_days() != Some(0)),
             transfer: days.map(|days| TransferTerms { days, is_required: !self.has_bank }),
             ..schedule
@@ -41,7 +42,7 @@ impl Booking<'_> {
     }
 }
 
-/// Makes the deposit of a hold due by a date, so that it can be confirmed without a card.
+/// Gives a hold's deposit a due date, so that the hold can be confirmed without a card.
 pub(in crate::booking) fn defer(turn: &Turn<'_, Reservations>, hold: &mut Reservation, now: Timestamp) {
     let Some(row) = turn.get(&HOTELS, &hold.hotel) else { return };
     let today = zone::today(&zone::in_turn(turn, &hold.time_zone), now);
@@ -51,7 +52,7 @@ pub(in crate::booking) fn defer(turn: &Turn<'_, Reservations>, hold: &mut Reserv
     hold.parts.iter_mut().for_each(|part| part.payment = part.payment.without_card(&part.policy));
 }
 
-/// [`defer`] for a new or changed hold that no card can pay.
+/// Calls [`defer`] for a new or changed hold that cannot be paid by card.
 pub(in crate::booking) fn defer_if_required(
     turn: &Turn<'_, Reservations>,
     hold: &mut Reservation,
@@ -62,7 +63,7 @@ pub(in crate::booking) fn defer_if_required(
     }
 }
 
-/// The due date of a deposit that is agreed on a date.
+/// The due date of a deposit agreed on `from`.
 pub(super) fn due_after(hotel: &Hotel, hold: &Reservation, from: Date) -> Date {
     let days = hold.transfer_terms().map(|terms| terms.days).or(hotel.transfer_days);
     Deposit::due_after(from, days.unwrap_or(Deposit::DAYS), hold.dates().check_in())

@@ -1,4 +1,4 @@
-//! The terms of a booking that staff makes. They are stored like those of any other booking.
+//! The terms of a booking made by staff. They are stored like those of any other booking.
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
@@ -13,7 +13,7 @@ use crate::booking::{confirm, record};
 use crate::state::{BANK, HOTELS};
 use crate::{Reservations, clock, zone};
 
-/// The quote with the terms that staff has chosen.
+/// The quote with the terms that staff have chosen.
 pub(super) fn choose(
     turn: &Turn<'_, Reservations>,
     mut quote: Quote,
@@ -68,7 +68,7 @@ const fn is_at_hotel(payment: DeskPayment) -> bool {
     matches!(payment, DeskPayment::AtHotel | DeskPayment::Taken { .. })
 }
 
-/// Confirms the new hold or makes it an option, unless it waits for a card. The caller saves it.
+/// Confirms the new hold or makes it an option, unless it awaits a card. The caller saves it.
 pub(super) fn conclude(
     turn: &mut Turn<'_, Reservations>,
     hold: &mut Reservation,

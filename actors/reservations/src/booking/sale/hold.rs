@@ -1,4 +1,5 @@
-//! Holds rooms for every night of a stay, or for none. A stay with a total of 0 is confirmed, unless a visitor has to prove an address first.
+//! Holds rooms for every night of a stay, or for none. A stay with a total of 0 is confirmed at once, unless
+//! a visitor must first verify their email address.
 
 use contracts::reservations::{
     Hold, InvalidField, Owner, PartyError, Quote, ROOMS_MAX, Refusal, Reservation, RoomPrices, Status,
@@ -27,14 +28,14 @@ pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<R
     Ok(held)
 }
 
-/// Whether the restrictions and closed nights of the calendar can refuse a hold.
+/// Whether the calendar's restrictions and closed nights apply to a hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Restrictions {
     Apply,
     Overridden,
 }
 
-/// Holds rooms for an owner, who is not the caller if staff books.
+/// Holds rooms for `owner`, who differs from the caller when staff book.
 pub(crate) fn hold_for(
     turn: &mut Turn<'_, Reservations>,
     request: Hold,
@@ -68,7 +69,7 @@ pub(crate) fn hold_for(
         if now > quote.expires_at || quote.currency != facts.currency {
             return Err(Refusal::OfferExpired);
         }
-        // A block keeps the rate plans that were agreed.
+        // A block's agreed rate plans stay bookable after they go off sale.
         if !(facts.sells(part.rate_plan) || (facts.active && quote.block.is_some())) {
             return Err(Refusal::Inactive);
         }
@@ -77,7 +78,7 @@ pub(crate) fn hold_for(
         if quote.block.is_some() {
             continue;
         }
-        // An offer promises the price, not that the hotel still sells these nights.
+        // An offer guarantees the price, not that the hotel still sells these nights.
         let calendar = Calendar::of_turn(turn, part.room_type, stay.check_in(), stay.check_out());
         if restrictions == Restrictions::Apply {
             calendar.check_restrictions(Some(part.rate_plan), stay)?;
@@ -92,7 +93,7 @@ pub(crate) fn hold_for(
     }
     let id = domain::ReservationId(turn.fresh_id(quote.hotel.slot()));
     let expires_at = now.plus_secs(i64::from(settings.hold_secs));
-    // Holds are frequent, and their owner is recorded anyway.
+    // To save space, the author is omitted if it is the owner.
     let by = if owner.is(turn.caller().effective_subject()) { None } else { author(turn) };
     let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by, stay: None };
     let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
@@ -130,7 +131,7 @@ pub(crate) fn hold_for(
 /// Refuses quotes that [`crate::booking::offers`] cannot have made. A bug in an API must not damage the state.
 pub(crate) fn check_quote(quote: &Quote, nights_over_max: u32) -> Result<(), Refusal> {
     check_amounts(quote, nights_over_max)?;
-    // A room of children is a part of a booking with adults.
+    // A room with only children is allowed as part of a booking with adults.
     if !quote.is_kept {
         check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
     }
@@ -152,7 +153,7 @@ pub(crate) fn check_quote(quote: &Quote, nights_over_max: u32) -> Result<(), Ref
     Ok(())
 }
 
-/// The rooms of a type that a quote takes in a night.
+/// The number of rooms of a type that a quote needs on a night.
 pub(in crate::booking) fn rooms_needed(quote: &Quote, room_type: RoomTypeId, night: Date) -> u32 {
     let takes = |part: &&Quote| {
         part.room_type == room_type && (part.stay.check_in()..part.stay.check_out()).contains(&night)
@@ -160,7 +161,7 @@ pub(in crate::booking) fn rooms_needed(quote: &Quote, room_type: RoomTypeId, nig
     quote.changed_parts().filter(takes).map(|part| part.rooms).sum()
 }
 
-/// Refuses a name that cannot be stored, or is for no room.
+/// Refuses an invalid guest name, or a name for a room that does not exist.
 pub(in crate::booking) fn check_guest_name(name: Option<&str>, has_room: bool) -> Result<(), Refusal> {
     let chars_max = 120;
     let is_name =
@@ -194,7 +195,8 @@ fn check_amounts(quote: &Quote, nights_over_max: u32) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// The bounds are far beyond any offer. They keep the sums over a reservation's rooms, and the numbers of later parts, from overflowing.
+/// These bounds are far above any real offer. They prevent overflow in sums over a reservation's rooms and in
+/// later part numbers.
 fn has_bounded_numbers(quote: &Quote) -> bool {
     let taxes = quote.taxes.iter().chain(&quote.taxes_at_hotel).flat_map(|tax| [tax.amount, tax.base]);
     let prices = quote.nightly.iter().chain(quote.room_prices.iter().flat_map(|prices| &prices.nightly));

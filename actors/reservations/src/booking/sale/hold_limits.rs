@@ -1,8 +1,9 @@
-//! Limits the unpaid holds at a hotel, by owner and by address. A change of stay that waits for its payment counts like a hold.
+//! Limits the unpaid holds at a hotel, by owner and by IP address. A change that is awaiting payment counts
+//! as a hold.
 //!
-//! An owner is limited in the number of holds, and a visitor's address in rooms. Rooms that are released unpaid count for the address
-//! until the longest lifetime of a hold is over, so that holding and releasing in a loop is limited too. The edge limits an address
-//! across hotels.
+//! An owner is limited to a number of holds, and a visitor's address to a number of rooms. Rooms that are
+//! released unpaid count against the address until the hold's maximum lifetime has passed, so holding and
+//! releasing in a loop is limited too. The edge limits each address across hotels.
 
 use contracts::reservations::{Quote, Refusal, Settings, VisitorAddress, is_visitor};
 use domain::ReservationId;
@@ -12,22 +13,24 @@ use protocol::{Timestamp, codec};
 use crate::state::{COUNTED_HOLDS, HOLD_COUNTERS, HoldCount, HoldCounter, SETTINGS, Timer};
 use crate::{Reservations, access};
 
-/// The shortest wait of an address, in seconds. A hold can outlast its usual lifetime, such as under a test clock.
+/// The minimum retry delay for an address, in seconds. A hold can outlast its usual lifetime, for example
+/// under a test clock.
 const WAIT_SECS_MIN: i64 = 60;
 
 /// How a hold ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::booking) enum End {
-    /// It is paid, or replaced by the same hold with another stay. Nothing counts any more.
+    /// It was paid, or replaced by a changed stay. It no longer counts.
     Settled,
-    /// It has expired, or is cancelled or confirmed without a payment. Its rooms still count for the address.
+    /// It expired, or was cancelled or confirmed without a payment. Its rooms still count against the
+    /// address.
     Unpaid,
-    /// It has a total of 0, so no payment will end it. It still counts for the owner too.
+    /// It has a total of 0, so it will never be paid. It still counts against both the address and the owner.
     Free,
 }
 
 impl End {
-    /// Whether it takes this count off its counter at once.
+    /// Whether this ending releases the count immediately.
     fn frees(self, count: &HoldCount) -> bool {
         !count.has_ended && (self == Self::Settled || (self == Self::Unpaid && count.is_of_owner))
     }
@@ -46,7 +49,7 @@ pub(in crate::booking) fn check(
     replaced: Option<(ReservationId, End)>,
 ) -> Result<Vec<HoldCount>, Refusal> {
     let (caller, now) = (turn.caller(), turn.now());
-    // Staff could close the hotel's nights anyway.
+    // Staff are exempt: they could close the hotel's nights anyway.
     if access::is_desk(caller, quote.hotel) {
         return Ok(Vec::new());
     }
@@ -54,7 +57,7 @@ pub(in crate::booking) fn check(
     let freed: Vec<HoldCount> = replaced.map_or_else(Vec::new, |(id, how)| {
         turn.get(&COUNTED_HOLDS, &id).into_iter().flatten().filter(|count| how.frees(count)).collect()
     });
-    // The new count, and the counter as it would be with it.
+    // Returns the new count, and the counter with that count added.
     let add = |name: &[u8], amount: u32, is_of_owner| {
         let counter = quote.hotel.slot().prefix(codec::hash128(&[&quote.hotel.0.to_be_bytes(), name]));
         let mut sum = turn.get(&HOLD_COUNTERS, &counter).unwrap_or_default();
@@ -73,7 +76,7 @@ pub(in crate::booking) fn check(
         return Err(Refusal::TooManyHolds { limit });
     }
     let mut counts = vec![of_owner];
-    // The requests of a listed client's users come from that client's servers.
+    // A listed client's users all share the IP addresses of its servers.
     if !is_visitor(owner) || settings.client_unpaid_holds_max.contains_key(&caller.client_id) {
         return Ok(counts);
     }
@@ -110,7 +113,7 @@ pub(in crate::booking) fn begin(
     turn.put(&COUNTED_HOLDS, &id, &counts);
 }
 
-/// Ends the hold of a reservation or of its change, if it is counted.
+/// Ends the counts of a reservation's hold or pending change, if it has any.
 pub(in crate::booking) fn end(turn: &mut Turn<'_, Reservations>, id: ReservationId, how: End) {
     let (now, mut remains_until) = (turn.now(), None);
     retain(turn, id, |count| {
@@ -125,12 +128,12 @@ pub(in crate::booking) fn end(turn: &mut Turn<'_, Reservations>, id: Reservation
     }
 }
 
-/// The longest lifetime of a hold that has ended is over.
+/// Releases the counts of an ended hold once its maximum lifetime has passed.
 pub(crate) fn forget(turn: &mut Turn<'_, Reservations>, id: ReservationId, until: Timestamp) {
     retain(turn, id, |count| !count.has_ended || count.until != until);
 }
 
-/// Keeps some counts of a reservation, and takes the others off their counters.
+/// Keeps a reservation's counts for which `keep` is true, and subtracts the others from their counters.
 fn retain(
     turn: &mut Turn<'_, Reservations>,
     id: ReservationId,

@@ -1,4 +1,4 @@
-//! From an offer to a confirmed reservation, and the limits on the way.
+//! The steps from an offer to a confirmed reservation, and the limits that apply to them.
 
 pub(super) mod agreed_price;
 pub(crate) mod book_for_guest;

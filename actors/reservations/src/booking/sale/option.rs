@@ -1,4 +1,5 @@
-//! Options: holds that staff keeps until a date, and offers by mail. They are accepted, released and expire like other holds.
+//! Options: holds that staff keep until a date and offer to the guest by email. They are accepted, released
+//! and expired like other holds.
 
 use contracts::reservations::{
     BookingNumber, Deadline, ExtendDeadline, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
@@ -47,12 +48,12 @@ pub(crate) fn extend(
     Ok(save(turn, found, now))
 }
 
-/// Whether an option or a deposit can have this last day.
+/// Whether `date` is a valid deadline for an option or a deposit.
 pub(super) fn is_deadline(date: Date, today: Date, check_in: Date) -> bool {
     (today..=check_in.max(today)).contains(&date)
 }
 
-/// Keeps a hold of the hotel until the end of a day, and mails its offer. The caller saves it.
+/// Keeps a hold until the end of the day `until`, and emails the offer. The caller saves it.
 pub(super) fn offer(turn: &mut Turn<'_, Reservations>, hold: &mut Reservation, until: Date, now: Timestamp) {
     // The guest has the usual time to pay after accepting on the last day.
     if hold.deposit.is_some()
@@ -63,7 +64,7 @@ pub(super) fn offer(turn: &mut Turn<'_, Reservations>, hold: &mut Reservation, u
         hold.deposit.iter_mut().for_each(|deposit| deposit.due_on = due_on);
     }
     let expires_at = TimeOfDay::MIDNIGHT.on(until.plus_days(1), &zone::in_turn(turn, &hold.time_zone));
-    // A slow payment must not move its end into the next day.
+    // Marked as extended, so that a slow payment cannot push the expiry into the next day.
     hold.state = State::Held { expires_at, extended: true };
     hold.option_until = Some(until);
     HotelClock::of(turn, hold.hotel).schedule(turn, expires_at, hold.id, Timer::ExpireOption(hold.id));
@@ -71,7 +72,7 @@ pub(super) fn offer(turn: &mut Turn<'_, Reservations>, hold: &mut Reservation, u
     mail_offer(turn, hold, now);
 }
 
-/// Mails the offer of an open option, which is new or has changed. The caller saves it.
+/// Emails the offer for a new or changed option, if it is still open. The caller saves it.
 pub(in crate::booking) fn mail_offer(
     turn: &mut Turn<'_, Reservations>,
     hold: &mut Reservation,

@@ -9,7 +9,7 @@ use group::{Turn, View};
 use crate::Reservations;
 use crate::state::{HOTELS, PROMOTION_USES};
 
-/// The codes that a reservation uses, with those of a change that waits for its payment.
+/// The codes that a reservation uses, including those of a pending change.
 pub(crate) fn used_by(reservation: &Reservation) -> BTreeSet<&str> {
     if matches!(reservation.status(), Status::Expired | Status::Cancelled) {
         return BTreeSet::new();
@@ -24,7 +24,7 @@ fn of_quote(quote: &Quote) -> impl Iterator<Item = &str> {
     quote.parts().iter().filter_map(|part| part.promo_code.as_deref())
 }
 
-/// Keeps [`PROMOTION_USES`] in step with a reservation that is written.
+/// Updates [`PROMOTION_USES`] when a reservation is written.
 pub(in crate::booking) fn count(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -41,7 +41,7 @@ pub(in crate::booking) fn count(
     }
 }
 
-/// Refuses an offer whose code was used up since it was made. `own` is the reservation that it is for.
+/// Refuses an offer whose code has since been used up. `own` is the reservation being changed.
 pub(in crate::booking) fn require_uses(
     turn: &Turn<'_, Reservations>,
     quote: &Quote,
@@ -58,8 +58,8 @@ pub(in crate::booking) fn require_uses(
     Ok(())
 }
 
-/// Refuses a typed code that is not valid on the hotel's date `today`, unless the reservation `own` has it. The limit of guesses relies
-/// on this: offers are made only for a caller who knows the code.
+/// Refuses an entered code that is not valid on the hotel's date `today`, unless the reservation `own`
+/// already uses it. The limit on guessing codes relies on this: only a caller with a valid code gets offers.
 pub(in crate::booking) fn require_valid(
     view: &View<'_>,
     hotel: &Hotel,

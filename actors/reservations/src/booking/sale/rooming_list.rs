@@ -18,7 +18,7 @@ pub(crate) fn book(
     }
     let mut reservations = Vec::new();
     for (index, booking) in (0..).zip(bookings) {
-        // If a later line is refused, the turn leaves nothing.
+        // If a later line is refused, the whole turn is rolled back.
         let booked = if (booking.quote.hotel, booking.quote.block) == (hotel, Some(block)) {
             book_for_guest(turn, booking)
         } else {

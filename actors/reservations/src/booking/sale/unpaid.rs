@@ -1,7 +1,8 @@
-//! The limits of bookings for which visitors pay nothing in advance, so that nobody can book a hotel full for free.
+//! Limits on bookings for which visitors pay nothing in advance, so that nobody can fill a hotel for free.
 //!
-//! A guest has a limited number of unpaid rooms and room nights at a hotel. Addresses cost nothing, so all bookings without a card also
-//! share a part of the hotel's rooms. Partners and staff answer for their own bookings.
+//! Each guest may have a limited number of unpaid rooms and room nights at a hotel. Email addresses are easy
+//! to create, so all bookings without a card together are also limited to a share of the hotel's rooms.
+//! Bookings by partners and staff are exempt.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +16,7 @@ use crate::folio::Posting;
 use crate::state::{BANK, HOTELS, SETTINGS, UNPAID, UnpaidRow, short_hash};
 use crate::{Reservations, access};
 
-/// The result of [`check`], without which no hold can be confirmed.
+/// Proof that [`check`] has passed. Confirming a hold requires it.
 pub(in crate::booking) struct WithinLimits(());
 
 /// Checks a hold that is about to be confirmed with a payment of `paid` minor units.
@@ -45,7 +46,8 @@ pub(super) fn require_possible(
     check(turn, hold, payable, now).map(drop).map_err(|_| Refusal::UnpaidLimitReached)
 }
 
-/// Tells a new or changed hold early that its payment would not confirm it. Other holds learn their limit when they are confirmed.
+/// Sets the limit on a new or changed hold whose payment would not confirm it, so that the guest is told
+/// early. Holds with nothing due now are checked at confirmation.
 pub(in crate::booking) fn limit_hold(turn: &Turn<'_, Reservations>, hold: &mut Reservation, now: Timestamp) {
     hold.unpaid_limit = None;
     if is_unpaid(hold) && hold.due_now() > 0 {
@@ -53,7 +55,7 @@ pub(in crate::booking) fn limit_hold(turn: &Turn<'_, Reservations>, hold: &mut R
     }
 }
 
-/// Refuses a change of a confirmed reservation that adds unpaid rooms to some night beyond a limit.
+/// Refuses a change to a confirmed reservation that adds unpaid rooms on any night and exceeds a limit.
 pub(in crate::booking) fn check_change(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,
@@ -74,7 +76,7 @@ pub(in crate::booking) fn check_change(
     Ok(())
 }
 
-/// Whether the limits count some of its rooms.
+/// Whether any of the reservation's rooms count towards the limits.
 pub(in crate::booking) fn is_unpaid(reservation: &Reservation) -> bool {
     unpaid_stays(reservation, 0).next().is_some()
 }
@@ -83,13 +85,15 @@ fn is_by_staff(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool
     access::is_desk(turn.caller(), reservation.hotel)
 }
 
-/// Whether a room costs less than a card can be charged, as with a code of 100%.
+/// Whether a room costs less than the minimum card charge, for example with a 100% discount code.
 fn is_free(reservation: &Reservation, stay: &Stay) -> bool {
     stay.nights.iter().map(|night| night.price).sum::<i64>() < *reservation.currency.charge_limits().start()
 }
 
-/// A visitor's rooms that are free, and those whose terms ask for no payment in advance, unless a further payment of `paid` leaves nothing due.
-/// All rooms count until a deposit that is due by a date is paid.
+/// The stays of a visitor that count as unpaid after a further payment of `paid`:
+/// - all stays, while a deposit with a due date is outstanding;
+/// - free stays;
+/// - stays that require no prepayment, while anything is still due.
 fn unpaid_stays(reservation: &Reservation, paid: i64) -> impl Iterator<Item = &Stay> {
     let due = || {
         if reservation.was_confirmed() {
@@ -102,7 +106,7 @@ fn unpaid_stays(reservation: &Reservation, paid: i64) -> impl Iterator<Item = &S
         let terms = reservation.part(stay.part_number).map(|part| part.payment.due);
         matches!(terms, Some(PaymentDue::Guarantee | PaymentDue::AtHotel))
     };
-    // A company that is billed answers for its rooms, like a partner.
+    // A company that is billed is liable for its rooms, like a partner.
     let is_limited = reservation.owner.is_guest() && !reservation.is_billed_to_company();
     let stays = if is_limited { reservation.stays.as_slice() } else { &[] };
     let is_due = stays.iter().any(pays_later) && due() > paid;
@@ -119,11 +123,11 @@ fn rooms_by_night(reservation: &Reservation, paid: i64) -> BTreeMap<Date, u32> {
     rooms
 }
 
-/// Its key and row in [`UNPAID`], if it has [`unpaid_stays`].
+/// The reservation's key and row in [`UNPAID`], if it has [`unpaid_stays`].
 fn row(reservation: &Reservation, paid: i64) -> Option<((HotelId, Date, ReservationId), UnpaidRow)> {
     let stays = || unpaid_stays(reservation, paid);
     let (check_in, check_out) = (stays().map(Stay::check_in).min()?, stays().map(Stay::check_out).max()?);
-    // The address that was confirmed.
+    // Use the original address, which is the verified one.
     let email = reservation.former_emails.first().unwrap_or(&reservation.guest.email);
     let mailbox = (!email.is_empty()).then(|| short_hash(&mailbox(email)));
     let card = reservation.card.as_ref();
@@ -132,7 +136,7 @@ fn row(reservation: &Reservation, paid: i64) -> Option<((HotelId, Date, Reservat
     let row = UnpaidRow {
         check_in,
         rooms: stays().count() as u32,
-        // A card is charged nothing for a free room.
+        // A card does not guarantee a free room, because nothing can be charged for it.
         unguaranteed_rooms: stays().filter(|stay| card.is_none() || is_free(reservation, stay)).count()
             as u32,
         guest: guest.into_iter().flatten().collect(),
@@ -150,7 +154,7 @@ fn mailbox(email: &str) -> String {
     }
 }
 
-/// Keeps [`UNPAID`] in step with a reservation that is written.
+/// Updates [`UNPAID`] when a reservation is written.
 pub(in crate::booking) fn update(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -167,7 +171,8 @@ pub(in crate::booking) fn update(
     }
 }
 
-/// The limit that a reservation exceeds together with the others that are not over on the business date `today`.
+/// The limit that a reservation exceeds, counted together with the others that end after the business date
+/// `today`.
 pub(in crate::booking) fn exceeded(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,
@@ -184,7 +189,7 @@ fn exceeded_after(
     today: Date,
 ) -> Option<UnpaidLimit> {
     let ((hotel, check_out, id), mut own) = row(reservation, paid)?;
-    // A limit must not tell a stranger that an address has other bookings.
+    // Ignore an unverified address, so that a limit does not reveal its other bookings to a stranger.
     if !reservation.email_check.is_confirmed {
         let address =
             short_hash(&mailbox(reservation.former_emails.first().unwrap_or(&reservation.guest.email)));

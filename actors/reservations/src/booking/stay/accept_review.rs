@@ -34,14 +34,13 @@ pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
     if !reservation.is_stay_over(today) {
         return Err(Refusal::StayNotOver { from: reservation.departure() });
     }
-    // No writes above this line, no refusals below it.
-    // Not a new version: no response shows it.
+    // No writes above this line, no refusals below it. Not a new version: no response shows the review.
     send(turn, &mut reservation, content, turn.now());
     crate::stored::put(turn, &reservation);
     Ok(())
 }
 
-/// Sends a review to search, and notes it on the reservation.
+/// Sends a review to `search`, and records its hash on the reservation.
 pub(in crate::booking) fn send(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,

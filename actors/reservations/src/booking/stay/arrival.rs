@@ -21,8 +21,8 @@ use crate::inventory::taken;
 use crate::state::{ROOM_TYPES, Timer};
 use crate::{Reservations, clock};
 
-/// Allowed from the beginning of the check-in date to the hotel's time of check-out on the check-out date. So the guests of a night
-/// can also be checked in after midnight.
+/// Checks guests in, from the start of the check-in date until check-out time on the check-out date. This
+/// lets a one-night guest check in after midnight.
 pub(crate) fn check_in(turn: &mut Turn<'_, Reservations>, request: CheckIn) -> Result<Reservation, Refusal> {
     let (mut reservation, Hours { now, zone, times, .. }) =
         find_for_desk(turn, request.reservation, request.expect)?;
@@ -37,8 +37,9 @@ pub(crate) fn check_in(turn: &mut Turn<'_, Reservations>, request: CheckIn) -> R
     Ok(save(turn, reservation, now))
 }
 
-/// Allowed from the hotel's time of check-in on, without an end: a night audit may be late. Incurs the cancellation fee at that
-/// time, and releases the rooms. The rest is refunded, or an unpaid fee collected, when the hotel's day ends, because until then the no-show can be undone.
+/// Records a no-show, at any time from check-in time onwards, because the night audit may be late. Posts the
+/// cancellation fee that applies now, and releases the rooms. The balance is refunded or collected at the end
+/// of the business day, because until then the no-show can be undone.
 pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Result<Reservation, Refusal> {
     let (mut reservation, Hours { now, zone, times, .. }) =
         find_for_desk(turn, request.reservation, request.expect)?;
@@ -72,8 +73,8 @@ pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
     Ok(save(turn, reservation, now))
 }
 
-/// Completes the settlements of stays whose lines were posted after the first `lines_before`. An overpayment is refunded at `final_at`,
-/// when its cause can no longer be undone.
+/// Records the folio lines after the first `lines_before` as the settlement of these stays. An overpayment is
+/// refunded at `final_at`, when the action can no longer be undone.
 pub(super) fn settle(reservation: &mut Reservation, stays: &[u16], lines_before: usize, final_at: Timestamp) {
     let settled = Settlement {
         lines_before: lines_before as u32,
@@ -85,7 +86,8 @@ pub(super) fn settle(reservation: &mut Reservation, stays: &[u16], lines_before:
         .for_each(|settlement| *settlement = settled);
 }
 
-/// Sets the timers for the refund, and for the review of a reservation that no longer lasts until `departure`.
+/// Schedules the refund, and reschedules the review invitation if the reservation now ends before
+/// `departure`.
 pub(super) fn follow_settlement(
     turn: &mut Turn<'_, Reservations>,
     reservation: &Reservation,
@@ -101,10 +103,10 @@ pub(super) fn follow_settlement(
     }
 }
 
-/// Sends the refund of no-shows and early departures.
+/// Sends the refunds for no-shows and early departures.
 pub(crate) fn send_refund(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
-    // They may have been undone, and recorded again with a timer of their own.
+    // The action may have been undone, or undone and recorded again with a new timer.
     let now = clock::now(turn, reservation.hotel);
     let settlements = reservation.stays.iter_mut().filter_map(|stay| stay.state.settlement_mut());
     let due = settlements.filter_map(|settlement| settlement.refund_due_at.take_if(|at| *at <= now)).count();
@@ -115,7 +117,7 @@ pub(crate) fn send_refund(turn: &mut Turn<'_, Reservations>, id: ReservationId) 
     save(turn, reservation, now);
 }
 
-/// Refuses times before `from`, and from `until` on.
+/// Refuses unless `from <= now < until`.
 fn check_time(
     now: Timestamp,
     zone: &TimeZone,
@@ -129,7 +131,7 @@ fn check_time(
     Err(Refusal::OutsideHours { from, until })
 }
 
-/// The times that the hotel states now.
+/// The hotel's current check-in, check-out and end-of-day times.
 pub(crate) fn times(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> HotelTimes {
     turn.get(&ROOM_TYPES, &reservation.room_type()).expect("a reservation's room type is never removed").times
 }

@@ -1,4 +1,5 @@
-//! Staff chooses the numbered room of a stay, for all its nights or from one of them on, or swaps the rooms of two stays.
+//! Staff assign a numbered room to a stay, for all nights or from a given night, or swap the rooms of two
+//! stays.
 
 use contracts::reservations::{
     AssignRoom, InvalidField, Nights, Refusal, Reservation, Room, Status, Stay, StayState, SwapRooms,
@@ -17,12 +18,12 @@ use crate::{Reservations, access, clock, rooms};
 
 /// A stay before and after a move.
 struct Move {
-    /// As it is stored.
+    /// The stored reservation.
     reservation: Reservation,
     old: Stay,
     new: Stay,
     today: Date,
-    /// The room that guests in the house leave today.
+    /// The room that in-house guests vacate today.
     left: Option<RoomId>,
 }
 
@@ -70,8 +71,9 @@ pub(crate) fn swap_rooms(
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, first.hotel);
     taken::replace(turn, first.hotel, &released, &wanted, now);
-    // Saving gives free rooms to waiting stays, and can move the other stays of both reservations. So the second stay has its new
-    // room meanwhile, and each reservation is read again.
+    // Saving assigns free rooms to unassigned stays, and can move other stays of both reservations. So the
+    // second stay is stored in its new room while the first is saved, and each reservation is then read
+    // again.
     store_stay(turn, second.id, &other.new);
     let saved = save_moves(turn, after, &[&one]);
     if let Some(after) = find(turn, second.id) {
@@ -81,7 +83,7 @@ pub(crate) fn swap_rooms(
     Ok(find(turn, first.id).unwrap_or(saved))
 }
 
-/// Checks a move, except against the inventory and the stay `partner`.
+/// Validates a move. It does not check the inventory, and ignores conflicts with the stay `partner`.
 fn plan(
     turn: &Turn<'_, Reservations>,
     request: &AssignRoom,
@@ -129,7 +131,6 @@ fn moved(before: &Reservation, moves: &[&Move]) -> Reservation {
     after
 }
 
-/// Moves stays of one reservation.
 fn move_within(
     turn: &mut Turn<'_, Reservations>,
     before: &Reservation,
@@ -158,8 +159,8 @@ fn save_moves(turn: &mut Turn<'_, Reservations>, mut after: Reservation, moves: 
     save(turn, after, now)
 }
 
-/// Refuses a room that is out of order, or has another stay than `own`, on a night from `from` to before `until`. A closed room
-/// only takes a stay of the portal that has closed it.
+/// Refuses a room that is out of order, or occupied by a stay other than `own`, on any night in
+/// `from..until`. A closed room accepts only a stay from the portal that closed it.
 pub(in crate::booking) fn require_free(
     turn: &Turn<'_, Reservations>,
     room: &Room,
@@ -192,7 +193,7 @@ fn require_free_except(
     first.map_or(Ok(()), |night| Err(Refusal::RoomTaken { night }))
 }
 
-/// Gives a stay a room from a night on. Without one, the room is assigned automatically again.
+/// Assigns a room to a stay from the night `from` onwards. `None` returns the stay to automatic assignment.
 pub(in crate::booking) fn put_into(stay: &mut Stay, room: Option<&Room>, from: Date) {
     stay.is_room_locked = room.is_some();
     for night in stay.nights.iter_mut().filter(|night| night.date >= from) {

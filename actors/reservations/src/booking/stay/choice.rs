@@ -1,4 +1,4 @@
-//! The stays that an action of the desk is for: the one that the request names, or all for which it is possible.
+//! Selects the stays for a front desk action: the one named in the request, or all that are eligible.
 
 use contracts::reservations::{Refusal, Reservation, State, Stay, TimelineEvent};
 use contracts::scope;
@@ -12,7 +12,7 @@ use crate::booking::{find_visible, record, record_for};
 use crate::state::ROOM_TYPES;
 use crate::{Reservations, access, clock, zone};
 
-/// The time at a hotel, with the times of day that it states now.
+/// The current time at a hotel, with its check-in, check-out and end-of-day times.
 pub(crate) struct Hours {
     pub now: Timestamp,
     pub zone: TimeZone,
@@ -20,7 +20,7 @@ pub(crate) struct Hours {
     pub vat_on_fees: bool,
 }
 
-/// The reservation and the time at its hotel, for the desk. For guests the reservation does not exist.
+/// The reservation and its hotel's time, for front desk staff only.
 pub(super) fn find_for_desk(
     turn: &Turn<'_, Reservations>,
     id: ReservationId,
@@ -40,10 +40,11 @@ pub(super) fn find_for_desk(
     Ok((reservation, hours))
 }
 
-/// The numbers of the chosen stays. `check` returns `None` for a stay with the wrong status, and else whether its time has come.
+/// The numbers of the selected stays. `check` returns `None` for a stay with the wrong status, and otherwise
+/// whether the action is allowed at this time.
 ///
 /// # Errors
-/// If there is none: why it is not the time for the first one, or else the status.
+/// If no stay is eligible, the first refusal from `check`, or else a refusal that names the status.
 pub(super) fn choose(
     reservation: &Reservation,
     named: Option<u16>,
@@ -71,7 +72,6 @@ pub(super) fn choose(
     Err(refusal.or_else(|| named.map(of_named)).unwrap_or(wrong_status))
 }
 
-/// The stays with these numbers.
 pub(super) fn each<'a>(
     reservation: &'a mut Reservation,
     stays: &'a [u16],
@@ -79,7 +79,7 @@ pub(super) fn each<'a>(
     reservation.stays.iter_mut().filter(|stay| stays.contains(&stay.number))
 }
 
-/// Appends to the timeline: once if the event is that of all stays, and else for each.
+/// Records an event once if it applies to all stays, and otherwise once per stay.
 pub(super) fn record_each(
     reservation: &mut Reservation,
     stays: &[u16],

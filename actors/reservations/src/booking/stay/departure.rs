@@ -1,6 +1,6 @@
-//! Check-out. Before the last night it is an early departure: the nights that are left are released, and a fee takes their place on
-//! the folio. The rest is refunded when the hotel's day ends, because until then the check-out can be undone.
-//! After the booked departure, staff first extends the stay, or states that the nights since cost nothing.
+//! Check-out. In an early departure, the remaining nights are released and replaced by a fee on the folio.
+//! Any overpayment is refunded at the end of the business day, because until then the check-out can be
+//! undone. After an overstay, staff must first extend the stay or waive the extra nights.
 
 use contracts::reservations::{
     BookedPart, CheckOut, FeeKind, FolioItem, InvalidField, Refusal, Reservation, Settlement, Status,
@@ -53,8 +53,8 @@ pub(crate) fn preview(
     checked_out(found, request, &hours)
 }
 
-/// After its last night, it is also allowed for a stay whose check-in was not recorded. If other rooms have checked in, it is more likely
-/// a no-show, so the request has to name it.
+/// Applies the check-out. A stay without a recorded check-in can also be checked out once it is over. If
+/// other rooms did check in, it is more likely a no-show, so the request must name it.
 fn checked_out(
     mut reservation: Reservation,
     request: &CheckOut,
@@ -107,9 +107,12 @@ fn checked_out(
     Ok(reservation)
 }
 
-/// The fee of the cancellation policies at `now` for the nights of some stays from `departure` on, in minor units. As in a cancellation,
-/// tourist taxes that the prices include do not count. Unless the fee is owed in full, it is owed as far as it is paid, and payments cover
-/// the nights stayed first.
+/// The early departure fee, in minor units: the cancellation fee at `now` on these stays' nights from
+/// `departure` onwards. As in a cancellation, included tourist taxes do not count.
+///
+/// Unless the reservation owes fees in full, the fee is capped at the amount paid beyond the nights stayed.
+/// For example, a guest has paid 250 towards four non-refundable nights at 100, and leaves after two. The
+/// policy's fee is 200, but only 50 is charged.
 fn fee_of_policy(reservation: &Reservation, stays: &[u16], departure: Date, now: Timestamp) -> i64 {
     let fee_of = |part: &BookedPart| {
         let own: Vec<_> =

@@ -39,11 +39,11 @@ pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: Reservatio
     if is_external || !has_stayed || !has_news || reservation.invited_to_review {
         return;
     }
-    // The stay was made longer, or moved.
+    // The stay was extended or moved.
     if HotelClock::of(turn, reservation.hotel).now < due_at(turn, &reservation) {
         return schedule(turn, &reservation);
     }
-    // Not a new version: no response shows it.
+    // Not a new version: the flag appears in no response.
     reservation.invited_to_review = true;
     crate::stored::put(turn, &reservation);
     mail_guest(turn, id, Occasion::ReviewInvited);

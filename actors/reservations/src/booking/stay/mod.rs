@@ -1,4 +1,4 @@
-//! From the arrival to the review.
+//! The stay, from arrival to review.
 
 pub(crate) mod accept_review;
 pub(crate) mod arrival;

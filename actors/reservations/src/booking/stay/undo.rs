@@ -18,8 +18,8 @@ use crate::folio::{self, Posting};
 use crate::inventory::taken::{self, Rooms};
 use crate::rooms::assignment;
 
-/// The length of a timeline after which nothing is undone any more, so that undoing and repeating does not grow a row without
-/// bound. Each further room adds the entries of an ordinary stay.
+/// The timeline length beyond which undo is refused, so that repeated undoing cannot grow a row without
+/// bound. Each additional room raises the limit by the entries of an ordinary stay.
 const TIMELINE_MAX: usize = 200;
 
 pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<Reservation, Refusal> {
@@ -45,7 +45,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
         || folio::is_full(&reservation);
     let chosen = choose(&reservation, request.stay, |stay| {
         let final_at = match stay.state {
-            // Its refund is sent then, also if the hotel has moved the end of its day since.
+            // The refund is sent at this time, even if the hotel has since changed its end of day.
             StayState::NoShow { final_at, .. } => Some(final_at),
             _ => reservation.time_for(stay.number, done).map(|at| times.end_of_day(&zone, at)),
         };
@@ -56,7 +56,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
         last.event == undone && (last.stay.is_none() || request.stay.is_none() || last.stay == request.stay)
     });
     let stays = match chosen {
-        // The first reply was lost.
+        // A retry, because the first reply was lost.
         Err(_) if is_retry => return Ok(reservation),
         chosen => with_companions(&reservation, chosen?),
     };
@@ -64,9 +64,9 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     let released: Vec<_> =
         returning.clone().flat_map(|stay| &stay.nights[stay.kept_nights().len()..]).copied().collect();
     let wanted = taken::of_nights(released.iter());
-    // By the server's time, because a hotel can come back to it.
+    // By the server's clock, because a hotel with a test clock can return to it.
     let server_date = times.business_date(&zone, turn.now());
-    // A closure that has taken over a night gives it back.
+    // A night that a closure has taken in the meantime counts as available to this stay.
     let is_closed = |night: &&contracts::reservations::Night| {
         let room = night.room.and_then(|room| turn.get(&crate::state::ROOMS, &(reservation.hotel, room)));
         room.is_some_and(|room| room.room_type == night.occupied_type() && room.closed.contains(night.date))
@@ -98,7 +98,8 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     Ok(save(turn, reservation, now))
 }
 
-/// These stays, and those that cannot stay behind: their common settlement has changed charges of the whole booking.
+/// These stays, plus any that must be undone with them because their shared settlement changed charges on the
+/// whole booking.
 fn with_companions(reservation: &Reservation, stays: Vec<u16>) -> Vec<u16> {
     let lines = |stay: &Stay| {
         stay.state.settlement().map(|settled| settled.lines_before as usize..settled.lines_after as usize)

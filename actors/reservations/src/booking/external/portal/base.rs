@@ -1,10 +1,11 @@
-//! A reservation in the form in which it is compared with its portal's messages.
+//! The merge base: a reservation in the form that is compared with its portal's messages.
 
 use contracts::reservations::{PortalRecord, PortalStay, Reservation, State, Stay};
 use domain::StayDates;
 use protocol::codec;
 
-/// The record of a reservation. Without one, the portal is taken to have it as it is now.
+/// The reservation's portal record. If it has none, the portal is assumed to have the reservation's current
+/// state.
 pub(crate) fn of(reservation: &Reservation) -> PortalRecord {
     if let Some(record) = reservation.portal.as_deref() {
         return record.clone();
@@ -30,7 +31,7 @@ pub(super) fn stay(reservation: &Reservation, stay: &Stay) -> PortalStay {
     let mut gross = vec![0; stay.nights.len()];
     for (_, line) in reservation.folio.standing() {
         if line.stay == Some(stay.number) && line.item.is_in_room_price() {
-            // The rounding of a tax can have the date of the departure.
+            // A tax rounding line can be dated on the day of departure.
             let night = (line.date.0.abs_diff(stay.check_in().0) as usize).min(gross.len() - 1);
             gross[night] += line.amount;
         }

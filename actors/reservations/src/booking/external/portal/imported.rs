@@ -1,4 +1,5 @@
-//! Completes a stay that was made of a closure with the row of an import, which is applied like a first message of its portal.
+//! Completes a stay that was created from a closure, using an imported row. The row is applied like the
+//! portal's first message.
 
 use contracts::channels::{
     BookingOutcome, ChannelBooking, ChannelPayment, ChannelStay, ChannelTouristTax, Decisions, Origin, Side,
@@ -32,7 +33,7 @@ pub(crate) fn complete(
         decisions: Decisions { side: Some(Side::Desk), ..Decisions::default() },
         resolved_by: None,
     };
-    // The message has the desk's values, so they must not clash with it.
+    // The message repeats the front desk's values. Making them the base avoids a conflict.
     record.stays = vec![desk];
     found.portal = Some(Box::new(record));
     let mut revision = Revision {
@@ -81,7 +82,8 @@ fn booking(hotel: &Hotel, row: &ExternalReservation, desk: &PortalStay) -> Chann
     }
 }
 
-/// A stay begins with one adult and no price. Any other value is the desk's, and is kept.
+/// A stay created from a closure starts with one adult and no price. Any other value was entered at the front
+/// desk, and is kept.
 fn room(hotel: &Hotel, row: &ExternalStay, desk: &PortalStay) -> ChannelStay {
     let has_party = desk.adults != 1 || !desk.children.is_empty();
     let (adults, children) =

@@ -1,5 +1,9 @@
-//! The three-way merge: a value changes only if the portal's differs from the one that the portal had before, the base. If the desk has
-//! changed it to yet another, the two clash.
+//! Three-way merge of a portal's message with the front desk's changes. The base is the booking as the portal
+//! last sent it. A value changes only if the portal's new value differs from the base. If the front desk has
+//! changed it to a third value, the two clash, and staff choose one.
+//!
+//! For example, the base has 2 adults and the front desk has entered 3. A message with 2 adults leaves the 3,
+//! a message with 3 agrees, and a message with 4 clashes.
 
 use contracts::channels::{Clash, GuestField, Problem, Side, StaySummary};
 use contracts::reservations::{
@@ -17,7 +21,7 @@ pub(super) struct Plan {
     pub base: Vec<PortalStay>,
     /// The rooms that are new or change, by their index in `base`.
     pub quotes: Vec<(usize, Quote)>,
-    /// The new names of guests, likewise.
+    /// New guest names, by their index in `base`.
     pub names: Vec<(usize, String)>,
     /// The numbers of the stays that are cancelled.
     pub cancelled: Vec<u16>,
@@ -37,7 +41,7 @@ impl Revision<'_> {
         let mut texts = base::texts(reservation);
         record.texts.resize(texts.len(), String::new());
         for (((field, portal), desk), base) in fields.into_iter().zip(&mut texts).zip(&mut record.texts) {
-            // Portals withdraw a guest's details after a while.
+            // Portals remove a guest's details after a while, so an empty value changes nothing.
             let Some(portal) = portal.filter(|portal| !portal.is_empty() && **portal != *base) else {
                 continue;
             };
@@ -67,7 +71,7 @@ impl Revision<'_> {
     ) -> Result<Plan, InvalidField> {
         let (mut plan, is_cancellation) = (Plan::default(), wanted.is_empty());
         let mut stays = record.stays.iter().filter_map(|base| present(reservation, base));
-        // No room is cancelled then, so staff have nothing to decide about the others.
+        // Once any stay has begun, no room is cancelled, so there is nothing for staff to decide.
         if is_cancellation && stays.any(|stay| stay.state != StayState::Expected) {
             return Ok(Plan { base: record.stays.clone(), is_too_late: true, ..plan });
         }
@@ -154,7 +158,7 @@ impl Revision<'_> {
             Some(Side::Portal) => {
                 plan.quotes.push((index, self.price(&mut merged)?));
                 plan.names.extend(name);
-                // Beside the desk's nights, those of the portal may be rounded differently.
+                // After a merge with the front desk's nights, the portal's nights may be rounded differently.
                 for ((night, gross), price) in
                     portal.dates.nights().zip(&portal.gross).zip(&mut portal.prices)
                 {
@@ -177,7 +181,7 @@ impl Revision<'_> {
         Ok(())
     }
 
-    /// Takes the values that a message leaves open from the base.
+    /// Fills in the values that a message omits from the base.
     fn complete(&self, wanted: &mut Wanted, base: &PortalStay) {
         let stay = &mut wanted.stay;
         stay.number = base.number;
@@ -194,7 +198,7 @@ impl Revision<'_> {
         }
     }
 
-    /// The side that staff has picked. Without one, the clash is reported.
+    /// The side that staff have chosen. If they have not chosen yet, reports the clash.
     fn clash(&mut self, desk: Option<&PortalStay>, portal: Option<&PortalStay>) -> Option<Side> {
         let (side, currency) = (self.request.decisions.side, self.recorder.hotel.currency);
         let summary = |stay: &PortalStay| StaySummary {
@@ -210,7 +214,8 @@ impl Revision<'_> {
     }
 }
 
-/// Takes the base of each wanted room out of `bases`. Rooms without keys can come in any order, so the most similar ones are paired first.
+/// Pairs each room of the message with its base, and removes that from `bases`. Rooms without keys can come
+/// in any order, so the most similar ones are paired first.
 fn pair<'a>(bases: &mut Vec<&'a PortalStay>, wanted: &[Wanted]) -> Vec<Option<&'a PortalStay>> {
     let mut paired = vec![None; wanted.len()];
     let distance = |base: &PortalStay, stay: &PortalStay| match (&base.key, &stay.key) {
@@ -239,7 +244,8 @@ fn pair<'a>(bases: &mut Vec<&'a PortalStay>, wanted: &[Wanted]) -> Vec<Option<&'
     }
 }
 
-/// The room with the changes of both sides, and whether they clash. Where they do, it has the portal's.
+/// Merges both sides' changes to a room, and returns whether they clash. Clashing fields get the portal's
+/// value.
 fn merge(base: &PortalStay, desk: &PortalStay, portal: &PortalStay) -> (PortalStay, bool) {
     let mut clashes = false;
     let mut pick = |are_equal: fn(&PortalStay, &PortalStay) -> bool| {
@@ -263,7 +269,7 @@ fn merge(base: &PortalStay, desk: &PortalStay, portal: &PortalStay) -> (PortalSt
     )
 }
 
-/// Whether a change would undo a move to another room type within the stay, or the arrival of its guests.
+/// Whether a change would undo a check-in, or a mid-stay move to another room type.
 fn undoes_record(stay: &Stay, merged: &PortalStay) -> bool {
     let room_type = stay.last_night().room_type;
     stay.nights.iter().any(|night: &Night| night.room_type != room_type)
@@ -271,12 +277,12 @@ fn undoes_record(stay: &Stay, merged: &PortalStay) -> bool {
             && (stay.check_in(), room_type) != (merged.dates.check_in(), merged.room_type))
 }
 
-/// The stay of a base, unless the desk has cancelled it.
+/// The stay that corresponds to a base, unless the front desk has cancelled it.
 fn present<'a>(reservation: &'a Reservation, base: &PortalStay) -> Option<&'a Stay> {
     reservation.stay(base.number).filter(|_| reservation.status() != Status::Cancelled)
 }
 
-/// The price of a night with its taxes, and as it is quoted.
+/// A night's gross price and its quoted price.
 fn on(stay: &PortalStay, night: Date) -> Option<(i64, i64)> {
     let index = usize::try_from(night.0.checked_sub(stay.dates.check_in().0)?).ok()?;
     Some((*stay.gross.get(index)?, *stay.prices.get(index)?))

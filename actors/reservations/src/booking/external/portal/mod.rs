@@ -1,5 +1,5 @@
-//! Applies the messages of the inbox in `channels`. The part of a message that has no problem is applied at once, so that its rooms are
-//! taken while the rest waits for staff.
+//! Applies messages from the inbox in `channels`. The valid part of a message is applied at once, so that its
+//! rooms are taken while staff resolve the rest.
 
 pub(crate) mod base;
 pub(super) mod imported;
@@ -69,16 +69,16 @@ pub(crate) fn apply(turn: &mut Turn<'_, Reservations>, request: &ApplyChannelBoo
             }
             revision.outcome
         }
-        // Without an owner, the message is dismissed.
+        // An outcome without an owner dismisses the message.
         None => BookingOutcome::default(),
     };
     turn.emit(hotel.0, BookingApplied { hotel, message, outcome });
 }
 
-/// A message while it is applied.
+/// A message that is being applied.
 struct Revision<'a> {
     request: &'a ApplyChannelBooking,
-    /// Its hotel has the tourist taxes as the portal collects them.
+    /// The tourist taxes of its hotel are adjusted to the way the portal collects them.
     recorder: Recorder<'a>,
     zone: TimeZone,
     outcome: BookingOutcome,
@@ -88,7 +88,7 @@ struct Revision<'a> {
 impl Revision<'_> {
     fn apply(&mut self, turn: &mut Turn<'_, Reservations>, has_waited: bool) {
         let ApplyChannelBooking { hotel, origin, booking, .. } = self.request;
-        // A bare number would not do: `4001/2` can be another booking.
+        // A plain numeric suffix is ambiguous: `4001/2` can be another booking.
         let id_of = |nth| if nth == 1 { booking.id.clone() } else { format!("{}/part-{nth}", booking.id) };
         let stored =
             |id: &str| find(turn, turn.get(&BY_EXTERNAL_ID, &(*hotel, booking_key(&booking.channel, id)))?);
@@ -103,7 +103,7 @@ impl Revision<'_> {
         self.outcome.owner = Some(present.unwrap_or(origin).clone());
         if let Some(first) = first {
             (self.outcome.reservation, self.outcome.version) = (Some(first.id), first.version);
-            // A connection's revision is a time, within which a booking can change twice.
+            // A connection's revision is a timestamp, and two changes can have the same one.
             let may_repeat = has_waited || *origin == Origin::Connection;
             if let (Some(_), Source::Channel { revision, .. }) = (present, &first.source)
                 && (booking.revision < *revision || (booking.revision == *revision && !may_repeat))
@@ -128,7 +128,7 @@ impl Revision<'_> {
         }
     }
 
-    /// The stay that staff has made of this booking's closure.
+    /// The provisional stay that staff created from this booking's closure.
     fn unnumbered(&self, turn: &Turn<'_, Reservations>, part: &Part) -> Option<Reservation> {
         let (booking, [wanted]) = (&self.request.booking, &part.stays[..]) else { return None };
         if booking.is_cancelled || !wanted.is_mapped {
@@ -190,7 +190,7 @@ impl Revision<'_> {
         Ok(())
     }
 
-    /// The timeline's entries after the first `known` are new.
+    /// Saves the reservation, and sets the author of the timeline entries after the first `known`.
     fn save(&mut self, turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, known: usize) {
         let sender = match &self.request.origin {
             Origin::Client { subject, .. } => Some(subject),

@@ -1,4 +1,4 @@
-//! Carries out a later revision of a reservation.
+//! Applies a portal's revision to an existing reservation.
 
 use contracts::channels::ChannelPayment;
 use contracts::reservations::{
@@ -59,9 +59,9 @@ impl Revision<'_> {
             self.merge_texts(&mut reservation, &mut record);
             record.tourist_tax = message.tourist_tax;
         }
-        // A cancellation that waits or comes too late leaves the money as it is.
+        // A cancellation that is waiting for staff or comes too late changes no amounts.
         let is_cancelled = message.is_cancelled && record.stays.is_empty();
-        // Without a fee, a cancellation says nothing about the money that the portal has collected.
+        // A cancellation without a fee gives no information about the money that the portal has collected.
         let keeps_money = part.fee.is_none() && record.payment == ChannelPayment::AtChannel;
         if (is_cancelled && !keeps_money) || !message.is_cancelled {
             record.payment = message.payment;
@@ -84,7 +84,7 @@ impl Revision<'_> {
             self.change_rooms(turn, &mut reservation, &mut record, quote, &plan.cancelled, part.fee);
         }
         if !message.is_cancelled && has_dropped_rooms(&reservation, &record) {
-            // A repeat leaves the desk's correction.
+            // A repeated fee does not overwrite a correction by the front desk.
             if let Some(fee) = part.fee.filter(|_| part.fee != stated_before) {
                 money::set_fee(posting, &mut reservation, &mut record, fee);
             }
@@ -115,12 +115,13 @@ impl Revision<'_> {
         Ok(())
     }
 
-    /// The rooms after the plan, whose base gets the numbers of new stays. `None` if no room is left.
+    /// The quote for the rooms that remain after the plan, or `None` if none remain. Also writes the numbers
+    /// of new stays into the plan's base.
     fn quote(&self, reservation: &mut Reservation, plan: &mut Plan) -> Result<Option<Quote>, InvalidField> {
         let is_cancelled = reservation.status() == Status::Cancelled;
         let mut touched = plan.cancelled.clone();
         for (index, _) in &plan.quotes {
-            // A booking that comes back continues its stays.
+            // A reinstated booking reuses its stays.
             let is_spare = |stay: &&Stay| {
                 is_cancelled && stay.is_external && plan.base.iter().all(|base| base.number != stay.number)
             };
@@ -158,14 +159,15 @@ impl Revision<'_> {
             let extras = remaining_extras(found, &quote);
             return Ok(Some(quote.with_extras(extras)));
         }
-        // Only the desk's rooms are left. The extras follow as they do when the desk cancels a room.
+        // Only rooms added by the front desk remain. Extras are adjusted as when the front desk cancels a
+        // room.
         quote.nights_over = kept_nights::count_over(found, quote.stay, self.recorder.posting.today);
         let mut quote = quote.with_charges_of(found, hotel);
         quote.change_extras(&found.as_quote(), &hotel.extras, None)?;
         Ok(Some(quote))
     }
 
-    /// Gives a reservation the rooms of a quote, or without one, cancels it.
+    /// Changes a reservation to the rooms of `quote`, or cancels it if there is no quote.
     fn change_rooms(
         &self,
         turn: &mut Turn<'_, Reservations>,
@@ -181,7 +183,7 @@ impl Revision<'_> {
         let cancelled: Vec<Stay> =
             cancelled.iter().filter_map(|number| reservation.stay(*number)).cloned().collect();
         let mut fee = 0;
-        // A room that another one replaces is a change.
+        // Replacing one room with another is a change, not a cancellation.
         let has_fewer_rooms = quote.as_ref().is_none_or(|left| {
             left.stays(&reservation.stays, reservation.last_stay_number()).len() < reservation.stays.len()
         });
@@ -238,7 +240,7 @@ impl Revision<'_> {
             collect::restart(turn, reservation);
             booking::record(reservation, now, TimelineEvent::Cancelled);
         }
-        // The fee for a dropped room stays until that room comes back.
+        // The fee for a dropped room remains until that room is reinstated.
         if self.request.booking.is_cancelled || reservation.status() == Status::Cancelled {
             record.fee_lines = money::fees_after(reservation, since);
         }
@@ -246,7 +248,7 @@ impl Revision<'_> {
     }
 }
 
-/// Whether the portal has cancelled rooms of a reservation that goes on.
+/// Whether the portal has cancelled some rooms of a reservation that is still active.
 fn has_dropped_rooms(reservation: &Reservation, record: &PortalRecord) -> bool {
     let is_dropped = |stay: &Stay| record.stays.iter().all(|base| base.number != stay.number);
     matches!(reservation.status(), Status::Confirmed | Status::CheckedIn)

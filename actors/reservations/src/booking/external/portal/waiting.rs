@@ -1,4 +1,5 @@
-//! The messages that need staff. They are counted here, so that the desk sees its task while `channels` is down.
+//! Portal messages that are waiting for staff. They are also recorded here, so that the front desk sees the
+//! task while `channels` is down.
 
 use contracts::channels::booking_key;
 use contracts::reservations::DismissChannelBooking;

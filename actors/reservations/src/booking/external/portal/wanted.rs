@@ -12,12 +12,12 @@ use super::{Revision, base};
 use crate::booking::external::quote;
 use crate::hotel::limits::AMOUNT_MAX;
 
-/// The most periods of [`StayDates::NIGHTS_MAX`] nights in a booking.
+/// The maximum number of periods of [`StayDates::NIGHTS_MAX`] nights in one booking.
 const PERIODS_MAX: usize = (CHANNEL_NIGHTS_MAX / StayDates::NIGHTS_MAX) as usize;
-/// The most reservations of a booking.
+/// The maximum number of reservations into which a booking is split.
 pub(super) const RESERVATIONS_MAX: usize = PERIODS_MAX * CHANNEL_STAYS_MAX.div_ceil(PARTS_MAX);
 
-/// The share of one reservation in a booking. Amounts are in minor units, and `None` if they are not known.
+/// One reservation's share of a portal's booking. Amounts are in minor units, and `None` if unknown.
 #[derive(Clone, Default)]
 pub(super) struct Part {
     pub stays: Vec<Wanted>,
@@ -25,7 +25,7 @@ pub(super) struct Part {
     pub fee: Option<i64>,
 }
 
-/// A room as the message has it.
+/// A room as stated in the message.
 #[derive(Clone)]
 pub(super) struct Wanted {
     /// Without `number` and `prices`.
@@ -39,7 +39,7 @@ pub(super) struct Wanted {
 /// How much of a room's price is known.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Price {
-    /// It waits for a rate of exchange.
+    /// Staff have yet to set an exchange rate.
     Unknown,
     Total,
     ByNight,
@@ -74,7 +74,8 @@ pub(super) fn external(stay: &PortalStay, guest_name: Option<String>) -> Externa
     }
 }
 
-/// Leaves rooms in the further reservations that have them, by their `bases`. An import divides a booking by the status of its rooms.
+/// Keeps each room in the reservation that already has it, according to `bases`. This matters after an
+/// import, which splits a booking by the status of its rooms.
 pub(super) fn keep_places(parts: &mut [Part], mut bases: Vec<Vec<PortalStay>>) {
     let used = parts.iter().take_while(|part| !part.stays.is_empty()).count();
     for own in 0..used {
@@ -93,7 +94,8 @@ pub(super) fn keep_places(parts: &mut [Part], mut bases: Vec<Vec<PortalStay>>) {
 }
 
 impl Revision<'_> {
-    /// [`RESERVATIONS_MAX`] parts, of which the last ones are empty. `None` if nothing can be applied.
+    /// Splits the booking into [`RESERVATIONS_MAX`] parts, padded with empty ones. `None` if nothing can be
+    /// applied.
     pub(super) fn parts(&mut self, is_known: bool) -> Option<Vec<Part>> {
         let booking = &self.request.booking;
         let start = booking.stays.iter().map(|stay| stay.check_in).min().unwrap_or(Date(0));
@@ -113,7 +115,7 @@ impl Revision<'_> {
         }
         let commission = booking.commission.and_then(|money| self.convert(money));
         let fee = booking.cancellation_fee.filter(|_| booking.is_cancelled || is_known);
-        // A cancellation needs its rooms only for a fee that has no reservation yet.
+        // The rooms of a cancellation matter only if a new reservation must be created to carry its fee.
         if booking.is_cancelled && (is_known || fee.is_none_or(|fee| fee.amount <= 0)) {
             self.outcome.problems.clear();
         }
@@ -172,7 +174,7 @@ impl Revision<'_> {
         }
     }
 
-    /// An amount in the hotel's currency; `None` until staff has set a rate.
+    /// Converts an amount to the hotel's currency. `None` until staff have set an exchange rate.
     fn convert(&mut self, money: Money) -> Option<i64> {
         let (from, to) = (money.currency, self.recorder.hotel.currency);
         let fits = |rate: &&ExchangeRate| (rate.from.currency, rate.to.currency) == (from, to);
@@ -187,7 +189,7 @@ impl Revision<'_> {
         Some(round((i128::from(money.amount) * times).clamp(0, i128::from(AMOUNT_MAX) * per), per, to))
     }
 
-    /// The quote of a room, which also gets its `prices`.
+    /// Quotes a room, and sets its `prices`.
     pub(super) fn price(&self, stay: &mut PortalStay) -> Result<Quote, InvalidField> {
         let (hotel, mut room) = (self.recorder.hotel, external(stay, None));
         let guests = stay.adults.saturating_add(stay.children.len() as u32);
@@ -195,10 +197,10 @@ impl Revision<'_> {
         let taxes = due(&hotel.tourist_taxes, TaxDue::Online, people, hotel.currency);
         let per_person = taxes.iter().map(|tax| tax.amount).fold(0, i64::saturating_add);
         let quote = if (1..per_person).contains(&room.total) {
-            // The total cannot contain them.
+            // The total is too small to include the tourist taxes, so they are payable at the hotel.
             quote::of_stay(&room, &with_tourist_tax(hotel.clone(), ChannelTouristTax::AtHotel), &self.zone)?
         } else {
-            // A dear night has no more of them than a cheap one.
+            // Tourist taxes are the same for every night, so they are deducted before the total is split.
             let each = per_person / i64::from(stay.dates.length());
             room.nightly.iter_mut().for_each(|price| *price = (*price - each).max(0));
             quote::of_stay(&room, hotel, &self.zone)?

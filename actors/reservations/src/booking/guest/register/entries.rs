@@ -1,4 +1,5 @@
-//! The rows of the guest register: they follow their stays, and are removed after the hotel's retention.
+//! Entries of the guest register. They are updated with their stays, and removed after the hotel's retention
+//! period.
 
 use contracts::reservations::{Registration, Reservation, Stay, StayStatus};
 use domain::{Date, HotelId, ReservationId};
@@ -7,7 +8,7 @@ use group::Turn;
 use crate::Reservations;
 use crate::state::{HOTELS, REGISTER, REGISTER_PASSES, RegisterKey, RegisterRow, Timer};
 
-/// The entries that one turn of a pass reads.
+/// The number of entries that the daily pass reads per turn.
 const BATCH: usize = 200;
 
 const DAY_SECS: i64 = 86_400;
@@ -16,13 +17,14 @@ pub(super) fn key(reservation: &Reservation, stay: &Stay) -> RegisterKey {
     (reservation.hotel, stay.check_in(), reservation.id, stay.number)
 }
 
-/// Whether the guests of a stay have come, or are expected. Those of a discarded test have not.
+/// Whether a stay's guests have arrived or are expected. False for a discarded test booking.
 pub(super) fn takes_place(reservation: &Reservation, stay: &Stay) -> bool {
     !reservation.is_discarded
         && !matches!(reservation.status_of(stay), StayStatus::Cancelled | StayStatus::NoShow)
 }
 
-/// Stores the entry of the stay with this number, if that takes place. The caller saves the reservation.
+/// Stores the entry for the stay with this number, if that stay takes place. The caller saves the
+/// reservation.
 pub(in crate::booking) fn put(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
@@ -40,7 +42,7 @@ pub(in crate::booking) fn put(
     }
 }
 
-/// Gives the entries of a reservation the new dates of their stays, and removes those of stays that do not take place any more.
+/// Updates the dates of a reservation's entries, and removes the entries of stays that no longer take place.
 pub(in crate::booking) fn follow(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -69,8 +71,8 @@ pub(in crate::booking) fn follow(
     }
 }
 
-/// Removes the entries of a guest who has asked for erasure, unless the hotel keeps them: those of some `rooms`, or else of all. The
-/// caller requests the vacuum.
+/// Removes the entries of `rooms`, or of all rooms, after an erasure request, unless the hotel is set to keep
+/// them. The caller requests the vacuum.
 pub(in crate::booking) fn erase(
     turn: &mut Turn<'_, Reservations>,
     reservation: &Reservation,
@@ -86,14 +88,15 @@ pub(in crate::booking) fn erase(
     }
 }
 
-/// A turn of the daily pass. It reads the retention each time, so a change of it applies to existing entries. Months are counted in
-/// UTC and by the server's time, because a test clock must not remove real entries.
+/// One turn of the daily pass that removes expired entries. It reads the retention period each time, so a new
+/// period applies to existing entries too. Months are counted in UTC by the server's clock, because a test
+/// clock must not remove real entries.
 pub(crate) fn expire(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     let settings = turn.get(&HOTELS, &hotel).map(|row| row.hotel.guest_register).unwrap_or_default();
     let kept_from = settings.kept_from(Date(turn.now().seconds().div_euclid(DAY_SECS) as i32));
     let start = (hotel, Date(i32::MIN), ReservationId(0), 0);
     let after = turn.get(&REGISTER_PASSES, &hotel).flatten().unwrap_or(start);
-    // One at a time, because few entries are due on a day.
+    // Read one row at a time, because few entries expire on any one day.
     let next = |key: &_| {
         turn.scan_after(&REGISTER, &(hotel,), key, 1)
             .pop()

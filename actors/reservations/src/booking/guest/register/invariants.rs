@@ -5,7 +5,7 @@ use group::View;
 use super::entries::{key, takes_place};
 use crate::state::{REGISTER, REGISTER_PASSES, RESERVATIONS, RegisterKey, RegisterRow};
 
-/// Each entry has the dates and the count of a stay that takes place, and its hotel has the timer that removes it.
+/// Each entry matches the dates and head count of a stay that takes place, and its hotel has an expiry timer.
 pub(crate) fn entries_follow_their_stays(view: &View<'_>) -> Vec<String> {
     let is_right = |own: &RegisterKey, row: &RegisterRow| {
         let Some(found) = view.get(&RESERVATIONS, &own.2) else { return false };

@@ -42,7 +42,7 @@ pub(crate) fn list_register(
     let (prefix, after) = ((hotel,), (hotel, date, reservation, stay));
     let rows = view.scan_after(&REGISTER, &prefix, &after, false);
     let rows = rows.through(&(hotel, arrivals.to));
-    // Automatic assignment moves stays between doors, so an entry does not store its own.
+    // Automatic assignment moves stays between rooms, so an entry does not store the room number.
     let door = |entry: &RegisterEntry| {
         let room = view.get(&RESERVATIONS, &entry.reservation)?.stay(entry.stay)?.room_on(entry.check_in)?;
         Some(view.get(&ROOMS, &(hotel, room))?.number)
@@ -51,7 +51,7 @@ pub(crate) fn list_register(
     Ok(entries.map(|entry| RegisterEntry { room_number: door(&entry), ..entry }).collect())
 }
 
-/// The entries of a reservation, with the numbers of documents masked.
+/// A reservation's entries, with document numbers masked.
 pub(in crate::booking) fn masked(view: &View<'_>, reservation: &Reservation) -> Vec<RegisterEntry> {
     let mut entries = whole(view, reservation);
     entries.iter_mut().for_each(|entry| entry.registration.mask());
