@@ -18,11 +18,12 @@ use crate::inventory::taken;
 use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, CHART_REVISIONS, COMPANIES, HOTELS, Timer};
 use crate::{Reservations, access, companies, publish, rooms, zone};
 
-/// The characters of a code. None can be mistaken for another.
+/// The characters of a block code, without easily confused ones.
 const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
-/// 50 bits: a code cannot be guessed, and no two blocks of a hotel get the same.
+/// 50 random bits: enough that a code can neither be guessed nor collide within a hotel.
 const CODE_CHARS: u32 = 10;
-/// The most rooms that are taken on a night before a further block is refused. The inventory limits neither past nights nor imports.
+/// The number of rooms taken on a night above which a block is refused. The inventory does not limit past
+/// nights or imports.
 const TAKEN_MAX: u32 = 1_000_000;
 
 pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Result<Block, Refusal> {
@@ -31,7 +32,7 @@ pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Resul
     let before = block.map(|block| find(turn, hotel, block, expect)).transpose()?;
     let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     if let Some(company) = new_company {
-        // If the block is refused, the turn leaves nothing.
+        // If the block is refused, the whole turn is rolled back.
         details.company =
             Some(companies::edit::create(turn, CreateCompany { hotel: hotel.id, details: company })?.id);
     }
@@ -59,7 +60,7 @@ pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Resul
     if let Some(before) = &before {
         keep_pick_up(&hotel, before, &block)?;
     }
-    // By the server's time, because a hotel with a test clock can come back to it.
+    // By the server's clock, because a hotel with a test clock can return to it.
     let today = hotel.times.business_date(&time_zone, turn.now());
     let blocked = before.as_ref().map(Block::blocked).unwrap_or_default();
     if let Some(place) = taken::shortage(turn, &blocked, &block.blocked(), today) {
@@ -78,8 +79,8 @@ pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Resul
     Ok(save(turn, before.as_ref(), block, kind, now))
 }
 
-/// Adds a block of another server, whose id is new. Its pick-ups follow, and take their rooms from it again. `server_date` is the
-/// business date by the server's time.
+/// Imports a block from another server. Its id must be new here. Its pick-ups are imported afterwards, and
+/// take their rooms from it again. `server_date` is the business date by the server's clock.
 pub(crate) fn import(
     turn: &mut Turn<'_, Reservations>,
     hotel: &Hotel,
@@ -107,7 +108,7 @@ pub(crate) fn import(
     Ok(())
 }
 
-/// Keeps the counters of the calendar from overflowing.
+/// Prevents the calendar's counters from overflowing.
 fn check_taken(turn: &Turn<'_, Reservations>, hotel: &Hotel, block: &Block) -> Result<(), Refusal> {
     let is_full = |&(room_type, night): &(RoomTypeId, Date)| {
         Calendar::of_turn(turn, room_type, night, night).night(night).taken > TAKEN_MAX
@@ -130,16 +131,17 @@ pub(crate) fn release(turn: &mut Turn<'_, Reservations>, request: &ReleaseBlock)
     Ok(if block.is_open() { end(turn, &block) } else { block })
 }
 
-/// The timer of a cut-off.
+/// Releases a block when its cut-off timer fires.
 pub(crate) fn cut_off(turn: &mut Turn<'_, Reservations>, id: BlockId) {
     let Some(block) = turn.get(&BLOCKS, &id) else { return };
-    // A cancelled block is released too, or it would keep its rooms for ever if it became definite again.
+    // A cancelled block is released too. Otherwise it would keep its rooms for ever if it became definite
+    // again.
     if block.released_at.is_none() && block.cut_off_at <= clock::now(turn, block.hotel) {
         end(turn, &block);
     }
 }
 
-/// Lets the cut-offs of a hotel follow its new test clock. `today` is its date.
+/// Reschedules a hotel's cut-offs on its new test clock. `today` is the hotel's date.
 pub(crate) fn schedule_all(turn: &mut Turn<'_, Reservations>, hotel: HotelId, today: Date) {
     let first = (hotel, today.plus_days(-1), BlockId(0));
     for ((.., id), _) in turn.scan_after(&BLOCKS_BY_END, &(hotel,), &first, usize::MAX) {
@@ -150,7 +152,7 @@ pub(crate) fn schedule_all(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to
 }
 
 fn schedule(turn: &mut Turn<'_, Reservations>, block: &Block) {
-    // The id only tells apart the timers of one instant.
+    // The id only distinguishes timers with the same time.
     let (clock, key) = (HotelClock::of(turn, block.hotel), ReservationId(block.id.0));
     clock.schedule(turn, block.cut_off_at, key, Timer::CutOffBlock(block.id));
 }
@@ -188,7 +190,8 @@ fn new_block(
     }
 }
 
-/// Checks the organiser, and stores the charges that it pays, so that a change of the company does not alter them.
+/// Validates the organiser, and stores which charges it pays, so that later edits to the company do not
+/// affect the block.
 fn complete_organiser(
     turn: &Turn<'_, Reservations>,
     hotel: HotelId,
@@ -196,7 +199,7 @@ fn complete_organiser(
     old: Option<&BlockDetails>,
 ) -> Result<(), Refusal> {
     let Some(id) = details.company else {
-        // Removing the organiser ends its part.
+        // Removing the organiser also clears the charges that it paid.
         let is_kept = old.is_some_and(|old| old.company_pays == details.company_pays);
         let pays = details.company_pays.take().filter(|pays| *pays != CompanyPays::Nothing);
         return if pays.is_none() || is_kept {
@@ -213,7 +216,8 @@ fn complete_organiser(
     Ok(())
 }
 
-/// Gives each entry the room type of its rate plan, and returns the dates of all. A bug in an API must not damage the state.
+/// Validates the entries, sets each one's room type from its rate plan, and returns their overall dates. A
+/// bug in an API must not damage the state.
 fn complete_rooms(
     hotel: &Hotel,
     details: &mut BlockDetails,
@@ -245,7 +249,7 @@ fn complete_rooms(
     Ok(dates)
 }
 
-/// Refuses a change that takes away rooms which are picked up.
+/// Refuses a change that removes rooms that have been picked up.
 fn keep_pick_up(hotel: &Hotel, before: &Block, after: &Block) -> Result<(), Refusal> {
     if after.details.status == BlockStatus::Cancelled
         && before.details.status != BlockStatus::Cancelled

@@ -1,4 +1,4 @@
-//! The invariants of blocks. [`crate::invariants`] compares the rooms that they keep with the calendar.
+//! The invariants of blocks. [`crate::invariants`] compares their blocked rooms with the calendar.
 
 use contracts::reservations::Reservation;
 use group::View;

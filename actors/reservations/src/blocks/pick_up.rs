@@ -1,7 +1,8 @@
 //! The rules for the rooms of a pick-up.
 //!
-//! The restrictions of the calendar do not apply to the room types of a block, and on a closed night it gives its own rooms only.
-//! Further rooms and nights come from general inventory, but not for guests who book on the organiser's account.
+//! Calendar restrictions do not apply to a block's room types. On a closed night, only the block's own rooms
+//! are available. Additional rooms and nights come from general inventory, except for guests who book on the
+//! organiser's account.
 
 use contracts::reservations::{Block, BlockStatus, InvalidField, Quote, Refusal, Reservation};
 use domain::Date;
@@ -13,26 +14,26 @@ use crate::inventory::taken::{self, Rooms};
 use crate::state::{BLOCKS, BY_BLOCK};
 use crate::{Reservations, access};
 
-/// Refuses new bookings that a block does not take. Staff can still book at its rates after its release.
+/// Refuses new bookings on a closed block. Staff can still book at its rates after its release.
 pub(crate) fn require_open(block: &Block, is_staff: bool) -> Result<(), Refusal> {
     let is_open = if is_staff { block.details.status != BlockStatus::Cancelled } else { block.is_open() };
     if is_open { Ok(()) } else { Err(Refusal::Invalid(InvalidField::BlockClosed)) }
 }
 
-/// Whether the caller can give a pick-up only the rooms and the rates that its organiser has agreed to.
+/// Whether the caller is limited to the rooms and rates that the block's organiser has agreed to pay for.
 pub(crate) fn is_confined(caller: &Principal, reservation: &Reservation) -> bool {
     reservation.block.is_some()
         && reservation.folio.routing.bills_rooms()
         && !access::is_desk(caller, reservation.hotel)
 }
 
-/// Whether a quote for equal rooms is of a block that has such rooms on some of its nights.
+/// Whether a quote is from a block that has its room type on at least one of its nights.
 pub(crate) fn has_rooms(turn: &Turn<'_, Reservations>, quote: &Quote) -> bool {
     let block = quote.block.and_then(|block| turn.get(&BLOCKS, &block));
     block.is_some_and(|block| block.has_rooms(quote.room_type, quote.stay))
 }
 
-/// Refuses a new hold that its block cannot give rooms. `is_overridden`: closed nights do not count.
+/// Refuses a new hold if its block cannot supply the rooms. With `is_overridden`, closed nights are ignored.
 pub(crate) fn check_hold(
     turn: &Turn<'_, Reservations>,
     hold: &Reservation,
@@ -50,7 +51,7 @@ pub(crate) fn check_hold(
     taken::check(turn, &block.blocked(), &wanted.taken, first)
 }
 
-/// Gives a new hold of a block its rooms.
+/// Takes the rooms for a new hold from its block.
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, hold: &Reservation, now: Timestamp) {
     if let Some(block) = hold.block {
         turn.put(&BY_BLOCK, &(block, hold.id), &());
@@ -58,7 +59,8 @@ pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, hold: &Reservation, now: T
     }
 }
 
-/// Refuses the change of any reservation to `quote` if it cannot have the rooms `after` in place of those `before`.
+/// Refuses a change to `quote` if the rooms `before` cannot be exchanged for `after`. Applies to all
+/// reservations, with or without a block.
 pub(crate) fn check_change(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,
@@ -77,7 +79,7 @@ pub(crate) fn check_change(
     taken::check_exchange(turn, reservation.block, before, after, today)
 }
 
-/// Refuses the rooms beyond its block that a pick-up may not take from general inventory.
+/// Refuses rooms beyond the block if the pick-up may not take them from general inventory.
 fn check_beyond(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,

@@ -17,7 +17,7 @@ use crate::inventory::calendar::check_bounds;
 use crate::inventory::taken;
 use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, BY_BLOCK, RESERVATIONS};
 
-/// The most reservations that one page reads. Holds that have ended are skipped, and there can be many.
+/// The maximum number of reservations read per page. Ended holds are skipped, and there can be many.
 const SCANNED_MAX: usize = 2_000;
 
 pub(crate) fn find(view: &View<'_>, hotel: HotelId, id: BlockId) -> Result<Block, Refusal> {
@@ -43,7 +43,7 @@ pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListBlocks) ->
 fn listed(view: &View<'_>, request: &ListBlocks) -> Vec<Block> {
     let ListBlocks { hotel, from, to, after, is_reversed, limit } = *request;
     let (from, to) = (from.unwrap_or(Date(0)), to.unwrap_or(Date(i32::MAX)));
-    // No block that ends after this date has begun by `to`.
+    // A block that ends after this date cannot have begun by `to`.
     let last_end = Date(to.0.saturating_add(StayDates::NIGHTS_MAX));
     let (end, id) = match (after, is_reversed) {
         (Some(after), true) => after,

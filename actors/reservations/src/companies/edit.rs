@@ -16,7 +16,7 @@ pub(crate) fn create(turn: &mut Turn<'_, Reservations>, request: CreateCompany) 
     add(turn, request.hotel, request.details)
 }
 
-/// Adds a company for a caller whose rights are checked.
+/// Adds a company. The caller's rights must already be checked.
 pub(crate) fn add(
     turn: &mut Turn<'_, Reservations>,
     hotel: HotelId,
@@ -29,9 +29,9 @@ pub(crate) fn add(
     Ok(write(turn, Company { id, hotel, version: 1, details, created_at: now, updated_at: now }))
 }
 
-/// Adds a company of another server, whose id is new.
+/// Imports a company from another server. Its id must be new here.
 pub(crate) fn import(turn: &mut Turn<'_, Reservations>, company: Company) -> Result<(), Refusal> {
-    // Its list can have rate plans that were removed there.
+    // Its list can include rate plans that were removed on that server.
     let before = CompanyDetails { code: None, ..company.details.clone() };
     check(turn, company.hotel, &company.details, Some(&before))?;
     check_count(turn, company.hotel)?;
@@ -60,7 +60,7 @@ pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateCompany) 
     if let Some(code) = &before.details.code {
         turn.remove(&COMPANY_CODES, &(hotel, code.clone()));
     }
-    // A company can be a person, whom staff erases by renaming it.
+    // A company can be a person, whose name staff erase by renaming it.
     if before.details.name != details.name {
         turn.request_vacuum();
     }
@@ -68,7 +68,7 @@ pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateCompany) 
     Ok(write(turn, Company { version: before.version + 1, details, updated_at, ..before }))
 }
 
-/// The type of the details has checked each value. These rules need the hotel.
+/// Checks the rules that depend on the hotel. The `CompanyDetails` type has already validated each value.
 fn check(
     turn: &Turn<'_, Reservations>,
     hotel: HotelId,

@@ -11,7 +11,7 @@ use crate::state::{BY_COMPANY, UNINVOICED, UninvoicedRow};
 
 type Key = (CompanyId, Date, ReservationId);
 
-/// Keeps [`BY_COMPANY`] and [`UNINVOICED`] in step with a reservation that is written.
+/// Updates [`BY_COMPANY`] and [`UNINVOICED`] when a reservation is written.
 pub(crate) fn update(turn: &mut Turn<'_, Reservations>, before: Option<&Reservation>, after: &Reservation) {
     let (old, new) = (before.and_then(booked), booked(after));
     if old != new {

@@ -12,7 +12,7 @@ use crate::state::{
     INVOICES, INVOICES_BY_CHANGE, LAST_ACCOUNT_ENTRY, OPEN_INVOICES, OPEN_ITEMS, UNINVOICED,
 };
 
-/// Collects the facts of all reservations, which are read once for all invariants.
+/// Collects totals from all reservations, which are read only once for all invariants.
 #[derive(Default)]
 pub(crate) struct Accounts {
     violations: Vec<String>,
@@ -47,7 +47,8 @@ impl Accounts {
         }
     }
 
-    /// Each account is numbered without gaps, adds up to its open items, and has the invoices that the reservations have.
+    /// Each account is numbered without gaps, adds up to its open items, and has the same invoices as its
+    /// reservations.
     pub fn violations(mut self, view: &View<'_>) -> Vec<String> {
         let (mut codes, mut open, mut payments, mut documents) = (0, 0, 0, 0);
         for ((hotel, id), company) in view.all(&COMPANIES) {
@@ -91,7 +92,7 @@ impl Accounts {
         self.violations
     }
 
-    /// Takes an invoice out of [`Self::invoiced`].
+    /// Whether an entry matches its invoice and its index rows. Removes the invoice from [`Self::invoiced`].
     fn is_indexed(&mut self, view: &View<'_>, hotel: HotelId, entry: &AccountEntry) -> bool {
         let open = view.get(&OPEN_ITEMS, &(hotel, entry.company, entry.number));
         let is_open_item = open == (entry.open() != 0).then_some(entry.test_bank);

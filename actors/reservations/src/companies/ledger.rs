@@ -1,5 +1,5 @@
-//! Posts entries to an account, and sets payments off against invoices. Both entries record an allocation, so cancelling either finds
-//! the other.
+//! Posts entries to a company's account, and allocates payments to invoices. Both entries record the
+//! allocation, so that cancelling either one can reopen the other.
 
 use contracts::events::{Change, CompanyPaymentChange, EventObject, EventType, InvoiceChange};
 use contracts::payments::BankMode;
@@ -49,17 +49,17 @@ impl Ledger {
         }
     }
 
-    /// The same account for the import of a payment, which reports count on the day of its posting.
+    /// The same account, set to import a payment. Reports count it on its original `business_date`.
     pub const fn on(self, business_date: Date) -> Self {
         Self { business_date, entering: Entering::Moved, ..self }
     }
 
-    /// Whether a record belongs to the present books.
+    /// Whether a record belongs to the current books, by its currency and bank.
     pub fn includes(self, currency: Currency, test_bank: Option<BankMode>) -> bool {
         currency == self.currency && counts(test_bank, self.bank)
     }
 
-    /// The bank, if it is one for tests.
+    /// The bank mode, if it is a test mode.
     pub fn test_bank(self) -> Option<BankMode> {
         self.bank.filter(|bank| bank.is_test())
     }
@@ -74,7 +74,8 @@ impl Ledger {
         }
     }
 
-    /// The oldest open invoices and refunds if `sign` is 1, and the oldest payments with credit if it is -1.
+    /// The oldest open items: invoices and refunds if `sign` is 1, or payments with unallocated credit if it
+    /// is -1.
     pub fn open_items(self, turn: &Turn<'_, Reservations>, sign: i64) -> Vec<AccountEntry> {
         let rows = turn.scan(&OPEN_ITEMS, &(self.hotel, self.company), STATEMENT_ROWS_MAX);
         let entries = rows.into_iter().filter_map(|((.., number), _)| self.entry(turn, number).ok());
@@ -101,7 +102,8 @@ impl Ledger {
         }
     }
 
-    /// Sets an entry off against `others` of the opposite sign, in their order, and stores all.
+    /// Offsets an entry against `others` of the opposite sign, in order, and stores them all. For example, a
+    /// payment of 500 against invoices of 300 and 400 settles the first and leaves 200 open on the second.
     pub fn settle(
         self,
         turn: &mut Turn<'_, Reservations>,
@@ -125,7 +127,7 @@ impl Ledger {
         }
     }
 
-    /// Posts the entry that cancels another, and returns it. The entries that the other one has settled are open again.
+    /// Posts and returns the entry that reverses `entry`. Any entries that it had settled become open again.
     pub fn cancel(
         self,
         turn: &mut Turn<'_, Reservations>,
@@ -136,7 +138,7 @@ impl Ledger {
         self.cancel_by(turn, entry, next)
     }
 
-    /// [`Self::cancel`] by the `next` entry, which has the opposite amount.
+    /// [`Self::cancel`], using the prepared entry `next`, which has the opposite amount.
     pub fn cancel_by(
         self,
         turn: &mut Turn<'_, Reservations>,
@@ -199,7 +201,8 @@ impl Ledger {
     }
 }
 
-/// The entry of a company's invoice or credit note. One that another server has issued has none until its entry is imported.
+/// The account entry for a company's invoice or credit note. A document from another server has none until
+/// its entry is imported.
 pub(crate) fn entry_of(turn: &Turn<'_, Reservations>, invoice: InvoiceId) -> Option<AccountEntry> {
     turn.get(&ACCOUNT_ENTRIES, &turn.get(&ENTRIES_BY_INVOICE, &invoice)?)
 }

@@ -1,6 +1,7 @@
 //! Companies and their accounts. `booking` links reservations to them, and `invoices` bills them.
 //!
-//! An account is a list of [entries](contracts::reservations::AccountEntry) that only grows. Its balance is the sum of its open items.
+//! An account is an append-only list of [entries](contracts::reservations::AccountEntry). Its balance is the
+//! sum of its open items.
 
 pub(crate) mod edit;
 pub(crate) mod index;
@@ -22,7 +23,7 @@ pub(crate) fn find(turn: &Turn<'_, Reservations>, hotel: HotelId, id: CompanyId)
     turn.get(&COMPANIES, &(hotel, id)).ok_or(Refusal::Company(CompanyRefusal::NotFound))
 }
 
-/// The company that a booking names, if it can get new reservations.
+/// The company named by a booking, if it is active.
 pub(crate) fn bookable(found: Option<Company>) -> Result<Company, Refusal> {
     match found {
         Some(company) if company.details.active => Ok(company),
@@ -31,7 +32,8 @@ pub(crate) fn bookable(found: Option<Company>) -> Result<Company, Refusal> {
     }
 }
 
-/// Whether a record counts with the present `bank`. Tests count until their bank is replaced, so going live empties the accounts.
+/// Whether a record counts under the current `bank`. Test records count only until their bank is replaced, so
+/// going live empties the accounts.
 pub(crate) fn counts(test_bank: Option<BankMode>, bank: Option<BankMode>) -> bool {
     test_bank.is_none() || test_bank == bank
 }

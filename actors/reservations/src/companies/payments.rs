@@ -93,7 +93,7 @@ pub(crate) fn reverse(
     Ok(ledger.cancel(turn, payment, item))
 }
 
-/// The hotel and the account, for a caller who may bill.
+/// The hotel and the company's account, for a caller with billing rights.
 pub(crate) fn open(
     turn: &Turn<'_, Reservations>,
     hotel: HotelId,
@@ -112,7 +112,7 @@ fn find_payment(turn: &Turn<'_, Reservations>, ledger: Ledger, number: u32) -> R
     if is_payment { Ok(entry) } else { Err(CompanyRefusal::NotAPayment.into()) }
 }
 
-/// The oldest payments with credit, if that covers a refund of `amount`.
+/// The oldest payments with unallocated credit, if they cover a refund of `amount`.
 fn credits(turn: &Turn<'_, Reservations>, ledger: Ledger, amount: i64) -> Result<Vec<AccountEntry>, Refusal> {
     let payments = ledger.open_items(turn, -1);
     if payments.iter().map(|payment| -payment.open()).sum::<i64>() >= amount {
@@ -124,7 +124,7 @@ fn credits(turn: &Turn<'_, Reservations>, ledger: Ledger, amount: i64) -> Result
     }
 }
 
-/// The entries of the `named` invoices, each once, or else of the oldest open ones.
+/// The entries of the `named` invoices without duplicates or, if none are named, of the oldest open invoices.
 fn open_invoices(
     turn: &Turn<'_, Reservations>,
     ledger: Ledger,

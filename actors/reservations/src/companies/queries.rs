@@ -41,7 +41,7 @@ pub(crate) fn list(
     Ok(companies)
 }
 
-/// The hotel of an account, for a caller who may read that.
+/// An account's hotel, if the caller may read the account.
 pub(super) fn hotel_of(
     view: &View<'_>,
     caller: &Principal,

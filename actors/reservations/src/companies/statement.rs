@@ -1,4 +1,4 @@
-//! The figures of a period: a company's statement and its commission.
+//! A company's statement and commission for a period.
 
 use contracts::reservations::{
     AccountEntry, BookingCommission, Commission, CompanyRefusal, GetCommission, GetStatement, Nights,
@@ -18,7 +18,7 @@ use crate::state::{ACCOUNT_ENTRIES, BANK, BY_COMPANY, RESERVATIONS};
 const TOO_LONG: Refusal =
     Refusal::Company(CompanyRefusal::PeriodTooLong { rows_max: STATEMENT_ROWS_MAX as u32 });
 
-/// Counts back from the present balance, so that the entries before the period are not read.
+/// Works backwards from the current balance, so that entries before the period need not be read.
 pub(crate) fn get_statement(
     view: &View<'_>,
     caller: &Principal,
@@ -33,7 +33,7 @@ pub(crate) fn get_statement(
     for (_, entry) in
         view.scan_back(&ACCOUNT_ENTRIES, &prefix).take_while(|(_, entry)| entry.date >= period.from)
     {
-        // The entries in an earlier currency add up to 0, or it could not have changed.
+        // Entries in a previous currency add up to 0, or the currency could not have been changed.
         if entry.currency == hotel.currency && counts(entry.test_bank, bank) {
             opening_balance -= entry.amount;
             entries.extend(period.contains(entry.date).then_some(entry));
@@ -71,7 +71,9 @@ pub(crate) fn get_commission(
     Ok(Commission { currency: hotel.currency, bookings })
 }
 
-/// `None` if none of these nights was stayed. After the check-out, its periods add up to the commission in the journal.
+/// A reservation's commission for these nights, or `None` if none of them was stayed. It is the difference
+/// between the rounded commissions up to the end and up to the start of the period. After check-out, all
+/// periods therefore add up exactly to the commission in the journal.
 fn commission(reservation: &Reservation, nights: Nights) -> Option<BookingCommission> {
     let has_arrived = |status: StayStatus| matches!(status, StayStatus::InHouse | StayStatus::Departed);
     let stays = || reservation.stays.iter().filter(|stay| has_arrived(stay.state.status()));
@@ -84,7 +86,7 @@ fn commission(reservation: &Reservation, nights: Nights) -> Option<BookingCommis
     let (mut earlier, mut room_revenue) = (0, 0);
     let charges = folio.lines.iter().filter(|line| line.item.is_charge());
     for (part, reduction) in charges.flat_map(|line| folio.parts_of(line)) {
-        // A discount counts with the night that it lowers, however late it is granted.
+        // A discount counts on the night that it reduces, however late it was granted.
         let date = reduction.and_then(|one| folio.line(one.line)).map_or(part.date, |line| line.date);
         let night = date.min(stay.1.plus_days(-1)).max(stay.0);
         if night <= nights.to && !part.is_for(&expected) {
