@@ -16,8 +16,8 @@ pub struct BookingLinks {
 }
 
 impl BookingLinks {
-    /// The secret link to a reservation. It authorizes its bearer to see and cancel the reservation, so only those get it who
-    /// may do so anyway, see [`contracts::reservations::GetGuestContact`].
+    /// A reservation's secret link. Its bearer can view and cancel the reservation, so it is given only to
+    /// callers who already may: see [`contracts::reservations::GetGuestContact`].
     pub fn secret_link(&self, link: BookingLink) -> String {
         format!("{}{}", self.root(), link.path(&tag(&self.key, link)))
     }
@@ -32,13 +32,13 @@ impl BookingLinks {
         format!("{}{}/check-in?key={}", self.root(), booking_path(link.reservation), tag(&self.key, link))
     }
 
-    /// The hosted payment page of a hold. It authorizes its bearer to pay for the hold, and to nothing else.
+    /// The hosted payment page of a hold. Its bearer can pay for the hold, and do nothing else.
     pub fn payment_page(&self, link: BookingLink) -> String {
         let tag = self.key.tag(&link.payment_parts().each_ref().map(String::as_str));
         format!("{}{}", self.root(), link.payment_path(&tag))
     }
 
-    /// The address of the page of [`Self::secret_link`] without the secret, for callers who sign in.
+    /// [`Self::secret_link`] without the secret, for callers who sign in.
     pub fn plain_link(&self, reservation: ReservationId) -> String {
         format!("{}{}", self.root(), booking_path(reservation))
     }
@@ -70,7 +70,7 @@ fn tag(key: &MacKey, link: BookingLink) -> String {
     key.tag(&link.parts().each_ref().map(String::as_str))
 }
 
-/// Whether the tag is that of this link.
+/// Whether `tag` is valid for this link.
 pub(crate) fn verify(key: &MacKey, link: BookingLink, tag: &str) -> bool {
     key.verify(&link.parts().each_ref().map(String::as_str), tag)
 }

@@ -1,5 +1,5 @@
-//! The cancellation of a reservation in sentences, for mails and PDF documents: the terms while the guest can cancel, and the
-//! outcome afterwards.
+//! Cancellation wording for mails and PDFs: the terms while the guest can still cancel, and the outcome
+//! afterwards.
 
 use contracts::reservations::{CancelledBy, FeeKind, FolioItem, RefundStatus, Reservation, Status};
 use domain::{Hotel, Money};
@@ -30,7 +30,7 @@ pub(crate) fn text(locale: Locale, reservation: &Reservation, hotel: &Hotel, now
     locale.language.join_sentences(&sentences.collect::<Vec<_>>())
 }
 
-/// How the fees of a booking that has ended are settled; empty if they were kept from a payment in advance.
+/// How the fees of an ended booking are settled. Empty if they were deducted from a prepayment.
 pub(crate) fn settlement(locale: Locale, reservation: &Reservation, now: Timestamp) -> String {
     let sentences = Dues::of(reservation, now).fee_sentences(locale, reservation);
     // The amounts include earlier fees.
@@ -38,7 +38,8 @@ pub(crate) fn settlement(locale: Locale, reservation: &Reservation, now: Timesta
     locale.language.join_sentences(&earlier.into_iter().chain(sentences).collect::<Vec<_>>())
 }
 
-/// The fees of changes, once the booking has ended. While it lasts, the mail about each change states its fee.
+/// The fees for earlier changes, once the booking has ended. Until then, each change's mail states its own
+/// fee.
 fn other_fees(locale: Locale, reservation: &Reservation) -> Option<String> {
     let is_other_fee = |item: &FolioItem| {
         matches!(item, FolioItem::Fee(FeeKind::Change | FeeKind::RoomCancellation | FeeKind::EarlyDeparture))
@@ -48,7 +49,7 @@ fn other_fees(locale: Locale, reservation: &Reservation) -> Option<String> {
     Some(text!(locale, "change-fee", amount = amount(locale, reservation, fees)))
 }
 
-/// The cancellation policy of all rooms together, from the fee that applies at `now` on.
+/// The combined cancellation policy of all rooms, starting with the fee that applies at `now`.
 fn terms(locale: Locale, reservation: &Reservation, hotel: &Hotel, now: Timestamp) -> String {
     let quote = reservation.standing_quote();
     let (last, fee_now) = (quote.policy.guest_until, quote.penalty_at(now));

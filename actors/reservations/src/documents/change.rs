@@ -39,7 +39,7 @@ fn sentences(locale: Locale, change: &StayChange, due: i64, at_hotel: i64) -> St
     if change.penalty > 0 && change.cancelled_room.is_none() {
         sentences.push(text!(locale, "change-fee", amount = amount(change.penalty)));
     }
-    // After the cancellation of a room, the sentence would read as if it were about the fee.
+    // After a room cancellation, this sentence would seem to refer to the fee.
     if at_hotel > 0 && change.cancelled_room.is_none() {
         sentences.push(text!(locale, "change-due", amount = amount(at_hotel)));
     }

@@ -10,9 +10,9 @@ use serde_json::{Value, json};
 /// The parts of [`Totals::due_for_stay`](contracts::reservations::Totals::due_for_stay), in minor units.
 #[derive(Default)]
 pub(crate) struct Dues {
-    /// The saved card is being charged this, or will be as soon as nothing delays it.
+    /// The amount being charged to the saved card, now or after a delay.
     charging: i64,
-    /// The guest was mailed a payment link for this, or owes it after the booking has ended.
+    /// The amount requested by a payment link, or owed after the booking has ended.
     owed: i64,
     /// [`Reservation::deposit_due`].
     deposit: i64,
@@ -45,14 +45,15 @@ impl Dues {
             None => {}
         }
         dues.deposit = reservation.deposit_due().min(due - dues.charging);
-        // A payment link includes it.
+        // The payment link's amount includes the deposit.
         dues.owed = (dues.owed - dues.deposit).max(0);
         let mut rest = due - dues.charging - dues.owed - dues.deposit;
         if has_ended(reservation) {
             dues.owed += rest;
             return dues;
         }
-        // A charge collects all that is overdue by then, and a payment link that was paid lowers it.
+        // A scheduled charge also collects anything overdue, and is reduced by any payment made through a
+        // link.
         let mut carried = overdue - dues.charging - dues.owed - dues.deposit;
         for charge in reservation.scheduled_charges(now) {
             let amount = (charge.amount + carried).min(rest);
@@ -65,7 +66,7 @@ impl Dues {
         Self { at_hotel: rest, ..dues }
     }
 
-    /// As they will be once the option is accepted. `owed` is the payment that accepts it.
+    /// The amounts that will be due once an option is accepted. `owed` is the payment that accepts it.
     fn of_option(option: &Reservation, now: Timestamp) -> Self {
         let (owed, deposit, scheduled) =
             (option.due_now(), option.deposit_due(), option.scheduled_charges(now));
@@ -131,7 +132,7 @@ impl Dues {
         rows.into_iter().map(|(label, text)| json!({"label": label, "text": text})).collect()
     }
 
-    /// How the fees of a cancelled booking or a no-show are settled. Empty if they were kept from a payment in advance.
+    /// How the fees of a cancellation or no-show are settled. Empty if they were deducted from a prepayment.
     pub fn fee_sentences(&self, locale: Locale, reservation: &Reservation) -> Vec<String> {
         let mut sentences = Vec::new();
         if !has_ended(reservation) {
@@ -154,7 +155,7 @@ impl Dues {
     }
 }
 
-/// A row like those of [`Dues::rows`] with the part of the total that the guest does not pay.
+/// A row, in the format of [`Dues::rows`], for the amount billed to a company.
 pub(super) fn company_row(locale: Locale, reservation: &Reservation) -> Option<Value> {
     let amount =
         Some(Money::new(reservation.company_total(), reservation.currency)).filter(|part| part.amount > 0)?;

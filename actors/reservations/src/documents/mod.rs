@@ -21,8 +21,8 @@ use self::booking_links::BookingLinks;
 use self::dues::Dues;
 use self::rooms::Reader;
 
-/// The link to a reservation for a reader of its documents: the secret link for whoever has the guest's rights, and
-/// otherwise the link without the secret. `call` is the reader's.
+/// The link to put in a reservation's documents: the secret link if the reader has the guest's rights, and
+/// otherwise the plain link. `call` is made as the reader.
 ///
 /// # Errors
 /// When the service is unavailable.
@@ -46,7 +46,7 @@ pub async fn link_for(
     }
 }
 
-/// The time at a hotel. Only stores with the sandbox bank have test clocks, so others need no query.
+/// The time at a hotel. Test clocks exist only with the sandbox bank, so no query is needed otherwise.
 pub async fn hotel_time(client: &Client, call: &Call, links: &BookingLinks, hotel: HotelId) -> Timestamp {
     let now = Timestamp::wall_clock();
     if links.sandbox { client.call(call, GetHotelTime { hotel }).await.unwrap_or(now) } else { now }
@@ -66,11 +66,11 @@ fn file_name(file: GuestFile, reservation: &Reservation) -> String {
     file.name(guest_texts::locale(&reservation.details.language), BookingNumber::from(reservation.id))
 }
 
-/// Renders the confirmation as PDF. `call` is in the name of `reservations`; the caller has verified that the recipient may
-/// see the reservation, and `link` is the result of [`link_for`] for the recipient.
+/// Renders the confirmation as a PDF. `call` is made as `reservations`. The caller must have verified that
+/// the recipient may see the reservation, and `link` is the result of [`link_for`] for the recipient.
 ///
 /// # Errors
-/// Returns the refusal of pdf, or an error if it is unavailable.
+/// When `pdf` refuses the request or is unavailable.
 pub async fn confirmation_pdf(
     client: &Client,
     call: &Call,
@@ -124,7 +124,7 @@ pub(crate) fn data_for(
     }
     let (quote, dues) = (&quote, Dues::of(reservation, now));
     let (stay, currency) = (quote.stay, quote.currency.code());
-    // After a move, each night names its rooms.
+    // After a room move, each night's line names its rooms.
     let has_moved = stay.nights().any(|night| reservation.other_rooms_on(night).is_some());
     let line = |(night, amount): (domain::Date, i64)| {
         let (rooms, name) = reservation.other_rooms_on(night).unwrap_or((quote.rooms, &quote.room_name));
@@ -132,7 +132,7 @@ pub(crate) fn data_for(
         json!({"date": night.to_string(), "amount": amount, "room": room})
     };
     let lines: Vec<_> = quote.nights_with_rooms().map(line).collect();
-    // Consecutive nights in the same rooms. With them, the confirmation of a long stay has one page.
+    // Group consecutive nights in the same rooms, so that the confirmation of a long stay fits on one page.
     let nights: Vec<_> = quote.nights_with_rooms().zip(&lines).collect();
     let periods: Vec<_> = nights
         .chunk_by(|((one, _), line), ((next, _), other)| one.plus_days(1) == *next && line["room"] == other["room"])
@@ -151,7 +151,7 @@ pub(crate) fn data_for(
     let taxes_at_hotel: Vec<_> =
         taxes_at_hotel.map(|tax| json!({"name": tax.name, "amount": tax.amount})).collect();
     let ages: Vec<_> = quote.children.iter().map(u8::to_string).collect();
-    // Mails have announced any earlier refunds.
+    // Earlier refunds were announced in earlier mails.
     let ordered = if let State::Cancelled { refund, .. } = reservation.state { refund } else { 0 };
     let refund = (ordered > 0).then(|| json!({"amount": ordered, "currency": currency}));
     json!({
@@ -206,7 +206,8 @@ pub(crate) fn data_for(
     })
 }
 
-/// The language of the guest, for the hotel: its name in English or in itself, or its tag.
+/// The name of the guest's language, for the hotel: in English for an English reader, and otherwise its
+/// native name. An unknown language is shown as its tag.
 fn language_name(reader: language::Locale, tag: &str) -> &str {
     let is_english = reader.language == language::Language::English;
     language::Language::of_tag(tag)

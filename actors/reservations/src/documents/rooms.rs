@@ -1,4 +1,4 @@
-//! The rooms of a reservation one by one, for bookings whose rooms differ or have their own guests.
+//! A reservation's rooms listed individually, for bookings whose rooms differ or have named guests.
 
 use contracts::reservations::{Reservation, Stay, StayStatus};
 use domain::pricing::allocate;
@@ -13,11 +13,11 @@ pub(crate) struct Room {
     pub label: String,
     pub room_type: String,
     pub rate_plan: String,
-    /// Its dates if they are not those of the booking, its party and its meals.
+    /// Its dates if they differ from the booking's, its party and its meals.
     pub details: Vec<String>,
-    /// Empty if the guest who has booked sleeps there.
+    /// Empty if the booker occupies the room.
     pub guest_name: String,
-    /// With the taxes that are added, and without extras. Empty if the room is cancelled, or after an early departure.
+    /// Including added taxes, excluding extras. Empty if the room is cancelled, or after an early departure.
     pub price: String,
 }
 
@@ -25,11 +25,12 @@ pub(crate) struct Room {
 #[derive(Clone, Copy)]
 pub(crate) struct Reader<'a> {
     pub locale: Locale,
-    /// The hotel whose translations apply. `None`: the names stay as the hotel has entered them.
+    /// The hotel whose translations apply. With `None`, names appear as the hotel entered them.
     pub translations: Option<&'a domain::Hotel>,
 }
 
-/// Empty if the rooms are equal and have no guest names: the summary of the booking then describes them.
+/// Empty if the rooms are identical and have no guest names, because the booking's summary then describes
+/// them.
 pub(crate) fn list(reader: Reader<'_>, reservation: &Reservation) -> Vec<Room> {
     if reservation.parts.len() == 1 && reservation.stays.iter().all(|stay| stay.guest_name.is_none()) {
         return Vec::new();

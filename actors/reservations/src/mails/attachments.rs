@@ -32,7 +32,8 @@ impl Mails {
         ) {
             return Ok(attachments);
         }
-        // The PDF of an earlier mail contains the earlier link. A new address does not get the guest's texts.
+        // A replaced link needs a new PDF, because the old one contains the old link. It is not sent to a
+        // changed address, which must not receive the guest's texts.
         let renews = matches!(occasion, Occasion::LinkReplaced { .. })
             && reservation.former_emails.is_empty()
             && matches!(reservation.status(), Status::Confirmed | Status::CheckedIn);

@@ -1,4 +1,4 @@
-//! The mail with an invoice or a credit note. Only its payer gets it, unless staff sends it.
+//! The mail with an invoice or a credit note. Only its payer receives it, unless staff send it.
 
 use contracts::reservations::{
     BookingLink, GuestMessage, InvoiceDocument, InvoiceForm, InvoiceSubject, Payer, Reservation,
@@ -18,12 +18,12 @@ use crate::state::{COMPANIES, GUESTS, HOTELS, INVOICES, RESERVATIONS};
 /// A document with its addressee.
 pub(crate) struct InvoiceMail {
     pub document: InvoiceDocument,
-    /// `None` if nobody gets it when it is issued.
+    /// `None` if it is not emailed when issued.
     pub email: Option<String>,
     hotel: Hotel,
-    /// For the greeting; empty if the mail may not have it.
+    /// The name in the greeting. Empty if the mail must not contain it.
     name: String,
-    /// Only for a booker who can still enter an address.
+    /// Set only for a booker who can still add a billing address.
     link: Option<BookingLink>,
 }
 
@@ -63,7 +63,7 @@ impl Mails {
         self.deliver(&message).await
     }
 
-    /// The mail to the payer, or the one that staff has `written`. `None` without a recipient.
+    /// The mail to the payer, or the message that staff have `written`. `None` if there is no recipient.
     pub(super) async fn invoice_message(
         &self,
         context: &EffectContext,
@@ -74,7 +74,7 @@ impl Mails {
         let found = found.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
         let Some(InvoiceMail { document, email, hotel, mut name, link }) = found else { return Ok(None) };
         let Some(email) = written.map(|own| own.to.clone()).or(email) else { return Ok(None) };
-        // Staff can write to any address, and has no right to the guest's link.
+        // Staff can send to any address, so the guest's secret link is left out.
         let link = link.filter(|_| written.is_none());
         let own_text = own_words::lines(written.map(|own| own.text.as_str()));
         if !own_text.is_empty() {

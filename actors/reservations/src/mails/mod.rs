@@ -55,7 +55,8 @@ impl Mails {
         Self { links, from, mailer, templates, invites_to_review: true }
     }
 
-    /// Whether guests are invited to review their stays. An invitation that is due while they are not is never sent.
+    /// Sets whether guests are invited to review their stays. Invitations that fall due while this is off are
+    /// never sent.
     #[must_use]
     pub fn invite_to_review(mut self, invites: bool) -> Self {
         self.invites_to_review = invites;
@@ -129,7 +130,7 @@ impl Mails {
             Recipient::Guest if occasion == Occasion::RegistrationInvited => {
                 self.links.registration_link(reservation.link())
             }
-            // The address is unproven.
+            // The address is not verified yet, so it gets no link.
             Recipient::Guest if matches!(occasion, Occasion::EmailCode { .. }) => String::new(),
             Recipient::Guest => self.links.secret_link(reservation.link()),
             Recipient::Hotel => self.links.staff_link(hotel.id, reservation.id),
@@ -183,7 +184,7 @@ impl Mails {
             Recipient::Guest => {
                 (self.attachments(context, reservation, hotel, occasion, &data).await?, hotel_address(hotel))
             }
-            // An answer to the mail reaches the guest.
+            // Replies go to the guest.
             Recipient::Hotel => (Vec::new(), guest_address(reservation)),
         };
         Ok(Some(Message {
@@ -235,7 +236,8 @@ fn dispute_data(locale: Locale, state: contracts::payments::DisputeState, zone: 
     })
 }
 
-/// Before anything is rendered, so that no template, header or attachment can show them.
+/// Removes the text that the guest entered. This happens before rendering, so that no template, header or
+/// attachment can show it.
 fn remove_typed_texts(reservation: &mut Reservation) {
     reservation.guest.name.clear();
     (reservation.guest.phone, reservation.requests, reservation.reference) = (None, None, None);

@@ -9,7 +9,7 @@ use language::DateStyle;
 use super::own_words;
 use crate::{Occasion, Recipient};
 
-/// Whether the reservation has changed since, so that the mail would mislead.
+/// Whether the reservation has changed since the mail was queued, so that it would mislead.
 pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool {
     match occasion {
         Occasion::RegistrationInvited => reservation.status() != Status::Confirmed,
@@ -23,7 +23,7 @@ pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool
         }
         Occasion::Overbooked { .. } => !reservation.status().takes_rooms(),
         Occasion::Offered { .. } => reservation.open_option().is_none(),
-        // The confirmation would name a night.
+        // The confirmation would show a day use as an overnight stay.
         Occasion::Confirmed => reservation.is_day_use,
         Occasion::Cancelled
         | Occasion::ReviewInvited
@@ -35,7 +35,8 @@ pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool
     }
 }
 
-/// Whether the mail goes to an address that nobody has verified, or to another person. It then contains no text that a user has typed.
+/// Whether the mail goes to an unverified address or to another person. If so, it contains no text entered by
+/// a user.
 pub(super) const fn is_anonymous(occasion: Occasion) -> bool {
     matches!(
         occasion,
@@ -43,7 +44,7 @@ pub(super) const fn is_anonymous(occasion: Occasion) -> bool {
     )
 }
 
-/// The form of a mail.
+/// A mail's kind and templates.
 pub(super) struct Form {
     /// The start of the message id.
     pub kind: &'static str,

@@ -1,4 +1,4 @@
-//! The hotel's own texts in the mails about a stay, and their preview.
+//! The hotel's custom texts in mails about a stay, and their preview.
 
 use std::sync::LazyLock;
 
@@ -11,17 +11,18 @@ use super::templates::TEMPLATES;
 use crate::booking::guest::register::misses_invitation;
 use crate::{BookingLinks, Occasion};
 
-/// Texts as templates take them, with an empty line between two. A single value would lose its line breaks.
+/// Splits texts into lines for a template, with an empty line between texts. Passed as a single value, a text
+/// would lose its line breaks.
 pub(super) fn lines<'a>(texts: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
     texts.into_iter().flat_map(|text| std::iter::once("").chain(text.trim().lines())).skip(1).collect()
 }
 
-/// The [`lines`] of the hotel for a mail to the guest.
+/// The hotel's custom text for a mail to the guest, as [`lines`].
 pub(super) fn of<'a>(occasion: Occasion, reservation: &Reservation, hotel: &'a Hotel) -> Vec<&'a str> {
     let is_expected = reservation.status() == Status::Confirmed;
     let (mail, adds_arrival) = match occasion {
         Occasion::Confirmed => (Some(StayMail::Confirmation), misses_invitation(reservation)),
-        // It replaces the mails that were lost, or went to a wrong address.
+        // This mail replaces earlier ones that were lost or went to a wrong address.
         Occasion::LinkReplaced { .. } if is_expected => {
             (Some(StayMail::Confirmation), reservation.invited_to_register || misses_invitation(reservation))
         }
@@ -34,7 +35,8 @@ pub(super) fn of<'a>(occasion: Occasion, reservation: &Reservation, hotel: &'a H
     lines(mails.filter_map(|mail| hotel.mail_text(mail, &reservation.details.language)))
 }
 
-/// `invites`: the mail asks the guest to check in online, or for a review.
+/// The subject of a mail about a stay. `invites` is set if the mail asks the guest to check in online or to
+/// write a review.
 pub(super) fn subject(locale: Locale, hotel: &Hotel, mail: StayMail, invites: bool) -> String {
     let (name, has_text) = (&hotel.name, hotel.mail_text(mail, locale.tag()).is_some());
     match mail {
@@ -46,7 +48,7 @@ pub(super) fn subject(locale: Locale, hotel: &Hotel, mail: StayMail, invites: bo
     }
 }
 
-/// The subject and the plain text of a mail about an invented booking for one night. `None` if such a mail is not sent.
+/// The subject and plain text of a mail for a sample one-night booking. `None` if the mail would not be sent.
 pub fn preview_mail(
     links: &BookingLinks,
     invites_to_review: bool,

@@ -1,4 +1,4 @@
-//! The mail that staff has written.
+//! Sends a message written by staff.
 
 use contracts::reservations::{BookingNumber, GuestMessage};
 use domain::{InvoiceId, ReservationId};
