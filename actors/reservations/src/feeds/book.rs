@@ -1,4 +1,4 @@
-//! Makes a stay of a closure. The closure remains beneath it, and counts again if the stay is cancelled or moved.
+//! Turns a closure into a stay. The closure remains, and counts again if the stay is cancelled or moved.
 
 use contracts::reservations::{
     BookClosure, ClosureStay, ExternalDetails, ExternalReservation, ExternalStatus, ExternalStay, Guest,

@@ -1,4 +1,5 @@
-//! Applies the results of fetches, and the removal of a feed. Neither moves nor changes a stay that has a room.
+//! Applies the result of fetching a feed, or the removal of a feed. Neither moves or changes a stay that has
+//! a room.
 
 use contracts::channels::RemoveFeedsOfRoom;
 use contracts::reservations::{FeedReading, ForgetFeed, NightSet, ReportFeed, Room};
@@ -98,7 +99,7 @@ fn stays_around(turn: &Turn<'_, Reservations>, room: &Room, nights: &NightSet) -
         .unwrap_or_default()
 }
 
-/// These nights were closed or reopened.
+/// Recounts closures and reassigns rooms after the `changed` nights were closed or reopened.
 fn follow(turn: &mut Turn<'_, Reservations>, room: &Room, changed: &NightSet, today: Date) {
     if !changed.is_empty() {
         closures::recount(turn, room.hotel, room.id, Some(changed));

@@ -1,7 +1,7 @@
-//! The closures that portals' calendar feeds (iCalendar, RFC 5545) give to single rooms.
+//! Closures of individual rooms, from portals' calendar feeds (iCalendar, RFC 5545).
 //!
-//! `channels` fetches the feeds. [`incoming`] applies each result by the [`rules`], [`tasks`] lists the matters for staff, and [`book`]
-//! makes a stay of a closure. [`outgoing`] is a room's own feed.
+//! `channels` fetches the feeds. [`incoming`] applies each result by the [`rules`], [`tasks`] lists the tasks
+//! for staff, and [`book`] turns a closure into a stay. [`outgoing`] is a room's own feed.
 
 pub(crate) mod book;
 pub(crate) mod incoming;
@@ -26,7 +26,7 @@ use crate::rooms::closures;
 use crate::rooms::segments::{self, Row};
 use crate::state::{FEEDS, RESERVATIONS, ROOMS};
 
-/// The nights that feeds are read and written for.
+/// The range of nights that incoming and outgoing feeds cover.
 const fn horizon(today: Date) -> Nights {
     Nights { from: today, to: today.plus_days(CALENDAR_NIGHTS_MAX) }
 }
@@ -70,7 +70,8 @@ fn is_of_portal(view: &View<'_>, feed: &FeedState, ((.., id, _), _): &Row) -> bo
     view.get(&RESERVATIONS, id).is_some_and(|found| feed.is_source(&found.source))
 }
 
-/// Whether a room type with so many rooms has none left. A portal sells one very room, so the allowance for overbooking does not apply.
+/// Whether a room type with `rooms` rooms is sold out. A portal sells a specific room, so the overbooking
+/// allowance does not apply.
 fn is_sold_out(calendar: &Calendar, night: Date, rooms: u32) -> bool {
     calendar.free(night, domain::Inventory { rooms, overbooking_max: 0 }) == 0
 }
@@ -80,12 +81,13 @@ pub(crate) fn rooms_with_feeds(view: &View<'_>, hotel: HotelId) -> Vec<Room> {
     ids.into_iter().filter_map(|room| view.get(&ROOMS, &(hotel, room))).collect()
 }
 
-/// The inventory that closures take.
+/// The number of rooms of a type that are closed on a night.
 pub(crate) fn closed_rooms(rooms: &[Room], room_type: RoomTypeId, night: Date) -> u32 {
     rooms.iter().filter(|room| room.room_type == room_type && room.closed.contains(night)).count() as u32
 }
 
-/// Rooms and feeds name each other, and the closed nights of a room are those of its feeds without a stay or an outage.
+/// Rooms and feeds refer to each other, and a room's closed nights are its feeds' closed nights, minus those
+/// with a stay or an outage.
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     let mut violations = Vec::new();
     for ((hotel, id), feed) in view.all(&FEEDS) {

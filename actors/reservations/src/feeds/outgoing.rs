@@ -1,6 +1,7 @@
-//! A room's own feed: the nights on which portals must not sell it. It has no data about guests.
+//! A room's outgoing feed: the nights on which portals must not sell it. It contains no guest data.
 //!
-//! A portal gets neither its own closures nor any echo, so that no night keeps itself closed.
+//! A portal is sent neither its own closures nor any echoes. Otherwise a closure could circulate between
+//! feeds and never reopen.
 
 use contracts::reservations::{
     BusyPeriod, BusyPeriods, FeedKey, GetFeedKey, ListBusyPeriods, NightSet, Nights, RecordPublication,
@@ -46,7 +47,7 @@ pub(crate) fn list_busy_periods(
     let room = view.get(&ROOMS, &(request.hotel, request.room)).filter(has_key).ok_or(Refusal::NoSuchRoom)?;
     let hotel = hotel(view, room.hotel)?.hotel;
     let (nights, feeds) = (horizon(business_date(view, &hotel)), closures::feeds_in_view(view, &room));
-    // The portal of a feed that was removed may still sell the room, so it is served like any other reader.
+    // A portal whose feed was removed may still sell the room, so it is served like any other reader.
     let reader = feeds.iter().find(|feed| Some(feed.id) == request.feed);
     let closed = match reader {
         Some(reader) => closures::of_feeds(&feeds).without(&reader.nights.closed),

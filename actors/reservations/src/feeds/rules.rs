@@ -1,4 +1,12 @@
-//! Decides which nights of a feed are closed. Feeds are compared night by night, because portals cut, merge and rename their events.
+//! Decides which nights of a feed are closed. Feeds are compared night by night, because portals split, merge
+//! and rename their events.
+//!
+//! An echo is a night that a portal lists only because it read it from our feed. Echoes do not close the
+//! room.
+//!
+//! A night that disappears from a feed usually reopens at once. If many disappear together, or the feed is
+//! empty or has more unreadable events than before, the portal may be faulty. Those nights reopen only after
+//! fetches have confirmed them for [`REOPENING_SECS`].
 
 use contracts::reservations::{CALENDAR_NIGHTS_MAX, FeedReading, NightSet, Nights, REOPENING_SECS};
 use domain::Date;
@@ -7,9 +15,11 @@ use protocol::Timestamp;
 use super::horizon;
 use crate::feed_state::FeedNights;
 
-/// The most nights that one fetch reopens at once. Nine in ten cancellations in real feeds have no more.
+/// The maximum number of nights that one fetch reopens immediately. Nine in ten cancellations in real feeds
+/// are no longer than this.
 const REOPENED_NIGHTS_MAX: usize = 7;
-/// How long a portal may still repeat a night after it has read that the night is free, in seconds. Then the night is its own closure.
+/// How long a portal may keep echoing a night after reading that it is free, in seconds. After that, the
+/// night counts as the portal's own closure.
 const ECHO_SECS: i64 = 3600;
 /// How long past closures are kept, in days. The statistics of those days are frozen by then.
 const KEPT_DAYS: i32 = CALENDAR_NIGHTS_MAX;
@@ -29,8 +39,8 @@ pub(super) fn added(feed: &FeedNights, listed: &NightSet) -> NightSet {
     listed.without(&feed.closed).without(&feed.echoes)
 }
 
-/// Applies a reading of the nights from today on. `stays` are in the room, and `unsaleable` has those [`added`] nights on which it
-/// could not be sold.
+/// Applies a fetched feed to the nights from today onwards. `stays` are the room's stays, and `unsaleable` is
+/// the subset of [`added`] nights on which the room was already unavailable.
 pub(super) fn apply(
     feed: &mut FeedNights,
     reading: &FeedReading,
@@ -52,7 +62,8 @@ pub(super) fn apply(
 }
 
 fn reopen(feed: &mut FeedNights, reading: &FeedReading, at: Moment) {
-    // Booking.com drops the running night at midnight, while its guests are asleep.
+    // Booking.com drops the current night at midnight while its guests are still there, so only later nights
+    // reopen.
     let missing = feed.closed.within(horizon(at.next_night)).without(&reading.closed);
     let mut open = missing.without(&feed.waiting());
     let agreed = feed.read_at.map_or(0, |last| (at.now.millis() - last.millis()).max(0));
@@ -75,7 +86,8 @@ fn reopen(feed: &mut FeedNights, reading: &FeedReading, at: Moment) {
 }
 
 fn close(feed: &mut FeedNights, listed: &NightSet, stays: &[Nights], unsaleable: &NightSet, at: Moment) {
-    // An echo repeats whole stays and nothing else. Other dates may have been sold just before the portal read our feed.
+    // An echo repeats whole stays exactly. Any other range may have been sold just before the portal read our
+    // feed.
     let is_partial =
         |stay: &&Nights| stay.each().any(|night| night >= at.next_night && !listed.contains(night));
     let repeatable = feed.published.without(&stays.iter().filter(is_partial).copied().collect());

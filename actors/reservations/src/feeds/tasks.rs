@@ -1,4 +1,5 @@
-//! The matters that feeds leave to staff. They are derived from the present state, so a task ends with its cause.
+//! Staff tasks that arise from feeds. They are derived from the current state, so a task disappears with its
+//! cause.
 
 use contracts::reservations::{
     DismissFeedTasks, FeedTask, FeedTaskKind, NightSet, Nights, Refusal, Room, StayStatus,
@@ -17,7 +18,7 @@ use crate::rooms::segments::{self, Row};
 use crate::state::{FEEDS, RESERVATIONS, ROOMS};
 use crate::{Reservations, access};
 
-/// `rooms` are those with feeds.
+/// A hotel's feed tasks. `rooms` are its rooms that have feeds.
 pub(crate) fn of_hotel(view: &View<'_>, hotel: &Hotel, rooms: &[Room], today: Date) -> Vec<FeedTask> {
     let (mut tasks, coming) = (Vec::new(), horizon(today));
     for room_type in hotel.room_types.iter().filter(|one| rooms.iter().any(|room| room.room_type == one.id)) {
@@ -38,7 +39,8 @@ pub(crate) fn of_hotel(view: &View<'_>, hotel: &Hotel, rooms: &[Room], today: Da
     tasks
 }
 
-/// `contested`: the nights without a stay in the room for which there may be other guests.
+/// One feed's tasks. `contested` are the nights on which the room has no stay, but may be needed for other
+/// guests.
 fn of_feed(
     view: &View<'_>,
     room: &Room,
@@ -48,7 +50,7 @@ fn of_feed(
 ) -> Vec<FeedTask> {
     let state = &feed.nights;
     let unchecked = state.closed.within(coming).without(&state.checked).without(&state.waiting());
-    // With last night: a portal joins the booking that ends today and the one that begins.
+    // Include last night, because a portal merges a booking that ends today with one that begins today.
     let closed = state.closed.within(Nights { from: coming.from.plus_days(-1), ..coming });
     let stays = stays_on(view, room, &closed.without(&room.closed).union(&state.dropped));
     let (own, others): (Vec<_>, Vec<_>) = stays.into_iter().partition(|row| is_of_portal(view, feed, row));
@@ -71,7 +73,8 @@ fn of_feed(
     tasks.into_iter().filter_map(task).collect()
 }
 
-/// The closure that begins today, unless it is longer than any stay. `closed` is without the portal's own stays.
+/// The closure that begins today, unless it is longer than any stay can be. `closed` excludes the portal's
+/// own stays.
 fn arriving(room: &Room, closed: &NightSet, today: Date) -> NightSet {
     let is_free = |night| closed.contains(night) && room.closed.contains(night);
     if is_free(today.plus_days(-1)) || !is_free(today) {
@@ -82,8 +85,8 @@ fn arriving(room: &Room, closed: &NightSet, today: Date) -> NightSet {
     first.filter(|period| period.to.0 - period.from.0 < StayDates::NIGHTS_MAX).collect()
 }
 
-/// Whether a stay was made of a closure, and a numbered booking of its portal could be the same: it has these nights, no other name, and
-/// no closure of its own.
+/// Whether a stay created from a closure may duplicate a numbered booking from the same portal. Such a
+/// booking has the same nights, no conflicting guest name, and no closure of its own.
 fn has_twin(view: &View<'_>, feed: &FeedState, row: &Row) -> bool {
     let ((room_type, until, id, _), segment) = row;
     let Some(own) = view.get(&RESERVATIONS, id).filter(|own| own.source.is_provisional()) else {
@@ -104,8 +107,8 @@ fn has_twin(view: &View<'_>, feed: &FeedState, row: &Row) -> bool {
     rows.iter().filter(|other| segments::nights(other) == segments::nights(row)).any(is_twin)
 }
 
-/// The nights that a feed has closed after another. A period that is longer than any stay is a closed season or the end of the
-/// portal's booking window, which grows every day.
+/// The nights that this feed closed when another feed already had. Periods longer than any stay are ignored:
+/// they are closed seasons, or the end of the portal's booking window, which moves every day.
 fn closed_twice(feed: &FeedState, feeds: &[FeedState]) -> NightSet {
     let bookings = |is_own: bool| -> NightSet {
         let feeds = feeds.iter().filter(|other| (other.id == feed.id) == is_own);
@@ -125,7 +128,8 @@ pub(crate) fn dismiss(turn: &mut Turn<'_, Reservations>, request: &DismissFeedTa
     if let Some(span) = state.closed.span() {
         let calendar = Calendar::of_turn(turn, room.room_type, span.from, span.to);
         let rooms = taken::inventory(turn, room.room_type).rooms;
-        // The other nights get a task if they are contested later.
+        // Only contested nights are marked as checked, so that the others get a task if they become contested
+        // later.
         let is_contested = |&night: &Date| {
             state.doubtful.contains(night)
                 || !room.closed.contains(night)

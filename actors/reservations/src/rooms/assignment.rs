@@ -1,7 +1,9 @@
-//! Automatic assignment. Guests see no room that can still change, so a move makes no new version of a reservation. But they
-//! see the room that a stay gets after their arrival, or in place of one that staff had chosen.
+//! Automatic room assignment. Guests are not shown a room that can still change, so a move usually creates no
+//! new version of the reservation. It does if the guests have arrived, or if staff had chosen the previous
+//! room.
 //!
-//! A stay in a room with a portal's feed never moves for another stay: the portal knows that room as taken, and sells the others.
+//! A stay in a room with a portal's feed is never moved to make way for another, because the portal has that
+//! room as taken and sells the others.
 
 use contracts::reservations::{
     NUMBERED_ROOMS_MAX, Night, Refusal, Reservation, Room, Stay, StayState, StayStatus,
@@ -15,13 +17,14 @@ use super::{closures, count_change, mark_dirty};
 use crate::state::{CHART_REVISIONS, RESERVATIONS, ROOMS, Segment};
 use crate::{Reservations, changes, clock};
 
-/// How far around some changed nights other stays are moved or get a room, in days.
+/// How many days before and after the changed nights other stays may be moved or assigned.
 const MARGIN_DAYS: i32 = 14;
 
-/// The most stays that get a room in one step.
+/// The maximum number of stays assigned in one step.
 const PLACED_MAX: usize = 5_000;
 
-/// Writes a reservation with its rows in the index, and returns it with its rooms. `before` is the stored one.
+/// Writes a reservation and its index rows, and returns it with its assigned rooms. `before` is the stored
+/// version.
 pub(crate) fn write(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -78,8 +81,8 @@ pub(crate) fn stays_in(turn: &Turn<'_, Reservations>, room: &Room, from: Date, u
     rows
 }
 
-/// Nights that a reservation takes again, or that an import names a room for, lose a room that is not free. Its own rows are not in
-/// the index.
+/// Unassigns rooms that are not free, as can happen when a reservation takes nights again or an import names
+/// a room. The reservation's own rows must not be in the index.
 fn drop_taken_rooms(turn: &Turn<'_, Reservations>, reservation: &mut Reservation) {
     let mut kept: Vec<Row> = Vec::new();
     for row @ ((room_type, until, ..), segment) in segments::of_reservation(reservation) {
@@ -102,8 +105,9 @@ fn shares_room(((_, until, ..), one): &Row, ((_, other_until, ..), other): &Row)
     one.room == other.room && one.from < *other_until && other.from < *until
 }
 
-/// The added nights of a stay get the room of the nights next to them. Guests who are in it or were promised it displace movable
-/// stays, whose rows are returned. A movable stay gives up its room instead, so that it is not split.
+/// Gives a stay's added nights the same room as the adjacent nights. If the guests are in that room or were
+/// promised it, they displace movable stays, whose rows are returned. A movable stay is unassigned instead,
+/// so that it is not split.
 fn continue_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) -> Vec<Row> {
     let mut displaced = Vec::new();
     for (key @ (room_type, until, _, stay), segment) in segments::of_reservation(reservation) {
@@ -135,7 +139,7 @@ fn continue_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservati
     displaced
 }
 
-/// Refuses stays that only staff can move.
+/// Refuses if any of these stays can be moved only by staff.
 pub(super) fn require_movable(rows: &[Row], from: Date) -> Result<(), Refusal> {
     let fixed = rows.iter().filter(|(_, segment)| !segment.is_movable());
     fixed
@@ -144,7 +148,7 @@ pub(super) fn require_movable(rows: &[Row], from: Date) -> Result<(), Refusal> {
         .map_or(Ok(()), |night| Err(Refusal::RoomTaken { night }))
 }
 
-/// The stays that have got the rooms of a reservation for the nights that it has `released`.
+/// The stays that now have a reservation's rooms on the nights that it `released`.
 ///
 /// # Errors
 /// If one of them cannot be moved, or a room is out of order.
@@ -160,7 +164,8 @@ pub(crate) fn successors(
         };
         let rows = others_in(turn, &room, night.date, night.date.plus_days(1));
         let mut rows = rows.map_err(|night| Refusal::RoomTaken { night })?;
-        // Another room of this reservation keeps it, and the returning guests get a free one.
+        // If another stay of this reservation has the room, it keeps it, and the returning guests get a free
+        // one.
         rows.retain(|row @ ((.., id, _), _)| *id != reservation.id && !found.contains(row));
         found.extend(rows);
     }
@@ -168,7 +173,8 @@ pub(crate) fn successors(
     first.map_or(Ok(()), |from| require_movable(&found, from)).map(|()| found)
 }
 
-/// Stores a stay with its rows in the index, and nothing else. The caller stores the former one again before it saves the reservation.
+/// Stores a stay and its index rows temporarily, with no other effects. The caller must restore the previous
+/// stay before saving the reservation.
 pub(crate) fn store_stay(turn: &mut Turn<'_, Reservations>, id: ReservationId, stay: &Stay) {
     let Some(mut reservation) = turn.get(&RESERVATIONS, &id) else { return };
     segments::remove(turn, &segments::of_reservation(&reservation));
@@ -187,7 +193,8 @@ pub(crate) fn move_to(turn: &mut Turn<'_, Reservations>, row @ ((.., id, _), _):
     closures::follow(turn, reservation.hotel, &[row, (row.0, Segment { room, ..row.1 })]);
 }
 
-/// Finds rooms for the stays without one, around the nights of these rows. `saved` has a new version from this turn already.
+/// Assigns rooms to unassigned stays around the nights of these rows. `saved` is a reservation that already
+/// has a new version from this turn.
 pub(super) fn fill_around(
     turn: &mut Turn<'_, Reservations>,
     hotel: HotelId,
@@ -212,7 +219,7 @@ pub(super) fn fill_around(
     }
 }
 
-/// Finds rooms for all stays of a room type that have none and are not over.
+/// Assigns rooms to all current and future unassigned stays of a room type.
 pub(crate) fn fill_all(
     turn: &mut Turn<'_, Reservations>,
     hotel: HotelId,
@@ -290,7 +297,7 @@ fn fill(
     fill_closed(turn, &rooms, &left, closures::has_displaced, saved);
 }
 
-/// Puts stays into the closed rooms that they have a claim to, and returns whether there were any.
+/// Assigns stays to the closed rooms for which `claim` holds, and returns whether any were assigned.
 fn fill_closed(
     turn: &mut Turn<'_, Reservations>,
     rooms: &[Room],

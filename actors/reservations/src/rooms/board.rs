@@ -1,16 +1,20 @@
-//! The choice of a room for a stay, among the rooms of one type.
+//! Chooses a room for a stay, among the rooms of one type.
 //!
-//! A stay gets the room in which it leaves the smallest gaps. If every night has a free room but no room is free for all nights, later
-//! stays exchange rooms until one is. A stay is never split, and stays are moved for no other reason.
+//! A stay gets the room in which it leaves the smallest gaps. If every night has a free room but no room is
+//! free for all nights, later stays swap rooms until one is. A stay is never split, and stays are moved for
+//! no other reason.
+//!
+//! For example, room 1 is taken on Monday and room 2 on Tuesday, so neither can take a stay for both nights.
+//! Moving Tuesday's guest to room 1 frees room 2.
 
 use std::collections::BTreeMap;
 
 use domain::Date;
 
-/// The most stays that change their rooms for one other.
+/// The maximum number of stays that are moved to make room for one.
 const MOVES_MAX: usize = 40;
 
-/// Nights in a room.
+/// Consecutive occupied nights in one room.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Block {
     pub from: Date,
@@ -33,7 +37,7 @@ impl Lane {
         self.0.values()
     }
 
-    /// The first night from `night` on that is not free.
+    /// The first occupied night from `night` onwards.
     fn next_taken(&self, night: Date) -> Date {
         match self.0.range(..=night).next_back() {
             Some((_, block)) if block.until > night => night,
@@ -62,12 +66,12 @@ impl Lane {
 /// The rooms of one type.
 pub(super) struct Board {
     pub lanes: Vec<Lane>,
-    /// The lanes have all blocks that begin before this date.
+    /// The lanes include every block that begins before this date.
     pub known_until: Date,
 }
 
 impl Board {
-    /// Finds a room for a block, and returns whether there is one. Otherwise nothing changes.
+    /// Places a block in a room, and returns whether it succeeded. If not, nothing changes.
     pub fn place(&mut self, block: Block) -> bool {
         let fitting =
             self.lanes.iter().enumerate().filter(|(_, lane)| lane.next_taken(block.from) >= block.until);
@@ -92,7 +96,7 @@ impl Board {
         Some(lane)
     }
 
-    /// The lanes after each obstacle in `target` has gone to a room that is free on its first night.
+    /// The lanes after moving each obstacle in `target` to a room that is free on its first night.
     fn cleared(&self, target: usize, block: Block) -> Option<Vec<Lane>> {
         let (mut lanes, mut moves) = (std::borrow::Cow::Borrowed(&self.lanes), 0);
         loop {
@@ -115,7 +119,9 @@ impl Board {
         }
     }
 
-    /// The number of blocks that two lanes exchange from a date on, and the first date after it that no block of theirs spans.
+    /// Plans a swap between two lanes from a date onwards. Returns the number of blocks to move, and the
+    /// first later date that no block in either lane spans. `None` if one of the blocks is fixed, or the swap
+    /// would pass `known_until`.
     fn exchange(&self, lanes: [&Lane; 2], from: Date) -> Option<(usize, Date)> {
         let mut until = from.plus_days(1);
         loop {

@@ -1,6 +1,8 @@
-//! Keeps [`Room::closed`] and the inventory in step with the closures, stays and outages of a room, so that a night counts once.
+//! Keeps [`Room::closed`] and the inventory consistent with a room's closures, stays and outages, so that
+//! each night counts once.
 //!
-//! A closure is a fact, and takes its room even if none is left: the night then stays closed when a hold expires or a block shrinks.
+//! A closure takes its room even if the room type is sold out, so the night stays closed when a hold expires
+//! or a block shrinks.
 
 use contracts::reservations::{Closure, NightSet, Nights, Room, Source};
 use domain::{Date, HotelId, RoomId};
@@ -47,7 +49,8 @@ pub(crate) fn taken_by(room: &Room, nights: &NightSet) -> Taken {
     nights.each().map(|night| ((room.room_type, night), 1)).collect()
 }
 
-/// Counts nights of a stored room again. `None`: all.
+/// Recalculates a stored room's closed nights and their inventory, for `nights` or, with `None`, for all
+/// nights.
 pub(crate) fn recount(
     turn: &mut Turn<'_, Reservations>,
     hotel: HotelId,
@@ -70,7 +73,7 @@ pub(crate) fn recount(
     }
 }
 
-/// Stays have entered or left the rooms of these rows.
+/// Recounts closures after stays have entered or left the rooms of these rows.
 pub(super) fn follow(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rows: &[Row]) {
     for row in rows {
         if let Some(room) = row.1.room {
@@ -79,10 +82,10 @@ pub(super) fn follow(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rows: &[
     }
 }
 
-/// Whether a closed room is the right one for a stay.
+/// Decides whether a stay belongs in a closed room.
 pub(super) type Claim = fn(&Turn<'_, Reservations>, &Room, &Row) -> bool;
 
-/// The closure is this very booking, which has also come by a file or a channel manager.
+/// Whether the closure is this same booking, which has also arrived through an import or a channel manager.
 pub(super) fn is_same_booking(
     turn: &Turn<'_, Reservations>,
     room: &Room,
@@ -92,7 +95,7 @@ pub(super) fn is_same_booking(
     closed.is_some_and(|closed| segments::nights(row).each().all(|night| closed.contains(night)))
 }
 
-/// The closure has taken a room that was held or sold already.
+/// Whether the closure took a room that was already held or sold.
 pub(super) fn has_displaced(turn: &Turn<'_, Reservations>, room: &Room, row: &Row) -> bool {
     let (nights, own) = (segments::nights(row), taken::inventory(turn, room.room_type));
     let calendar = Calendar::of_turn(turn, room.room_type, nights.from, nights.to);
@@ -102,7 +105,7 @@ pub(super) fn has_displaced(turn: &Turn<'_, Reservations>, room: &Room, row: &Ro
     })
 }
 
-/// A room that only closures keep from a stay, and that the stay has a claim to.
+/// A room that is free for a stay apart from closures, and for which `claim` holds.
 pub(super) fn claimed_room(
     turn: &Turn<'_, Reservations>,
     rooms: &[Room],
@@ -125,7 +128,8 @@ pub(crate) fn listed(feed: &FeedState, closed: &NightSet, nights: Nights) -> Vec
         .collect()
 }
 
-/// The bars of the tape chart. A night that several portals have closed belongs to the first of them.
+/// A room's closures on the tape chart. A night that several portals have closed is shown for the one that
+/// closed it first.
 pub(super) fn on_chart(view: &View<'_>, room: &Room, nights: Nights) -> Vec<Closure> {
     let feeds = feeds_in_view(view, room);
     let certain: Vec<_> =

@@ -118,17 +118,18 @@ pub(crate) fn replace_feed_key(
     Ok(room)
 }
 
-/// The stays in a room that are not over, if all can move.
+/// A room's current and future stays, if all of them can be moved.
 fn future_stays(turn: &Turn<'_, Reservations>, room: &Room, today: Date) -> Result<Vec<Row>, Refusal> {
     let stays = stays_in(turn, room, today, Date(i32::MAX));
     require_movable(&stays, today)?;
     Ok(stays)
 }
 
-/// The room leaves its type: its stays lose it, and its outages and closures no longer take that type's inventory.
+/// Removes a room from its room type: its stays are unassigned, and its outages and closures release their
+/// inventory.
 fn vacate(turn: &mut Turn<'_, Reservations>, room: &mut Room, stays: &[Row]) {
     stays.iter().for_each(|row| move_to(turn, *row, None));
-    // The stored room has the closed nights that the stays have left.
+    // Read the room again: unassigning its stays may have added closed nights.
     let closed = turn.get(&ROOMS, &(room.hotel, room.id)).map(|stored| stored.closed).unwrap_or_default();
     closed.periods().iter().for_each(|nights| outages::release(turn, room, *nights));
     room.closed = NightSet::default();

@@ -1,4 +1,4 @@
-//! Reads the people in each room.
+//! Head counts: the guests, meals and extras in each room.
 
 use contracts::reservations::{
     DayList, HeadCount, ListHeadCounts, Nights, Occupant, Refusal, Reservation, Stay,
@@ -69,14 +69,15 @@ fn of_reservation(
             requests: found.requests.clone().filter(|_| reads_names),
         });
     }
-    // Nothing says which extras are meals. Parking on the kitchen's list does less harm than a breakfast that is missing.
+    // Extras are not marked as meals, so all nightly ones are listed. Parking on the kitchen's list does less
+    // harm than a missing breakfast.
     let is_chosen = |one: &&BookedExtra| {
         one.extra.per.is_nightly() && !one.is_compulsory() && (one.from..one.end()).contains(&date)
     };
     for booked in found.extras.iter().filter(is_chosen) {
         let (name, mut left) = (&booked.extra.name, booked.quantity);
         for (index, (stay, count)) in stays.iter().zip(&mut counts).enumerate() {
-            // Items that were added later are another entry with the same name.
+            // Items added later are a separate entry with the same name.
             let known = count.extras.iter().position(|(other, _)| other == name);
             let had = known.map_or(0, |at| count.extras[at].1);
             let share = share(booked, stay, had, index + 1 == stays.len()).min(left);
@@ -90,7 +91,8 @@ fn of_reservation(
     counts
 }
 
-/// The most that a stay gets of an extra. One of the whole booking fills the rooms in their order, and the last gets the rest.
+/// The maximum quantity of an extra for one stay. An extra on the whole booking fills the rooms in order, and
+/// the last room gets the remainder.
 fn share(booked: &BookedExtra, stay: &Stay, had: u32, is_last: bool) -> u32 {
     if booked.is_of_stays() {
         booked.stays.iter().find(|(number, _)| *number == stay.number).map_or(0, |own| own.1)

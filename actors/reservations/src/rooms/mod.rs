@@ -1,7 +1,8 @@
-//! Numbered rooms, and the stays in them. A room has at most one stay a night, and none while it is out of order.
+//! Numbered rooms and the stays in them. A room has at most one stay a night, and none while it is out of
+//! order.
 //!
-//! [`segments`] indexes the stays, [`board`] decides about rooms, and [`assignment`] keeps both in step with reservations.
-//! [`closures`] counts the nights that portals have closed.
+//! [`segments`] indexes the stays, [`board`] chooses rooms, and [`assignment`] applies both when a
+//! reservation changes. [`closures`] counts the nights that portals have closed.
 
 pub(crate) mod assignment;
 mod board;
@@ -64,7 +65,7 @@ pub(crate) fn count_change(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     turn.put(&CHART_REVISIONS, &hotel, &(turn.get(&CHART_REVISIONS, &hotel).unwrap_or(0) + 1));
 }
 
-/// Guests have left a room.
+/// Marks a room as dirty after its guests have left.
 pub(crate) fn mark_dirty(turn: &mut Turn<'_, Reservations>, hotel: HotelId, room: RoomId) {
     if let (Some(room), Ok(condition_set)) = (turn.get(&ROOMS, &(hotel, room)), signature(turn, hotel)) {
         save(turn, &Room { version: room.version + 1, condition: Condition::Dirty, condition_set, ..room });

@@ -14,7 +14,8 @@ use crate::inventory::calendar::check_bounds;
 use crate::inventory::taken::{self, Taken};
 use crate::{Reservations, clock};
 
-/// The most periods that a room keeps. The oldest is forgotten for a new one, and its nights count as available in reports again.
+/// The maximum number of outages stored per room. A new one replaces the oldest, whose nights then count as
+/// available in reports again.
 const OUTAGES_MAX: usize = 100;
 
 pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Result<Room, Refusal> {

@@ -19,7 +19,8 @@ use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::check_bounds;
 use crate::state::{CHART_REVISIONS, RESERVATIONS, ROOMS};
 
-/// How many past days are searched for nights that have made a room dirty. A check-out marks it for good.
+/// How many past days are searched for occupied nights that make a room dirty. A check-out stores the dirty
+/// condition, so it needs no search.
 const PAST_DAYS: i32 = 14;
 
 pub(crate) fn list_rooms(
@@ -110,7 +111,8 @@ fn statuses(view: &View<'_>, hotel: &Hotel) -> Vec<RoomStatus> {
     if rooms.is_empty() {
         return Vec::new();
     }
-    // The index is ordered by the end of a stay, so this saves reading the bookings of the coming two months.
+    // The index is sorted by end date, so stopping at the last departure avoids reading the next two months'
+    // bookings.
     let (from, last) = (today.plus_days(-PAST_DAYS), stay_index::last_departure(view, hotel.id, today));
     let rows = hotel.room_types.iter().flat_map(|room_type| segments::ending(view, room_type.id, from, last));
     for ((_, until, ..), segment) in rows.filter(|(_, segment)| segment.from <= today) {

@@ -7,10 +7,9 @@ use group::{Turn, View};
 use crate::Reservations;
 use crate::state::{OCCUPIED_ROOMS, OccupiedKey, SEGMENTS, Segment, SegmentKey};
 
-/// The rows that a turn reads at a time.
+/// The number of rows that a turn reads at a time.
 const PAGE: usize = 256;
 
-/// A row of the index.
 pub(crate) type Row = (SegmentKey, Segment);
 
 /// The rows of a reservation. A hold has none: it gets a room when it is confirmed.
