@@ -1,4 +1,4 @@
-//! Staff adds guests, and changes their details and the notes about them.
+//! Staff create guest records, and edit their details and notes.
 
 use contracts::reservations::{
     AddGuestNote, ContactDetails, CreateGuest, GuestNote, GuestRecord, InvalidField, NOTE_CHARS_MAX,
@@ -77,7 +77,7 @@ pub(crate) fn find_expected(
     access::require_version(record.version, expect).map(|()| record)
 }
 
-/// Refuses the text of a note, about a guest or a reservation.
+/// Validates the text of a note on a guest or a reservation.
 pub(crate) fn check_note(text: &str) -> Result<(), Refusal> {
     let is_valid = !is_blank(text) && text.chars().count() <= NOTE_CHARS_MAX;
     is_valid.then_some(()).ok_or(Refusal::Invalid(InvalidField::Note { chars_max: NOTE_CHARS_MAX as u32 }))

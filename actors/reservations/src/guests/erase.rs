@@ -1,4 +1,4 @@
-//! The part of an erasure that concerns the records of guests. [`link`](super::link) removes a record with its last reservation.
+//! Erasure of guest records. [`link`](super::link) removes a record along with its last reservation.
 
 use std::collections::BTreeSet;
 
@@ -54,7 +54,8 @@ pub(crate) fn remove_unused(turn: &mut Turn<'_, Reservations>, hotel: HotelId, i
     }
 }
 
-/// Replaces the record in a stored reply by the present one, if that lacks any of its data: it may have been erased.
+/// Replaces the record in a stored reply with its current version if any of its data has since been removed,
+/// because that may have been an erasure.
 pub(crate) fn redact(turn: &Turn<'_, Reservations>, stored: &mut GuestRecord) {
     let has_all = |present: &GuestRecord| {
         let mut pairs = texts(&stored.details).into_iter().zip(texts(&present.details));
@@ -75,7 +76,7 @@ fn texts(details: &ContactDetails) -> Vec<Option<&String>> {
     optional.into_iter().chain([Some(name)]).collect()
 }
 
-/// Keeps [`GUESTS_BY_PERSON`] and [`RETENTION`] in step with a record that is written or removed.
+/// Updates [`GUESTS_BY_PERSON`] and [`RETENTION`] when a record is written or removed.
 pub(super) fn update_index(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&GuestRecord>,

@@ -1,4 +1,4 @@
-//! Takes over the records of guests from another server, and the links of reservations to them.
+//! Imports guest records from another server, with their links to reservations.
 
 use std::collections::BTreeSet;
 
@@ -23,8 +23,8 @@ pub(crate) fn insert(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> 
     Ok(())
 }
 
-/// Indexes the links that a new reservation brings along. If a record is missing, as when the guest booked during the export, the
-/// reservation is linked like any other.
+/// Indexes the guest links of an imported reservation. If a record is missing, for example because the guest
+/// booked during the export, the reservation is linked afresh.
 pub(crate) fn keep_links(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,

@@ -1,4 +1,4 @@
-//! The invariants of the records of guests.
+//! The invariants of guest records.
 
 use contracts::reservations::Reservation;
 use group::View;
@@ -6,8 +6,8 @@ use group::View;
 use super::{link, terms};
 use crate::state::{GUEST_RESERVATIONS, GUEST_TERMS, GUESTS, MERGED_GUESTS};
 
-/// From its confirmation until its erasure, a reservation and each of its named rooms refer to a record of its hotel, and are in the
-/// index of that.
+/// From confirmation until erasure, a reservation and each of its named rooms refer to a guest record of the
+/// same hotel, and are indexed under it.
 pub(crate) fn a_reservation_has_its_guests(view: &View<'_>, found: &Reservation) -> Option<String> {
     let is_right = link::has_its_links(found)
         && link::rows(found)
@@ -16,7 +16,7 @@ pub(crate) fn a_reservation_has_its_guests(view: &View<'_>, found: &Reservation)
     (!is_right).then(|| format!("{} lacks the record of a guest, or has one too many", found.id))
 }
 
-/// The indices have the rows of the records, and no others. `linked` is the number of the rows of all reservations.
+/// The indices match the records exactly. `linked` is the expected number of rows for all reservations.
 pub(crate) fn records_are_indexed(view: &View<'_>, linked: usize) -> Vec<String> {
     let (mut violations, mut with_terms, mut merged) = (Vec::new(), 0, 0);
     for ((hotel, id), record) in view.all(&GUESTS) {

@@ -1,8 +1,10 @@
-//! Gives a confirmed reservation the record of its guest: the one that staff has picked, else the one with its email address, else the
-//! one with its name and phone number, else a new one. The named guest of a room gets a record of their own.
+//! Links a confirmed reservation to a guest record. In order of preference, that is the record that staff
+//! chose, one with the same email address, one with the same name and phone number, or a new one. A room's
+//! named guest gets a separate record.
 //!
-//! Anybody can book with another person's address. So a reservation changes the details of a known guest only if staff has entered it, or
-//! the guest has confirmed the address, and then it only fills gaps. Details that differ become an alias.
+//! Anyone can book with someone else's address. So a reservation updates an existing record only if staff
+//! entered it or the guest verified the address, and even then it only fills empty fields. Details that
+//! differ are stored as an alias.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +22,8 @@ use super::{delete, find, has_reservation, new_record, put, terms, with_term};
 use crate::state::{GUEST_RESERVATIONS, GUESTS};
 use crate::{Reservations, access};
 
-/// Keeps the records in step with a reservation that is written, and adds their events to `events`. `before` is the stored one.
+/// Updates the guest records when a reservation is written, and adds their events to `events`. `before` is
+/// the stored reservation.
 pub(crate) fn update(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -62,8 +65,9 @@ pub(crate) fn rows(reservation: &Reservation) -> BTreeSet<(GuestId, Date, Reserv
     guests.map(|guest| (guest, check_out, reservation.id)).collect()
 }
 
-/// Whether a reservation and its named rooms refer to records exactly from its confirmation until it is erased or discarded. Before,
-/// staff may have picked the booker's.
+/// Whether a reservation and its named rooms are linked to records exactly when they should be: from
+/// confirmation until it is erased or discarded. Before confirmation, staff may have chosen the booker's
+/// record.
 pub(super) fn has_its_links(found: &Reservation) -> bool {
     let is_picked = !found.was_confirmed() && found.erased_at.is_none();
     let is_linked = found.was_confirmed() && found.erased_at.is_none() && !found.is_discarded;
@@ -71,7 +75,8 @@ pub(super) fn has_its_links(found: &Reservation) -> bool {
         && all_stays(found).all(|stay| stay.guest_id.is_some() == (is_linked && stay.guest_name.is_some()))
 }
 
-/// Whether the name in a reservation is that of a guest. A stay made of a closure has only the portal's name, and an import may have none.
+/// Whether a reservation names a real guest. A stay created from a closure has only the portal's name, and an
+/// import may have no name.
 pub(super) fn has_guest(reservation: &Reservation) -> bool {
     let Guest { name, email, phone } = &reservation.guest;
     let is_placeholder = [ERASED_NAME, IMPORTED_NAME, reservation.source.name()].contains(&name.as_str());
@@ -90,7 +95,7 @@ fn link_booker(
     events: &mut Vec<Change>,
 ) -> GuestId {
     let (hotel, details) = (after.hotel, details_of(after));
-    // `None` at the confirmation, and if staff has chosen another record.
+    // `None` on confirmation, and if staff have chosen another record.
     let linked = before.filter(|before| before.guest_id.is_some() && before.guest_id == after.guest_id);
     if let Some(id) = after.guest_id
         && linked.is_some_and(|before| details_of(before) == details)
@@ -117,7 +122,7 @@ fn link_booker(
     put(turn, record, now, events).id
 }
 
-/// The record of a reservation whose details were `old`, and have changed. `None` if it needs a new one.
+/// The record for a reservation whose guest details have changed from `old`. `None` if it needs a new record.
 fn after_change(
     turn: &Turn<'_, Reservations>,
     mut record: GuestRecord,
@@ -135,7 +140,8 @@ fn after_change(
         return known.or_else(|| Some(GuestRecord { details: details_of(after), ..record }));
     }
     if access::is_desk(turn.caller(), hotel) && is_same_name(&record.details.name, &new.name) {
-        // Staff corrects the guest's address or number, whose new value then fills the gap.
+        // Staff are correcting the email address or phone number. Clear the old value, so that the new one
+        // fills the field.
         let own = record.details.guest();
         record
             .details
@@ -150,8 +156,9 @@ fn after_change(
     if is_same_guest { Some(record) } else { other() }
 }
 
-/// The record with the guest's email address, else with the name and the phone number. Of several, the one with the guest's name, and
-/// then the oldest. One without room for a further alias is passed over, because a search would not find the reservation.
+/// The record with the guest's email address, or else with their name and phone number. Among several,
+/// prefers the one with the guest's name, then the oldest. A record with no room for another alias is
+/// skipped, because a search would not find the reservation.
 fn matching(
     turn: &Turn<'_, Reservations>,
     hotel: HotelId,
@@ -174,7 +181,8 @@ fn matching(
     })
 }
 
-/// A name alone does not identify a returning guest, so each new name gets a new record.
+/// Links each room's named guest to a record. A name alone does not identify a returning guest, so each new
+/// name gets a new record.
 fn link_rooms(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -185,7 +193,8 @@ fn link_rooms(
     if all_stays(after).all(|stay| stay.guest_name.is_none() && stay.guest_id.is_none()) {
         return;
     }
-    // The guests that the rooms had besides the booker. Their ids are those of `after`, which a merge has changed.
+    // The rooms' previous guests, other than the booker. Their ids come from `after`, because a merge may
+    // have changed them.
     let mut known: Vec<(String, GuestId)> = Vec::new();
     for stay in all_stays(after) {
         let old = before.and_then(|before| {
@@ -214,7 +223,7 @@ fn link_rooms(
     }
 }
 
-/// All that a reservation has about its guest.
+/// The guest's contact details from a reservation.
 fn details_of(reservation: &Reservation) -> ContactDetails {
     let Guest { name, email, phone } = &reservation.guest;
     let language = reservation.details.language.split('-').next().filter(|code| code.len() == 2);
@@ -222,7 +231,8 @@ fn details_of(reservation: &Reservation) -> ContactDetails {
         name: name.clone(),
         email: (!email.is_empty()).then(|| email.clone()),
         phone: phone.clone(),
-        // A copy of the address in the guest register would outlive its retention.
+        // The postal address is not copied from the guest register, because the copy would outlive its
+        // retention period.
         address: None,
         postcode: None,
         city: None,

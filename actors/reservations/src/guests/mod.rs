@@ -1,6 +1,8 @@
-//! The records of guests. [`link`] gives each confirmed reservation its records, and [`edit`] has the changes by staff.
+//! Guest records. [`link`] links each confirmed reservation to its records, and [`edit`] has the changes that
+//! staff make.
 //!
-//! Invariant: the [`terms`] of a record and its merged ids follow from the record alone, so [`unlist`] leaves nothing of it.
+//! Invariant: a record's [`terms`] and merged ids are derived from the record alone, so [`unlist`] removes
+//! every trace of it.
 
 pub(crate) mod edit;
 pub(crate) mod erase;
@@ -19,7 +21,7 @@ use self::terms::Term;
 use crate::Reservations;
 use crate::state::{GUEST_RESERVATIONS, GUEST_TERMS, GUESTS, MERGED_GUESTS};
 
-/// The most records with one email address or phone number that a turn reads.
+/// The maximum number of records with the same email address or phone number that a turn reads.
 const CANDIDATES_MAX: usize = 16;
 
 /// The record with this id, or the one that it was merged into.
@@ -60,7 +62,8 @@ fn new_record(
     }
 }
 
-/// Writes a record with its rows in the indices. A change that the API shows makes a new version, and adds its event to `events`.
+/// Writes a record and its index rows. A change that is visible in the API creates a new version, and adds
+/// its event to `events`.
 pub(crate) fn put(
     turn: &mut Turn<'_, Reservations>,
     mut record: GuestRecord,
@@ -96,7 +99,8 @@ pub(crate) fn put(
     record
 }
 
-/// Removes a record with its rows in the indices. `stored` has to be as it is stored. The caller detaches its reservations.
+/// Removes a record and its index rows. `stored` must be the stored version. The caller detaches its
+/// reservations.
 pub(crate) fn unlist(turn: &mut Turn<'_, Reservations>, stored: &GuestRecord) {
     let (hotel, id) = (stored.hotel, stored.id);
     for (kind, text) in terms::of_record(stored) {

@@ -1,4 +1,4 @@
-//! The terms under which a guest is in [`GUEST_TERMS`](crate::state::GUEST_TERMS).
+//! The search terms under which a guest is indexed in [`GUEST_TERMS`](crate::state::GUEST_TERMS).
 
 use std::collections::BTreeSet;
 
@@ -7,25 +7,25 @@ use contracts::reservations::{ContactDetails, Guest, GuestRecord, Reservation};
 use domain::search_words::{indexed, sort_key};
 use domain::{email, phone};
 
-/// A kind, and a text. Searches list the kinds in their order.
+/// A kind and a text. Search results are ordered by kind.
 pub(crate) type Term = (u8, String);
 
 /// A word of a name.
 pub(crate) const NAME: u8 = 1;
-/// A word of the postal address or of an email address, the domain of that, or the digits of a phone number.
+/// A word of the postal or email address, the email domain, or the digits of a phone number.
 pub(crate) const DETAIL: u8 = 2;
 /// The hash of an email address.
 const EMAIL: u8 = 3;
 /// The whole name, for the list of all guests.
 pub(crate) const SORTED: u8 = 4;
 
-/// Longer domains are cut, because the length of keys is limited.
+/// Longer domains are truncated, because key length is limited.
 const DOMAIN_CHARS_MAX: usize = 60;
 
 pub(crate) fn of_record(record: &GuestRecord) -> BTreeSet<Term> {
     let ContactDetails { name, address, postcode, city, .. } = &record.details;
     let mut terms = BTreeSet::from([(SORTED, sort_key(name))]);
-    // `1100-148` is typed like a phone number, and then searched as one word.
+    // A postcode such as `1100-148` looks like a phone number, so it is searched as one word.
     let joined = postcode.as_ref().map(|postcode| postcode.replace([' ', '-'], ""));
     for text in [address, postcode, &joined, city].into_iter().flatten() {
         terms.extend(words(DETAIL, text));
@@ -63,7 +63,7 @@ pub(crate) fn of_email(address: AddressHash) -> Term {
     (EMAIL, format!("{:032x}", address.0))
 }
 
-/// Of the part of an email address after the `@`.
+/// The term for the part of an email address after the `@`.
 pub(crate) fn of_domain(domain: &str) -> Term {
     (DETAIL, email::key(&format!("@{domain}")).chars().take(DOMAIN_CHARS_MAX).collect())
 }

@@ -1,5 +1,5 @@
-//! A hotel's currency changes only while it has no prices and no reservations in the old one. Otherwise prices of the calendar
-//! would silently be amounts of the new currency, and staff would see amounts of both.
+//! A hotel's currency can change only while it has no prices or reservations in the old one. Otherwise
+//! calendar prices would silently become amounts in the new currency, and staff would see a mix of both.
 
 use contracts::payments::BankMode;
 use contracts::reservations::{COMPANIES_MAX, CurrencyUse, Refusal, STATEMENT_ROWS_MAX};
@@ -39,7 +39,8 @@ pub(crate) fn check_change(
     crate::books::restart::check_currency(turn, before.id)
 }
 
-/// Whether a company has open items, or charges that are on no invoice. Tests from before going live do not count.
+/// Whether any company has open items or uninvoiced charges. Test records from before going live do not
+/// count.
 fn has_open_accounts(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> bool {
     let bank = turn.get(&BANK, &0);
     let counts = |test_bank: Option<BankMode>| test_bank.is_none() || test_bank == bank;

@@ -1,5 +1,6 @@
-//! Room types and rate plans that a new description does not name are discontinued: they go off sale, and their existing
-//! reservations stay valid. Their number is not limited, but only the latest are kept with the hotel, which each offer reads.
+//! Room types and rate plans that are missing from a hotel update are discontinued: they go off sale, and
+//! their reservations stay valid. Any number can be discontinued, but only the latest are kept in the hotel's
+//! record, because every offer reads it.
 
 use contracts::search::UpdateNights;
 use domain::{Hotel, HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId};
@@ -11,14 +12,14 @@ use crate::inventory::chunk::night_at;
 use crate::state::CALENDAR;
 use crate::{Reservations, zone};
 
-/// The entries that are no longer kept with the hotel.
+/// The entries removed from the hotel's record.
 #[derive(Debug, Default)]
 pub(crate) struct Removed {
     pub room_types: Vec<RoomType>,
     rate_plans: Vec<(RoomTypeId, RatePlanId)>,
 }
 
-/// Appends the room types and rate plans that are missing in the new description, off sale: the latest first.
+/// Appends the room types and rate plans that are missing from the update as off sale, latest first.
 pub(crate) fn discontinue_missing(hotel: &mut Hotel, before: &Hotel) {
     // Prices in another currency must not come back on sale with their room type.
     let keeps_currency = hotel.currency == before.currency;
@@ -42,7 +43,8 @@ pub(crate) fn discontinue_missing(hotel: &mut Hotel, before: &Hotel) {
     }
 }
 
-/// Removes the entries that have been off sale longest from a hotel that has too many. Room types with rooms held or sold stay.
+/// If a hotel has too many entries, removes those that have been off sale longest. Room types with rooms held
+/// or sold are kept.
 pub(crate) fn remove_oldest(turn: &Turn<'_, Reservations>, hotel: &mut Hotel) -> Removed {
     let mut removed = Removed::default();
     for room_type in &mut hotel.room_types {
@@ -63,7 +65,8 @@ pub(crate) fn remove_oldest(turn: &Turn<'_, Reservations>, hotel: &mut Hotel) ->
     removed
 }
 
-/// The first night from yesterday on of which rooms are held or sold. Guests of last night may still be there.
+/// The first night, from yesterday onwards, with rooms held or sold. Last night's guests may still be in
+/// house.
 pub(crate) fn first_taken(
     turn: &Turn<'_, Reservations>,
     hotel: &Hotel,
@@ -77,7 +80,7 @@ pub(crate) fn first_taken(
     nights.filter(|night| *night >= yesterday).min()
 }
 
-/// Removes the calendar's prices and restrictions of rate plans that are not kept, which each hold would read.
+/// Deletes the calendar prices and restrictions of removed rate plans, which every hold would otherwise read.
 pub(crate) fn remove_prices(turn: &mut Turn<'_, Reservations>, hotel: HotelId, removed: &Removed) {
     // No time zone has an earlier night on sale.
     let first = crate::state::period::day(turn.now()).plus_days(-2);

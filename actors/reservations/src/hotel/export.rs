@@ -1,4 +1,4 @@
-//! Allows and logs an export of a hotel's data.
+//! Authorises and logs an export of a hotel's data.
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::reservations::{BeginExport, Refusal};

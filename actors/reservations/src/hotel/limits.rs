@@ -1,11 +1,11 @@
-//! Limits of a hotel's description.
+//! Limits on a hotel's details.
 
-/// How many room types are kept with a hotel, with those off sale. Beyond it, the ones that have been off sale longest are
-/// removed, unless rooms of them are held or sold.
+/// How many room types a hotel's record keeps, including those off sale. Beyond this, those that have been
+/// off sale longest are removed, unless they have rooms held or sold.
 pub(crate) const ROOM_TYPES_KEPT: usize = 2 * domain::Hotel::ROOM_TYPES_MAX;
 /// The same for the rate plans of a room type.
 pub(crate) const RATE_PLANS_KEPT: usize = 2 * domain::RoomType::RATE_PLANS_MAX;
 /// The highest price of a rate plan or an extra, in minor units.
 pub(crate) const AMOUNT_MAX: i64 = 1_000_000_000_000;
-/// The most items or persons of an extra in one reservation.
+/// The maximum quantity of an extra in one reservation, in items or persons.
 pub(crate) const QUANTITY_MAX: u32 = 1_000;

@@ -1,4 +1,4 @@
-//! Hotels as their staff describes them: profile, taxes, room types and rate plans.
+//! Hotel details: profile, taxes, room types and rate plans.
 
 mod currency;
 mod discontinue;

@@ -81,7 +81,7 @@ pub(crate) fn add_room_type(
     Ok(row.into())
 }
 
-/// Refuses a room type whose reference another one of the hotel has, or whose name another one on sale has.
+/// Refuses a room type with the same reference as another, or the same name as another on sale.
 fn check_unique(room_type: &RoomType, hotel: &Hotel) -> Result<(), Refusal> {
     let others = || hotel.room_types.iter();
     if room_type.reference.is_some() && others().any(|other| other.reference == room_type.reference) {
@@ -93,7 +93,7 @@ fn check_unique(room_type: &RoomType, hotel: &Hotel) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Guests pay invoices to this account, so setting it is logged, and changing it has a scope of its own.
+/// Guests pay invoices into this account, so setting it is logged, and changing it requires a separate scope.
 fn check_bank_details(
     turn: &mut Turn<'_, Reservations>,
     old: Option<&Hotel>,
@@ -132,7 +132,7 @@ fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelR
     check_bank_details(turn, found.as_ref().map(|row| &row.hotel), &hotel)?;
     check_on_sale(&hotel)?;
     check_tourist_taxes(&hotel)?;
-    // Guests enter the codes of companies in the same field.
+    // Guests enter promotion codes and company codes in the same field, so they must not collide.
     if hotel
         .promotions
         .iter()
@@ -271,8 +271,9 @@ fn unique<'a>(mut texts: impl Iterator<Item = &'a String>) -> bool {
     texts.all(|text| seen.insert(text))
 }
 
-/// Refuses fewer rooms if those held and sold then exceed them by more than the allowance, from today on: the server's date, because
-/// a hotel whose test clock is deleted comes back to it.
+/// Refuses a lower room count if the rooms held and sold on any night from today would exceed it by more than
+/// the overbooking allowance. This uses the server's date, because a hotel returns to it when its test clock
+/// is deleted.
 fn check_inventory(
     turn: &Turn<'_, Reservations>,
     hotel: &Hotel,
@@ -298,7 +299,8 @@ fn check_inventory(
     Ok(())
 }
 
-/// A lower allowance for overbooking only stops further sales: the nights that exceed it are recorded as overbooked.
+/// Lowering the overbooking allowance only stops further sales. Nights that already exceed it are recorded as
+/// overbooked.
 fn keep_oversold_nights(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, room_type: &RoomType) {
     let before = turn.get(&ROOM_TYPES, &room_type.id).map_or(0, |facts| facts.overbooking_max);
     if room_type.overbooking_max >= before {

@@ -1,4 +1,5 @@
-//! Sends all hotels and calendars to `search` again. A timer does this for one hotel at a time, whose calendars may have megabytes.
+//! Resends all hotels and calendars to `search`. A timer sends one hotel at a time, because its calendars can
+//! run to megabytes.
 
 use contracts::search::{Night, ReplaceNights};
 use domain::{Date, HotelId};
