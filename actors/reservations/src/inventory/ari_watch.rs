@@ -1,5 +1,6 @@
-//! Notifies `channels` when the ARI of a hotel that it watches may have changed. ARI follows from the calendar, the hotel, its date
-//! and the booking horizon, and each of these has a function here. For other hotels they read one absent row.
+//! Notifies `channels` when the availability, rates and inventory (ARI) of a watched hotel may have changed.
+//! ARI depends on the calendar, the hotel's details, its date and the booking horizon, and each has a
+//! function here. For an unwatched hotel, the cost is one lookup.
 
 use contracts::channels::AriChanged;
 use contracts::reservations::{Nights, WatchAri};
@@ -22,7 +23,7 @@ pub(crate) fn watch(turn: &mut Turn<'_, Reservations>, request: &WatchAri) {
     }
 }
 
-/// The calendar has changed: its prices, its restrictions, or the rooms that anything takes.
+/// The calendar's prices, restrictions or taken rooms have changed.
 pub(crate) fn nights_changed(
     turn: &mut Turn<'_, Reservations>,
     hotel: HotelId,
@@ -54,7 +55,8 @@ pub(crate) fn horizon_changed(turn: &mut Turn<'_, Reservations>) {
     }
 }
 
-/// Reports all nights unless `watch` has the hotel's date, and makes sure that a timer fires by the next midnight.
+/// Reports all nights as changed if the hotel's date differs from the one in `watch`, and ensures that a
+/// timer fires by the next midnight.
 fn refresh(turn: &mut Turn<'_, Reservations>, hotel: HotelId, watch: AriWatch) {
     let Some(row) = turn.get(&HOTELS, &hotel) else { return };
     let (zone, now) = (zone::in_turn(turn, &row.hotel.time_zone), clock::now(turn, hotel));
@@ -63,7 +65,7 @@ fn refresh(turn: &mut Turn<'_, Reservations>, hotel: HotelId, watch: AriWatch) {
         turn.emit(hotel.0, AriChanged { hotel, room_type: None, nights: None });
     }
     let millis_left = TimeOfDay::MIDNIGHT.on(today.plus_days(1), &zone).millis() - now.millis();
-    // Where clocks go back across midnight, it can be in the past.
+    // Where clocks go back across midnight, the computed midnight can be in the past.
     let midnight = clock::plus_millis(turn.now(), millis_left.max(1_000));
     let is_set = turn.now() < watch.wakes_at && watch.wakes_at <= midnight;
     if !is_set {

@@ -12,8 +12,8 @@ use crate::zone;
 pub(crate) struct BookingWindow {
     /// The calendar date at the hotel.
     pub today: Date,
-    /// The earliest check-in. Staff can sell the running night after midnight; guests cannot, because nobody may be up to let
-    /// them in.
+    /// The earliest check-in date. After midnight, staff can still sell the current night. Guests cannot,
+    /// because nobody may be awake to let them in.
     first: Date,
     /// The latest check-out.
     last: Date,
@@ -32,7 +32,7 @@ impl BookingWindow {
         Self { today, first, last: Date(today.0.saturating_add_unsigned(horizon_days)) }
     }
 
-    /// Whether some stay with this night is on sale.
+    /// Whether this night is within the window.
     pub fn contains(self, night: Date) -> bool {
         (self.first..self.last).contains(&night)
     }

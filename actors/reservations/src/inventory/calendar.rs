@@ -26,7 +26,7 @@ pub(crate) fn rows_from(
     turn.scan_after(&CALENDAR, &(room_type,), &(room_type, place(night).0 - 1), usize::MAX)
 }
 
-/// The most changes in one event to search.
+/// The maximum number of changes in one event to `search`.
 const CHANGES_MAX: usize = 256;
 
 /// Consecutive rows of one room type.
@@ -65,7 +65,7 @@ impl Calendar {
         self.room_type
     }
 
-    /// The row of a night, and the night's index in it.
+    /// The row that contains a night, and the night's index in it.
     pub fn at(&self, night: Date) -> (&Chunk, u8) {
         let (chunk, index) = place(night);
         (&self.chunks[(chunk - self.first).unsigned_abs() as usize].0, index)
@@ -85,7 +85,8 @@ impl Calendar {
         own.limit(chunk.rooms(index)).saturating_sub(chunk.taken(index))
     }
 
-    /// The rooms that are taken beyond those that exist on a night, also within the allowance. `own` is the room type's number of rooms.
+    /// The number of rooms taken above the physical count on a night, whether or not the overbooking
+    /// allowance covers them. `own` is the room type's room count.
     pub fn excess(&self, night: Date, own: u32) -> u32 {
         let (chunk, index) = self.at(night);
         chunk.taken(index).saturating_sub(chunk.rooms(index).unwrap_or(own))
@@ -110,7 +111,8 @@ impl Calendar {
         chunk.night(index)
     }
 
-    /// The restrictions that the calendar has for a rate plan on a day, or for all of them.
+    /// The calendar's restrictions on a day for a rate plan or, with `None`, only those common to all rate
+    /// plans.
     pub fn restrictions(&self, plan: Option<RatePlanId>, day: Date) -> DayRestrictions {
         let (chunk, index) = self.at(day);
         let of_room = chunk.room_restrictions(index);
@@ -140,8 +142,8 @@ impl Calendar {
         for night in stay.nights() {
             let (chunk, index) = self.at_mut(night);
             let taken = i64::from(chunk.taken(index)) + rooms;
-            // A negative number means that calendar and reservations are inconsistent. Stop this replica rather than sell by
-            // wrong numbers.
+            // A negative count means that the calendar and the reservations disagree. Stop this replica
+            // rather than sell from wrong figures.
             chunk.set_taken(index, u32::try_from(taken).expect("rooms are released once"));
             if rooms < 0 {
                 chunk.set_overbooked(
@@ -166,7 +168,7 @@ impl Calendar {
         }
     }
 
-    /// The event that says how many rooms can be sold on consecutive nights. `own` as in [`Self::free`].
+    /// The availability event for consecutive nights. `own` is as in [`Self::free`].
     pub fn availability(&self, hotel: HotelId, nights: impl Iterator<Item = Date>, own: Inventory) -> Change {
         let mut nights = nights.peekable();
         let from = nights.peek().copied().unwrap_or(Date(0));
@@ -198,8 +200,8 @@ impl Calendar {
     }
 }
 
-/// The events for the calls of [`Calendar::notify_search`] in one log entry, of any hotels. Each change has its time and absolute
-/// numbers, so it need not be ordered with the other events of its hotel.
+/// Batches all [`Calendar::notify_search`] calls of one log entry into events, across hotels. Each change
+/// carries its time and absolute counts, so it need not be ordered with its hotel's other events.
 pub(crate) fn events_to_search(changes: &[TakenRooms]) -> Vec<Outgoing> {
     let event = |changes: &[TakenRooms]| {
         Outgoing::event::<Search>(changes[0].hotel.0, &UpdateTakenRooms { changes: changes.to_vec() }.into())

@@ -15,10 +15,11 @@ use super::set_calendar;
 use crate::state::{CALENDAR_CHANGES, CalendarChangeRow, LAST_CALENDAR_CHANGE, REPLACED_NIGHTS};
 use crate::{Reservations, access, clock};
 
-/// Edits in a row of [`REPLACED_NIGHTS`]: some kilobytes, because the store reads a row together with its neighbours.
+/// The number of edits per row of [`REPLACED_NIGHTS`]. Rows are kept to a few kilobytes, because the store
+/// reads a row together with its neighbours.
 const EDITS_PER_PART: usize = 32;
 
-/// The values that the edits of a room type replace: one edit for each run of nights that have the same.
+/// The values that a room type's edits overwrite, as one edit for each run of nights with the same values.
 pub(super) fn replaced(calendar: &Calendar, edits: &[&CalendarEdit]) -> Vec<CalendarEdit> {
     let mut nights: BTreeMap<Date, CalendarChange> = BTreeMap::new();
     for (night, change) in edits.iter().flat_map(|edit| edit.each_night().map(|night| (night, &edit.change)))
@@ -57,7 +58,7 @@ pub(super) fn replaced(calendar: &Calendar, edits: &[&CalendarEdit]) -> Vec<Cale
     runs
 }
 
-/// Records a change that staff or a client has made. It has an edit.
+/// Records a change by staff or a client. The request must have at least one edit.
 pub(super) fn record(turn: &mut Turn<'_, Reservations>, request: SetCalendar, replaced: Vec<CalendarEdit>) {
     let SetCalendar { hotel, edits } = request;
     let number = turn.get(&LAST_CALENDAR_CHANGE, &hotel).unwrap_or(0) + 1;

@@ -22,9 +22,10 @@ pub(crate) struct Chunk {
     closed_to_arrival: u32,
     closed_to_departure: u32,
     min_stay: Vec<(u8, u8)>,
-    /// The rooms beyond the limit of a night: other systems have exceeded it, or the allowance for overbooking was lowered.
+    /// Rooms taken above a night's limit, because another system overbooked it or the overbooking allowance
+    /// was lowered.
     overbooked: Vec<(u8, u32)>,
-    /// The further restrictions of single rate plans.
+    /// Additional restrictions for individual rate plans.
     restrictions: BTreeMap<RatePlanId, Vec<(u8, DayRestrictions)>>,
 }
 
@@ -125,7 +126,7 @@ impl Chunk {
         set(&mut self.min_stay, night, Some(nights).filter(|nights| *nights > 1));
     }
 
-    /// The restrictions of all rate plans.
+    /// The restrictions that apply to all rate plans.
     pub fn room_restrictions(&self, night: u8) -> DayRestrictions {
         DayRestrictions {
             closed: self.stop_sell(night),
@@ -136,7 +137,7 @@ impl Chunk {
         }
     }
 
-    /// The restrictions that a rate plan has in addition.
+    /// A rate plan's additional restrictions.
     pub fn plan_restrictions(&self, plan: RatePlanId, night: u8) -> DayRestrictions {
         self.restrictions.get(&plan).and_then(|nights| find(nights, night)).unwrap_or_default()
     }

@@ -1,4 +1,4 @@
-//! Sets rates, inventory or restrictions for some nights, or for none of them.
+//! Sets rates, inventory or restrictions for a range of nights. Either all edits apply or none does.
 
 use std::collections::BTreeMap;
 
@@ -25,14 +25,16 @@ pub(crate) fn set_calendar(turn: &mut Turn<'_, Reservations>, request: SetCalend
     Ok(())
 }
 
-/// Whether its turn may take milliseconds. It publishes all nights from the first to the last, for each room type.
+/// Whether the request's turn may take milliseconds, because it publishes every night from the first to the
+/// last for each room type.
 pub(crate) fn is_large(request: &SetCalendar) -> bool {
     const NIGHTS: usize = 200;
     let span = request.edits.iter().map(|edit| edit.nights).reduce(Nights::span);
     span.is_some_and(|span| span.each().take(NIGHTS).count() * request.edits.len() >= NIGHTS)
 }
 
-/// Writes the edits, and returns those that undo them. Refuses one that is invalid, or that leaves fewer rooms than are taken.
+/// Writes the edits, and returns the edits that undo them. Refuses an edit that is invalid, or that leaves
+/// fewer rooms than are taken.
 pub(super) fn apply(
     turn: &mut Turn<'_, Reservations>,
     request: &SetCalendar,
@@ -77,7 +79,7 @@ fn check(edit: &CalendarEdit, room_type: &RoomType, calendar: &Calendar) -> Resu
     let Some(rooms) = rooms.map(|rooms| rooms.unwrap_or(room_type.rooms)) else { return Ok(()) };
     let oversold = edit.each_night().find_map(|night| {
         let (chunk, index) = calendar.at(night);
-        // A night that a portal has overbooked can keep its number.
+        // An overbooked night can keep its current room count.
         let is_lowered = rooms < chunk.rooms(index).unwrap_or(room_type.rooms);
         let is_short = chunk.taken(index) > room_type.inventory().limit(Some(rooms));
         (is_lowered && is_short).then(|| (night, chunk.taken(index)))
@@ -87,7 +89,7 @@ fn check(edit: &CalendarEdit, room_type: &RoomType, calendar: &Calendar) -> Resu
     })
 }
 
-/// Sends the nights to the feed of events and to search, and notifies the channels.
+/// Sends the changed nights to the event feed and to `search`, and notifies `channels`.
 fn notify(
     turn: &mut Turn<'_, Reservations>,
     hotel: &Hotel,
@@ -111,7 +113,7 @@ fn notify(
     turn.emit(hotel.id.0, UpdateNights { hotel: hotel.id, room_type: room_type.id, nights, at: turn.now() });
 }
 
-/// Whether the change is about more than the number of rooms that can be sold.
+/// Whether the change affects prices or restrictions, not just availability.
 fn changes_rates(change: &CalendarChange) -> bool {
     !change.prices.is_empty()
         || !change.restrictions.is_empty()

@@ -1,5 +1,5 @@
-//! The rooms that a reservation takes, by room type and night, and how they are exchanged for others in one turn. A pick-up
-//! exchanges them with its block first.
+//! The inventory that a reservation uses, by room type and night, and its atomic exchange for other rooms. A
+//! pick-up draws on its block before general inventory.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,12 +16,12 @@ use crate::state::{BLOCKS, ROOM_TYPES};
 /// The number of rooms by room type and night.
 pub(crate) type Taken = BTreeMap<(RoomTypeId, Date), u32>;
 
-/// The rooms of a reservation. The two counts differ after an upgrade.
+/// The rooms that a reservation uses. The two counts differ after an upgrade.
 #[derive(Default)]
 pub(crate) struct Rooms {
-    /// As the calendar counts them.
+    /// As counted in the calendar.
     pub taken: Taken,
-    /// As its block counts them, if it has one.
+    /// As counted against its block, if it has one.
     pub picked_up: Taken,
 }
 
@@ -42,7 +42,7 @@ pub(crate) fn after_change(reservation: &Reservation, quote: &Quote) -> Rooms {
     )
 }
 
-/// The rooms of two stays of which one will be given up: where both need the same rooms, they are taken once.
+/// The rooms needed to hold two alternative stays. Rooms that both need are counted once.
 pub(crate) fn of_both(one: &Rooms, other: &Rooms) -> Rooms {
     Rooms { taken: larger(&one.taken, &other.taken), picked_up: larger(&one.picked_up, &other.picked_up) }
 }
@@ -66,7 +66,7 @@ pub(crate) fn of_reservation(reservation: &Reservation) -> Rooms {
     }
 }
 
-/// The rooms of both.
+/// Adds two room counts.
 pub(crate) fn sum(mut one: Taken, other: &Taken) -> Taken {
     for (place, rooms) in other {
         *one.entry(*place).or_default() += rooms;
@@ -74,7 +74,7 @@ pub(crate) fn sum(mut one: Taken, other: &Taken) -> Taken {
     one
 }
 
-/// The rooms of `one` that `other` does not have.
+/// Subtracts `other` from `one`, stopping at 0.
 fn without(mut one: Taken, other: &Taken) -> Taken {
     one.retain(|place, rooms| {
         *rooms = rooms.saturating_sub(other.get(place).copied().unwrap_or(0));
@@ -83,7 +83,7 @@ fn without(mut one: Taken, other: &Taken) -> Taken {
     one
 }
 
-/// Refuses an [`exchange`] for which rooms are missing, besides those that its `block` gives up.
+/// Refuses an [`exchange`] if there are not enough rooms, counting those that its `block` releases.
 pub(crate) fn check_exchange(
     turn: &Turn<'_, Reservations>,
     block: Option<BlockId>,
@@ -109,7 +109,8 @@ pub(crate) fn check(
     shortage(turn, before, after, today).map_or(Ok(()), |(_, night)| Err(Refusal::SoldOut { night }))
 }
 
-/// The first room type and night that lacks rooms which `after` has beyond `before`. Nights before `today` are not sold to others any more.
+/// The first room type and night without enough free rooms for the increase from `before` to `after`. Nights
+/// before `today` are ignored, because they can no longer be sold.
 pub(crate) fn shortage(
     turn: &Turn<'_, Reservations>,
     before: &Taken,
@@ -126,8 +127,12 @@ pub(crate) fn shortage(
     None
 }
 
-/// A reservation releases the rooms of `before` and takes those of `after`. The calendar gets only the difference that its block does
-/// not make up, so a room that passes between the two is never on sale.
+/// Releases a reservation's rooms `before`, and takes the rooms `after`. For a pick-up, the calendar changes
+/// only by the difference that its block does not cover, so a room that passes between the two is never on
+/// sale.
+///
+/// For example, a block has 10 rooms, and the calendar counts all 10 as taken. Picking up 2 leaves 8 blocked
+/// and 2 booked, so the calendar still counts 10.
 pub(crate) fn exchange(
     turn: &mut Turn<'_, Reservations>,
     reservation: &Reservation,
@@ -144,14 +149,14 @@ pub(crate) fn exchange(
     let blocked = block.blocked();
     let new = sum(blocked.clone(), &after.taken);
     replace(turn, block.hotel, &old, &new, now);
-    // The block gets back the room of an upgraded stay, even if that room was sold since.
+    // An upgraded stay returns its original room to the block, even if that room has since been sold.
     let mut returned = without(new, &old);
     returned.retain(|place, _| blocked.contains_key(place));
     mark_overbooked(turn, &returned, Date(0));
 }
 
-/// Releases the rooms of `before` and takes those of `after`, and notifies search and the feed of events of the nights that
-/// changed. Reservations use [`exchange`].
+/// Releases the rooms `before`, takes the rooms `after`, and reports the changed nights to `search` and the
+/// event feed. Reservations use [`exchange`].
 pub(crate) fn replace(
     turn: &mut Turn<'_, Reservations>,
     hotel: HotelId,
@@ -164,7 +169,7 @@ pub(crate) fn replace(
     }
 }
 
-/// [`replace`], which returns the events of the feed to a caller that publishes them with its own.
+/// Like [`replace`], but returns the events for the caller to publish with its own.
 pub(crate) fn write(
     turn: &mut Turn<'_, Reservations>,
     hotel: HotelId,
@@ -183,7 +188,7 @@ pub(crate) fn write(
     for (room_type, nights) in changed {
         let (Some((first, _)), Some((last, _))) = (nights.first(), nights.last()) else { continue };
         let mut calendar = Calendar::of_turn(turn, room_type, *first, *last);
-        // Consecutive nights with the same difference are part of one stay.
+        // Consecutive nights with the same difference are handled as one stay.
         let runs = nights.chunk_by(|one, next| one.0.plus_days(1) == next.0 && one.1 == next.1);
         // Outages and closures can be longer than a stay.
         let runs = runs.flat_map(|run| run.chunks(StayDates::NIGHTS_MAX as usize)).filter_map(|run| {
@@ -204,7 +209,8 @@ pub(crate) fn write(
     events
 }
 
-/// Marks those of these nights as overbooked on which more rooms are taken than the hotel sells, and returns them in order.
+/// Marks these nights as overbooked where the rooms taken exceed the limit, and returns the marked nights in
+/// order.
 pub(crate) fn mark_overbooked(turn: &mut Turn<'_, Reservations>, taken: &Taken, today: Date) -> Vec<Date> {
     let mut nights = BTreeSet::new();
     for (room_type, night) in taken.keys().filter(|(_, night)| *night >= today) {
@@ -218,7 +224,7 @@ pub(crate) fn mark_overbooked(turn: &mut Turn<'_, Reservations>, taken: &Taken, 
     nights.into_iter().collect()
 }
 
-/// The inventory of a room type; none if it is unknown.
+/// The inventory of a room type. It is empty for an unknown type.
 pub(crate) fn inventory(turn: &Turn<'_, Reservations>, room_type: RoomTypeId) -> Inventory {
     turn.get(&ROOM_TYPES, &room_type).map(|facts| facts.inventory()).unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-//! The decisions that the end of a business day leaves to staff.
+//! The night audit: tasks that staff must resolve at the end of a business day.
 
 use std::collections::BTreeSet;
 
@@ -54,7 +54,7 @@ pub(crate) fn get_day(view: &View<'_>, caller: &Principal, request: &GetDay) -> 
     Ok(Day { lists, audit, task_stays })
 }
 
-/// The tasks about stays that should have begun or ended, are in house, or begin soon.
+/// Tasks for stays that are overdue to arrive or depart, are in house, or arrive soon.
 fn tasks_of_stays(
     view: &View<'_>,
     hotel: &Hotel,
@@ -110,7 +110,7 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
         let of_night = |night| Overbooking {
             night,
             room_type: room_type.id,
-            // A closure need not be a guest, so its feed has the task.
+            // A closure may not be a booking, so it is reported as a feed task instead.
             rooms: calendar.excess(night, room_type.rooms).saturating_sub(crate::feeds::closed_rooms(
                 &fed,
                 room_type.id,

@@ -1,4 +1,4 @@
-//! Adds up the figures of some days in one pass. Their keys are moved, and not copied.
+//! Adds up the figures of several days in one pass. Keys are moved rather than copied.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -66,7 +66,7 @@ impl Sums {
             }
             Measure::TaxBase(key, rate, name) => {
                 let tax = self.tax(key);
-                // Without a rate it counts nights, and no money.
+                // Without a rate, the base counts nights rather than money.
                 add(&mut tax.rates.entry(rate).or_default().0, rate.map_or(0, |_| amount));
                 add(tax.names.entry((rate, name)).or_default(), amount.saturating_abs());
             }
@@ -106,7 +106,8 @@ impl Sums {
         }
     }
 
-    /// Each night has a room type and a source, so the day counts only the former.
+    /// Adds an amount to its group. Each night appears under both a room type and a source, so only room
+    /// types count towards the day.
     fn add_to(&mut self, day: Option<&mut Performance>, group: Breakdown, field: Field, amount: i64) {
         match group {
             Breakdown::RoomType(name) => {
@@ -165,11 +166,12 @@ impl Sums {
 }
 
 impl Tax {
-    /// The name that most charges at the `wanted` rates have. The hotel's present name could change a closed day.
+    /// The name used by most charges at the `wanted` rates. Using the tax's current name could change the
+    /// report of a closed day.
     fn name(&self, key: &TaxKey, wanted: &dyn Fn(Option<Percent>) -> bool) -> String {
         match self.names.iter().max_by_key(|((rate, _), weight)| (wanted(*rate), **weight)) {
             Some(((_, name), _)) => name.clone(),
-            // A day can have only the rounding of an invoice.
+            // A day's only tax entry can be an invoice's rounding difference, which has no name.
             None if key.id.is_empty() => "VAT".to_owned(),
             None => key.id.clone(),
         }

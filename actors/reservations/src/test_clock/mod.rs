@@ -27,11 +27,11 @@ use crate::{Reservations, access, books, clock, zone};
 
 /// The most timers that one turn fires.
 const FIRED_MAX: usize = 256;
-/// So many rows of the books count as one timer.
+/// This many rows of the books count as one timer towards [`FIRED_MAX`].
 const ROWS_OF_TIMER: usize = 20;
 
-/// The refund of a no-show that was recorded before its hotel got a test clock follows the clock if the stay began at most so many
-/// days ago. Others are sent at the server's time.
+/// A new test clock takes over a no-show's pending refund only if the stay began within this many days. Older
+/// refunds are sent by the server's clock.
 const NO_SHOW_DAYS: i32 = 31;
 
 pub(crate) fn create(
@@ -69,7 +69,7 @@ pub(crate) fn advance(
     Ok(read(turn, hotel))
 }
 
-/// Returns whether the clock is deleted. Otherwise more timers have to fire first.
+/// Deletes a test clock, and returns whether it is gone. If not, more timers must fire first.
 pub(crate) fn delete(turn: &mut Turn<'_, Reservations>, request: &DeleteTestClock) -> Result<bool, Refusal> {
     let hotel = request.hotel;
     check_exists(turn, hotel)?;
@@ -79,7 +79,8 @@ pub(crate) fn delete(turn: &mut Turn<'_, Reservations>, request: &DeleteTestCloc
     if is_done {
         turn.remove(&TEST_CLOCKS, &hotel);
         ari_watch::time_changed(turn, hotel);
-        // The days that the clock has closed stay closed, and are sealed without waiting for them.
+        // Days closed under the test clock stay closed, and are sealed now rather than when the server's
+        // clock reaches them.
         let mut books = books::Books::current(turn, hotel);
         if books.has_work() {
             books.wake_at(turn, turn.now());
@@ -91,7 +92,7 @@ pub(crate) fn delete(turn: &mut Turn<'_, Reservations>, request: &DeleteTestCloc
     Ok(is_done)
 }
 
-/// The bank has changed: all hotels are back at the server's time, so that their new books do not begin in the future.
+/// Ends all test clocks when the bank mode changes, so that the new books do not begin in the future.
 pub(crate) fn end_all(turn: &mut Turn<'_, Reservations>) {
     for (hotel, _) in turn.scan(&TEST_CLOCKS, &(), usize::MAX) {
         turn.remove(&TEST_CLOCKS, &hotel);
@@ -100,7 +101,7 @@ pub(crate) fn end_all(turn: &mut Turn<'_, Reservations>) {
     }
 }
 
-/// Gives the next timers of a clock that has [ended](end_all) to the kernel.
+/// Hands the next batch of an [ended](end_all) clock's timers to the kernel.
 fn hand_over(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     let timers = turn.scan(&HOTEL_TIMERS, &(hotel,), FIRED_MAX);
     if timers.len() == FIRED_MAX {
@@ -112,12 +113,13 @@ fn hand_over(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     }
 }
 
-/// A timer of a hotel may be due, although nobody has advanced its clock.
+/// Fires a hotel's timers that have fallen due as real time passed.
 pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     if !turn.has(&TEST_CLOCKS, &hotel) {
         return hand_over(turn, hotel);
     }
-    // After an advance there are timers of the kernel that are too late: they find nothing, and set no further ones.
+    // An advance leaves stale kernel timers behind. They find nothing due, and must not schedule further
+    // ones.
     if run(turn, hotel, Some(clock::now(turn, hotel))) > 0 {
         arm(turn, hotel);
     }
@@ -145,8 +147,9 @@ fn read(turn: &Turn<'_, Reservations>, hotel: HotelId) -> TestClock {
     TestClock { hotel, now: clock::now(turn, hotel), created_at }
 }
 
-/// Fires the hotel's timers that are due until `to`, or all of them, each at its time, and then sets the clock to `to`. Returns how
-/// many have fired. If that are [`FIRED_MAX`], more may be due, and the clock stays at the time of the last one.
+/// Fires the hotel's timers that are due by `to`, or all of them, each at its own time, and then sets the
+/// clock to `to`. Returns how many fired. If that reaches [`FIRED_MAX`], more may be due, and the clock stays
+/// at the time of the last one.
 fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>) -> usize {
     let mut fired = 0;
     // One at a time, because the end of a day sets the timer of the next.
@@ -156,7 +159,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
     {
         fired += 1;
         turn.remove(&HOTEL_TIMERS, &key);
-        // Without the clock, stays of the next months are still to come.
+        // The clock is being deleted. These timers concern future dates, so the kernel takes them over.
         if to.is_none()
             && matches!(
                 timer,
@@ -183,7 +186,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
                 fired += books::close::wake(turn, hotel) / ROWS_OF_TIMER;
                 fired += crate::invoices::automatic::issue_due(turn, hotel);
             }
-            // Not of a hotel: see `HotelClock::schedule`.
+            // These never run on a hotel's clock: see `HotelClock::schedule`.
             Timer::ForgetHold(..)
             | Timer::TestClock(_)
             | Timer::CancelTestBookings(_)
@@ -211,7 +214,7 @@ fn set_forward(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Timestamp)
     }
 }
 
-/// Has the kernel wake the hotel when its next timer is due.
+/// Schedules a kernel timer for when the hotel's next timer is due.
 fn arm(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     let ahead_millis = turn.get(&TEST_CLOCKS, &hotel).map_or(0, |row| row.ahead_millis);
     if let Some(((_, at, _), _)) = turn.scan(&HOTEL_TIMERS, &(hotel,), 1).pop() {
@@ -219,11 +222,11 @@ fn arm(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     }
 }
 
-/// Lets open holds, due refunds, charges and invitations to review from before the creation of the clock follow it. The timers that they have already find
-/// nothing to do if the clock was faster.
+/// Moves existing holds, refunds, charges and invitations onto a new test clock. Their kernel timers remain,
+/// and do nothing if the test clock has fired first.
 fn adopt_timers(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     let clock = HotelClock::of(turn, hotel);
-    // The days that the clock closes are tests too.
+    // Days closed under a test clock are test data too.
     let mut books = books::Books::current(turn, hotel);
     books.has_tests = true;
     books.wake_at(turn, books.wakes_at);
@@ -239,7 +242,7 @@ fn adopt_timers(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
             clock.schedule(turn, at, reservation.id, Timer::ExpireHold(reservation.id));
         }
     }
-    // This replaces the timer that a recent option has got above.
+    // This replaces the timer that a recent option was given above.
     for ((.., id), ()) in turn.scan(&DEADLINES, &(hotel, Deadline::OfOption as u8), usize::MAX) {
         if let Some(at) = find(turn, id).and_then(|option| option.hold_expires_at()) {
             clock.schedule(turn, at, id, Timer::ExpireOption(id));
