@@ -1,4 +1,5 @@
-//! The invoices of companies: one for the charges of many reservations. Each reservation records its lines, as for its own invoices.
+//! Company invoices. Each covers the charges of many reservations, and each reservation records which of its
+//! lines are on it, as for its own invoices.
 
 use contracts::reservations::{
     AccountEntry, AccountItem, COMPANY_INVOICE_LINES_MAX, CompanyInvoiced, CompanyRefusal, FolioLine,
@@ -19,13 +20,15 @@ use crate::companies::ledger::{Ledger, entry_of};
 use crate::companies::{self, payments};
 use crate::state::{INVOICES, LETTERHEADS, UNINVOICED};
 
-/// The most rows of the index that are read. Those of tests from before going live are skipped.
+/// The maximum number of index rows read. Rows of test bookings from before going live are skipped.
 const ROWS_MAX: usize = 10 * INVOICED_BOOKINGS_MAX;
-/// The most folio lines of the reservations that one turn writes. The credit note writes them again, and both must fit into a turn.
+/// The maximum total of folio lines in the reservations on one invoice. Both the invoice and its credit note
+/// rewrite them all, and each must fit into a turn.
 const FOLIO_LINES_MAX: usize = 50_000;
-/// The most bytes of names, references and descriptions on all lines. The limits of the PDF allow for this much.
+/// The maximum size of names, references and descriptions on all lines, in bytes. The PDF's limits allow this
+/// much.
 const TEXT_BYTES_MAX: usize = 600_000;
-/// The most guests that are named for a reservation.
+/// The maximum number of guests named per reservation.
 const NAMES_MAX: usize = 3;
 
 /// The charges of a new invoice.
@@ -100,7 +103,7 @@ pub(crate) fn invoice_company(
         Recipient { buyer: details.buyer(), guest_name: String::new(), guests, salt: turn.fresh_random() };
     let invoice = chain::append(turn, &hotel, content, recipient);
     for (booking, numbers) in invoice.content.bookings.iter().zip(folio_lines) {
-        // Read again: saving the one before may have given it another room.
+        // Read it again: saving the previous reservation may have changed its room.
         let Some(mut reservation) = find(turn, booking.reservation) else { continue };
         reservation.company_invoices.push(CompanyInvoiced {
             company: request.company,
@@ -117,7 +120,7 @@ pub(crate) fn invoice_company(
     Ok(status(invoice, Some(&entry)))
 }
 
-/// Cancels the invoice of a company. Its payments become credit, which the next invoice takes.
+/// Cancels a company's invoice. Its payments become unallocated credit, which is applied to the next invoice.
 pub(super) fn issue_credit_note(
     turn: &mut Turn<'_, Reservations>,
     invoice: Invoice,
@@ -163,7 +166,7 @@ pub(super) fn issue_credit_note(
     Ok(status(note, Some(&entry)))
 }
 
-/// Notes a credit note on the reservations of its invoice, whose charges can then be invoiced again.
+/// Records a credit note on its invoice's reservations, whose charges can then be invoiced again.
 pub(super) fn mark_cancelled(
     turn: &mut Turn<'_, Reservations>,
     ledger: Ledger,
@@ -179,7 +182,7 @@ pub(super) fn mark_cancelled(
     }
 }
 
-/// A company's document with the state of its entry.
+/// A company's invoice or credit note, with the state of its account entry.
 pub(super) fn status(invoice: Invoice, entry: Option<&AccountEntry>) -> InvoiceStatus {
     InvoiceStatus {
         payer: invoice
@@ -207,7 +210,8 @@ pub(super) fn item(content: &InvoiceContent) -> AccountItem {
     }
 }
 
-/// The earliest reservations, as far as they fit. Each has its charges until the date, or none.
+/// The charges up to the requested date, from as many of the earliest reservations as fit. A reservation is
+/// included whole or not at all.
 fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompany) -> Charges {
     let ids: Vec<ReservationId> = match request.reservation {
         Some(id) => vec![id],
@@ -251,7 +255,7 @@ fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompa
     all
 }
 
-/// About the length of the texts of a reservation's lines. Each of them repeats the guests and the reference.
+/// The approximate size of the text on a reservation's lines. Each line repeats the guests and the reference.
 fn text_bytes(guests: &InvoicedGuests, lines: &[InvoiceLine]) -> usize {
     let repeated: usize = guests.names.iter().chain(&guests.reference).map(String::len).sum();
     lines.iter().map(|line| repeated + codec::encode(&line.item).len()).sum()

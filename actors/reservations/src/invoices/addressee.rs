@@ -1,4 +1,4 @@
-//! Who gets a reservation's document by mail when it is issued.
+//! Decides who receives a reservation's invoice or credit note by email when it is issued.
 
 use contracts::reservations::{GuestRecord, InvoiceContent, InvoiceForm, Payer, Reservation, Source};
 use domain::GuestId;
@@ -14,7 +14,7 @@ pub(crate) fn email_of(
     form: InvoiceForm,
     guest: impl FnOnce(GuestId) -> Option<GuestRecord>,
 ) -> Option<String> {
-    // The guest may have paid another price to the portal, and has a receipt for that.
+    // The guest may have paid the portal a different price, and has its receipt.
     let is_paid_to_portal =
         matches!(reservation.source, Source::Channel { .. }) && reservation.folio.paid_elsewhere() > 0;
     let is_unproven = form == InvoiceForm::Automatic && !reservation.may_mail_typed_texts();
@@ -32,7 +32,7 @@ pub(crate) fn email_of(
     Some(email).filter(|email| !email.is_empty())
 }
 
-/// The time of a new document, if somebody gets it.
+/// The time at which a new document is emailed, or `None` if it has no recipient.
 pub(super) fn mailed_at(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,

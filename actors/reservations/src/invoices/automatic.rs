@@ -1,4 +1,4 @@
-//! The documents that need no decision of staff: the invoices at the end of a day, and some credit notes.
+//! Automatic documents: the invoices at the end of a day, and credit notes that need no decision by staff.
 //! [`Reservation::payers_to_invoice`] has the rules.
 
 use contracts::payments::BankMode;
@@ -15,10 +15,10 @@ use crate::state::{
     BANK, HOTELS, INVOICE_SEQUENCE, INVOICES, INVOICES_DUE, LAST_INVOICE, LETTERHEADS, Timer,
 };
 
-/// The rooms whose reservations one turn writes, so that holds go on between the turns of a large day.
+/// The number of rooms invoiced per turn, so that a busy day's invoicing does not block holds.
 const ROOMS_MAX: usize = 25;
 
-/// Issues the next documents of the days that are closed, and returns the number of their rooms.
+/// Issues the next batch of documents for closed days, and returns the number of rooms processed.
 pub(crate) fn issue_due(turn: &mut Turn<'_, Reservations>, id: HotelId) -> usize {
     let Some(open_day) = turn.get(&BOOKS, &id).map(|books| books.open_day) else { return 0 };
     let next = |turn: &Turn<'_, Reservations>| {
@@ -42,12 +42,13 @@ pub(crate) fn issue_due(turn: &mut Turn<'_, Reservations>, id: HotelId) -> usize
     done
 }
 
-/// Cancels the invoices of a reservation that are certainly wrong. Their charges are invoiced again when the day closes.
+/// Credits a reservation's invoices that are definitely wrong. Their charges are invoiced again when the day
+/// closes.
 pub(crate) fn credit_outdated(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
     let Some(hotel) = turn.get(&HOTELS, &reservation.hotel).map(|row| row.hotel) else { return };
     let before = reservation.invoices.clone();
-    // If this is refused, the night audit keeps its task.
+    // If this is refused, the task stays on the night audit.
     let _ = credit(turn, &hotel, &mut reservation);
     if reservation.invoices != before {
         let now = clock::now(turn, hotel.id);
@@ -80,11 +81,11 @@ fn issue_for(
         return;
     }
     let before = reservation.invoices.clone();
-    // If invoices are turned on later, another system has invoiced this stay.
+    // If invoicing is disabled, assume that another system invoices this stay, even if it is enabled later.
     reservation.is_invoiced_by_staff =
         write_all(turn, hotel, &mut reservation, open_day, letterhead).is_err();
     if reservation.invoices == before {
-        // No reader sees a change, so it keeps its version.
+        // Nothing visible has changed, so the version stays the same.
         crate::stored::put(turn, &reservation);
     } else {
         let now = clock::now(turn, hotel.id);
@@ -100,7 +101,7 @@ fn write_all(
     letterhead: &str,
 ) -> Result<(), Refusal> {
     credit(turn, hotel, reservation)?;
-    // Each round adds an invoice, and a reservation has a limited number of them.
+    // The loop ends: each round adds an invoice, and a reservation has a limited number of them.
     while let Some((_, payer)) = reservation.payers_to_invoice().into_iter().find(|(day, _)| *day < open_day)
     {
         let address = reservation.details.invoice.as_ref().filter(|_| payer == Payer::Booker);
@@ -119,7 +120,7 @@ fn write_all(
                 payer: Some(payer),
                 lines: Some(lines.clone()),
                 paid: None,
-                // Days to pay would stop the charges of the saved card.
+                // Payment terms would stop the saved card from being charged.
                 payment_days: Some(0),
                 language: None,
                 is_test: turn.get(&BANK, &0).is_some_and(BankMode::is_test),
@@ -128,7 +129,7 @@ fn write_all(
             };
             match write_invoice(turn, hotel, reservation, payer, request, form) {
                 Ok(_) => break,
-                // The other charges get a further invoice.
+                // The remaining charges go on another invoice.
                 Err(Refusal::Invalid(InvalidField::TooManyInvoiceLines { .. })) => {
                     lines.truncate(lines.len() / 2);
                 }
@@ -139,7 +140,8 @@ fn write_all(
     Ok(())
 }
 
-/// Only `search` has the logo, and a turn cannot ask for it. So it is that of the hotel's last document, if that has one.
+/// The letterhead for an automatic invoice. Only `search` has the logo, and a turn cannot query it, so this
+/// reuses the letterhead of the hotel's last document if that has a logo.
 fn letterhead(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> String {
     let last = turn.get(&LAST_INVOICE, &hotel.id).and_then(|last| {
         let id = turn.get(&INVOICE_SEQUENCE, &(hotel.id, last.sequence))?;

@@ -1,5 +1,5 @@
-//! The numbers and the hashes of a hotel's documents. Each document contains the hash of the one before, so none can be changed or
-//! removed unnoticed.
+//! The numbering and hash chain of a hotel's invoices and credit notes. Each contains the hash of the
+//! previous one, so none can be changed or removed unnoticed.
 
 use contracts::reservations::{Invoice, InvoiceContent, Recipient};
 use domain::{DocumentNumber, Hotel, Invoicing};
@@ -11,7 +11,7 @@ use crate::books::Entering;
 use crate::state::{INVOICE_SEQUENCE, INVOICES, INVOICES_BY_DATE, LAST_INVOICE, LastInvoice, LastNumber};
 use crate::{Effect, Reservations};
 
-/// The start of the numbers of tests.
+/// The prefix of test documents' numbers.
 const TEST_PREFIX: &str = "TEST-";
 
 /// Numbers a document, links it to the hotel's last one, stores it, and mails it to its payer.
@@ -34,14 +34,14 @@ pub(super) fn append(
     (content.previous_hash, content.recipient_hash) = (last.hash, personal_hash(&content, &recipient));
     let invoice = Invoice { hash: hash(&erased(&content)), content, recipient: Some(recipient) };
     store(turn, &invoice, Entering::Posted);
-    // The mail follows the earlier ones about its reservation.
+    // Use the reservation's ordering key, so that this mail follows its earlier ones.
     let subject = invoice.content.subject;
     let key = subject.reservation().map(|id| id.0).or(subject.company().map(|id| id.0)).unwrap_or_default();
     turn.effect(key, &Effect::MailInvoice { invoice: invoice.content.id });
     invoice
 }
 
-/// Stores the next document of its hotel, and enters its rounding in the journal.
+/// Stores a hotel's next document, and posts its rounding difference to the journal.
 pub(super) fn store(turn: &mut Turn<'_, Reservations>, invoice: &Invoice, entering: Entering) {
     let InvoiceContent { id, hotel, sequence, .. } = invoice.content;
     let last = after(turn.get(&LAST_INVOICE, &hotel).unwrap_or_default(), invoice, turn.generation());
@@ -52,7 +52,7 @@ pub(super) fn store(turn: &mut Turn<'_, Reservations>, invoice: &Invoice, enteri
     super::rounding::enter(turn, &invoice.content, entering);
 }
 
-/// The end of a chain with one more document.
+/// The end of the chain after appending a document.
 pub(super) fn after(last: LastInvoice, invoice: &Invoice, generation: u32) -> LastInvoice {
     let number = Some(LastNumber { position: invoice.content.position, generation });
     let (real, test) = if invoice.content.is_test { (last.real, number) } else { (number, last.test) };
@@ -70,7 +70,7 @@ const fn last_number(last: &LastInvoice, next: &InvoiceContent) -> Option<LastNu
     if next.is_test { last.test } else { last.real }
 }
 
-/// Whether a document has the content and the recipient of its hashes.
+/// Whether a document's content and recipient match its hashes.
 pub(super) fn is_unchanged(Invoice { content, recipient, hash: stored }: &Invoice) -> bool {
     let lasting = erased(content);
     hash(&lasting) == *stored
@@ -80,19 +80,20 @@ pub(super) fn is_unchanged(Invoice { content, recipient, hash: stored }: &Invoic
         }
 }
 
-/// The content as an erasure leaves it. The chain has the hashes of these, so that it outlasts the retention period.
+/// The content after erasure. The chain hashes this form, so that it can still be verified after the
+/// retention period.
 fn erased(content: &InvoiceContent) -> InvoiceContent {
     let mut content = content.clone();
     content.erase();
     content
 }
 
-/// The hash of all that an erasure removes.
+/// The hash of the personal data that an erasure removes.
 fn personal_hash(content: &InvoiceContent, recipient: &Recipient) -> [u8; 32] {
     hash(&(recipient, content.clone().texts()))
 }
 
-/// The stored encoding leaves out fields that have their default, so a field that is added later changes no hash.
+/// The stored encoding omits fields that have their default value, so adding a field later changes no hash.
 fn hash(value: &impl serde::Serialize) -> [u8; 32] {
     Sha256::digest(codec::encode(value)).into()
 }

@@ -12,10 +12,10 @@ use group::{Call, Client, Failure};
 use guest_texts::{Locale, guest_name, tax_name, text};
 use serde_json::{Value, json};
 
-/// Renders the file. `call` is in the name of `reservations`.
+/// Renders the file. `call` is made as `reservations`.
 ///
 /// # Errors
-/// Returns the refusal of pdf, or an error if it is unavailable.
+/// When `pdf` refuses the request or is unavailable.
 pub async fn invoice_pdf(
     client: &Client,
     call: &Call,
@@ -87,12 +87,13 @@ fn data(document: &InvoiceDocument) -> Value {
         "brand": brand(&document.letterhead),
         "factur_x": content.has_xml().then(|| super::xml::of(invoice)), "title": title(content),
         "is_simplified": content.form == InvoiceForm::Simplified,
-        // The country of an address that the guest has typed is only a guess.
+        // For an address entered by the guest, the country is only a guess.
         "is_typed": content.form == InvoiceForm::Automatic,
     })
 }
 
-/// The letterhead of an automatic invoice has the hotel's colour as it was entered, because a turn computes no contrast.
+/// Makes the letterhead's colour readable on white. An automatic invoice stores the colour as entered,
+/// because a turn does not compute contrast.
 fn brand(letterhead: &str) -> Value {
     let mut brand = serde_json::from_str::<Value>(letterhead).unwrap_or_default();
     if let Some(colour) = brand["colour"].as_str().and_then(|text| text.parse::<Colour>().ok()) {
@@ -101,14 +102,15 @@ fn brand(letterhead: &str) -> Value {
     brand
 }
 
-/// The number and the sum of the lines before the taxes. A company's invoice has these after each of its reservations instead.
+/// The count and sum of the lines before the taxes. A company's invoice has a subtotal after each reservation
+/// instead.
 fn subtotal(content: &InvoiceContent) -> Option<Value> {
     let count = content.lines.iter().position(InvoiceLine::is_tax);
     let count = count.filter(|count| *count > 0 && content.bookings.len() <= 1)?;
     Some(json!({ "lines": count, "net": content.lines[..count].iter().map(|line| line.net).sum::<i64>() }))
 }
 
-/// The hotel's word for VAT. A name with a digit is that of one rate.
+/// The hotel's name for VAT. A name that contains a digit is skipped, because it refers to one rate.
 fn vat_name(content: &InvoiceContent) -> String {
     let is_plain =
         |name: &&String| !name.is_empty() && !name.contains(|letter: char| letter.is_ascii_digit());
@@ -116,7 +118,7 @@ fn vat_name(content: &InvoiceContent) -> String {
     own.cloned().unwrap_or_else(|| text!(guest_texts::locale(&content.language), "invoice-vat"))
 }
 
-/// A VAT with its rate, or the words for the amounts without one.
+/// The label of a VAT rate, or of the amounts without VAT.
 pub(super) fn vat_text(content: &InvoiceContent, vat: &VatAmount) -> String {
     let locale = guest_texts::locale(&content.language);
     match vat.rate {
@@ -157,7 +159,8 @@ pub struct Described<'a> {
     pub reservation: Option<ReservationId>,
 }
 
-/// The lines of an invoice. Those for a company name their guests, their booking and its reference.
+/// An invoice's lines with their texts. On a company's invoice, each names its guests, booking number and
+/// reference.
 pub fn described(invoice: &Invoice) -> Vec<Described<'_>> {
     let (content, locale) = (&invoice.content, guest_texts::locale(&invoice.content.language));
     let mut bookings = content

@@ -1,4 +1,5 @@
-//! Takes over the documents of another server unchanged, so that their hashes stay valid and the chain goes on here.
+//! Imports invoices and credit notes from another server unchanged, so that their hashes stay valid and the
+//! chain continues here.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -61,7 +62,7 @@ pub(crate) fn import_invoices(
             turn.put(&LETTERHEADS, &(hotel, hash), &text);
         }
         chain::store(turn, invoice, Entering::Moved);
-        // Saving its reservation lists any other document.
+        // Other documents are indexed when their reservation is saved.
         let InvoiceContent { id, subject, issued_at, sequence, .. } = invoice.content;
         if subject.company().is_some() {
             turn.put(&INVOICES_BY_CHANGE, &(hotel, issued_at, sequence), &id);
@@ -74,12 +75,13 @@ pub(crate) fn import_invoices(
     Ok(())
 }
 
-/// Anybody can compute a hash, so it does not show that sums of the amounts cannot overflow.
+/// Bounds the amounts, so that sums cannot overflow. A valid hash does not prove that, because anyone can
+/// compute one.
 fn is_within_limits(content: &InvoiceContent) -> bool {
     let vat = content.vat.iter().flat_map(|vat| [vat.net, vat.amount, vat.difference]);
     let paid = content.payments.iter().map(|payment| payment.amount).chain([content.total, content.paid]);
     let mut amounts = content.lines.iter().map(|line| line.net).chain(vat).chain(paid);
-    // The first reservation on a company's invoice is taken whole, whatever its lines.
+    // A company's invoice always includes its first reservation whole, so it can exceed the usual limit.
     let lines_max =
         if content.subject.company().is_some() { 2 * COMPANY_INVOICE_LINES_MAX } else { INVOICE_LINES_MAX };
     content.lines.len().max(content.vat.len()).max(content.bookings.len()) <= lines_max
@@ -88,7 +90,7 @@ fn is_within_limits(content: &InvoiceContent) -> bool {
         && amounts.all(|amount| (-AMOUNT_MAX..=AMOUNT_MAX).contains(&amount))
 }
 
-/// Links a document to its reservation. The import of the reservation has marked its invoices, by their numbers.
+/// Links a document to its reservation. The imported reservation already lists its invoices by number.
 fn mark(reservation: &mut Reservation, invoice: &Invoice) -> Result<(), InvalidField> {
     let (content, count) = (&invoice.content, reservation.invoices.len());
     let number = content.cancels.as_ref().map_or(&content.number, |cancelled| &cancelled.number);

@@ -1,5 +1,6 @@
-//! Posts an entry of another server to a company's account. An invoice takes its charges in the same turn, and an entry brings its
-//! allocations to earlier ones only, so the account adds up after each entry.
+//! Imports an entry from another server into a company's account. An invoice is linked to its charges in the
+//! same turn, and an entry restores only its allocations to earlier entries, so the account balances after
+//! each one.
 
 use contracts::reservations::InvalidField::{RecordChanged, RecordOutOfOrder};
 use contracts::reservations::{
@@ -14,7 +15,7 @@ use crate::booking::{find, save};
 use crate::companies::ledger::Ledger;
 use crate::state::{ACCOUNT_ENTRIES, ENTRIES_BY_INVOICE, INVOICES, INVOICES_BY_CHANGE, LAST_ACCOUNT_ENTRY};
 
-/// Adds the next entry of one of the hotel's companies. A refusal drops the writes of the turn.
+/// Adds the next entry to a company's account. A refusal discards the turn's writes.
 pub(crate) fn insert(
     turn: &mut Turn<'_, Reservations>,
     hotel: &Hotel,
@@ -33,7 +34,7 @@ pub(crate) fn insert(
         require(content.hotel == hotel.id && is_entry_of(&entry, content))?;
         require(!turn.has(&ENTRIES_BY_INVOICE, &content.id))?;
         entry.item = item(content);
-        // The entry lists it from now on.
+        // From now on, it is indexed through its entry.
         turn.remove(&INVOICES_BY_CHANGE, &(hotel.id, content.issued_at, content.sequence));
     }
     let allocations = std::mem::take(&mut entry.allocations);
@@ -78,7 +79,8 @@ fn is_entry_of(entry: &AccountEntry, content: &InvoiceContent) -> bool {
         && (amount, content.currency) == (entry.amount, entry.currency)
 }
 
-/// Notes an invoice on its reservations. Its lines must be charges of the company that are on no other, and add up to its total.
+/// Records an invoice on its reservations. Its lines must be the company's charges, be on no other invoice,
+/// and add up to its total.
 fn take_charges(
     turn: &mut Turn<'_, Reservations>,
     ledger: Ledger,

@@ -44,8 +44,8 @@ pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {
     violations
 }
 
-/// The invoices of a reservation exist and have the sum of their charges, and no charge is on two valid ones. Their VAT is that of
-/// the charges and of their entry in the journal.
+/// A reservation's invoices exist and total their charges, and no charge is on two valid invoices. Their VAT
+/// equals that of the charges plus the rounding difference in the journal.
 pub(crate) fn a_charge_is_invoiced_once(view: &View<'_>, reservation: &Reservation) -> Option<String> {
     let mut seen = BTreeSet::new();
     let is_once =
@@ -67,13 +67,13 @@ pub(crate) fn a_charge_is_invoiced_once(view: &View<'_>, reservation: &Reservati
     (!is_once || !are_stored).then(|| format!("{}: its invoices do not match its folio", reservation.id))
 }
 
-/// The reservations that wait for the end of a day.
+/// The reservations that are due an automatic document at the end of a day.
 pub(crate) fn due_reservations(view: &View<'_>) -> BTreeSet<ReservationId> {
     view.all(&INVOICES_DUE).map(|((.., id), ())| id).collect()
 }
 
-/// A reservation that lacks an automatic document is among the `due` ones, and the valid invoices of a payer exceed the charges only if
-/// the night audit has a task for that.
+/// A reservation that needs an automatic document is in `due`, and a payer's valid invoices exceed their
+/// charges only if the night audit has a task for it.
 pub(crate) fn missing_documents_are_listed(
     view: &View<'_>,
     found: &Reservation,

@@ -30,7 +30,7 @@ pub(crate) fn issue_invoice(
     check(&request, &reservation, form).map_err(Refusal::Invalid)?;
     let payer = payer(&request, &reservation)?;
     if form == InvoiceForm::Written {
-        // A refusal drops these credit notes with the other writes of the turn.
+        // If the invoice is refused, these credit notes are rolled back too.
         cancel_simplified(turn, &hotel, &mut reservation, payer, request.lines.as_deref(), form)?;
     }
     let invoice = write_invoice(turn, &hotel, &mut reservation, payer, request, form)?;
@@ -38,7 +38,7 @@ pub(crate) fn issue_invoice(
     Ok(status(invoice, &save(turn, reservation, now)))
 }
 
-/// Issues an invoice, and notes it on the reservation, which the caller saves.
+/// Issues an invoice and records it on the reservation. The caller saves the reservation.
 pub(super) fn write_invoice(
     turn: &mut Turn<'_, Reservations>,
     hotel: &Hotel,
@@ -67,7 +67,8 @@ pub(super) fn write_invoice(
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, hotel.id);
     let issued_on = zone::today(&zone::in_turn(turn, &hotel.time_zone), now);
-    // Days to pay stop the scheduled charges and the warning at check-out, so a private guest never gets them by default.
+    // Payment terms suppress scheduled charges and the warning at check-out, so a private guest never gets
+    // them by default.
     let usual_days = hotel.invoicing.payment_days.filter(|_| request.buyer.vat_id.is_some());
     let days = request.payment_days.or(usual_days).unwrap_or(0);
     let letterhead = chain::letterhead_hash(&request.letterhead);
@@ -88,7 +89,7 @@ pub(super) fn write_invoice(
         by: author(turn, form),
         seller,
         language: request.language.unwrap_or_else(|| match &hotel.language {
-            // Portals and imports do not name the guest's.
+            // Portals and imports do not state the guest's language.
             Some(own)
                 if reservation.details.language.is_empty() && reservation.source.external_id().is_some() =>
             {
@@ -171,7 +172,8 @@ pub(crate) fn issue_credit_note(
     Ok(status(note, &save(turn, reservation, now)))
 }
 
-/// Cancels a payer's simplified invoices, or those of them that have one of the `lines`, for a new invoice of this form.
+/// Credits a payer's simplified invoices, or only those with one of the `lines`, so that an invoice of this
+/// form can replace them.
 pub(super) fn cancel_simplified(
     turn: &mut Turn<'_, Reservations>,
     hotel: &Hotel,
@@ -188,7 +190,8 @@ pub(super) fn cancel_simplified(
     replaced.into_iter().try_for_each(|id| write_credit_note(turn, hotel, reservation, id, form).map(drop))
 }
 
-/// Cancels a valid invoice of the reservation, which the caller saves. `form` tells only whether staff does so.
+/// Credits a valid invoice. The caller saves the reservation. `form` only determines whether a member of
+/// staff is recorded as the author.
 pub(super) fn write_credit_note(
     turn: &mut Turn<'_, Reservations>,
     hotel: &Hotel,
@@ -197,7 +200,7 @@ pub(super) fn write_credit_note(
     form: InvoiceForm,
 ) -> Result<Invoice, Refusal> {
     let index = reservation.invoices.iter().position(|invoiced| invoiced.invoice.id == id);
-    // The document of an imported invoice may not have arrived.
+    // An imported invoice's document may not have been imported yet.
     let (index, invoice) = index.zip(turn.get(&INVOICES, &id)).ok_or(Refusal::NoSuchInvoice)?;
     // A simplified invoice names nobody, so it can be cancelled after an erasure too.
     let nobody = (invoice.content.form == InvoiceForm::Simplified).then(Recipient::default);
@@ -222,13 +225,15 @@ pub(super) fn write_credit_note(
         super::addressee::mailed_at(turn, reservation, payer, &note.content);
     reservation.invoices[index].credit_note = Some(note.content.reference());
     if reservation.invoices[index].is_on_account {
-        // The guest owes this part again. But a corrected invoice usually follows at once.
+        // The guest owes this amount again, but collection is delayed because a corrected invoice usually
+        // follows at once.
         collect::wait(turn, reservation.id);
     }
     Ok(note)
 }
 
-/// Whoever advances a test clock is not the author of the documents that are due.
+/// The author of a document. Automatic documents have none, even if a caller triggered them by advancing a
+/// test clock.
 fn author(turn: &Turn<'_, Reservations>, form: InvoiceForm) -> String {
     if form == InvoiceForm::Written { turn.caller().effective_subject().to_owned() } else { String::new() }
 }
@@ -258,7 +263,7 @@ fn check(request: &IssueInvoice, reservation: &Reservation, form: InvoiceForm) -
     Ok(())
 }
 
-/// The payer that the request names, or else that of its lines, or else the booker.
+/// The payer named in the request, or else the payer of its lines, or else the booker.
 fn payer(request: &IssueInvoice, reservation: &Reservation) -> Result<Payer, Refusal> {
     let mut named = request.lines.iter().flatten().filter_map(|number| reservation.folio.line(*number));
     let of_lines = named.find(|line| line.amount != 0).map(|line| line.payer);
@@ -280,7 +285,7 @@ fn charges<'a>(
     let mut open = reservation.lines_to_invoice();
     open.retain(|(_, line)| line.payer == payer);
     if let Some(wanted) = wanted {
-        // A line without an amount is on no invoice, but naming it is no mistake.
+        // A line with an amount of 0 appears on no invoice, but naming it is not an error.
         let is_free = |number: u32| {
             (1..).zip(&reservation.folio.lines).any(|(own, line)| own == number && line.amount == 0)
         };

@@ -1,5 +1,5 @@
-//! The lines of an invoice: the revenue and the taxes of its charges, divided as in the journal. EN 16931 knows no tax but VAT, and
-//! gives each line one rate of it. So every other tax is a line of its own.
+//! An invoice's lines: the revenue and taxes of its charges, split as in the journal. EN 16931 supports no
+//! tax but VAT, with one rate per line, so every other tax becomes a separate line.
 
 use std::collections::BTreeMap;
 
@@ -9,18 +9,19 @@ use contracts::reservations::{
 use domain::pricing::{allocate, round};
 use domain::{Currency, Percent, TaxAmount, TaxKind};
 
-/// The lines of an invoice, and its VAT. Until it is [fitted](Self::fit), `vat` has only the names and the sums of the charges, and as
-/// `net` the part of their net amounts that is on no line.
+/// An invoice's lines and VAT. Until the draft is [fitted](Self::fit), `vat` holds only the names and the VAT
+/// totals of the charges, and its `net` is the part of their net amounts that is on no line.
 #[derive(Default)]
 pub(super) struct Draft {
     pub lines: Vec<InvoiceLine>,
     pub vat: Vec<VatAmount>,
 }
 
-/// By the index of a line: the VAT that its charges have above the exact one, times [`Percent::WHOLE`].
+/// For each line index, how much its charges' rounded VAT exceeds the exact VAT, times [`Percent::WHOLE`].
 type Excess = BTreeMap<usize, i128>;
 
-/// The lines for some charges of a folio. Equal charges share a line. Service charges follow them, and taxes come last.
+/// The invoice lines for some of a folio's charges. Identical charges share a line. Service charges come
+/// next, and taxes last.
 pub(super) fn of_charges(reservation: &Reservation, charges: &[&FolioLine]) -> Draft {
     let (mut draft, mut excess) = (Draft::default(), Excess::new());
     let departure = reservation.last_day();
@@ -49,7 +50,7 @@ pub(super) fn of_charges(reservation: &Reservation, charges: &[&FolioLine]) -> D
     draft
 }
 
-/// Whether an invoice states a tax in its breakdown of VAT.
+/// Whether a tax belongs in the invoice's VAT breakdown.
 pub(super) fn is_vat(tax: &TaxAmount) -> bool {
     tax.kind == TaxKind::Vat && tax.rate.is_some()
 }
@@ -64,8 +65,13 @@ impl Draft {
         }
     }
 
-    /// Rounds the VAT of each rate once, and makes the lines add up to the rest of its gross amount. So the net amounts and the VAT
-    /// add up to the charges. All amounts can be charged, and so have at most the two decimals that EN 16931 allows.
+    /// Rounds the VAT of each rate once, and adjusts the lines to add up to that rate's gross amount less
+    /// VAT. Net amounts and VAT then add up to the charges. All amounts are rounded to the currency's
+    /// increment, so they have at most the two decimals that EN 16931 allows.
+    ///
+    /// For example, three nights at 100.00 including 7% VAT each have 6.54 of VAT on the folio, or 19.62 in
+    /// all. The VAT in 300.00 is 19.63, so the invoice shows 280.37 net and 19.63 VAT, with a `difference` of
+    /// 0.01.
     pub fn fit(&mut self, currency: Currency) {
         let mut sums = Vec::new();
         for line in &mut self.lines {
@@ -88,8 +94,8 @@ impl Draft {
         self.vat = sums;
     }
 
-    /// Gives each line the net amount that follows from its own gross amount. Otherwise the rounding of many small charges would
-    /// end up on the largest line.
+    /// Derives each line's net amount from its own gross amount. Otherwise the rounding of many small charges
+    /// would all end up on the largest line.
     fn follow_gross(&mut self, excess: Excess) {
         for (index, excess) in excess {
             let line = &mut self.lines[index];
@@ -102,9 +108,9 @@ impl Draft {
         }
     }
 
-    /// Adds a charge, or the part of a discount for one. `whole` is its line without an amount.
+    /// Adds a charge, or a discount's share for one charge. `whole` is its invoice line without an amount.
     fn add_charge(&mut self, charge: &FolioLine, whole: &InvoiceLine, is_waiver: bool, excess: &mut Excess) {
-        // The charge's own sums, and the rate, the amount and the line of each part of its revenue.
+        // The charge's totals by VAT rate, and the rate, amount and line index of each part of its revenue.
         let (mut sums, mut parts) = (Vec::<VatAmount>::new(), Vec::new());
         for revenue in charge.revenue().into_iter().filter(|one| one.kind != RevenueKind::ServiceCharges) {
             let is_meals = revenue.kind == RevenueKind::Meals && charge.item.is_of_night();
@@ -147,7 +153,8 @@ impl Draft {
         }
     }
 
-    /// Returns the index of the line that has got the amount. A percentage has one line for all its charges, discounts and reversals.
+    /// Adds an amount to the matching line or a new one, and returns that line's index. A percentage tax has
+    /// one line for all its charges, discounts and reversals.
     fn add(&mut self, mut new: InvoiceLine) -> Option<usize> {
         if new.net == 0 {
             return None;
@@ -197,7 +204,7 @@ fn empty_line(charge: &FolioLine) -> InvoiceLine {
     }
 }
 
-/// The sum of a rate. It has the name that came first.
+/// The totals for a rate, added if missing. They keep the first name given.
 fn sum_at<'a>(sums: &'a mut Vec<VatAmount>, rate: Option<Percent>, name: &str) -> &'a mut VatAmount {
     let index = sums.iter().position(|sum| sum.rate == rate).unwrap_or_else(|| {
         sums.push(VatAmount { rate, net: 0, amount: 0, name: name.to_owned(), difference: 0 });
@@ -206,7 +213,8 @@ fn sum_at<'a>(sums: &'a mut Vec<VatAmount>, rate: Option<Percent>, name: &str) -
     &mut sums[index]
 }
 
-/// Makes the lines of a rate add up to its net amount. Other taxes keep their amounts, unless there is no other line.
+/// Adjusts a rate's lines to add up to its net amount. Lines for other taxes are adjusted only if there is no
+/// other line.
 fn fit_nets(lines: &mut [InvoiceLine], vat: &VatAmount, currency: Currency) {
     let mut own: Vec<&mut InvoiceLine> = lines.iter_mut().filter(|line| line.rate == vat.rate).collect();
     let difference = vat.net - own.iter().map(|line| line.net).sum::<i64>();

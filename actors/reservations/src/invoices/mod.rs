@@ -1,7 +1,9 @@
-//! Invoices and credit notes. They are issued in the turn that marks their charges on the reservation, so no charge is on two valid ones.
+//! Invoices and credit notes. They are issued in the same turn that marks their charges on the reservation,
+//! so no charge is on two valid invoices.
 //!
-//! [`lines`] turns charges into net amounts and VAT, [`chain`] numbers and links the documents, and [`xml`] and [`document`] write them.
-//! [`issue`] has the commands of staff, and [`automatic`] the documents that follow by themselves.
+//! [`lines`] turns charges into net amounts and VAT, [`chain`] numbers and links the documents, and [`xml`]
+//! and [`document`] render them. [`issue`] has the commands for staff, and [`automatic`] the automatic
+//! documents.
 
 pub(crate) mod account;
 pub(crate) mod addressee;

@@ -25,14 +25,14 @@ pub(crate) fn get_invoice(
     let invoice = view.get(&INVOICES, &request.invoice).ok_or(Refusal::NoSuchInvoice)?;
     let reservation = match invoice.content.subject {
         InvoiceSubject::Reservation(id) => invoiced(view, caller, id).map(Some),
-        // It names other guests, so none of them may read it.
+        // A company's invoice names several guests, so no guest may read it.
         InvoiceSubject::Company(_) => require_reader(caller, invoice.content.hotel).map(|()| None),
     };
     let found = reservation.ok().map(|reservation| document(view, invoice, reservation.as_ref()));
     found.filter(|found| is_shown_to(caller, &found.status)).ok_or(Refusal::NoSuchInvoice)
 }
 
-/// `reservation` is that of the invoice; `None` for a company's.
+/// `reservation` is the invoice's reservation, or `None` for a company's invoice.
 pub(crate) fn document(
     view: &View<'_>,
     invoice: Invoice,
@@ -46,7 +46,8 @@ pub(crate) fn document(
     InvoiceDocument { status, letterhead: letterhead.unwrap_or_default() }
 }
 
-/// The invoice of another guest has that guest's address and charges, so the booker does not get it.
+/// Whether the caller may see an invoice. The booker may not see another guest's, because it has their
+/// address and charges.
 fn is_shown_to(caller: &Principal, status: &InvoiceStatus) -> bool {
     let is_staff = access::require_staff(caller, status.invoice.content.hotel).is_ok();
     !matches!(status.payer, Payer::Guest(_)) || is_staff || access::mails_guests(caller)

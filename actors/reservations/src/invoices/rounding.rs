@@ -1,5 +1,5 @@
-//! An invoice rounds the VAT of each rate once, while each charge has rounded its own. The journal gets the difference, so that its VAT
-//! is that of the valid invoices.
+//! An invoice rounds the VAT of each rate once, whereas each charge rounded its own. The difference is posted
+//! to the journal, so that the journal's VAT matches the valid invoices.
 
 use contracts::reservations::{Figures, InvoiceContent, LedgerAccount, Measure, Origin, Subject};
 use domain::{TaxKey, TaxKind};
@@ -9,7 +9,7 @@ use crate::Reservations;
 use crate::books::{Books, Dated, Entering};
 use crate::state::RESERVATIONS;
 
-/// Enters the differences of a new invoice, or reverses them for a credit note.
+/// Posts a new invoice's rounding differences, or reverses them for a credit note.
 pub(super) fn enter(turn: &mut Turn<'_, Reservations>, content: &InvoiceContent, entering: Entering) {
     let mut figures = Figures::default();
     let sign = if content.cancels.is_some() { -1 } else { 1 };
@@ -22,14 +22,14 @@ pub(super) fn enter(turn: &mut Turn<'_, Reservations>, content: &InvoiceContent,
     if figures.is_empty() {
         return;
     }
-    // The reservations of a company's invoice all belong into the same books.
+    // All reservations on a company's invoice belong to the same books.
     let first = content.subject.reservation().or_else(|| content.bookings.first().map(|one| one.reservation));
     let test_bank = first.and_then(|id| turn.get(&RESERVATIONS, &id)).and_then(|found| found.test_bank);
     let mut books = Books::current(turn, content.hotel);
-    // The exported books did not have the documents from before their first day either.
+    // The exported books did not include documents from before their first day either.
     let is_earlier = entering == Entering::Moved && books.is_restored && content.issued_on < books.first_day;
     if books.includes(content.currency, test_bank) && !is_earlier {
-        // After midnight, the business day of the issue can still be the day before its date.
+        // After midnight, the open business day can still be the day before the date of issue.
         let date = content.issued_on.min(books.open_day);
         books.enter(turn, Origin::Invoice(content.id), Dated::from([(date, figures)]), entering);
     }

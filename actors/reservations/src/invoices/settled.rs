@@ -1,4 +1,4 @@
-//! The payments that a new invoice states as its paid part.
+//! The payments that a new invoice lists as already received.
 
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
@@ -11,7 +11,8 @@ use group::Turn;
 use crate::Reservations;
 use crate::state::INVOICES;
 
-/// The payments of a payer that make up the `paid` part of some charges, less their refunds and the parts on other valid invoices.
+/// A payer's payments that make up the `paid` amount of some charges, net of refunds and of amounts on other
+/// valid invoices.
 pub(super) fn of_payer(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,
@@ -44,7 +45,7 @@ pub(super) fn of_payer(
     take(left.into_iter().map(|(_, own)| own).collect(), paid)
 }
 
-/// The payments of a company whose credit makes up the `paid` part of its invoice.
+/// A company's payments whose unallocated credit makes up the `paid` amount of its invoice.
 pub(super) fn of_credits(credits: &[AccountEntry], paid: i64) -> Vec<InvoicePayment> {
     let payment = |credit: &AccountEntry| {
         let AccountItem::Payment { method, .. } = credit.item else { return None };
@@ -78,7 +79,8 @@ fn received(reservation: &Reservation, payer: Payer) -> Vec<(Option<PaymentId>, 
     sums
 }
 
-/// Whether a payment names one of the invoices, or is a transfer that has followed one with days to pay.
+/// Whether a payment names one of the invoices, or is a bank transfer received after an invoice with payment
+/// terms.
 fn is_for_one_of(invoices: &[&Invoiced], reservation: &Reservation, id: Option<PaymentId>) -> bool {
     let Some(index) = reservation.payments.iter().position(|payment| Some(payment.id) == id) else {
         return false;
@@ -91,7 +93,7 @@ fn is_for_one_of(invoices: &[&Invoiced], reservation: &Reservation, id: Option<P
     })
 }
 
-/// The first payments, as far as they make up `paid`, by date.
+/// Takes payments from the front until they total `paid`, and sorts them by date.
 fn take(mut payments: Vec<InvoicePayment>, mut paid: i64) -> Vec<InvoicePayment> {
     for payment in &mut payments {
         payment.amount = payment.amount.min(paid).max(0);

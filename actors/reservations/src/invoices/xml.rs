@@ -122,7 +122,7 @@ fn agreement(invoice: &Invoice) -> String {
     let legal_name = seller.invoicing.legal_name.as_ref();
     let routing = buyer_address(&buyer).filter(|_| is_xrechnung(invoice));
     let seller = [
-        // Another tax number (BT-32) does not identify the seller by itself (BR-CO-26).
+        // A tax number other than a VAT id (BT-32) does not identify the seller by itself (BR-CO-26).
         if seller_vat.is_none() { leaf("ID", &seller.vat_id) } else { String::new() },
         leaf("Name", legal_name.unwrap_or(&seller.trading_name)),
         node(
@@ -199,14 +199,15 @@ fn payment_means(invoice: &Invoice, locale: Locale) -> String {
     let method = if asks_for_transfer { Some(transfer) } else { largest };
     let code = match method {
         Some(PaymentKind::AtHotel(HotelMethod::Cash)) => "10",
-        // A credit transfer needs the account (BR-61). Without that, it is a payment to a bank account.
+        // A credit transfer requires an account (BR-61). Without one, use "payment to bank account".
         Some(PaymentKind::AtHotel(HotelMethod::BankTransfer)) if terms.iban.is_some() => "30",
         Some(PaymentKind::AtHotel(HotelMethod::BankTransfer)) => "42",
-        // A bank card needs digits of its number (BR-DE-24), which are not known here. So it is an online payment, or as in the text.
+        // "Bank card" requires digits of the card number (BR-DE-24), which are unknown here. Use "online
+        // payment service" or "mutually defined".
         Some(PaymentKind::Online) if is_xrechnung(invoice) => "68",
         Some(PaymentKind::AtHotel(HotelMethod::CardTerminal)) if is_xrechnung(invoice) => "ZZZ",
         Some(PaymentKind::Online | PaymentKind::AtHotel(HotelMethod::CardTerminal)) => "48",
-        // Not defined. Every document has a code (BR-DE-1).
+        // "Not defined", because every document needs a code (BR-DE-1).
         Some(PaymentKind::Elsewhere) | None => "1",
     };
     let account = terms.iban.as_ref().filter(|_| method == Some(transfer)).map(|iban| {
