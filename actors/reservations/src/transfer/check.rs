@@ -1,5 +1,6 @@
-//! The bounds of the values of imported records. The methods of a reservation rely on its structure and add up its amounts, so these
-//! are checked before any is called. Then the [invariants](consistency) of a reservation decide.
+//! Bounds checks for imported records. A reservation's methods rely on its structure and add up its amounts,
+//! so both are checked before any method is called. The reservation's [invariants](consistency) are checked
+//! last.
 
 use std::collections::BTreeSet;
 
@@ -17,16 +18,16 @@ use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::calendar::check_bounds;
 use crate::messages;
 
-/// The most stays of a reservation, with those that were cancelled, and the most extras.
+/// The maximum number of a reservation's stays, including cancelled ones, and of its extras.
 const STAYS_MAX: usize = 500;
 const PARTS_MAX: usize = 100;
-/// The most lines of a folio, and the most entries of a timeline.
+/// The maximum number of folio lines, and of timeline entries.
 const LINES_MAX: usize = 50_000;
-/// The most reductions of a folio.
+/// The maximum number of reductions on a folio.
 const REDUCTIONS_MAX: usize = 1_000_000;
-/// The most payments of a reservation.
+/// The maximum number of payments on a reservation.
 const PAYMENTS_MAX: usize = 1_000;
-/// The limit of numbers that grow by one.
+/// The limit for counters and quantities.
 const COUNT_MAX: u32 = 50_000;
 /// The longest name, address or reference, in characters.
 const TEXT_CHARS_MAX: usize = 300;
@@ -55,13 +56,13 @@ pub(super) fn is_guest(record: &GuestRecord) -> bool {
         && is_time(record.created_at)
 }
 
-/// `blocks` checks its rooms and its code.
+/// `blocks` validates the rooms and the code.
 pub(super) fn is_block(block: &Block) -> bool {
     is_date(block.details.cut_off)
         && block.released_at.into_iter().chain([block.cut_off_at, block.created_at]).all(is_time)
 }
 
-/// `invoices` compares it with its document and its account.
+/// `invoices` compares the entry with its document and its account.
 pub(super) fn is_entry(MovedEntry { entry, business_date, .. }: &MovedEntry) -> bool {
     let has_reference = match &entry.item {
         AccountItem::Payment { reference, .. } => reference.as_deref().is_none_or(is_line),
@@ -75,7 +76,7 @@ pub(super) fn is_entry(MovedEntry { entry, business_date, .. }: &MovedEntry) -> 
 }
 
 pub(super) fn is_cash_entry(entry: &contracts::reservations::CashEntry) -> bool {
-    // A count can correct the sum of many entries, so only JSON limits it.
+    // A cash count can correct the sum of many entries, so it is limited only by JSON's exact integers.
     let is_exact = |amount: i64| amount.unsigned_abs() < 1 << 53;
     entry.by.as_deref().is_none_or(is_line)
         && is_date(entry.date)
@@ -84,7 +85,7 @@ pub(super) fn is_cash_entry(entry: &contracts::reservations::CashEntry) -> bool 
         && is_exact(entry.balance)
 }
 
-/// For one that is [detached](super::detach).
+/// Validates a reservation that has been [detached](super::detach).
 pub(super) fn is_reservation(found: &Reservation) -> bool {
     let quotes = || found.parts.iter().map(|part| found.quote_of(part)).collect();
     has_structure(found)
@@ -278,7 +279,7 @@ fn has_folio(found: &Reservation) -> bool {
         && found.valid_invoices().flat_map(|one| &one.lines).all(|line| invoiced_lines.insert(*line))
 }
 
-/// The invariants compare the payments with their lines.
+/// The reservation's invariants later compare the payments with their folio lines.
 fn has_payments(found: &Reservation) -> bool {
     let ids: BTreeSet<_> = found.payments.iter().map(|payment| payment.id).collect();
     let is_known = |line: &FolioLine| match line.item {
@@ -338,7 +339,7 @@ fn is_tax(tax: &TaxAmount) -> bool {
     is_line(&tax.name) && is_tax_id(&tax.id) && tax.rate.is_none_or(is_percent)
 }
 
-/// It becomes part of the name of an account.
+/// A tax id becomes part of an account name.
 fn is_tax_id(id: &str) -> bool {
     id.is_empty() || (id.chars().count() <= 64 && domain::slug(id) == id)
 }

@@ -1,6 +1,7 @@
-//! Lists the records of a hotel for an export.
+//! Lists a hotel's records for an export.
 //!
-//! Tests that count with the present bank are exported as real records, because the other server's bank has not seen them.
+//! Test records that count under the current bank are exported as real records, because the other server's
+//! bank has no record of them.
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
@@ -31,7 +32,7 @@ const OF_PAID_TOO_LATE: u8 = 5;
 const OF_ENTRIES: u8 = 6;
 const OF_CASH: u8 = 7;
 
-/// A page ends with the record that brings it to so many folio lines.
+/// A page ends once its records have this many folio lines.
 const PAGE_LINES: usize = 10_000;
 
 pub(crate) fn list(
@@ -76,7 +77,7 @@ pub(crate) fn list(
     Ok(page)
 }
 
-/// The next positions in the list of `after`.
+/// The next positions in one list, after the given position.
 fn positions_after(
     view: &View<'_>,
     hotel: HotelId,
@@ -144,7 +145,7 @@ fn read(view: &View<'_>, hotel: HotelId, (list, _, id, number): RecordPosition) 
         OF_GUESTS => MovedRecord::Guest(Box::new(view.get(&GUESTS, &(hotel, GuestId(id)))?)),
         OF_BLOCKS => {
             let mut block = view.get(&BLOCKS, &BlockId(id))?;
-            // Its pick-ups are counted again.
+            // The import counts the pick-ups again.
             block.picked_up = RoomNights::new();
             MovedRecord::Block(Box::new(block))
         }
@@ -193,7 +194,7 @@ fn entry(view: &View<'_>, hotel: HotelId, mut entry: AccountEntry) -> MovedEntry
     MovedEntry { business_date: posted_on.unwrap_or(entry.date), entry, folio_lines }
 }
 
-/// The bank of a test that no longer counts.
+/// The record's test bank, if that bank has since been replaced.
 fn discarded(view: &View<'_>, test_bank: Option<BankMode>) -> Option<BankMode> {
     test_bank.filter(|_| !companies::counts(test_bank, view.get(&BANK, &0)))
 }

@@ -18,7 +18,8 @@ use crate::invoices::import_entry;
 use crate::state::{ACCOUNT_ENTRIES, BLOCKS, BY_EXTERNAL_ID, COMPANIES, GUESTS, HOTELS, RESERVATIONS, ROOMS};
 use crate::{Reservations, access, blocks, companies, guests, zone};
 
-/// A record can refer to one before it in the request, so each is written before the next is checked. A refusal drops all writes.
+/// A record can refer to an earlier one in the same request, so each is written before the next is checked. A
+/// refusal discards all writes.
 pub(crate) fn import_records(
     turn: &mut Turn<'_, Reservations>,
     request: ImportRecords,
@@ -57,8 +58,8 @@ pub(crate) fn import_records(
     Ok(imported)
 }
 
-/// The other hotels of a slot. Accounts and the reservations of guests are stored by an id alone, so a hotel that took the id of a
-/// neighbour's record could read them.
+/// The other hotels in the same slot. Company accounts and guests' reservations are keyed by id alone, so a
+/// hotel that imported the id of a neighbour's record could read them.
 fn neighbours(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Vec<HotelId> {
     let (mut found, mut after) = (Vec::new(), HotelId(hotel.slot().prefix(0)));
     while let Some((next, _)) = turn.scan_after(&HOTELS, &(), &after, 1).pop()
@@ -70,11 +71,11 @@ fn neighbours(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Vec<HotelId> {
     found
 }
 
-/// Each of its methods for a record returns whether that is new.
+/// Each method that imports a record returns whether the record was new.
 struct Importer {
     hotel: Hotel,
     neighbours: Vec<HotelId>,
-    /// The business date by the server's time, to which a hotel with a test clock can come back.
+    /// The business date by the server's clock. A hotel with a test clock can return to this date.
     server_date: Date,
 }
 
@@ -130,7 +131,7 @@ impl Importer {
         if let Some(known) = turn.get(&RESERVATIONS, &new.id) {
             return require(known.hotel == hotel, RecordConflict).map(|()| false);
         }
-        // Its portal has delivered it here already.
+        // Its portal has already delivered it to this server.
         if new.source.external_id().is_some() && turn.has(&BY_EXTERNAL_ID, &external::key(hotel, &new.source))
         {
             return Ok(false);
@@ -145,13 +146,14 @@ impl Importer {
         for night in stays.flat_map(|stay| &mut stay.nights) {
             night.room = night.room.filter(|room| turn.has(&ROOMS, &(hotel, *room)));
         }
-        // The documents bring their ids. Until then, none may be that of another reservation's.
+        // Use placeholder ids until the documents are imported, so that none can refer to another
+        // reservation's invoice.
         for invoiced in &mut new.invoices {
             for document in std::iter::once(&mut invoiced.invoice).chain(&mut invoiced.credit_note) {
                 document.id = InvoiceId(turn.fresh_id(hotel.slot()));
             }
         }
-        // Guests pay to this account.
+        // Guests pay into this account, so only a caller who may change bank details can import it.
         if let Some(deposit) = new.deposit.as_deref_mut()
             && deposit.account.is_some()
             && !staff_may(turn.caller(), hotel, scope::BANK_DETAILS_WRITE)
@@ -180,7 +182,7 @@ impl Importer {
         let entry = &moved.entry;
         require(self.has_company(turn, entry.company), RecordOutOfOrder)?;
         if let Some(known) = turn.get(&ACCOUNT_ENTRIES, &(entry.company, entry.number)) {
-            // Otherwise staff has posted to the account during the import.
+            // If the entries differ, staff have posted to the account during the import.
             let is_same =
                 (known.date, known.amount, known.document()) == (entry.date, entry.amount, entry.document());
             return require(is_same, RecordConflict).map(|()| false);

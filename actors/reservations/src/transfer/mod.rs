@@ -1,7 +1,7 @@
-//! Moves the records of a hotel between servers in their stored form. Anybody who manages a hotel can write such records, so an import
-//! trusts none of their values: see [`check`].
+//! Transfers a hotel's records between servers in their stored form. Anyone who manages a hotel can forge
+//! such records, so an import trusts none of their values: see [`check`].
 //!
-//! Invariant: each record leaves the state valid by itself, so an import can be interrupted anywhere.
+//! Invariant: the state is valid after each record, so an import can be interrupted at any point.
 
 mod check;
 pub(crate) mod export;
@@ -12,8 +12,8 @@ mod payments;
 
 use contracts::reservations::{Changes, Collection, EmailCheck, Owner, Reservation, State};
 
-/// Removes all that belongs to the server and not to the hotel: accounts, saved cards, and steps that are in progress. The invoices of
-/// companies come with the entries of their accounts.
+/// Removes the data that belongs to the server rather than the hotel: user accounts, saved cards and
+/// operations in progress. Company invoices are transferred with their account entries.
 fn detach(reservation: &mut Reservation) {
     for reference in reservation.folio.lines.iter_mut().filter_map(|line| line.reference.as_mut()) {
         reference.is_imported = true;

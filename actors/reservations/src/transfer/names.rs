@@ -14,7 +14,7 @@ pub(super) struct Names {
 
 impl Names {
     pub fn of(hotel: &Hotel, rooms: &[Room]) -> Self {
-        // Names are unique on sale only.
+        // Names are unique only among the entries on sale.
         let named = |name: &str, active: bool| format!("{}{name}", if active { '+' } else { '-' });
         let mut by_id: BTreeMap<_, _> =
             rooms.iter().map(|room| (room.id.0, format!("#{}", room.number))).collect();
@@ -35,7 +35,8 @@ impl Names {
         RecordOriginal { record, names: names.into_iter().map(|(id, name)| (id, name.clone())).collect() }
     }
 
-    /// Gives a record the ids of this server. One without a match stays, like that of a rate plan that was removed.
+    /// Replaces a record's ids with this server's. An id without a match is kept, such as that of a removed
+    /// rate plan.
     pub fn resolve(&self, RecordOriginal { mut record, names }: RecordOriginal) -> MovedRecord {
         let is_other = |(id, name): &&(u128, String)| self.by_id.get(id) != Some(name);
         let others = names.iter().filter(is_other);

@@ -1,4 +1,5 @@
-//! The payments of a reservation move with it. The bank's records do not, so the hotel pays out their later refunds itself.
+//! A reservation's payments are transferred with it. The bank's records are not, so the hotel pays out any
+//! later refunds itself.
 
 use contracts::payments::{ImportPayment, RefundReason, RefundSums};
 use contracts::reservations::{FolioItem, Payer, ReceivedPayment, Reservation};
@@ -8,8 +9,8 @@ use group::Turn;
 use crate::Reservations;
 use crate::folio::receipt;
 
-/// A payment in an export. A refund that is on its way counts as made, and any other that is ordered is due at the hotel,
-/// unless it waits for a dispute: the decision orders it again.
+/// A payment as exported. A refund in progress counts as completed. Any other outstanding refund becomes due
+/// at the hotel, unless a dispute blocks it: that one is ordered again when the dispute is decided.
 pub(super) fn exported(payment: ReceivedPayment) -> ReceivedPayment {
     let (given_back, refunded) = (payment.given_back(), payment.refunds.sent());
     let (settled, disputes) = (payment.refunds.settled, payment.refunds.disputes);
@@ -20,7 +21,7 @@ pub(super) fn exported(payment: ReceivedPayment) -> ReceivedPayment {
     ReceivedPayment { promised: given_back.min(payment.captured), refunds, ..payment }
 }
 
-/// Whether the amounts of a payment fit into each other, and it is as [`exported`] leaves it.
+/// Whether a payment's amounts are consistent, and it is in the form that [`exported`] produces.
 pub(super) fn is_valid(payment: &ReceivedPayment) -> bool {
     let ReceivedPayment { captured, for_due_at_hotel, promised, refunds, .. } = *payment;
     let RefundSums { refunded, failed, settled, disputes, .. } = refunds;
@@ -34,7 +35,8 @@ pub(super) fn is_valid(payment: &ReceivedPayment) -> bool {
         && payment.payer.company().is_none()
 }
 
-/// Has `payments` record those of a new reservation, whose lines still have the times of the other server.
+/// Sends an imported reservation's payments to `payments`. Its folio lines still have the other server's
+/// timestamps.
 pub(super) fn send(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, hotel: &Hotel) {
     let times = |item: FolioItem| {
         reservation.folio.lines.iter().filter(move |line| line.item == item).map(|line| line.posted_at)

@@ -1,4 +1,5 @@
-//! The bounds of imported books. Anybody can compute a hash, so it shows only that they are consistent.
+//! Bounds checks for imported books. Anyone can compute a hash, so hashes prove only that the books are
+//! consistent.
 
 use contracts::reservations::{
     BooksHeader, Breakdown, Figures, JournalRow, LedgerAccount, Measure, Origin, RevenueKind, Subject,
@@ -10,13 +11,14 @@ use crate::books::invariants::is_balanced;
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::transfer::check::{is_date, is_line, is_percent};
 
-/// The most closed days. The sum of so many days, each within its [bounds](is_bounded), cannot overflow.
+/// The maximum number of closed days. The sum of this many days, each within its [bounds](is_bounded), cannot
+/// overflow.
 const DAYS_MAX: i32 = 9_000;
 const ROOM_TYPES_MAX: usize = 1_000;
 const ROOMS_MAX: u32 = 1_000_000;
-/// The largest figures of a row, of a day or of an origin.
+/// The maximum encoded size of the figures of a row, a day or an origin.
 const FIGURES_BYTES_MAX: usize = 1 << 20;
-/// The largest balances of a month. They have each reservation with a deposit or a debt.
+/// The maximum encoded size of a month's balances. They list every reservation with a deposit or a debt.
 const BALANCES_BYTES_MAX: usize = 8 << 20;
 
 pub(super) fn is_header(header: &BooksHeader) -> bool {
@@ -39,7 +41,7 @@ pub(super) fn is_row(row: &JournalRow, slot: Slot) -> bool {
         Origin::CashBook(_) => true,
     };
     let is_of_row = |measure: &Measure| !measure.is_of_night() && !matches!(measure, Measure::Account(..));
-    // Both parts are set off against the origin's figures, so each must balance by itself.
+    // Both parts are offset against the origin's figures, so each must balance by itself.
     let is_part = |figures: &Figures| {
         figures.0.keys().all(is_of_row)
             && is_valid(figures, slot)
@@ -51,7 +53,7 @@ pub(super) fn is_row(row: &JournalRow, slot: Slot) -> bool {
         && is_part(&row.opening)
 }
 
-/// The figures of a day.
+/// Validates a day's figures.
 pub(super) fn is_day(figures: &Figures, slot: Slot) -> bool {
     is_valid(figures, slot) && !figures.0.keys().any(|measure| matches!(measure, Measure::Posting(..)))
 }
@@ -112,7 +114,7 @@ fn is_account(account: &LedgerAccount, rate: Option<Percent>, slot: Slot) -> boo
         }
 }
 
-/// Its id becomes part of the name of an account.
+/// A tax id becomes part of an account name.
 fn is_tax(tax: &TaxKey) -> bool {
     tax.id.is_empty() || (is_line(&tax.id) && domain::slug(&tax.id) == tax.id)
 }

@@ -10,12 +10,12 @@ use super::ROWS_MAX;
 use crate::books::Books;
 use crate::books::state::{BOOKS, CLOSED_DAYS, JOURNAL, PAST_DAYS};
 
-/// The lists of their positions, beyond those of all other records.
+/// The list numbers in the books' positions. They are above those of all other records.
 const OF_PAST_DAYS: u8 = 100;
 const OF_ROWS: u8 = 101;
 const OF_DAYS: u8 = 102;
 
-/// A page ends with the record that brings it to so many sums.
+/// A page ends once its records have this many sums.
 const PAGE_SUMS: usize = 50_000;
 
 /// Whether a position is in the books.
@@ -23,7 +23,8 @@ pub(crate) const fn has(position: RecordPosition) -> bool {
     position.0 >= OF_PAST_DAYS
 }
 
-/// The records of the books after a position. A page without `next` has fewer than `limit`, which is not 0.
+/// The books' records after a position. `limit` must not be 0. A page without `next` has fewer than `limit`
+/// records.
 pub(crate) fn page(
     view: &View<'_>,
     hotel: HotelId,
@@ -84,7 +85,7 @@ fn next(
     }
 }
 
-/// The rows of a closed day after the origin `last`, or else the day itself.
+/// A closed day's next rows after the origin `last` or, if none remain, the day itself.
 fn of_day(
     view: &View<'_>,
     books: &Books,

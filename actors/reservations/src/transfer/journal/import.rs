@@ -1,7 +1,7 @@
-//! Restores the books of an export, in books that have no rows. A refusal drops the writes of the turn.
+//! Restores exported books into books that have no rows. A refusal discards the turn's writes.
 //!
-//! The export's open day stays open until the end of today, so that the records after the books are entered on their own days. The night
-//! audit then closes the days since the export.
+//! The export's open day stays open until the end of today, so that the records imported after the books are
+//! posted on their own dates. The night audit then closes the days since the export.
 
 use contracts::payments::BankMode;
 use contracts::reservations::InvalidField::{
@@ -21,7 +21,7 @@ use crate::transfer::check::is_date;
 use crate::transfer::import::require;
 use crate::{Reservations, clock, zone};
 
-/// The most days between an export and its import. The night audit has to close each.
+/// The maximum age of an export, in days. The night audit must close each of them.
 const AGE_DAYS_MAX: i32 = 366;
 
 /// Returns whether the record is new.
@@ -40,7 +40,7 @@ pub(crate) fn insert(
     }
 }
 
-/// Whether closed days of an export are still to come.
+/// Whether some of the export's closed days have yet to be imported.
 pub(crate) fn is_incomplete(turn: &Turn<'_, Reservations>, hotel: HotelId) -> bool {
     turn.get(&BOOKS, &hotel).is_some_and(|books| books.restoring.is_some())
 }
@@ -62,7 +62,8 @@ fn begin(
     }
     let is_continued = is_same && known.restoring.is_some();
     require(is_continued || (!known.has_rows && known.entering.is_none()), BooksInUse)?;
-    // The clocks of two servers can differ. Only a test clock closes later days, and going live ends the books that have them.
+    // Two servers' clocks can differ, so allow one day. Later days are closed only by a test clock, and going
+    // live ends such books.
     let is_ahead = open_day > today.plus_days(1);
     let allows_tests = known.bank.is_some_and(BankMode::is_test);
     let days_ahead_max = if allows_tests { TEST_CLOCK_DAYS_MAX.cast_signed() + 1 } else { 1 };
@@ -117,7 +118,7 @@ fn add_rows(
     }
     let mut sums = turn.get(&OPEN_DAYS, &books.day_key(date)).unwrap_or_default();
     for row in &new {
-        // The hotel's own come later, so this would be a neighbour's.
+        // The hotel's own reservations are imported later, so an existing one would belong to another hotel.
         require(row.origin.reservation().is_none_or(|id| !turn.has(&RESERVATIONS, &id)), RecordConflict)?;
         let (id, number) = row.origin.key();
         let key = (books.hotel, books.series, id, number);
@@ -160,8 +161,9 @@ fn add_day(
     Ok(true)
 }
 
-/// Keeps postings off the next day of the export while its rows arrive, as the night audit does while it seals one. Returns `false` for a
-/// day that has closed during the export: its entries follow from the other records.
+/// Blocks postings to the export's next day while its rows are imported, as the night audit does while
+/// sealing a day. Returns `false` for a day that closed during the export: its entries are derived from the
+/// other records.
 fn enter_day(turn: &Turn<'_, Reservations>, books: &mut Books, date: Date) -> Result<bool, InvalidField> {
     if books.restoring.is_none() {
         return require(books.is_restored, mismatch(books)).map(|()| false);
@@ -175,7 +177,8 @@ fn enter_day(turn: &Turn<'_, Reservations>, books: &mut Books, date: Date) -> Re
     Ok(true)
 }
 
-/// The refusal of a record that is not of these books. If they have no rows, only its header is missing.
+/// The refusal for a record that does not belong to these books. If they have no rows, the header has simply
+/// not been imported yet.
 const fn mismatch(books: &Books) -> InvalidField {
     if books.has_rows { BooksInUse } else { RecordOutOfOrder }
 }

@@ -1,11 +1,12 @@
-//! Moves the closed days of the books. An import seals them again, so that their hashes prove that they are the same.
+//! Transfers the closed days of the books. An import seals them again, and matching hashes prove that they
+//! are unchanged.
 //!
-//! The rows of each origin are also summed in [`CARRIED`](crate::books::state::CARRIED). When the origin arrives, only the rest of its
-//! figures is entered: those of the days that were open.
+//! Each origin's rows are also summed in [`CARRIED`](crate::books::state::CARRIED). When the origin itself is
+//! imported, only the remainder is posted: its figures from the days that were still open.
 
 mod check;
 pub(super) mod export;
 pub(super) mod import;
 
-/// The most rows of one record. Each record rewrites the balances of its month once.
+/// The maximum number of rows per record. Each record rewrites its month's balances once.
 const ROWS_MAX: usize = 100;
