@@ -24,8 +24,8 @@ pub(crate) fn is_desk(caller: &Principal, hotel: HotelId) -> bool {
     staff_may(caller, hotel, scope::DESK_WRITE)
 }
 
-/// Whether the reservation exists for the caller: whoever has the guest's rights, services that mail the guest, and staff of its
-/// hotel with the scope.
+/// Whether the caller may access the reservation: anyone with the guest's rights, services that email the
+/// guest, and the hotel's staff with this scope.
 pub(crate) fn may_reach(caller: &Principal, reservation: &Reservation, scope: &str) -> bool {
     has_guest_rights(caller, reservation)
         || mails_guests(caller)
@@ -38,12 +38,13 @@ pub(crate) fn has_guest_rights(caller: &Principal, reservation: &Reservation) ->
     owns || BookingLink::of_caller(caller) == Some(reservation.link())
 }
 
-/// Whether the caller is a service, in its own name, that mails guests: `payments` receipts, `reservations` confirmations.
+/// Whether the caller is a service that emails guests, acting in its own name: `payments` for receipts, or
+/// `reservations` for confirmations.
 pub(crate) fn mails_guests(caller: &Principal) -> bool {
     caller.on_behalf_of.is_none() && matches!(caller.as_service(), Some("payments" | "reservations"))
 }
 
-/// Refuses a request that is based on another version. Call it after the check of rights, and before those of the state.
+/// Refuses a request that expects another version. Call it after checking rights and before checking state.
 pub(crate) fn require_version<V: PartialEq>(version: V, expect: Option<V>) -> Result<(), Refusal> {
     if expect.is_none_or(|expect| expect == version) { Ok(()) } else { Err(Refusal::Changed) }
 }

@@ -35,7 +35,8 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::PutHotel(PutHotel { hotel, expect, rooms }) => {
             let stored = put::put(turn, hotel, expect)?;
             if !rooms.is_empty() {
-                // The rooms need their room types. If they are refused, the turn leaves nothing.
+                // Rooms come second, because they need their room types. If they are refused, the whole turn
+                // is rolled back.
                 edit::add(turn, AddRooms { hotel: stored.hotel.id, rooms })?;
             }
             stored.into()

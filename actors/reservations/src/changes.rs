@@ -1,5 +1,6 @@
-//! Derives the events of a reservation, its folio and its invoices from the state before and after a change, and keeps the indices by
-//! which lists find the change. No transition names an event itself, so none can leave one out.
+//! Derives the events of a reservation, its folio and its invoices by comparing the state before and after a
+//! change, and updates the indices by time of change. Transitions do not emit these events themselves, so
+//! they cannot forget one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +13,7 @@ use protocol::Timestamp;
 use crate::state::{BY_CHANGE, FOLIO_DATES, INVOICES, INVOICES_BY_CHANGE, OPEN_INVOICES, PAID};
 use crate::{Reservations, publish};
 
-/// Makes a changed reservation its next version. `now` is the time at the hotel.
+/// Increments the version of a changed reservation, and sets `updated_at`. `now` is the time at the hotel.
 pub(crate) fn next_version(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     // The clock of the group may have been set back.
     let updated_at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
@@ -24,8 +25,8 @@ pub(crate) fn next_version(turn: &mut Turn<'_, Reservations>, reservation: &mut 
     reservation.updated_at = updated_at;
 }
 
-/// Publishes and indexes a new version, which the caller then stores. `before` is the stored one. All events share one message with
-/// the `others`, because bookings are frequent.
+/// Publishes and indexes a new version, which the caller then stores. `before` is the stored version. To keep
+/// bookings cheap, all events go into one message with the `others`.
 pub(crate) fn announce(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -49,7 +50,7 @@ pub(crate) fn announce(
     publish::publish(turn, after.hotel, now, changes);
 }
 
-/// The lines after the `known` ones.
+/// Timestamps and indexes the folio lines after the first `known`, and returns their events.
 fn new_lines(
     turn: &mut Turn<'_, Reservations>,
     known: usize,
@@ -58,7 +59,7 @@ fn new_lines(
 ) -> Vec<Change> {
     let mut dates = BTreeSet::new();
     for line in reservation.folio.lines.iter_mut().skip(known) {
-        // The lines that split a part are prepared without a clock.
+        // Lines that split a part are created without a timestamp.
         line.posted_at = line.posted_at.max(not_before);
         dates.insert(line.date);
     }
@@ -85,7 +86,8 @@ fn changed_invoices(
         after.invoices[index].updated_at = after.updated_at;
         let invoiced = &after.invoices[index];
         for document in invoiced.documents() {
-            // An imported invoice is on its reservation before its document arrives, and gets its id with that.
+            // An imported invoice is listed on its reservation before its document is imported, and only then
+            // gets its id.
             let Some(invoice) = turn.get(&INVOICES, &document.id) else { continue };
             let known = old.filter(|old| old.documents().any(|known| known.id == document.id));
             let key = |of: &Invoiced| (after.hotel, of.updated_at, invoice.content.sequence);
@@ -101,7 +103,7 @@ fn changed_invoices(
     changes
 }
 
-/// Keeps [`OPEN_INVOICES`] in step with the open amount of an invoice.
+/// Updates [`OPEN_INVOICES`] with an invoice's outstanding amount.
 pub(crate) fn index_open_amount(
     turn: &mut Turn<'_, Reservations>,
     key: (domain::HotelId, u64),
@@ -119,7 +121,7 @@ fn open_amounts(reservation: &Reservation) -> BTreeMap<InvoiceId, i64> {
     reservation.open_invoices().into_iter().map(|(invoiced, open)| (invoiced.invoice.id, open)).collect()
 }
 
-/// Whether the indices have the last change of a reservation, of its folio and of its invoices.
+/// Whether the indices reflect the latest change to a reservation, its folio and its invoices.
 pub(crate) fn are_indexed(view: &View<'_>, found: &Reservation) -> bool {
     let open = open_amounts(found);
     let has_documents = |invoiced: &Invoiced| {

@@ -1,6 +1,6 @@
-//! The time at a hotel: the server's, or ahead of it by the hotel's test clock. Offers, deadlines, holds, timelines and events
-//! of a hotel follow it. Anything that involves several hotels or services (reconciliation, updates of search, the
-//! inventory that may be reduced) uses the server's time, `turn.now()`.
+//! The time at a hotel: the server's time, plus the offset of its test clock if it has one. A hotel's offers,
+//! deadlines, holds, timelines and events use it. Anything that spans hotels or services uses the server's
+//! time, `turn.now()`: reconciliation, search updates and the check on reducing inventory.
 
 use domain::{HotelId, ReservationId};
 use group::{Turn, View};
@@ -24,7 +24,7 @@ impl HotelClock {
         Self { hotel, ahead_millis, now: plus_millis(turn.now(), ahead_millis.unwrap_or(0)) }
     }
 
-    /// Sets a timer of a reservation that fires when it is `at` at the hotel.
+    /// Schedules a reservation's timer for the hotel time `at`.
     pub fn schedule(
         self,
         turn: &mut Turn<'_, Reservations>,
@@ -35,7 +35,8 @@ impl HotelClock {
         match self.ahead_millis {
             None => turn.schedule(at, timer),
             Some(ahead_millis) => {
-                // The id only tells apart the timers of one instant. A refund and a collection are both due when a day ends.
+                // The id only distinguishes timers with the same time. A refund and a collection both fall
+                // due at the end of a day.
                 let key = ReservationId(reservation.0 ^ u128::from(matches!(timer, Timer::SendRefund(_))));
                 turn.put(&HOTEL_TIMERS, &(self.hotel, at, key), &timer);
                 turn.schedule(plus_millis(at, -ahead_millis), Timer::TestClock(self.hotel));

@@ -1,4 +1,4 @@
-//! Replaces this shard's settings. They are replicated, so that every replica decides alike.
+//! Replaces this shard's settings. They are replicated, so that all replicas make the same decisions.
 
 use contracts::reservations::Configure;
 use group::Turn;

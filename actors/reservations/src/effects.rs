@@ -30,7 +30,7 @@ impl Effects<Reservations> for ReservationEffects {
                 let status = match self.mails.send_message(context, reservation, index, invoice).await {
                     Ok(()) => MessageStatus::Sent,
                     Err(MailError::Transient(why)) => return Outcome::Retry(why),
-                    // Staff sees it at the booking and can write again, so no operator is needed.
+                    // Staff see the failure on the booking and can resend, so no operator is needed.
                     Err(MailError::Permanent(_)) => MessageStatus::Failed,
                 };
                 Outcome::Report(Command::MessageHandled(MessageHandled { reservation, index, status }))

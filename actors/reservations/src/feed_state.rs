@@ -16,30 +16,32 @@ pub(crate) struct FeedState {
     pub nights: FeedNights,
 }
 
-/// Its times are by the hotel's clock.
+/// Timestamps here use the hotel's clock.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FeedNights {
-    /// The closures, with past ones.
+    /// The closed nights, including past ones.
     pub closed: NightSet,
-    /// The closed nights that could not be sold here when the portal closed them, and so may be echoes.
+    /// Closed nights that were already unavailable here when the portal closed them, and so may be echoes.
     pub doubtful: NightSet,
     /// The nights that the portal last read from our feed.
     pub published: NightSet,
-    /// The nights in the feed that the portal had read from ours first. They are not closed.
+    /// Nights in the portal's feed that only repeat nights it read from ours. They are not closed.
     pub echoes: NightSet,
-    /// When the portal last read that an echo is free.
+    /// When the portal last read from our feed that an echoed night is free.
     pub withdrawn_at: Timestamp,
-    /// Closed nights that the feed has dropped, and the milliseconds for which its fetches have agreed on that.
+    /// Closed nights that have disappeared from the feed, and for how many milliseconds its fetches have
+    /// confirmed that.
     pub reopening: Vec<(NightSet, i64)>,
     /// `None` after a failed fetch.
     pub read_at: Option<Timestamp>,
-    /// The number of unreadable events, and how many of them staff has seen.
+    /// The number of unreadable events, and how many of them staff have seen.
     pub unreadable: u32,
     pub unreadable_seen: u32,
-    /// For the tasks: the nights that were reopened after a wait, and those that were dropped under a stay of the portal.
+    /// For staff tasks: nights that were reopened after the waiting period, and nights that left the feed
+    /// although the portal has a stay on them.
     pub reopened: NightSet,
     pub dropped: NightSet,
-    /// The possible double bookings that staff has checked.
+    /// The possible double bookings that staff have checked.
     pub checked: NightSet,
 }
 

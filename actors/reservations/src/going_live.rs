@@ -1,5 +1,5 @@
-//! The change of the bank: test bookings give their rooms back and lose their guest records, and demo hotels go off sale. Timers do this
-//! in batches.
+//! Going live, and other changes of bank mode. Test bookings release their rooms and lose their guest
+//! records, and demo hotels go off sale. Timers do this in batches.
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
@@ -15,7 +15,7 @@ use crate::hotel::put;
 use crate::state::{BANK, GUEST_RESERVATIONS, GUESTS, HOTELS, RESERVATIONS, Timer};
 use crate::{Reservations, clock, guests};
 
-/// The rows that one turn reads.
+/// The number of rows read per turn.
 const BATCH: usize = 100;
 
 pub(crate) fn set_bank_mode(turn: &mut Turn<'_, Reservations>, SetBankMode { mode, .. }: SetBankMode) {
@@ -49,7 +49,7 @@ pub(crate) fn cancel_test_bookings(turn: &mut Turn<'_, Reservations>, after: Res
         if counts(found.test_bank, bank) || !has_traces {
             continue;
         }
-        // Read again: the cancellation before it may have changed its room.
+        // Read it again: an earlier cancellation in this batch may have changed its room.
         let Some(mut reservation) = turn.get(&RESERVATIONS, &id) else { continue };
         let now = clock::now(turn, reservation.hotel);
         release_guests(turn, &reservation, bank, now);
@@ -62,8 +62,9 @@ pub(crate) fn cancel_test_bookings(turn: &mut Turn<'_, Reservations>, after: Res
     }
 }
 
-/// Lets the records that a test has made end with their last test, even if staff has changed them. Those that staff had entered before,
-/// or has merged, stay.
+/// Clears `is_edited` on guest records that were created by a test booking and have only test bookings, so
+/// that they are deleted with the last one. Records that existed before the booking, or were merged, are
+/// kept.
 fn release_guests(
     turn: &mut Turn<'_, Reservations>,
     test: &Reservation,

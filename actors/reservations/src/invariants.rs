@@ -112,9 +112,9 @@ fn the_uses_of_codes_are_counted(view: &View<'_>, uses: &BTreeMap<(HotelId, Stri
     is_wrong.then(|| "the counted uses of promotion codes are not those of the reservations".to_owned())
 }
 
-/// For each room type and each night from the hotel's current date on, the rooms held and sold do not exceed the inventory and
-/// its allowance for overbooking by more than is recorded as overbooked.
-/// (The inventory of past nights may be reduced.)
+/// For each room type and each night from the hotel's current date onwards, the rooms taken do not exceed the
+/// inventory, plus the overbooking allowance, plus the rooms recorded as overbooked. Past nights are exempt,
+/// because their inventory may be reduced.
 fn never_more_rooms_taken_than_exist(view: &View<'_>) -> Vec<String> {
     let mut violations = Vec::new();
     for ((room_type, chunk), row) in view.all(&CALENDAR) {
@@ -134,12 +134,12 @@ fn never_more_rooms_taken_than_exist(view: &View<'_>) -> Vec<String> {
     violations
 }
 
-/// No two stays share a numbered room on a night, and none has a room that is out of order. The index has no rows besides the
-/// `expected` ones of reservations.
+/// No two stays share a numbered room on the same night, and no stay is in an out-of-order room. The index
+/// has exactly the `expected` number of rows.
 fn a_room_has_one_stay_a_night(view: &View<'_>, expected: usize) -> Vec<String> {
     let rooms: BTreeMap<_, _> = view.all(&ROOMS).map(|((_, id), room)| (id, room)).collect();
     let (mut violations, mut free_from, mut rows) = (Vec::new(), BTreeMap::new(), 0);
-    // In the order of their ends, so that each stay has to begin after the one before.
+    // Rows are sorted by end date, so each stay must begin no earlier than the previous one in its room ends.
     for ((room_type, until, id, _), segment) in view.all(&SEGMENTS) {
         rows += 1;
         let Some(room) =
@@ -163,7 +163,8 @@ fn a_room_has_one_stay_a_night(view: &View<'_>, expected: usize) -> Vec<String> 
     violations
 }
 
-/// The rooms taken in the calendar equal the rooms of live reservations, those that are out of order or closed, and those that blocks keep.
+/// The calendar's count of taken rooms equals the sum of active reservations, outages, closures, blocks and
+/// waiting portal messages.
 fn rooms_taken_are_those_of_live_reservations(view: &View<'_>, mut reserved: Rooms) -> Vec<String> {
     for ((room_type, chunk), row) in view.all(&CALENDAR) {
         for index in 0..32 {
@@ -176,9 +177,8 @@ fn rooms_taken_are_those_of_live_reservations(view: &View<'_>, mut reserved: Roo
     reserved.into_iter().filter(|(_, more)| *more != 0).map(violation).collect()
 }
 
-/// A reservation is in the index of its owner and, once it is confirmed, of its hotel; a paid one in that of paid ones,
-/// and likewise one with a payment request, an open balance, an amount owed to the guest, an external id
-/// or stays in rooms.
+/// A reservation is in every index that applies to it: by owner, by hotel once confirmed, and for payments,
+/// payment requests, open balances, amounts owed to the guest, deadlines, external ids and room assignments.
 fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Option<String> {
     let is_confirmed =
         matches!(found.status(), Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow);
@@ -200,7 +200,7 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
     is_missing.then(|| format!("{} is missing in an index", found.id))
 }
 
-/// Each counter is the sum of its counts, and a count that has not ended belongs to rooms that are still held.
+/// Each counter is the sum of its counts, and every active count belongs to a hold or a pending change.
 fn counters_match_the_holds(view: &View<'_>) -> Vec<String> {
     let (mut violations, mut sums) = (Vec::new(), BTreeMap::<u128, i64>::new());
     for (id, counts) in view.all(&COUNTED_HOLDS) {

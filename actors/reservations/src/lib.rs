@@ -1,25 +1,31 @@
-//! Reservations: hotels with their rooms, rates and nightly inventory; offers; and the reservations of guests from the room
-//! hold to check-out.
+//! Reservations: hotels with their rooms, rates and nightly inventory; offers; and guests' reservations from
+//! the hold to check-out.
 //!
 //! Invariants (each is a function in [`invariants`]):
-//! - for each room type and night, the rooms held and sold never exceed the inventory and its allowance for overbooking, unless another
-//!   system has overbooked it or the allowance was lowered;
-//! - the rooms taken in the calendar equal the rooms of live reservations, those that are out of order, and those that blocks keep;
+//! - for each room type and night, the rooms held and sold never exceed the inventory plus the overbooking
+//!   allowance, unless another system has overbooked it or the allowance was lowered;
+//! - the rooms taken in the calendar equal the sum of active reservations, out-of-order rooms and blocked
+//!   rooms;
 //! - a numbered room has at most one stay a night;
-//! - a folio has the nights of its quote and the payments that were accepted; a hold has no folio, and has an expiry time;
-//! - a charge is on at most one valid invoice, and a hotel's invoices form a chain of hashes without a gap in their numbers;
-//! - a payer's valid invoices exceed the charges only while the night audit lists that;
-//! - each entry of the journal balances, the entries of a reservation add up to its folio, and a closed day keeps its hash;
-//! - the balance of the cash book is that of the journal's cash account;
-//! - a company's account adds up to its open items, and has the invoices that its reservations have;
-//! - a confirmed reservation refers to the record of its guest until it is erased, and so does each room with a named guest;
-//! - unpaid holds are counted once for their owner and their address, at each hotel;
-//! - the quoted price is charged to the cent; a client can only choose to pay a part of a folio.
+//! - a folio has the nights of its quote and the accepted payments; a hold has no folio, and has an expiry
+//!   time;
+//! - a charge is on at most one valid invoice, and a hotel's invoices form a hash chain and are numbered
+//!   without gaps;
+//! - if a payer's valid invoices exceed their charges, the night audit lists the reservation;
+//! - each journal entry balances, a reservation's entries add up to its folio, and a closed day keeps its
+//!   hash;
+//! - the cash book's balance equals that of the journal's cash account;
+//! - a company's account adds up to its open items, and has the same invoices as its reservations;
+//! - until it is erased, a confirmed reservation refers to a guest record, as does each room with a named
+//!   guest;
+//! - at each hotel, an unpaid hold is counted once for its owner and once for its IP address;
+//! - the quoted price is charged to the cent; a client can only choose to pay part of a folio.
 //!
-//! Subjects, each built on those before it: `inventory`, `books`, `hotel`, `folio`, `rooms`, `guests`, `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`, `transfer`. `apply.rs` and `query.rs`
+//! Subjects, each built on those before it: `inventory`, `books`, `hotel`, `folio`, `rooms`, `guests`,
+//! `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`, `transfer`. `apply.rs` and `query.rs`
 //! dispatch to them.
 //!
-//! Deliberately absent: removal of calendar rows of past nights (they are small, and are history); the bank;
+//! Deliberately absent: removal of past calendar rows (they are small, and serve as history); the bank;
 //! search.
 
 mod access;
@@ -80,25 +86,25 @@ pub struct Reservations {
 }
 
 impl Reservations {
-    /// Takes the key of the secret links in guests' mails: `cluster_key.booking_link_mac("booking-link")`. Only queries use it, so that
-    /// turns are the same on each replica.
+    /// Takes the key for the secret links in guests' mails: `cluster_key.booking_link_mac("booking-link")`.
+    /// Only queries use it, so that turns are the same on every replica.
     pub fn new(links: MacKey) -> Self {
         Self { links }
     }
 }
 
-/// An action of the leader outside the state.
+/// A side effect that the leader performs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Effect {
     /// Sends a mail about a reservation.
     Mail { reservation: domain::ReservationId, occasion: Occasion, to: Recipient },
     /// Sends an invoice or a credit note to its payer.
     MailInvoice { invoice: domain::InvoiceId },
-    /// Sends the message of staff with this index.
+    /// Sends the staff message with this index.
     MailMessage { reservation: domain::ReservationId, index: u16, invoice: Option<domain::InvoiceId> },
 }
 
-/// The subject matter of a mail.
+/// The reason for a mail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Occasion {
     Confirmed,
@@ -107,11 +113,11 @@ pub enum Occasion {
     LinkReplaced {
         number: u32,
     },
-    /// The stay was changed, for the time with this number.
+    /// The stay was changed. `number` counts the reservation's changes.
     StayChanged {
         number: u8,
     },
-    /// Somebody asked for the link with the booking number, at this time.
+    /// Someone requested the link by entering the booking number.
     LinkRequested {
         at: protocol::Timestamp,
     },
@@ -121,7 +127,7 @@ pub enum Occasion {
     EmailReplaced {
         index: u8,
     },
-    /// The code that confirms an unpaid booking, in the mail with this number.
+    /// The code that confirms an unpaid booking. `number` counts the mails with a code.
     EmailCode {
         number: u8,
     },
@@ -129,17 +135,17 @@ pub enum Occasion {
     PaymentRequested {
         at: protocol::Timestamp,
     },
-    /// A portal has sold more rooms than were left, which made this version of the reservation.
+    /// A portal has overbooked the hotel with this version of the reservation.
     Overbooked {
         version: u32,
     },
     /// The stay begins soon. Its registration form is not filled in, or the hotel has a text for this mail.
     RegistrationInvited,
-    /// An option was made or changed, after this version.
+    /// An option was created or changed. `version` is the version before the change.
     Offered {
         version: u32,
     },
-    /// A dispute of a payment has reached this state, after this version.
+    /// A payment dispute has reached this state. `version` is the version before the change.
     Dispute {
         version: u32,
         state: contracts::payments::DisputeState,
@@ -152,7 +158,7 @@ pub enum Occasion {
 }
 
 impl Occasion {
-    /// The guest's address for this mail; empty if there is none.
+    /// The guest's email address for this mail. Empty if there is none.
     pub(crate) fn guest_email(self, reservation: &contracts::reservations::Reservation) -> &str {
         match self {
             Self::EmailReplaced { index } => {
@@ -163,7 +169,8 @@ impl Occasion {
     }
 }
 
-/// Who receives a mail. Each recipient has an effect of its own, so that a hotel's broken mailbox does not delay guests.
+/// The recipient of a mail. Each has a separate effect, so that a hotel's broken mailbox does not delay
+/// guests' mails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Recipient {
     Guest,

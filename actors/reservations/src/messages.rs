@@ -1,4 +1,5 @@
-//! The mails that staff writes about a reservation. Like notes, they make no new version: guests and partners see no change.
+//! Emails that staff write about a reservation. Like notes, they create no new version: guests and partners
+//! see no change.
 
 use contracts::reservations::{
     GuestMessage, InvoiceSubject, MESSAGE_CHARS_MAX, MESSAGES_MAX, MessageHandled, MessageRefusal,
@@ -15,7 +16,7 @@ use crate::booking::{find, find_with_scope};
 use crate::state::{COMPANIES, GUESTS, INVOICES};
 use crate::{Effect, Reservations, clock};
 
-/// The limit of SMTP.
+/// SMTP's limit on the length of an address.
 const ADDRESS_CHARS_MAX: usize = 254;
 
 pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendMessage) -> Result<Reservation, Refusal> {
@@ -50,7 +51,7 @@ pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendMessage) -> R
     let index = reservation.messages.len() as u16;
     reservation.messages.push(message);
     crate::stored::put(turn, &reservation);
-    // An ordering key of its own: a confirmation to a wrong address must not hold up the mail to the right one.
+    // A separate ordering key, so that a confirmation stuck on a wrong address does not block this mail.
     turn.effect(id.0 ^ 2, &Effect::MailMessage { reservation: id, index, invoice });
     Ok(reservation)
 }
@@ -62,14 +63,14 @@ pub(crate) fn handled(turn: &mut Turn<'_, Reservations>, report: MessageHandled)
     crate::stored::put(turn, &reservation);
 }
 
-/// Whether its texts are within their limits.
+/// Whether the address, subject and text are within their length limits.
 pub(crate) fn fits(GuestMessage { to, subject, text, .. }: &GuestMessage) -> bool {
     [(to, ADDRESS_CHARS_MAX), (subject, SUBJECT_CHARS_MAX), (text, MESSAGE_CHARS_MAX)]
         .into_iter()
         .all(|(text, max)| text.chars().count() <= max)
 }
 
-/// The number and the payer of a document that has charges of the reservation.
+/// The number and payer of an invoice or credit note with charges from this reservation.
 fn document(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,

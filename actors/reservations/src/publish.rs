@@ -1,4 +1,4 @@
-//! Reports changes to the feed of events.
+//! Publishes changes to the event feed.
 
 use contracts::events::{
     Change, EventObject, EventType, FolioChange, InvoiceChange, PostedLine, Publish, RatesChange, RatesNight,
@@ -13,7 +13,7 @@ use crate::Reservations;
 use crate::inventory::calendar::Calendar;
 use crate::state::HotelRow;
 
-/// Sends events of a hotel, in order. `at` is the time there.
+/// Publishes a hotel's events, in order. `at` is the time at the hotel.
 pub(crate) fn publish(
     turn: &mut Turn<'_, Reservations>,
     hotel: HotelId,
@@ -23,7 +23,7 @@ pub(crate) fn publish(
     turn.emit(hotel.0, Publish { changes, at });
 }
 
-/// The events of a reservation that is written. `before` is its stored status.
+/// The events for a reservation that is being written. `before` is its stored status.
 pub(crate) fn of_reservation(before: Option<Status>, reservation: &Reservation) -> Vec<Change> {
     let status = reservation.status();
     let entered = match status {
@@ -56,8 +56,8 @@ pub(crate) fn of_reservation(before: Option<Status>, reservation: &Reservation) 
     kinds.into_iter().flatten().map(change).collect()
 }
 
-/// The events of the lines of a folio after the `known` ones. Those that the guests of its rooms pay have an event of their own,
-/// which only staff gets.
+/// The events for the folio lines after the first `known`. Lines paid by a room's guest go into a separate
+/// event, which only staff receive.
 pub(crate) fn of_folio(reservation: &Reservation, known: usize) -> Vec<Change> {
     let lines = (1..).zip(&reservation.folio.lines).skip(known);
     let (of_guests, others): (Vec<_>, Vec<_>) = lines
@@ -76,7 +76,7 @@ pub(crate) fn of_folio(reservation: &Reservation, known: usize) -> Vec<Change> {
     [others, of_guests].into_iter().filter_map(change).collect()
 }
 
-/// The owner who gets the events of a payer's lines and invoices: none for the guest of a room.
+/// The owner who receives the events for a payer's lines and invoices. Empty if the payer is a room's guest.
 fn owner_for(reservation: &Reservation, payer: Payer) -> String {
     if payer.stay().is_some() { String::new() } else { reservation.owner.subject().into_owned() }
 }

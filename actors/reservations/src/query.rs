@@ -1,4 +1,4 @@
-//! Passes each query to its subject. Each reads one consistent state.
+//! Dispatches each query to its module. Each query reads one consistent state.
 
 use contracts::reservations::{Answer, PreviewCheckOut, Query, Refusal};
 use group::View;

@@ -1,5 +1,5 @@
-//! The shard of each row: with the hotel, whose slot the ids of its reservations have. Each tree of
-//! [`crate::state`] has its line here.
+//! Assigns each row to its hotel's shard. The ids of a hotel's reservations contain the hotel's slot. Every
+//! tree in [`crate::state`] is listed here.
 
 use contracts::reservations::Reply;
 use group::Distribution;

@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use crate::feed_state::FeedState;
 use crate::inventory::chunk::Chunk;
 
-/// Hotels as their staff describes them. They are never removed, only taken off sale.
+/// Hotel details, as entered by staff. Hotels are never removed, only taken off sale.
 pub(crate) const HOTELS: Tree<HotelId, HotelRow> = Tree::new(32, "hotels");
 
 /// The room type data that a hold needs. Written together with its hotel; small, because each hold reads it.
@@ -27,7 +27,7 @@ pub(crate) const ROOM_TYPES: Tree<RoomTypeId, RoomTypeFacts> = Tree::new(33, "ro
 /// 32 nights of a room type, by the day number divided by 32. An absent row has no restrictions, and no rooms are taken.
 pub(crate) const CALENDAR: Tree<(RoomTypeId, i32), Chunk> = Tree::new(34, "calendar");
 
-/// Only [`crate::stored`] writes it.
+/// Written only by [`crate::stored`].
 pub(crate) const RESERVATIONS: Tree<ReservationId, Reservation> = Tree::new(35, "reservations");
 
 /// The reservations of an owner, newest first: hash of the owner, [`rank`], id.
@@ -37,58 +37,59 @@ pub(crate) const BY_OWNER: Tree<(u64, u64, ReservationId), ()> = Tree::new(36, "
 pub(crate) const BY_REFERENCE: Tree<(u64, u64, u64, ReservationId), ()> =
     Tree::new(37, "reservations by reference");
 
-/// The reservations of a hotel by check-in date, from their confirmation on.
+/// A hotel's reservations that have been confirmed, by check-in date.
 pub(crate) const BY_HOTEL: Tree<(HotelId, Date, ReservationId), ()> = Tree::new(38, "reservations by hotel");
 
 /// The shard's settings under key 0. An absent row means the defaults.
 pub(crate) const SETTINGS: Tree<u8, Settings> = Tree::new(39, "settings");
 
-/// The amounts that a reservation's hold and its changes add to [`HOLD_COUNTERS`].
+/// The counts that a reservation's hold and pending changes add to [`HOLD_COUNTERS`].
 pub(crate) const COUNTED_HOLDS: Tree<ReservationId, Vec<HoldCount>> = Tree::new(40, "counted holds");
 
 /// The counters that limit unpaid holds, by the hash of a hotel and an owner or address. The key has the hotel's slot. An absent
 /// row means that nothing is counted.
 pub(crate) const HOLD_COUNTERS: Tree<u128, HoldCounter> = Tree::new(41, "hold counters");
 
-/// The reservations that a payment has paid for, by the time of their last change: these are compared with payments. That of a
-/// hotel with a test clock can be ahead of the server's; it is compared when the server's time gets there.
+/// Paid reservations by the time of their last change, for reconciliation with `payments`. Under a test clock
+/// that time can be in the future. The reservation is then compared once the server's clock reaches it.
 pub(crate) const PAID: Tree<(Timestamp, ReservationId), ()> = Tree::new(42, "paid reservations by change");
 
-/// Under key 0: how far this shard was compared with payments.
+/// Under key 0: how far this shard has been reconciled with `payments`.
 pub(crate) const RECONCILED: Tree<u8, Reconciled> = Tree::new(43, "reconciled");
 
 /// The reservations whose collection waits until the reconciliation has caught up with the bank.
 pub(crate) const POSTPONED: Tree<ReservationId, ()> = Tree::new(70, "postponed collections");
 
-/// The [generation](group::Turn::generation) in which a payment was opened that only saves a card.
+/// For each payment that only saves a card, the [generation](group::Turn::generation) in which it was opened.
 pub(crate) const CARD_GENERATIONS: Tree<PaymentId, u32> = Tree::new(71, "card generations");
 
-/// The test clocks of hotels, which only stores with the sandbox bank have.
+/// Hotels' test clocks. They exist only with the sandbox bank.
 pub(crate) const TEST_CLOCKS: Tree<HotelId, TestClockRow> = Tree::new(44, "test clocks");
 
-/// The timers of hotels with a test clock, by the hotel's time. The kernel wakes the hotel for them: [`Timer::TestClock`].
+/// The timers of hotels with a test clock, by hotel time. [`Timer::TestClock`] fires them.
 pub(crate) const HOTEL_TIMERS: Tree<(HotelId, Timestamp, ReservationId), Timer> =
     Tree::new(45, "timers of hotels with a test clock");
 
-/// Booking numbers, from the confirmation or the option on. Two reservations can have the same one.
+/// Confirmed reservations and options by booking number. Two reservations can have the same number.
 pub(crate) const BY_NUMBER: Tree<(u64, ReservationId), ()> = Tree::new(47, "reservations by booking number");
 
 /// The latest changes of a hotel's calendar, by their number.
 pub(crate) const CALENDAR_CHANGES: Tree<(HotelId, u32), CalendarChangeRow> =
     Tree::new(49, "changes of calendars");
 
-/// The previous values of the nights of those changes, in numbered parts. They can have megabytes, and only an undo reads them.
+/// The values that those changes overwrote, in numbered parts. They can run to megabytes, and only an undo
+/// reads them.
 pub(crate) const REPLACED_NIGHTS: Tree<(HotelId, u32, u32), Vec<CalendarEdit>> =
     Tree::new(233, "replaced nights");
 
 /// The number of the last change of a hotel's calendar.
 pub(crate) const LAST_CALENDAR_CHANGE: Tree<HotelId, u32> = Tree::new(50, "last changes of calendars");
 
-/// The confirmed rooms of visitors who have paid nothing, by check-out date. The limits of unpaid bookings count them.
+/// Visitors' confirmed but unpaid rooms, by check-out date. The limits on unpaid bookings count them.
 pub(crate) const UNPAID: Tree<(HotelId, Date, ReservationId), UnpaidRow> =
     Tree::new(51, "unpaid reservations");
 
-/// The reservations of a hotel whose guests were asked to pay, and have not.
+/// A hotel's reservations with an outstanding payment request.
 pub(crate) const PAYMENT_REQUESTED: Tree<(HotelId, ReservationId), ()> =
     Tree::new(52, "reservations with a payment request");
 
@@ -101,14 +102,14 @@ pub(crate) type DeadlineKey = (HotelId, u8, Date, ReservationId);
 /// The numbered rooms of a hotel.
 pub(crate) const ROOMS: Tree<(HotelId, RoomId), Room> = Tree::new(53, "rooms");
 
-/// The nights that confirmed stays take, in runs of one room. By the day after the last night, so that a scan for some nights begins with
-/// the first run that can include them.
+/// The nights of confirmed stays, as runs of consecutive nights in one room. Keyed by the day after the last
+/// night, so that a scan for a date range starts at the first run that can overlap it.
 pub(crate) const SEGMENTS: Tree<SegmentKey, Segment> = Tree::new(54, "segments of stays");
 
-/// Counts the changes to a hotel's tape chart, from its first numbered room on.
+/// A counter of changes to a hotel's tape chart. It exists once the hotel has a numbered room.
 pub(crate) const CHART_REVISIONS: Tree<HotelId, u64> = Tree::new(55, "revisions of tape charts");
 
-/// The reservations of a hotel that have ended, and of which an amount is due.
+/// A hotel's reservations that have ended with an amount still due.
 pub(crate) const OPEN_BALANCES: Tree<(HotelId, ReservationId), ()> =
     Tree::new(56, "reservations with an open balance");
 
@@ -116,10 +117,11 @@ pub(crate) const OPEN_BALANCES: Tree<(HotelId, ReservationId), ()> =
 pub(crate) const BY_EXTERNAL_ID: Tree<(HotelId, u128), ReservationId> =
     Tree::new(57, "reservations by external id");
 
-/// The bookings whose messages need staff in `channels`, with the keys of [`BY_EXTERNAL_ID`].
+/// Portal bookings whose messages are waiting for staff in `channels`. The keys are those of
+/// [`BY_EXTERNAL_ID`].
 pub(crate) const WAITING_MESSAGES: Tree<(HotelId, u128), Vec<Claim>> = Tree::new(215, "waiting messages");
 
-/// The nights of one room that only the portal's side of a clash has. They are taken until staff decides.
+/// The extra nights of one room that the portal's side of a clash needs. They stay taken until staff decide.
 pub(crate) type Claim = Vec<(RoomTypeId, Date)>;
 
 /// Invoices and credit notes.
@@ -135,20 +137,21 @@ pub(crate) const INVOICES_BY_DATE: Tree<(HotelId, Date, u64), InvoiceId> = Tree:
 pub(crate) const INVOICES_BY_CHANGE: Tree<(HotelId, Timestamp, u64), InvoiceId> =
     Tree::new(101, "invoices by change");
 
-/// The invoices of a hotel of which an amount is still to be paid, by their sequence.
+/// A hotel's invoices with an outstanding amount, by sequence number.
 pub(crate) const OPEN_INVOICES: Tree<(HotelId, u64), InvoiceId> = Tree::new(104, "open invoices");
 
-/// The reservations of a hotel by the time of their last change, from their confirmation on.
+/// A hotel's reservations that have been confirmed, by the time of their last change.
 pub(crate) const BY_CHANGE: Tree<(HotelId, Timestamp, ReservationId), ()> =
     Tree::new(102, "reservations by change");
 
-/// The reservations of a hotel whose folios have a line with a date.
+/// A hotel's reservations by each date on which their folio has a line.
 pub(crate) const FOLIO_DATES: Tree<(HotelId, Date, ReservationId), ()> = Tree::new(103, "folios by date");
 
 /// The end of a hotel's chain of invoices.
 pub(crate) const LAST_INVOICE: Tree<HotelId, LastInvoice> = Tree::new(60, "last invoices");
 
-/// The reservations that lack an automatic document, by the business day at whose end it is issued. A row can be out of date.
+/// Reservations that are due an automatic invoice or credit note, by the business day at whose end it is
+/// issued. A row can be out of date.
 pub(crate) const INVOICES_DUE: Tree<(HotelId, Date, ReservationId), ()> = Tree::new(195, "invoices due");
 
 /// The reservations of a hotel with an invoice whose charges have changed.
@@ -158,21 +161,22 @@ pub(crate) const OUTDATED_INVOICES: Tree<(HotelId, ReservationId), ()> =
 /// The logos and colours on invoices, as JSON, by their hash.
 pub(crate) const LETTERHEADS: Tree<(HotelId, u128), String> = Tree::new(61, "letterheads");
 
-/// The records of a hotel's guests.
+/// A hotel's guest records.
 pub(crate) const GUESTS: Tree<(HotelId, GuestId), GuestRecord> = Tree::new(125, "guests");
 
 /// The guests by their [terms](crate::guests::terms): the kind of a term, and its text.
 pub(crate) const GUEST_TERMS: Tree<(HotelId, u8, String, GuestId), ()> = Tree::new(126, "guests by term");
 
-/// For the id of a record that was merged, the record that has its data now.
+/// Maps the id of a merged record to the record that it was merged into.
 pub(crate) const MERGED_GUESTS: Tree<(HotelId, GuestId), GuestId> = Tree::new(127, "merged guests");
 
-/// The reservations that a guest has made or has a room in, by their booked check-out, from the confirmation until an erasure.
+/// The reservations that a guest has booked or has a room in, by booked check-out date. Rows exist from
+/// confirmation until erasure.
 pub(crate) const GUEST_RESERVATIONS: Tree<(GuestId, Date, ReservationId), ()> =
     Tree::new(128, "reservations of guests");
 
-/// The reservations of a hotel from their confirmation on, in two orders: 0 by the day of check-in, and 1 by the millisecond of their
-/// creation. The value has all that the list of bookings is filtered by.
+/// A hotel's reservations that have been confirmed, in two orders: 0 by check-in date, and 1 by creation time
+/// in milliseconds. The value has every field that the list of bookings can be filtered by.
 pub(crate) const BOOKING_LIST: Tree<(HotelId, u8, i64, ReservationId), BookingListRow> =
     Tree::new(129, "list of bookings");
 
@@ -181,7 +185,7 @@ pub(crate) const BOOKING_LIST: Tree<(HotelId, u8, i64, ReservationId), BookingLi
 pub(crate) struct BookingListRow {
     pub departure: Date,
     pub status: contracts::reservations::Status,
-    /// Hashes of the kind of its source, and of its name in lower case.
+    /// Hashes of the source's kind and of its lower-case name.
     pub sources: [u64; 2],
     pub company: Option<domain::CompanyId>,
     pub block: Option<domain::BlockId>,
@@ -190,7 +194,7 @@ pub(crate) struct BookingListRow {
 /// The closures of the calendar feeds that `channels` reads from portals.
 pub(crate) const FEEDS: Tree<(HotelId, FeedId), FeedState> = Tree::new(63, "feeds");
 
-/// The stays of a hotel that are no-shows, by the time at which staff has recorded that.
+/// A hotel's no-shows, by the time at which staff recorded them.
 pub(crate) const NO_SHOWS: Tree<(HotelId, Timestamp, ReservationId, u16), ()> = Tree::new(84, "no-shows");
 
 /// The number of reservations that use a promotion code, by the code. An absent row means none.
@@ -200,15 +204,16 @@ pub(crate) const PROMOTION_USES: Tree<(HotelId, String), u32> = Tree::new(85, "u
 pub(crate) const COMPANIES: Tree<(HotelId, domain::CompanyId), contracts::reservations::Company> =
     Tree::new(140, "companies");
 
-/// The companies that have a code, by that.
+/// Companies by their booking code.
 pub(crate) const COMPANY_CODES: Tree<(HotelId, String), domain::CompanyId> =
     Tree::new(141, "codes of companies");
 
-/// The reservations of a company that were confirmed, by their booked check-out. The value is the check-in.
+/// A company's reservations that have been confirmed, by booked check-out date. The value is the check-in
+/// date.
 pub(crate) const BY_COMPANY: Tree<(domain::CompanyId, Date, ReservationId), Date> =
     Tree::new(142, "reservations by company");
 
-/// The reservations with charges of a company that are on no invoice, by the date of the first.
+/// Reservations with uninvoiced company charges, by the date of the first charge.
 pub(crate) const UNINVOICED: Tree<(domain::CompanyId, Date, ReservationId), UninvoicedRow> =
     Tree::new(143, "uninvoiced charges of companies");
 
@@ -220,7 +225,8 @@ pub(crate) const ACCOUNT_ENTRIES: Tree<(domain::CompanyId, u32), contracts::rese
 pub(crate) const LAST_ACCOUNT_ENTRY: Tree<domain::CompanyId, (u32, Date)> =
     Tree::new(145, "last entries of accounts");
 
-/// The entries with an open amount: invoices that are not paid, and payments with credit. The value is their bank for tests.
+/// Entries with an open amount: unpaid invoices, and payments with unallocated credit. The value is their
+/// test bank, if any.
 pub(crate) const OPEN_ITEMS: Tree<(HotelId, domain::CompanyId, u32), Option<contracts::payments::BankMode>> =
     Tree::new(146, "open items");
 
@@ -253,14 +259,14 @@ pub(crate) const BLOCKS_BY_END: Tree<(HotelId, Date, domain::BlockId), Date> =
 /// The blocks of a hotel by their codes.
 pub(crate) const BLOCK_CODES: Tree<(HotelId, String), domain::BlockId> = Tree::new(157, "codes of blocks");
 
-/// The pick-ups of a block, from their hold on.
+/// A block's pick-ups, including holds.
 pub(crate) const BY_BLOCK: Tree<(domain::BlockId, ReservationId), ()> =
     Tree::new(158, "reservations by block");
 
-/// The guest register. A stay that is cancelled or does not come has no entry.
+/// The guest register. Cancelled stays and no-shows have no entry.
 pub(crate) const REGISTER: Tree<RegisterKey, RegisterRow> = Tree::new(135, "guest register");
 
-/// The hotels whose [`Timer::ExpireRegister`] is set, each with the last entry that it has read if it is in the middle of a pass.
+/// Hotels with a scheduled [`Timer::ExpireRegister`]. During a pass, the value is the last entry read.
 pub(crate) const REGISTER_PASSES: Tree<HotelId, Option<RegisterKey>> =
     Tree::new(136, "passes over guest registers");
 
@@ -270,12 +276,12 @@ pub(crate) type RegisterKey = (HotelId, Date, ReservationId, u16);
 /// See [`REGISTER`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct RegisterRow {
-    /// The retention counts from this day.
+    /// The retention period counts from this day.
     pub check_out: Date,
     pub registration: contracts::reservations::Registration,
 }
 
-/// See [`LAST_INVOICE`]. Real documents and tests are in one chain, but are numbered separately.
+/// See [`LAST_INVOICE`]. Real and test documents share one chain, but are numbered separately.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LastInvoice {
     pub sequence: u64,
@@ -303,7 +309,7 @@ pub(crate) struct Segment {
     pub room: Option<RoomId>,
     pub status: StayStatus,
     pub is_locked: bool,
-    /// Whether the stay ends with it.
+    /// Whether this is the stay's last segment.
     pub is_last: bool,
 }
 
@@ -319,9 +325,9 @@ impl Segment {
 pub(crate) struct UnpaidRow {
     pub check_in: Date,
     pub rooms: u32,
-    /// The part of `rooms` for which no card can be charged.
+    /// How many of `rooms` have no card guarantee.
     pub unguaranteed_rooms: u32,
-    /// Hashes of the mailbox, the owner and the card. Bookings that share one are those of one guest.
+    /// Hashes of the mailbox, the owner and the card. Bookings that share any of them count as one guest's.
     pub guest: Vec<u64>,
     pub room_nights: u32,
 }
@@ -348,7 +354,7 @@ pub(crate) struct TestClockRow {
 pub(crate) struct HoldCount {
     /// The key in [`HOLD_COUNTERS`].
     pub counter: u128,
-    /// One hold for an owner, its rooms for an address.
+    /// 1 for an owner, or the number of rooms for an address.
     pub amount: u32,
     pub is_of_owner: bool,
     /// The end of the hold's longest lifetime, by the server's clock.
@@ -360,13 +366,12 @@ pub(crate) struct HoldCount {
 /// See [`HOLD_COUNTERS`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub(crate) struct HoldCounter {
-    /// Holds of an owner, or rooms of an address.
+    /// The number of holds for an owner, or of rooms for an address.
     pub amount: u32,
     /// [`HoldCount::until`] of the latest hold.
     pub until: Timestamp,
 }
 
-/// A hotel and its version.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct HotelRow {
     pub version: u32,
@@ -389,9 +394,10 @@ pub(crate) struct RoomTypeFacts {
     /// The number of rooms on nights where the calendar has no other number.
     pub rooms: u32,
     pub time_zone: String,
-    /// The rate plans that are on sale. All others are with the hotel only, so that their number does not slow down holds.
+    /// The rate plans on sale. The others are stored only with the hotel, so that they do not slow down
+    /// holds.
     pub plans: Vec<RatePlanId>,
-    /// The currency of all prices. Offers in an earlier one are not honoured.
+    /// The currency of all prices. Offers in a previous currency are not honoured.
     pub currency: Currency,
     pub times: HotelTimes,
     /// [`domain::RoomType::overbooking_max`].
@@ -413,12 +419,12 @@ impl RoomTypeFacts {
 /// The timers of the service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Timer {
-    /// The expiry time of a hold, or of a change that waits for its payment. By then it may have been paid, cancelled or
-    /// extended.
+    /// A hold or a pending change expires. By then it may have been paid, cancelled or extended.
     ExpireHold(ReservationId),
-    /// The end of the day of a no-show or an early departure. By then it may have been undone, and recorded again.
+    /// The business day of a no-show or an early departure has ended. By then it may have been undone, or
+    /// recorded again.
     SendRefund(ReservationId),
-    /// A hold that has ended unpaid stops counting, at its [`HoldCount::until`].
+    /// A hold that ended unpaid stops counting, at its [`HoldCount::until`].
     ForgetHold(ReservationId, Timestamp),
     /// A timer of a hotel with a test clock is due, unless it has fired already.
     TestClock(HotelId),
@@ -428,25 +434,25 @@ pub enum Timer {
     Collect(ReservationId),
     /// A stay begins soon. By then it may have been changed, cancelled or registered.
     InviteToRegister(ReservationId),
-    /// The bank has changed: the reservations after this one are searched for test bookings.
+    /// The bank mode has changed: cancels the test bookings in the next batch after this id.
     CancelTestBookings(ReservationId),
-    /// The bank has changed: the hotels after this one are searched for demo hotels.
+    /// The bank mode has changed: takes the demo hotels in the next batch after this id off sale.
     CloseDemoHotels(HotelId),
-    /// `search` has lost updates: the hotel after this one is sent to it again.
+    /// `search` has lost updates: resends the next hotel after this id.
     Reindex(HotelId),
-    /// Daily, while a hotel's guest register has entries: those past their retention are removed.
+    /// Removes expired entries from a hotel's guest register. Fires daily while the register has entries.
     ExpireRegister(HotelId),
     /// The cut-off of a block. By then it may have been moved, or the block released.
     CutOffBlock(domain::BlockId),
     /// The last day of an option has ended. By then it may have been accepted, released or extended.
     ExpireOption(ReservationId),
-    /// A hotel's business day has ended, or its books have further work.
+    /// A hotel's business day has ended, or its books have more work to do.
     CloseDay(HotelId),
-    /// The bank has changed: the books after those of this hotel follow it.
+    /// The bank mode has changed: updates the books of the hotels after this id.
     FollowBank(HotelId),
-    /// The charges of an invoice have changed, and it can be cancelled without a decision of staff.
+    /// An invoice's charges have changed, and it can be credited without a decision by staff.
     CreditInvoices(ReservationId),
-    /// A hotel whose ARI is watched may have a new date.
+    /// The date may have changed at a hotel whose ARI is watched.
     Midnight(HotelId),
 }
 
@@ -465,8 +471,8 @@ pub(crate) struct AriWatch {
 /// Under key 0: the kind of bank, once it is set.
 pub(crate) const BANK: Tree<u8, contracts::payments::BankMode> = Tree::new(64, "bank");
 
-/// The stays of a hotel from their confirmation on, by status. Those that are in house or have departed are then by their last day, and
-/// all others by their check-in date.
+/// A hotel's stays that have been confirmed, by status. In-house and departed stays are then sorted by their
+/// last day, and all others by check-in date.
 pub(crate) const STAYS: Tree<StayKey, StayRow> = Tree::new(110, "stays by status");
 
 /// The hotel, the status, the date, the reservation, and the number of the stay.
@@ -477,7 +483,7 @@ pub(crate) type StayKey = (HotelId, u8, Date, ReservationId, u16);
 pub(crate) struct StayRow {
     pub status: StayStatus,
     pub check_in: Date,
-    /// The day of arrival for a day use.
+    /// For a day use, this is the day of arrival.
     pub last_day: Date,
 }
 
@@ -490,36 +496,41 @@ pub(crate) type OccupiedKey = (RoomId, ReservationId, u16, Date);
 /// The reservations of a hotel that have a payment with an open dispute.
 pub(crate) const DISPUTED: Tree<(HotelId, ReservationId), ()> = Tree::new(205, "disputed reservations");
 
-/// The holds that have ended and have a payment. They are in the books, but not in [`BY_HOTEL`], so an export finds them here.
+/// Holds that ended unconfirmed but have a payment. They are in the books but not in [`BY_HOTEL`], so an
+/// export finds them here.
 pub(crate) const PAID_TOO_LATE: Tree<(HotelId, ReservationId), ()> = Tree::new(249, "holds paid too late");
 
-/// The reservations of a hotel of which an amount is owed to the guest.
+/// A hotel's reservations with an amount owed to the guest.
 pub(crate) const OWED_TO_GUESTS: Tree<(HotelId, ReservationId), ()> =
     Tree::new(75, "reservations with an amount owed to the guest");
 
-/// Reservations by the [key](contracts::privacy::AddressHash::key) of each address that they have or had, until it is erased. One that was
-/// never confirmed is also under the [`guest_key`] of the record that staff has picked.
+/// Reservations by the [key](contracts::privacy::AddressHash::key) of each current or former email address,
+/// until it is erased. An unconfirmed reservation is also listed under the [`guest_key`] of the record that
+/// staff chose for it.
 pub(crate) const BY_PERSON: Tree<(u64, ReservationId), ()> = Tree::new(170, "reservations by person");
 
-/// The records of guests by the key of each of their addresses, and by the [`guest_key`] of their own and their merged ids.
+/// Guest records by the key of each email address, and by the [`guest_key`] of their own id and any merged
+/// ids.
 pub(crate) const GUESTS_BY_PERSON: Tree<(u64, HotelId, GuestId), ()> = Tree::new(171, "guests by person");
 
-/// The reservations and guest records with personal data that a [`period`] ends, by the day from which that counts.
+/// Reservations and guest records whose personal data has a retention [`period`], by the day on which it
+/// starts.
 pub(crate) const RETENTION: Tree<contracts::reservations::RetentionPosition, HotelId> =
     Tree::new(172, "personal data by retention");
 
 /// The kinds of periods in [`RETENTION`].
 pub(crate) mod period {
-    /// A reservation that was confirmed, from its booked check-out.
+    /// A confirmed reservation, counted from its booked check-out date.
     pub const STAY: u8 = 0;
-    /// A hold that has ended, from its last change.
+    /// A hold that has ended, counted from its last change.
     pub const HOLD: u8 = 1;
-    /// The documents of an erased reservation, from the last of them.
+    /// An erased reservation's invoices and receipts, counted from the latest one.
     pub const DOCUMENTS: u8 = 2;
-    /// A guest record that staff has made or changed, from its last change. Other records end with their last reservation.
+    /// A guest record that staff have created or edited, counted from its last change. Other records are
+    /// deleted with their last reservation.
     pub const GUEST: u8 = 3;
 
-    /// The day of an instant. Periods are whole days or more, so they count in UTC.
+    /// The UTC date of an instant. Periods are at least whole days, so the time zone does not matter.
     pub const fn day(at: protocol::Timestamp) -> domain::Date {
         domain::Date(at.millis().div_euclid(86_400_000) as i32)
     }
@@ -540,7 +551,8 @@ pub(crate) fn rank(at: Timestamp) -> u64 {
     u64::MAX - at.millis().unsigned_abs()
 }
 
-/// Reservations that have ended, issued documents, and the indexes that only grow.
+/// Whether a row is finished, and so leaves the live store: ended reservations, issued documents and indices
+/// that only grow.
 pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
     use contracts::reservations::Status::{Cancelled, CheckedOut, Expired, NoShow};
     let has_ended = |found: Reservation| matches!(found.status(), CheckedOut | Expired | Cancelled | NoShow);

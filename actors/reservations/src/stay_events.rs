@@ -1,4 +1,5 @@
-//! Derives the events of single stays from a reservation before and after a change. They follow a stay from its arrival to its end.
+//! Derives the events of individual stays by comparing a reservation before and after a change. They cover a
+//! stay from arrival to its end.
 
 use contracts::events::{Change, EventObject, EventType, StayProgress};
 use contracts::reservations::{Reservation, Stay, StayStatus};
@@ -9,7 +10,8 @@ use crate::folio::Posting;
 use crate::state::ROOMS;
 use crate::{Reservations, publish};
 
-/// Publishes the events of a reservation that was written. They have a message of their own, because only now do its stays have their rooms.
+/// Publishes the stay events of a reservation that was written. They go in a separate message, because rooms
+/// are assigned only during the write.
 pub(crate) fn announce(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -42,7 +44,7 @@ pub(crate) fn announce(
             StayStatus::Expected if was != StayStatus::Cancelled => EventType::StayUpdated,
             StayStatus::Expected | StayStatus::InHouse | StayStatus::Cancelled => continue,
         };
-        // Until the guests arrive, their room can change, and the owner of the booking is not shown it.
+        // Before arrival the room can still change, so it is not shown to the booking's owner.
         let has_room = was_in_house || matches!(status, StayStatus::InHouse | StayStatus::Departed);
         changes.push(Change { kind, object: object(turn, after, (stay, status), has_room, now) });
     }
@@ -51,7 +53,7 @@ pub(crate) fn announce(
     }
 }
 
-/// The events of the stays in house, after automatic assignment has given one of them a room.
+/// The events for a reservation's in-house stays, after automatic assignment has given one of them a room.
 pub(crate) fn of_assignment(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,

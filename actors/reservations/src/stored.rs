@@ -1,7 +1,8 @@
 //! Stores reservations, and the replies to holds.
 //!
-//! The reply to a hold is the new reservation, so it is stored as a reference to that. Most holds only expire, which leaves the rest of
-//! the record as it is. Before any other change the reply is copied, so a repeated request always gets the first one.
+//! The reply to a hold is the new reservation, so only a reference to it is stored. Most holds simply expire,
+//! and the original reply can be rebuilt from an expired hold. Before any other change the reply is copied,
+//! so a retry always gets the first reply.
 
 use contracts::reservations::{Reservation, State, Status};
 use domain::ReservationId;
@@ -32,7 +33,7 @@ pub(crate) fn replace(turn: &mut Turn<'_, Reservations>, before: Option<&Reserva
     turn.put(&RESERVATIONS, &after.id, after);
 }
 
-/// The turn's reply is this new reservation.
+/// Stores this turn's reply as a reference to the new reservation.
 pub(crate) fn refer_to(turn: &mut Turn<'_, Reservations>, new: &Reservation) {
     if new.status() == Status::Held
         && (new.version, new.updated_at, new.timeline.len()) == (1, new.created_at, 1)
@@ -47,7 +48,7 @@ pub(crate) fn resolve(turn: &Turn<'_, Reservations>, reference: &[u8]) -> Reserv
     as_held(turn.get(&RESERVATIONS, &id).expect("a reservation is never removed"), state)
 }
 
-/// Undoes the expiry of a first version.
+/// Rebuilds the first version of a hold that may have expired since.
 fn as_held(mut reservation: Reservation, state: State) -> Reservation {
     reservation.timeline.truncate(1);
     Reservation { state, version: 1, updated_at: reservation.created_at, ..reservation }

@@ -1,4 +1,5 @@
-//! The limits of timers, by which the kernel finds those that were set while its clock was ahead.
+//! The maximum delay of each timer. The kernel uses it to find timers that were set while its clock was
+//! ahead.
 
 use group::Turn;
 
@@ -9,13 +10,13 @@ use crate::state::{SETTINGS, Timer};
 /// The longest day, when daylight saving time ends, in seconds.
 const DAY_SECS_MAX: i64 = 25 * 3600;
 
-/// The longest time for which a timer is set, in seconds.
+/// The maximum delay of a timer, in seconds. `None` if it has no limit.
 pub(crate) fn secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Option<i64> {
     Some(match timer {
         Timer::ExpireHold(_) | Timer::ForgetHold(..) => {
             hold_secs_max(&turn.get(&SETTINGS, &0).unwrap_or_default())
         }
-        // The end of the day, in the hotel's time zone.
+        // These fire immediately.
         Timer::CancelTestBookings(_)
         | Timer::CloseDemoHotels(_)
         | Timer::CreditInvoices(_)
@@ -24,7 +25,7 @@ pub(crate) fn secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Option<i
         Timer::SendRefund(_) => DAY_SECS_MAX,
         Timer::TestClock(_) => DAY_SECS_MAX.max(hold_secs_max(&turn.get(&SETTINGS, &0).unwrap_or_default())),
         Timer::ExpireRegister(_) | Timer::Midnight(_) => DAY_SECS_MAX,
-        // The dates of the stay decide, not the time at which the timer was set.
+        // These depend on the dates of a stay, not on when the timer was set.
         Timer::CutOffBlock(_)
         | Timer::CloseDay(_)
         | Timer::ExpireOption(_)

@@ -1,5 +1,5 @@
-//! Local time of hotels. Turns use the time zone rules that the group stores ([`in_turn`]), so that replicas agree. Everything
-//! else uses those of the program ([`named`]).
+//! Hotels' local time. Turns use the time zone rules stored in the group ([`in_turn`]), so that replicas
+//! agree. All other code uses the rules built into the program ([`named`]).
 
 use contracts::reservations::{PaymentSchedule, Policy};
 use domain::{Cancellation, Date, PaymentTerms, TimeOfDay};
@@ -14,12 +14,12 @@ pub fn exists(name: &str) -> bool {
     TimeZone::get(name).is_ok()
 }
 
-/// The time zone with this name. Names that an older release accepted and this one does not know are read as UTC.
+/// The time zone with this name. A name that an older release accepted but this one lacks falls back to UTC.
 pub fn named(name: &str) -> TimeZone {
     TimeZone::get(name).unwrap_or(TimeZone::UTC)
 }
 
-/// The time zone with this name, as every replica knows it.
+/// The time zone with this name, from the rules that all replicas share.
 pub(crate) fn in_turn(turn: &Turn<'_, Reservations>, name: &str) -> TimeZone {
     turn.time_zone(name).unwrap_or(TimeZone::UTC)
 }
@@ -35,7 +35,7 @@ pub fn local(zone: &TimeZone, at: Timestamp) -> jiff::ZonedDateTime {
     at.to_zoned_datetime(zone.clone())
 }
 
-/// The check-in of a stay: cancellation policies count from it.
+/// A stay's check-in time, from which cancellation deadlines are counted.
 #[derive(Debug, Clone, Copy)]
 pub struct CheckIn {
     begins: Timestamp,
@@ -64,7 +64,7 @@ impl CheckIn {
         Policy { free_until, penalty, guest_until: self.day_ends, steps, fee_min: None, discounts: None }
     }
 
-    /// The payment schedule of a stay that is booked at `now`. If the time of its charge has passed, the total is due now.
+    /// The payment schedule of a stay booked at `now`. If its charge date has passed, the total is due now.
     pub fn payment(self, terms: PaymentTerms, now: Timestamp) -> PaymentSchedule {
         match terms.charge_days().map(|days| self.begins.plus_secs(-86_400 * i64::from(days))) {
             Some(at) if at <= now => PaymentSchedule::default(),
