@@ -11,6 +11,7 @@ use crate::booking::lists::invariants::StayIndices;
 use crate::booking::lists::{audit_indices, deadlines, filtered};
 use crate::booking::sale::promotions;
 use crate::booking::{consistency, external};
+use crate::events::versions;
 use crate::inventory::chunk::night_at;
 use crate::inventory::taken;
 use crate::invoices::invariants as invoices;
@@ -19,7 +20,7 @@ use crate::state::{
     BOOKING_LIST, BY_EXTERNAL_ID, BY_HOTEL, BY_OWNER, CALENDAR, COUNTED_HOLDS, HOLD_COUNTERS, OPEN_BALANCES,
     PAID, PAYMENT_REQUESTED, PROMOTION_USES, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, rank, short_hash,
 };
-use crate::{changes, guests, zone};
+use crate::{guests, zone};
 
 /// A number of rooms for each room type and night.
 type Rooms = BTreeMap<(RoomTypeId, Date), i64>;
@@ -190,7 +191,7 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
         || found.payment_request().is_some() != view.has(&PAYMENT_REQUESTED, &(found.hotel, found.id))
         || has_open_balance(found) != view.has(&OPEN_BALANCES, &(found.hotel, found.id))
         || !audit_indices::are_right_for(view, found)
-        || !changes::are_indexed(view, found)
+        || !versions::are_indexed(view, found)
         || !deadlines::is_indexed(view, found)
         || (found.source.external_id().is_some()
             && view.get(&BY_EXTERNAL_ID, &external::key(found.hotel, &found.source)) != Some(found.id))

@@ -16,7 +16,7 @@
 //! - unpaid holds are counted once for their owner and their address, at each hotel;
 //! - the quoted price is charged to the cent; a client can only choose to pay a part of a folio.
 //!
-//! Subjects, each built on those before it: `inventory`, `books`, `hotel`, `folio`, `rooms`, `guests`, `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`, `transfer`. `apply.rs` and `query.rs`
+//! Subjects, each built on those before it: `events`, `inventory`, `books`, `hotel`, `folio`, `rooms`, `guests`, `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`, `transfer`. `apply.rs` and `query.rs`
 //! dispatch to them.
 //!
 //! Deliberately absent: removal of calendar rows of past nights (they are small, and are history); the bank;
@@ -27,12 +27,12 @@ mod apply;
 mod blocks;
 mod booking;
 mod books;
-mod changes;
 mod clock;
 mod companies;
 mod configure;
 pub mod documents;
 mod effects;
+mod events;
 mod feed_state;
 mod feeds;
 mod folio;
@@ -44,13 +44,11 @@ mod inventory;
 mod invoices;
 mod mails;
 mod messages;
-mod publish;
 mod query;
 mod reports;
 mod rooms;
 mod shards;
 mod state;
-mod stay_events;
 mod stored;
 mod test_clock;
 mod timers;

@@ -11,6 +11,7 @@ mod credit_note;
 mod disputes_found;
 mod enter_intent;
 mod erase;
+mod events;
 mod expire;
 mod fail;
 mod finding;
@@ -19,7 +20,6 @@ mod intent_reported;
 mod mark;
 mod mismatch;
 mod pass;
-mod publish;
 mod refund;
 mod refund_reported;
 mod refunds_found;
@@ -117,7 +117,7 @@ pub(crate) fn fire(turn: &mut T<'_>, timer: Timer) {
 /// Writes a payment, and its rows in the list for staff and in that of changes.
 fn save(turn: &mut T<'_>, record: &Record) {
     let now = turn.now();
-    publish::publish(turn, record);
+    events::publish(turn, record);
     unmatched::end_if_refunded(turn, record);
     let mut stored = Record { changed_at: now, ..record.clone() };
     if stored.is_erased {

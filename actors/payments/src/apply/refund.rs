@@ -159,7 +159,7 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
         (row.amount, row.settled_with) = (minor, Some(method));
     }
     record.record(now, TimelineEvent::RefundSettledOtherwise { amount });
-    super::publish::audit(turn, SecurityKind::RefundSettled, &record, refund);
+    super::events::audit(turn, SecurityKind::RefundSettled, &record, refund);
     credit_note::issue_if_due(turn, &mut record, refund);
     save(turn, &record);
     let event =

@@ -16,7 +16,7 @@ use crate::hotel::limits::AMOUNT_MAX;
 use crate::inventory::calendar::{Calendar, check_bounds};
 use crate::inventory::taken;
 use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, CHART_REVISIONS, COMPANIES, HOTELS, Timer};
-use crate::{Reservations, access, companies, publish, rooms, zone};
+use crate::{Reservations, access, companies, events, rooms, zone};
 
 /// The characters of a code. None can be mistaken for another.
 const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
@@ -294,7 +294,7 @@ fn save(
     turn.put(&BLOCKS_BY_END, &(hotel, dates.check_out(), id), &dates.check_in());
     turn.put(&BLOCKS, &id, &block);
     let object = EventObject::Block(Box::new((&block).into()));
-    publish::publish(turn, hotel, now, vec![Change { kind, object }]);
+    events::publish(turn, hotel, now, vec![Change { kind, object }]);
     taken::replace(turn, hotel, &before.map(Block::blocked).unwrap_or_default(), &block.blocked(), now);
     if turn.has(&CHART_REVISIONS, &hotel) {
         rooms::count_change(turn, hotel);

@@ -27,13 +27,14 @@ use protocol::Timestamp;
 use self::sale::hold_limits::{self, End};
 use crate::access::require_version;
 use crate::clock::HotelClock;
+use crate::events::versions;
 use crate::folio::Posting;
 use crate::inventory::taken::{self, Rooms};
 use crate::rooms::assignment;
 use crate::state::{
     BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, HOTELS, RESERVATIONS, SETTINGS, Timer, rank, short_hash,
 };
-use crate::{Effect, Occasion, Recipient, Reservations, access, changes, guests};
+use crate::{Effect, Occasion, Recipient, Reservations, access, guests};
 
 /// The length of a timeline after which only changes of status are recorded, so that failed payments do not grow a row
 /// without bound.
@@ -153,7 +154,7 @@ fn save_with(
     if reservation.status() != Status::Confirmed {
         end_pending_change(turn, &mut reservation, now);
     }
-    changes::next_version(turn, &mut reservation, now);
+    versions::next_version(turn, &mut reservation, now);
     let before = find(turn, reservation.id);
     dues::credit::audit(turn, before.as_ref(), &reservation);
     dues::collect::update_request(turn, before.as_ref(), &mut reservation);
@@ -190,7 +191,7 @@ fn write_linked(
     is_moved: bool,
 ) -> Reservation {
     guest::register::entries::follow(turn, before, &mut after);
-    changes::announce(turn, before, &mut after, other_events, now);
+    versions::publish(turn, before, &mut after, other_events, now);
     crate::books::update(turn, before, &after, is_moved);
     lists::filtered::update_index(turn, before, &after);
     lists::stay_index::update(turn, before, &after);
@@ -201,7 +202,7 @@ fn write_linked(
     crate::companies::index::update(turn, before, &after);
     let stored = assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today);
     guest::privacy_index::update(turn, before, &stored);
-    crate::stay_events::announce(turn, before, &stored, now);
+    crate::events::stays::publish(turn, before, &stored, now);
     stored
 }
 

@@ -12,8 +12,8 @@ use sha2::{Digest, Sha256};
 use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, OPEN_DAYS, Sealing};
 use super::{Books, cash_book, days, first_pick_up_day, hotel_of, restart};
 use crate::clock::HotelClock;
+use crate::events::publish;
 use crate::inventory::calendar::Calendar;
-use crate::publish::publish;
 use crate::state::ROOMS;
 use crate::{Reservations, zone};
 

@@ -9,7 +9,7 @@ use domain::{CompanyId, HotelId, RatePlanId};
 use group::Turn;
 
 use crate::state::{COMPANIES, COMPANY_CODES, HOTELS};
-use crate::{Reservations, access, clock, publish};
+use crate::{Reservations, access, clock, events};
 
 pub(crate) fn create(turn: &mut Turn<'_, Reservations>, request: CreateCompany) -> Result<Company, Refusal> {
     access::require(turn.caller(), request.hotel, scope::BILLING_WRITE)?;
@@ -103,6 +103,6 @@ fn write(turn: &mut Turn<'_, Reservations>, company: Company) -> Company {
     }
     let kind = if version == 1 { EventType::CompanyCreated } else { EventType::CompanyUpdated };
     let object = EventObject::Company { hotel, company: id, version, active: company.details.active };
-    publish::publish(turn, hotel, updated_at, vec![Change { kind, object }]);
+    events::publish(turn, hotel, updated_at, vec![Change { kind, object }]);
     company
 }

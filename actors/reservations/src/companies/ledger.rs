@@ -17,7 +17,7 @@ use crate::state::{
     ACCOUNT_ENTRIES, BANK, COMPANY_PAYMENTS, ENTRIES_BY_INVOICE, HOTELS, INVOICES, INVOICES_BY_CHANGE,
     LAST_ACCOUNT_ENTRY, OPEN_ITEMS,
 };
-use crate::{Reservations, clock, publish, zone};
+use crate::{Reservations, clock, events, zone};
 
 /// The account of a company during a turn.
 #[derive(Debug, Clone, Copy)]
@@ -182,7 +182,12 @@ impl Ledger {
                     None => turn.put(&ENTRIES_BY_INVOICE, &document.id, &key),
                 }
                 turn.put(&INVOICES_BY_CHANGE, &(hotel, self.now, *sequence), &document.id);
-                crate::changes::index_open_amount(turn, (hotel, *sequence), document.id, entry.open());
+                crate::events::versions::index_open_amount(
+                    turn,
+                    (hotel, *sequence),
+                    document.id,
+                    entry.open(),
+                );
             }
             (AccountItem::Payment { .. }, None) => {
                 Books::current(turn, hotel).enter_company_payment(
@@ -195,7 +200,7 @@ impl Ledger {
             }
             (AccountItem::Payment { .. }, Some(_)) => {}
         }
-        publish::publish(turn, hotel, self.now, vec![event(hotel, entry, changed_at.is_none())]);
+        events::publish(turn, hotel, self.now, vec![event(hotel, entry, changed_at.is_none())]);
     }
 }
 

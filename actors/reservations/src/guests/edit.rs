@@ -12,7 +12,7 @@ use group::Turn;
 
 use super::{find, new_record, put};
 use crate::state::HOTELS;
-use crate::{Reservations, access, clock, publish};
+use crate::{Reservations, access, clock, events};
 
 pub(crate) fn create(
     turn: &mut Turn<'_, Reservations>,
@@ -100,7 +100,7 @@ fn save(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> GuestRecord {
     let (now, mut events) = (clock::now(turn, record.hotel), Vec::new());
     let record = put(turn, GuestRecord { is_edited: true, ..record }, now, &mut events);
     if !events.is_empty() {
-        publish::publish(turn, record.hotel, now, events);
+        events::publish(turn, record.hotel, now, events);
     }
     record
 }

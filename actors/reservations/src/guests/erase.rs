@@ -12,7 +12,7 @@ use protocol::{Personal, Timestamp};
 
 use super::{delete, find, has_reservation, put};
 use crate::state::{GUESTS_BY_PERSON, RETENTION, guest_key, period};
-use crate::{Reservations, clock, publish};
+use crate::{Reservations, clock, events};
 
 pub(crate) fn erase_record(turn: &mut Turn<'_, Reservations>, request: &EraseGuestRecord) {
     let EraseGuestRecord { hotel, guest, cause } = *request;
@@ -38,7 +38,7 @@ pub(crate) fn erase_record(turn: &mut Turn<'_, Reservations>, request: &EraseGue
         let mut events = Vec::new();
         put(turn, record, now, &mut events);
         if !events.is_empty() {
-            publish::publish(turn, hotel, now, events);
+            events::publish(turn, hotel, now, events);
         }
         turn.request_vacuum();
     }
@@ -49,7 +49,7 @@ pub(crate) fn remove_unused(turn: &mut Turn<'_, Reservations>, hotel: HotelId, i
     if let Some(record) = find(turn, hotel, id).filter(|record| !has_reservation(turn, record.id)) {
         let mut events = Vec::new();
         delete(turn, &record, &mut events);
-        publish::publish(turn, hotel, now, events);
+        events::publish(turn, hotel, now, events);
         turn.request_vacuum();
     }
 }

@@ -9,7 +9,7 @@ use protocol::Timestamp;
 
 use super::{find, link, put};
 use crate::state::{GUEST_RESERVATIONS, GUESTS};
-use crate::{Reservations, clock, publish};
+use crate::{Reservations, clock, events};
 
 /// Adds a record whose id is new.
 pub(crate) fn insert(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> Result<(), InvalidField> {
@@ -19,7 +19,7 @@ pub(crate) fn insert(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> 
     }
     let (now, mut events) = (clock::now(turn, hotel), Vec::new());
     put(turn, GuestRecord { version: 0, ..record }, now, &mut events);
-    publish::publish(turn, hotel, now, events);
+    events::publish(turn, hotel, now, events);
     Ok(())
 }
 

@@ -19,7 +19,7 @@ use crate::inventory::ari_watch;
 use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
 use crate::state::{CALENDAR, HOTELS, HotelRow, ROOM_TYPES, RoomTypeFacts};
-use crate::{Reservations, access, clock, publish, zone};
+use crate::{Reservations, access, clock, events, zone};
 
 pub(crate) fn import(turn: &mut Turn<'_, Reservations>, request: ImportHotels) -> Result<Imported, Refusal> {
     if request.hotels.len() > IMPORT_MAX {
@@ -171,7 +171,7 @@ fn write(turn: &mut Turn<'_, Reservations>, hotel: Hotel, version: u32) -> Hotel
     turn.put(&HOTELS, &row.hotel.id, &row);
     notify_search(turn, &row.hotel);
     ari_watch::hotel_changed(turn, row.hotel.id);
-    publish::publish(turn, row.hotel.id, clock::now(turn, row.hotel.id), vec![publish::of_hotel(&row)]);
+    events::publish(turn, row.hotel.id, clock::now(turn, row.hotel.id), vec![events::of_hotel(&row)]);
     row
 }
 

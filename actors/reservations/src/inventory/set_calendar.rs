@@ -2,18 +2,19 @@
 
 use std::collections::BTreeMap;
 
+use contracts::events::{Change, EventObject, EventType, RatesChange, RatesNight};
 use contracts::reservations::{
     CALENDAR_EDITS_MAX, CalendarChange, CalendarEdit, InvalidField, Nights, Refusal, SetCalendar,
 };
 use contracts::scope;
 use contracts::search::UpdateNights;
-use domain::{Date, Hotel, RoomType, RoomTypeId};
+use domain::{Currency, Date, Hotel, HotelId, RoomType, RoomTypeId};
 use group::Turn;
 
 use super::calendar::{Calendar, check_bounds};
 use super::{ari_watch, calendar_history};
 use crate::state::HOTELS;
-use crate::{Reservations, access, clock, publish};
+use crate::{Reservations, access, clock, events};
 
 pub(crate) fn set_calendar(turn: &mut Turn<'_, Reservations>, request: SetCalendar) -> Result<(), Refusal> {
     access::require(turn.caller(), request.hotel, scope::RATES_WRITE)?;
@@ -101,14 +102,46 @@ fn notify(
         changes.push(calendar.availability(hotel.id, nights.each(), room_type.inventory()));
     }
     if edits.iter().any(|edit| changes_rates(&edit.change)) {
-        changes.push(publish::of_rates(hotel.id, room_type, hotel.currency, calendar, nights));
+        changes.push(rates_event(hotel.id, room_type, hotel.currency, calendar, nights));
     }
     if !changes.is_empty() {
-        publish::publish(turn, hotel.id, clock::now(turn, hotel.id), changes);
+        events::publish(turn, hotel.id, clock::now(turn, hotel.id), changes);
     }
     ari_watch::nights_changed(turn, hotel.id, room_type.id, nights);
     let nights = nights.each().map(|night| (night, calendar.night(night))).collect();
     turn.emit(hotel.id.0, UpdateNights { hotel: hotel.id, room_type: room_type.id, nights, at: turn.now() });
+}
+
+/// The event with the prices and restrictions of some nights.
+fn rates_event(
+    hotel: HotelId,
+    room: &RoomType,
+    currency: Currency,
+    calendar: &Calendar,
+    nights: Nights,
+) -> Change {
+    let plans = room.rate_plans.iter().filter(|plan| plan.active);
+    let rates = calendar.rates(room, currency);
+    let prices =
+        plans.map(|plan| (plan.id, nights.each().map(|night| rates.standard(plan, night)).collect()));
+    let restrictions = |night| {
+        let (chunk, index) = calendar.at(night);
+        RatesNight {
+            min_stay: chunk.min_stay(index),
+            closed_to_arrival: chunk.closed_to_arrival(index),
+            closed_to_departure: chunk.closed_to_departure(index),
+            restrictions: chunk.restricted_plans(index),
+        }
+    };
+    let rates = RatesChange {
+        hotel,
+        room_type: room.id,
+        currency,
+        from: nights.from,
+        prices: prices.collect(),
+        nights: nights.each().map(restrictions).collect(),
+    };
+    Change { kind: EventType::RatesUpdated, object: EventObject::Rates(Box::new(rates)) }
 }
 
 /// Whether the change is about more than the number of rooms that can be sold.

@@ -12,8 +12,9 @@ use group::Turn;
 use super::board::{Block, Board, Lane};
 use super::segments::{self, Row};
 use super::{closures, count_change, mark_dirty};
+use crate::events::versions;
 use crate::state::{CHART_REVISIONS, RESERVATIONS, ROOMS, Segment};
-use crate::{Reservations, changes, clock};
+use crate::{Reservations, clock};
 
 /// How far around some changed nights other stays are moved or get a room, in days.
 const MARGIN_DAYS: i32 = 14;
@@ -313,8 +314,8 @@ fn fill_closed(
 fn announce_move(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(before) = turn.get(&RESERVATIONS, &id) else { return };
     let (mut after, now) = (before.clone(), clock::now(turn, before.hotel));
-    changes::next_version(turn, &mut after, now);
-    let of_stays = crate::stay_events::of_assignment(turn, &after, now);
-    changes::announce(turn, Some(&before), &mut after, of_stays, now);
+    versions::next_version(turn, &mut after, now);
+    let of_stays = crate::events::stays::of_assignment(turn, &after, now);
+    versions::publish(turn, Some(&before), &mut after, of_stays, now);
     crate::stored::put(turn, &after);
 }

@@ -18,7 +18,7 @@ use domain::{HotelId, RoomId};
 use group::Turn;
 
 use crate::state::{CHART_REVISIONS, HOTELS, ROOMS};
-use crate::{Reservations, access, clock, publish, zone};
+use crate::{Reservations, access, clock, events, zone};
 
 /// The room, if the caller has the scope at its hotel.
 fn find(turn: &Turn<'_, Reservations>, hotel: HotelId, room: RoomId, scope: &str) -> Result<Room, Refusal> {
@@ -44,20 +44,20 @@ fn save_all(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rooms: &[Room]) {
     for room in rooms {
         let (key, room) = ((hotel, room.id), Room { updated_at: now, ..room.clone() });
         let kind = if turn.has(&ROOMS, &key) { EventType::RoomUpdated } else { EventType::RoomCreated };
-        events.push(publish::of_room(kind, &room));
+        events.push(events::of_room(kind, &room));
         turn.put(&ROOMS, &key, &room);
     }
     if !events.is_empty() {
         count_change(turn, hotel);
-        publish::publish(turn, hotel, now, events);
+        events::publish(turn, hotel, now, events);
     }
 }
 
 fn delete(turn: &mut Turn<'_, Reservations>, room: &Room) {
     let now = clock::now(turn, room.hotel);
     turn.remove(&ROOMS, &(room.hotel, room.id));
-    let event = publish::of_room(EventType::RoomDeleted, &Room { updated_at: now, ..room.clone() });
-    publish::publish(turn, room.hotel, now, vec![event]);
+    let event = events::of_room(EventType::RoomDeleted, &Room { updated_at: now, ..room.clone() });
+    events::publish(turn, room.hotel, now, vec![event]);
 }
 
 pub(crate) fn count_change(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {

@@ -9,10 +9,11 @@ use crate::booking::guest::register;
 use crate::booking::stay::{accept_review, invite_to_review};
 use crate::booking::{list_for_owner, list_for_staff, write_linked};
 use crate::clock::HotelClock;
+use crate::events::versions;
 use crate::hotel::limits::QUANTITY_MAX;
 use crate::inventory::taken::{self, Rooms};
 use crate::state::{BY_BLOCK, BY_EXTERNAL_ID, BY_NUMBER, Timer};
-use crate::{Reservations, changes, guests, zone};
+use crate::{Reservations, guests, zone};
 
 /// `server_date` is the business date by the server's time. A refusal drops the writes of the turn.
 pub(crate) fn insert(
@@ -61,7 +62,7 @@ pub(crate) fn insert(
     taken::mark_overbooked(turn, &rooms.taken, server_date);
     // Not `save`, which would make the importer the author of its history, and link its guests anew.
     reservation.version = 0;
-    changes::next_version(turn, &mut reservation, now);
+    versions::next_version(turn, &mut reservation, now);
     collect::update_request(turn, None, &mut reservation);
     collect::update_balance(turn, None, &reservation);
     let mut events = Vec::new();

@@ -7,7 +7,7 @@ use group::Turn;
 use crate::booking::{find, save};
 use crate::guests::{self, edit};
 use crate::state::GUEST_RESERVATIONS;
-use crate::{Reservations, clock, publish};
+use crate::{Reservations, clock, events};
 
 pub(crate) fn merge_guests(
     turn: &mut Turn<'_, Reservations>,
@@ -34,7 +34,7 @@ pub(crate) fn merge_guests(
     guests::unlist(turn, &duplicate);
     absorb(&mut kept, duplicate);
     let kept = guests::put(turn, kept, now, &mut events);
-    publish::publish(turn, hotel, now, events);
+    events::publish(turn, hotel, now, events);
     for ((.., id), ()) in moved {
         let Some(mut reservation) = find(turn, id) else { continue };
         let of_rooms = reservation.stays.iter_mut().chain(&mut reservation.cancelled_stays);

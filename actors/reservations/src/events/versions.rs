@@ -10,7 +10,7 @@ use group::{Turn, View};
 use protocol::Timestamp;
 
 use crate::state::{BY_CHANGE, FOLIO_DATES, INVOICES, INVOICES_BY_CHANGE, OPEN_INVOICES, PAID};
-use crate::{Reservations, publish};
+use crate::{Reservations, events};
 
 /// Makes a changed reservation its next version. `now` is the time at the hotel.
 pub(crate) fn next_version(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
@@ -26,14 +26,14 @@ pub(crate) fn next_version(turn: &mut Turn<'_, Reservations>, reservation: &mut 
 
 /// Publishes and indexes a new version, which the caller then stores. `before` is the stored one. All events share one message with
 /// the `others`, because bookings are frequent.
-pub(crate) fn announce(
+pub(crate) fn publish(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
     after: &mut Reservation,
     others: Vec<Change>,
     now: Timestamp,
 ) {
-    let mut changes = publish::of_reservation(before.map(Reservation::status), after);
+    let mut changes = events::of_reservation(before.map(Reservation::status), after);
     if after.was_confirmed() {
         if let Some(before) = before.filter(|before| before.was_confirmed()) {
             turn.remove(&BY_CHANGE, &(after.hotel, before.updated_at, after.id));
@@ -46,7 +46,7 @@ pub(crate) fn announce(
         changes.extend(changed_invoices(turn, before, after));
     }
     changes.extend(others);
-    publish::publish(turn, after.hotel, now, changes);
+    events::publish(turn, after.hotel, now, changes);
 }
 
 /// The lines after the `known` ones.
@@ -65,7 +65,7 @@ fn new_lines(
     for date in &dates {
         turn.put(&FOLIO_DATES, &(reservation.hotel, *date, reservation.id), &());
     }
-    publish::of_folio(reservation, known)
+    events::of_folio(reservation, known)
 }
 
 fn changed_invoices(
@@ -95,7 +95,7 @@ fn changed_invoices(
             turn.put(&INVOICES_BY_CHANGE, &key(invoiced), &document.id);
             let amount = open.get(&document.id).copied().unwrap_or(0);
             index_open_amount(turn, (after.hotel, invoice.content.sequence), document.id, amount);
-            changes.push(publish::of_invoice(known.is_none(), invoice.content, invoiced, amount, after));
+            changes.push(events::of_invoice(known.is_none(), invoice.content, invoiced, amount, after));
         }
     }
     changes

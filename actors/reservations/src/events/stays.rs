@@ -5,12 +5,11 @@ use contracts::reservations::{Reservation, Stay, StayStatus};
 use group::Turn;
 use protocol::Timestamp;
 
-use crate::folio::Posting;
-use crate::state::ROOMS;
-use crate::{Reservations, publish};
+use crate::state::{ROOM_TYPES, ROOMS};
+use crate::{Reservations, events, zone};
 
 /// Publishes the events of a reservation that was written. They have a message of their own, because only now do its stays have their rooms.
-pub(crate) fn announce(
+pub(crate) fn publish(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
     after: &Reservation,
@@ -47,7 +46,7 @@ pub(crate) fn announce(
         changes.push(Change { kind, object: object(turn, after, (stay, status), has_room, now) });
     }
     if !changes.is_empty() {
-        publish::publish(turn, after.hotel, now, changes);
+        events::publish(turn, after.hotel, now, changes);
     }
 }
 
@@ -78,7 +77,9 @@ fn object(
     has_room: bool,
     now: Timestamp,
 ) -> EventObject {
-    let night = stay.night_around(Posting::at(turn, of, now).today);
+    let facts = turn.get(&ROOM_TYPES, &of.room_type()).expect("a reservation's room type is never removed");
+    let today = facts.times.business_date(&zone::in_turn(turn, &facts.time_zone), now);
+    let night = stay.night_around(today);
     let room = night.room.filter(|_| has_room).and_then(|room| turn.get(&ROOMS, &(of.hotel, room)));
     EventObject::Stay(Box::new(StayProgress {
         reservation: of.id,

@@ -1,16 +1,17 @@
-//! Reports changes to the feed of events.
+//! Builds the events for the event feed, and publishes them. [`versions`] derives those of a reservation, and [`stays`] those of its stays.
+
+pub(crate) mod stays;
+pub(crate) mod versions;
 
 use contracts::events::{
-    Change, EventObject, EventType, FolioChange, InvoiceChange, PostedLine, Publish, RatesChange, RatesNight,
-    ReservationChange,
+    Change, EventObject, EventType, FolioChange, InvoiceChange, PostedLine, Publish, ReservationChange,
 };
-use contracts::reservations::{InvoiceContent, Invoiced, Nights, Payer, Reservation, Room, Status};
-use domain::{Currency, HotelId, Money, RoomType};
+use contracts::reservations::{InvoiceContent, Invoiced, Payer, Reservation, Room, Status};
+use domain::{HotelId, Money};
 use group::Turn;
 use protocol::Timestamp;
 
 use crate::Reservations;
-use crate::inventory::calendar::Calendar;
 use crate::state::HotelRow;
 
 /// Sends events of a hotel, in order. `at` is the time there.
@@ -121,36 +122,4 @@ pub(crate) fn of_hotel(row: &HotelRow) -> Change {
     let HotelRow { version, hotel, .. } = row;
     let (reference, active) = (hotel.reference.clone(), hotel.active);
     Change { kind, object: EventObject::Hotel { hotel: hotel.id, version: *version, reference, active } }
-}
-
-/// The event with the prices and restrictions of some nights.
-pub(crate) fn of_rates(
-    hotel: HotelId,
-    room: &RoomType,
-    currency: Currency,
-    calendar: &Calendar,
-    nights: Nights,
-) -> Change {
-    let plans = room.rate_plans.iter().filter(|plan| plan.active);
-    let rates = calendar.rates(room, currency);
-    let prices =
-        plans.map(|plan| (plan.id, nights.each().map(|night| rates.standard(plan, night)).collect()));
-    let restrictions = |night| {
-        let (chunk, index) = calendar.at(night);
-        RatesNight {
-            min_stay: chunk.min_stay(index),
-            closed_to_arrival: chunk.closed_to_arrival(index),
-            closed_to_departure: chunk.closed_to_departure(index),
-            restrictions: chunk.restricted_plans(index),
-        }
-    };
-    let rates = RatesChange {
-        hotel,
-        room_type: room.id,
-        currency,
-        from: nights.from,
-        prices: prices.collect(),
-        nights: nights.each().map(restrictions).collect(),
-    };
-    Change { kind: EventType::RatesUpdated, object: EventObject::Rates(Box::new(rates)) }
 }
