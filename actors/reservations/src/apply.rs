@@ -9,7 +9,7 @@ use crate::booking::dues::{collect, postings};
 use crate::booking::guest::{erase, links, merge, notes, register};
 use crate::booking::sale::{book_for_guest, confirm_unpaid, hold, option};
 use crate::booking::stay::{accept_review, arrival, assign_room, departure, undo};
-use crate::booking::{cancel, change, external, modify};
+use crate::booking::{cancel, change, external, update};
 use crate::books::cash_book;
 use crate::hotel::{put, reindex};
 use crate::inventory::{ari_watch, calendar_history, set_calendar};
@@ -28,7 +28,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::PaymentFailed(request) => payment::failed(turn, request).into(),
         Command::RefundChanged(request) => payment::refund_changed(turn, request).into(),
         Command::Hold(request) => hold::hold(turn, request)?.into(),
-        Command::Modify(request) => modify::modify(turn, request)?.into(),
+        Command::UpdateReservation(request) => update::update(turn, request)?.into(),
         Command::Cancel(request) => {
             within_rights(turn, request.reservation, |turn| cancel::cancel(turn, request))?.into()
         }

@@ -3,7 +3,8 @@
 use contracts::HotelRole;
 use contracts::events::{self, Events, RecordSecurityEntry};
 use contracts::reservations::{
-    Cancel, CheckIn, CheckOut, Guest, Modify, NewLine, PostLine, Refusal, Reservation, RetryCharge, Status,
+    Cancel, CheckIn, CheckOut, Guest, NewLine, PostLine, Refusal, Reservation, RetryCharge, Status,
+    UpdateReservation,
 };
 use domain::{Currency, Money, Percent};
 use protocol::Principal;
@@ -142,7 +143,9 @@ fn a_link_that_staff_has_sent_to_another_address_cannot_raise_the_limit() {
         let redirect = |found: &Reservation| {
             if when == Some(found.status()) {
                 let guest = Some(Guest { email: "desk@example.org".into(), ..guest() });
-                bench.call(&receptionist(), Modify { guest, ..Modify::new(found.id) }).unwrap();
+                bench
+                    .call(&receptionist(), UpdateReservation { guest, ..UpdateReservation::new(found.id) })
+                    .unwrap();
             }
         };
         let held = hold(&bench, &agency(), quote(&bench, nights(DAY, 2), 1)).unwrap();

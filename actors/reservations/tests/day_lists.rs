@@ -3,7 +3,8 @@
 use contracts::events::{Command, EventObject, Events};
 use contracts::reservations::{
     AssignRoom, AuditTask, CheckIn, CheckOut, DayList, DeskAction, ExtraChoice, FoundStays, GetDay,
-    GetDayList, GetOffers, ListHeadCounts, ListStays, Modify, NoShow, Refusal, Reservation, StayStatus, Undo,
+    GetDayList, GetOffers, ListHeadCounts, ListStays, NoShow, Refusal, Reservation, StayStatus, Undo,
+    UpdateReservation,
 };
 use contracts::{HotelRole, scope};
 use domain::{Extra, ExtraId, ExtraUnit, RoomId};
@@ -162,7 +163,7 @@ fn head_counts_have_cots_and_each_breakfast_once_and_no_names_for_housekeepers()
     let held = hold(&bench, &user("ann"), quote).unwrap();
     pay(&bench, &held, 1);
     let requests = Some(Some("No gluten".to_owned()));
-    bench.call(&user("ann"), Modify { requests, ..Modify::new(held.id) }).unwrap();
+    bench.call(&user("ann"), UpdateReservation { requests, ..UpdateReservation::new(held.id) }).unwrap();
 
     let counts =
         |caller: &Principal, day: &str| bench.call(caller, ListHeadCounts { hotel, night: date(day) });

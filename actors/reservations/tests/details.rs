@@ -2,8 +2,8 @@
 
 use crate::common::*;
 use contracts::reservations::{
-    BookForGuest, DeskPayment, DetailsChange, GuestDetails, InvalidField, InvoiceAddress, Modify, Refusal,
-    Reservation, Status, TimelineEvent,
+    BookForGuest, DeskPayment, DetailsChange, GuestDetails, InvalidField, InvoiceAddress, Refusal,
+    Reservation, Status, TimelineEvent, UpdateReservation,
 };
 use contracts::reservations::{Guest, Hold};
 use protocol::Principal;
@@ -51,8 +51,8 @@ fn change(
     guest: Option<Guest>,
     details: DetailsChange,
 ) -> Result<Reservation, Refusal> {
-    let modify = Modify { guest, details, ..Modify::new(reservation.id) };
-    bench.call(&user("ann"), modify)
+    let update = UpdateReservation { guest, details, ..UpdateReservation::new(reservation.id) };
+    bench.call(&user("ann"), update)
 }
 
 #[test]

@@ -5,7 +5,8 @@ use contracts::privacy::{AddressHash, ERASED_NAME, Retention};
 use contracts::reservations::{
     AddNote, BookForGuest, CheckOut, DeskAction, EraseGuest, EraseGuestRecord, ErasureCause, ErasureObstacle,
     FindGuestRecords, FindGuestReservations, GetGuest, GuestReservation, ListPastRetention, MergeGuests,
-    Modify, NewLine, Payer, PaymentSucceeded, PostLine, RecordPart, Refusal, ReverseLine, ReviewStay, Undo,
+    NewLine, Payer, PaymentSucceeded, PostLine, RecordPart, Refusal, ReverseLine, ReviewStay, Undo,
+    UpdateReservation,
 };
 use contracts::search::ReviewText;
 use domain::{GuestId, Money, PaymentId, Percent};
@@ -174,8 +175,8 @@ fn an_erased_reservation_takes_no_personal_data_and_is_not_resumed() {
         bench.call(&clerk, AddNote { reservation, text: "Ann has left her coat".into(), expect: None }),
         erased
     );
-    let modify = Modify { guest: Some(guest()), ..Modify::new(reservation) };
-    assert_eq!(bench.call(&clerk, modify).map(drop), erased);
+    let update = UpdateReservation { guest: Some(guest()), ..UpdateReservation::new(reservation) };
+    assert_eq!(bench.call(&clerk, update).map(drop), erased);
     let content = ReviewText { rating: 9, title: String::new(), text: "Calm".into(), author: "Ann".into() };
     assert_eq!(bench.call(&partner, ReviewStay { reservation, content, expect: None }), erased);
     bench.call(&clerk, CheckOut::all(reservation)).unwrap();
@@ -190,7 +191,7 @@ fn the_guest_names_of_rooms_and_of_cancelled_rooms_are_erased() {
     let held = hold(&bench, &partner, quote(&bench, nights("2026-11-26", 1), 2)).unwrap();
     pay(&bench, &held, 1);
     let guest_names = vec![(1, Some("Ann".to_owned())), (2, Some("Bob".to_owned()))];
-    bench.call(&partner, Modify { guest_names, ..Modify::new(held.id) }).unwrap();
+    bench.call(&partner, UpdateReservation { guest_names, ..UpdateReservation::new(held.id) }).unwrap();
     crate::several_rooms::cancel_room(&bench, &partner, &held, 2).unwrap();
     let names = || {
         let found = read(&bench, &payments(), held.id).unwrap();

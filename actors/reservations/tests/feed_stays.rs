@@ -1,8 +1,8 @@
 //! The stays that are made of closures, and the bookings that arrive for them later.
 
 use contracts::reservations::{
-    ExternalReservation, ExternalStatus, FeedTaskKind, GetNightAudit, Guest, Modify, PreviewRecording,
-    RecordOutcome, RecordReservations, Source,
+    ExternalReservation, ExternalStatus, FeedTaskKind, GetNightAudit, Guest, PreviewRecording, RecordOutcome,
+    RecordReservations, Source, UpdateReservation,
 };
 
 use crate::common::*;
@@ -53,7 +53,7 @@ fn a_stay_that_may_be_doubled_is_a_task_until_it_has_another_name() {
     assert_eq!(record(&bench, row).outcome, RecordOutcome::Created);
     assert_eq!(tasks(&bench), [FeedTaskKind::PossibleDuplicate]);
     let guest = Some(Guest { name: "Bo Other".into(), ..own.guest });
-    bench.call(&clerk(), Modify { guest, ..Modify::new(own.id) }).unwrap();
+    bench.call(&clerk(), UpdateReservation { guest, ..UpdateReservation::new(own.id) }).unwrap();
     assert_eq!(tasks(&bench), []);
 }
 

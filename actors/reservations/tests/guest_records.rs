@@ -4,8 +4,8 @@ use contracts::events::{Command, EventType, Events};
 use contracts::privacy::AddressHash;
 use contracts::reservations::{
     AddGuestNote, BookForGuest, ContactDetails, CreateGuest, DeskPayment, EraseGuest, ErasureCause, GetGuest,
-    Guest, GuestRecord, InvalidField, ListGuestReservations, MergeGuests, Modify, Refusal, RemoveGuestNote,
-    Reservation, UpdateGuest,
+    Guest, GuestRecord, InvalidField, ListGuestReservations, MergeGuests, Refusal, RemoveGuestNote,
+    Reservation, UpdateGuest, UpdateReservation,
 };
 use domain::{GuestId, HotelId, ReservationId, RoomId, StayDates};
 use protocol::Principal;
@@ -124,7 +124,7 @@ fn staff_picks_a_guest_and_the_guest_of_a_room_gets_a_record() {
 
     // A name that was a mistake leaves no record.
     let guest_names = vec![(2, Some("Carol Cook".to_owned()))];
-    bench.call(&clerk(), Modify { guest_names, ..Modify::new(booked.id) }).unwrap();
+    bench.call(&clerk(), UpdateReservation { guest_names, ..UpdateReservation::new(booked.id) }).unwrap();
     assert_eq!((get(&bench, bob), found(&bench, "cook").len()), (Err(Refusal::NoSuchGuest), 1));
     assert_eq!(bench.violations(), [] as [String; 0]);
 }

@@ -1,7 +1,7 @@
 //! The rows of a hold and its expiry: the stored reply, and the events in the outbox.
 
 use contracts::events::Events;
-use contracts::reservations::{Command, Hold, Modify, Reply, Reservation, Status};
+use contracts::reservations::{Command, Hold, Reply, Reservation, Status, UpdateReservation};
 use contracts::search::{self, Search};
 use group::engine::{CommandHead, Engine, Entry, LogEntry, Stamp};
 use protocol::codec;
@@ -59,7 +59,9 @@ fn a_repeated_hold_gets_its_first_reply_after_any_change() {
         |bench, held| drop(cancel(bench, &client("agency"), held.id).unwrap()),
         |bench, held| {
             let requests = Some(Some("A quiet room".into()));
-            bench.call(&client("agency"), Modify { requests, ..Modify::new(held.id) }).unwrap();
+            bench
+                .call(&client("agency"), UpdateReservation { requests, ..UpdateReservation::new(held.id) })
+                .unwrap();
         },
         |bench, held| {
             bench.advance_secs(900);

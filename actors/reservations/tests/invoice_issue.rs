@@ -5,8 +5,8 @@ use contracts::reservations::InvoiceForm::{Automatic, Simplified, Written};
 use contracts::reservations::{
     AdvanceTestClock, AuditTask, BookForGuest, Cancel, CreateTestClock, DetailsChange, GetNightAudit,
     Invoice, InvoiceAddress, InvoiceCompany, InvoiceForm, IssueCreditNote, IssueInvoice,
-    ListReservationInvoices, Modify, PaidBy, Refusal, Reservation, ReverseLine, Routing, SetBankMode,
-    SetRouting,
+    ListReservationInvoices, PaidBy, Refusal, Reservation, ReverseLine, Routing, SetBankMode, SetRouting,
+    UpdateReservation,
 };
 use domain::Money;
 use reservations::Effect;
@@ -47,11 +47,14 @@ fn mails(bench: &ReservationBench) -> usize {
     bench.effects().iter().filter(|effect| matches!(effect, Effect::MailInvoice { .. })).count()
 }
 
-fn add_address(of: &Reservation) -> Modify {
+fn add_address(of: &Reservation) -> UpdateReservation {
     let address = "1 rue Haute\n75001 Paris, France".to_owned();
     let invoice =
         Some(Some(InvoiceAddress { name: "Vent SA".into(), address, vat_id: Some("FR40303265045".into()) }));
-    Modify { details: DetailsChange { invoice, ..DetailsChange::default() }, ..Modify::new(of.id) }
+    UpdateReservation {
+        details: DetailsChange { invoice, ..DetailsChange::default() },
+        ..UpdateReservation::new(of.id)
+    }
 }
 
 fn reverse_minibar(bench: &ReservationBench, of: &Reservation) {

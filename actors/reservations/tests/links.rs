@@ -4,7 +4,8 @@ use crate::common::*;
 use crate::services::{TestApi, test_api};
 use contracts::reservations::{
     BookingLink, Cancel, GetGuestContact, GetReservationByLink, Guest, Hold, ImportHotels, InvalidField,
-    ListBy, ListReservations, Modify, Refusal, Reservation, RevokeLinks, SendLink, Status, TimelineEvent,
+    ListBy, ListReservations, Refusal, Reservation, RevokeLinks, SendLink, Status, TimelineEvent,
+    UpdateReservation,
 };
 use contracts::scope;
 use domain::ReservationId;
@@ -161,7 +162,7 @@ fn a_changed_mail_address_gets_a_new_link_and_the_old_mailbox_loses_its_own() {
     let ann = user("ann");
     let change = |caller: &Principal, reservation: ReservationId, email: &str, name: &str| {
         let guest = Some(Guest { name: name.into(), email: email.into(), phone: None });
-        fixture.bench.call(caller, Modify { guest, ..Modify::new(reservation) })
+        fixture.bench.call(caller, UpdateReservation { guest, ..UpdateReservation::new(reservation) })
     };
     let booked = fixture.confirmed(&ann);
     let renamed = change(&ann, booked.id, "guest@example.org", "Ann").unwrap();

@@ -9,9 +9,9 @@ use contracts::reservations::{
     AddGuestNote, AddNote, AddStays, BlockDetails, BlockRooms, BlockStatus, BookForGuest, BookRoomingList,
     Buyer, CardSaved, CompanyDetails, CompanyPays, ContactDetails, CreateGuest, DeskPayment, DetailsChange,
     ExternalCharge, ExternalStatus, FolioItem, GetBlock, GetOffers, Guest, GuestDetails, Hold,
-    IdentityDocument, IdentityDocumentKind, InvoiceAddress, IssueInvoice, Modify, NewLine, PostLine,
-    PostalAddress, PutBlock, RecordReservations, Register, RegisteredPerson, Registration, ReviewStay,
-    SavedCard, SendMessage, Source, UpdateCompany, UpdateGuest,
+    IdentityDocument, IdentityDocumentKind, InvoiceAddress, IssueInvoice, NewLine, PostLine, PostalAddress,
+    PutBlock, RecordReservations, Register, RegisteredPerson, Registration, ReviewStay, SavedCard,
+    SendMessage, Source, UpdateCompany, UpdateGuest, UpdateReservation,
 };
 use contracts::search::{ReviewText, Search};
 use domain::{BlockId, GuestId, PaymentId, Percent, ReservationId, RoomId, RoomTypeId};
@@ -132,7 +132,7 @@ fn book(marking: &mut Marking) -> ReservationId {
     marking.send(&payments(), CardSaved { reservation, card, ends_payment: false });
     pay(&marking.bench, &held, held.id.0);
     let GuestDetails { language, invoice, country, .. } = details();
-    let modify = Modify {
+    let update = UpdateReservation {
         reservation,
         expect: None,
         guest: Some(person()),
@@ -145,7 +145,7 @@ fn book(marking: &mut Marking) -> ReservationId {
         },
         guest_names: vec![(1, text("Carl"))],
     };
-    marking.send(&clerk(), modify);
+    marking.send(&clerk(), update);
     marking.send(
         &clerk(),
         AddStays { reservation, quote: offered, guest_names: vec![text("Dora")], expect: None },

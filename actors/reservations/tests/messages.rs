@@ -2,7 +2,7 @@
 
 use contracts::reservations::{
     DetailsChange, GetHotel, GetReservation, Guest, GuestMessage, MESSAGES_MAX, MessageHandled,
-    MessageRefusal, MessageStatus, Modify, Refusal, Register, Registration, SendMessage,
+    MessageRefusal, MessageStatus, Refusal, Register, Registration, SendMessage, UpdateReservation,
 };
 use domain::{HotelId, MailTexts, ReservationId, StayMail};
 use protocol::Principal;
@@ -74,7 +74,7 @@ fn the_erasure_of_a_former_address_empties_only_the_messages_to_it() {
     let id = unpaid(&bench).id;
     bench.call(&clerk(), letter(id)).unwrap();
     let moved = Some(Guest { email: "new@guest.example".into(), ..guest() });
-    bench.call(&clerk(), Modify { guest: moved, ..Modify::new(id) }).unwrap();
+    bench.call(&clerk(), UpdateReservation { guest: moved, ..UpdateReservation::new(id) }).unwrap();
     bench.call(&clerk(), letter(id)).unwrap();
     go_to(&bench, "2027-01-10T12:00:00Z");
     erase_person(&bench, Some(&guest().email), None);
@@ -117,8 +117,8 @@ fn a_booking_at_the_desk_has_the_language_of_the_hotel_which_can_change_after_it
     assert_eq!(booked.details.language, "de");
     cancel(&bench, &clerk(), booked.id).unwrap();
     let details = DetailsChange { language: Some("fr".into()), ..DetailsChange::default() };
-    let change = Modify { details, ..Modify::new(booked.id) };
-    let more = bench.call(&clerk(), Modify { guest: Some(guest()), ..change.clone() });
+    let change = UpdateReservation { details, ..UpdateReservation::new(booked.id) };
+    let more = bench.call(&clerk(), UpdateReservation { guest: Some(guest()), ..change.clone() });
     assert!(matches!(more, Err(Refusal::WrongStatus { .. })));
     assert_eq!(bench.call(&clerk(), change).unwrap().details.language, "fr");
 }

@@ -3,9 +3,9 @@
 use crate::common::*;
 use contracts::reservations::{
     CalendarChange, Cancel, CheckIn, CheckOut, DayList, GetDayList, GetHotel, GetReservationByLink, Guest,
-    Hold, ImportHotels, InvalidField, ListBy, ListManagedHotels, ListReservations, LocalTime, Modify, Nights,
-    NoShow, Position, Precondition, PutHotel, Quote, Refusal, Reservation, ReservationPage,
-    Reservations as Contract, SetCalendar, Status, merge_pages,
+    Hold, ImportHotels, InvalidField, ListBy, ListManagedHotels, ListReservations, LocalTime, Nights, NoShow,
+    Position, Precondition, PutHotel, Quote, Refusal, Reservation, ReservationPage, Reservations as Contract,
+    SetCalendar, Status, UpdateReservation, merge_pages,
 };
 use contracts::scope;
 use contracts::search::{self, Search};
@@ -68,7 +68,7 @@ fn a_change_requires_the_expected_version() {
     let change = |expect, name: &str, requests: Option<&str>| {
         let guest = Some(Guest { name: name.into(), ..guest() });
         let requests = Some(requests.map(str::to_owned));
-        bench.call(&ann, Modify { expect, guest, requests, ..Modify::new(held.id) })
+        bench.call(&ann, UpdateReservation { expect, guest, requests, ..UpdateReservation::new(held.id) })
     };
     let changed = change(Some(1), "Ann", Some("Quiet, please.")).unwrap();
     assert_eq!((changed.version, changed.guest.name.as_str()), (2, "Ann"));

@@ -5,8 +5,8 @@ use contracts::payments::{
     self, BeginPayment, NotPayable, Payments, RefundPayment, RefundReason, RefundSums,
 };
 use contracts::reservations::{
-    CalendarChange, GetPayable, Modify, Nights, PaymentFailed, PaymentSucceeded, Refund, RefundChanged,
-    RefundStatus, Refusal, Reservation, SetCalendar, Status, TimelineEvent,
+    CalendarChange, GetPayable, Nights, PaymentFailed, PaymentSucceeded, Refund, RefundChanged, RefundStatus,
+    Refusal, Reservation, SetCalendar, Status, TimelineEvent, UpdateReservation,
 };
 use domain::{Money, PaymentId, RefundId, StayDates};
 use protocol::Principal;
@@ -83,7 +83,7 @@ fn repeated_changes_do_not_grow_a_row_without_bound() {
     let held = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1)).unwrap();
     for nth in 0..100 {
         let requests = Some(Some(format!("Floor {nth}")));
-        bench.call(&user("ann"), Modify { requests, ..Modify::new(held.id) }).unwrap();
+        bench.call(&user("ann"), UpdateReservation { requests, ..UpdateReservation::new(held.id) }).unwrap();
     }
     pay(&bench, &held, 100);
     let timeline = events(&bench, held.id);

@@ -5,8 +5,8 @@ use contracts::channels::{
 };
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    AddStays, AuditTask, CancelRoom, ChangeStay, CheckIn, DismissChannelBooking, Guest, Modify,
-    PaymentSucceeded, Reservation, Status,
+    AddStays, AuditTask, CancelRoom, ChangeStay, CheckIn, DismissChannelBooking, Guest, PaymentSucceeded,
+    Reservation, Status, UpdateReservation,
 };
 use domain::{Money, PaymentId};
 use proptest::prelude::*;
@@ -183,8 +183,11 @@ fn a_cancellation_after_one_room_s_arrival_does_not_clash_with_the_other() {
 fn the_desk_s_contact_details_stay() {
     let bench = open();
     let entered = Guest { email: "own@example.org".into(), phone: Some("+49 89 123456".into()), ..guest() };
-    let modify = Modify { guest: Some(entered.clone()), ..Modify::new(applied(&bench, stay_of(1, 2)).id) };
-    bench.call(&clerk(), modify).unwrap();
+    let update = UpdateReservation {
+        guest: Some(entered.clone()),
+        ..UpdateReservation::new(applied(&bench, stay_of(1, 2)).id)
+    };
+    bench.call(&clerk(), update).unwrap();
     let mut message = stay_of(2, 2);
     message.guest.name = "Ann Other".into();
     assert_eq!(applied(&bench, message.clone()).guest, Guest { name: "Ann Other".into(), ..entered.clone() });

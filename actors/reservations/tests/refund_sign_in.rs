@@ -59,7 +59,7 @@ fn an_old_session_cannot_have_the_link_of_a_paid_booking_mailed_to_itself() {
     let bench = open();
     let booked = confirmed(&bench, &user("ann"), nights("2026-11-24", 3));
     let guest = Some(contracts::reservations::Guest { email: "thief@example.org".into(), ..booked.guest });
-    let modify = contracts::reservations::Modify {
+    let update = contracts::reservations::UpdateReservation {
         reservation: booked.id,
         expect: None,
         guest,
@@ -67,5 +67,5 @@ fn an_old_session_cannot_have_the_link_of_a_paid_booking_mailed_to_itself() {
         details: Default::default(),
         guest_names: Vec::new(),
     };
-    assert!(bench.needs_recent_sign_in(&staff(hotel().id), modify));
+    assert!(bench.needs_recent_sign_in(&staff(hotel().id), update));
 }

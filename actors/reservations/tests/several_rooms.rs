@@ -2,8 +2,8 @@
 
 use contracts::payments::RefundReason;
 use contracts::reservations::{
-    CancelRoom, ChangedReservation, CheckIn, ExtraChoice, FolioItem, GetOffers, InvalidField, Modify,
-    PreviewCancelRoom, Quote, Refusal, Reservation, RoomChoice, Status,
+    CancelRoom, ChangedReservation, CheckIn, ExtraChoice, FolioItem, GetOffers, InvalidField,
+    PreviewCancelRoom, Quote, Refusal, Reservation, RoomChoice, Status, UpdateReservation,
 };
 use domain::{Extra, ExtraId, ExtraUnit, Hotel, StayDates, TaxDue, TouristTax};
 use protocol::Principal;
@@ -195,7 +195,7 @@ fn one_of_equal_rooms_takes_its_own_guests_taxes_and_extras_with_it() {
     let booked = book(&bench, bench.call(&user("ann"), request).unwrap().offers.remove(0).quote);
     assert_eq!(booked.booked_total(), 42_000 + 3 * 600 + 4 * 2_000);
     let guest_names = vec![(1, Some("Ann".to_owned())), (2, Some("Bob".to_owned()))];
-    bench.call(&user("ann"), Modify { guest_names, ..Modify::new(booked.id) }).unwrap();
+    bench.call(&user("ann"), UpdateReservation { guest_names, ..UpdateReservation::new(booked.id) }).unwrap();
     // Two adults. An adult and the child stay.
     let ChangedReservation { reservation, change } = cancel_room(&bench, &user("ann"), &booked, 1).unwrap();
     assert_eq!(change.refund, 21_000 + 2 * 600 + 2 * 2_000);

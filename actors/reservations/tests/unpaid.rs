@@ -1,8 +1,8 @@
 //! Bookings for which nothing is due now: the code that proves a visitor's address, and the limits.
 
 use contracts::reservations::{
-    Awaited, Configure, Confirm, EmailCheck, EmailCode, Guest, Modify, Refusal, RequestReason, Reservation,
-    Settings, Status, UnpaidLimit,
+    Awaited, Configure, Confirm, EmailCheck, EmailCode, Guest, Refusal, RequestReason, Reservation, Settings,
+    Status, UnpaidLimit, UpdateReservation,
 };
 use protocol::Principal;
 use reservations::{Effect, Occasion};
@@ -45,7 +45,13 @@ fn codes_mailed(bench: &ReservationBench) -> usize {
 
 pub fn set_email(bench: &ReservationBench, caller: &Principal, of: &Reservation, email: &str) {
     bench
-        .call(caller, Modify { guest: Some(Guest { email: email.into(), ..guest() }), ..Modify::new(of.id) })
+        .call(
+            caller,
+            UpdateReservation {
+                guest: Some(Guest { email: email.into(), ..guest() }),
+                ..UpdateReservation::new(of.id)
+            },
+        )
         .unwrap();
 }
 

@@ -2,8 +2,8 @@
 
 use contracts::reservations::{
     AddRooms, AdvanceTestClock, Cancel, CheckIn, CheckOut, CreateTestClock, DetailsChange, GetHotelTime,
-    GetOffers, GetReservation, Guest, GuestDetails, Hold, InvoiceAddress, ListTestClocks, Modify, NoShow,
-    PaymentOpening, Reservation, StartPayment, Status,
+    GetOffers, GetReservation, Guest, GuestDetails, Hold, InvoiceAddress, ListTestClocks, NoShow,
+    PaymentOpening, Reservation, StartPayment, Status, UpdateReservation,
 };
 use domain::{Date, HotelId, ReservationId, StayDates, TimeOfDay};
 use protocol::{Principal, Timestamp};
@@ -84,7 +84,7 @@ impl Gallery {
     pub async fn invoiced_stay(&self) -> Reservation {
         let held = self.hold(hotel(6), 1).await;
         let details = DetailsChange { invoice: Some(None), ..DetailsChange::default() };
-        self.as_partner(Modify { details, ..Modify::new(held.id) }).await;
+        self.as_partner(UpdateReservation { details, ..UpdateReservation::new(held.id) }).await;
         self.pay(&held).await;
         self.advance_hotel_clock(held.hotel, held.policy().guest_until.plus_secs(4 * DAY_SECS)).await;
         self.reservation(held.id).await

@@ -120,7 +120,7 @@ impl World {
             41..45 => self.cancel_reservation(),
             45..53 => self.confirm_or_collect(),
             53..55 => self.cancel_room(),
-            55 => self.modify(),
+            55 => self.update_reservation(),
             56..72 => self.front_desk(),
             72..78 => self.manage_rooms(),
             78..80 => self.keep_guest_record(),

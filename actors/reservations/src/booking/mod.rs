@@ -9,11 +9,11 @@ pub(crate) mod expire;
 pub(crate) mod external;
 pub(crate) mod guest;
 pub(crate) mod lists;
-pub(crate) mod modify;
 pub(crate) mod offers;
 pub(crate) mod queries;
 pub(crate) mod sale;
 pub(crate) mod stay;
+pub(crate) mod update;
 
 use contracts::events::Change;
 use contracts::reservations::{

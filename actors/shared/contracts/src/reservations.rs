@@ -156,8 +156,8 @@ pub use guest_record::{
 };
 pub use head_count::{HeadCount, ListHeadCounts};
 pub use hold::{
-    Cancel, CancelRoom, GetReservation, GetReservationByLink, GetReservations, Hold, Modify,
-    PreviewCancelRoom, VisitorAddress, is_visitor,
+    Cancel, CancelRoom, GetReservation, GetReservationByLink, GetReservations, Hold, PreviewCancelRoom,
+    UpdateReservation, VisitorAddress, is_visitor,
 };
 pub use hotel::{
     AddRoomType, GetHotel, GetManagedHotel, IMPORT_MAX, ImportHotels, Imported, ListManagedHotels,
@@ -275,7 +275,7 @@ protocol::contract! {
         PaymentFailed,
         RefundChanged,
         Hold,
-        Modify,
+        UpdateReservation,
         Cancel,
         PutHotel,
         SetCalendar,

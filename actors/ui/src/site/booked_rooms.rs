@@ -1,6 +1,6 @@
 //! The rooms on the page of a booking: their links, and the names of their guests.
 
-use contracts::reservations::{Modify, Reservation, Status};
+use contracts::reservations::{Reservation, Status, UpdateReservation};
 use contracts::users::NAME_CHARS_MAX;
 use input::{Input, List, Text};
 use poem::{Response, handler};
@@ -74,8 +74,9 @@ pub(super) async fn name_guests(mut context: PageContext, fields: Fields) -> Res
     };
     let changed =
         rooms.into_iter().filter(|room| room.name != room.shown).map(|room| (room.number, room.name));
-    let modify = Modify { guest_names: changed.collect(), ..Modify::new(opened.reservation.id) };
-    match context.attempt(&opened.call, modify).await? {
+    let update =
+        UpdateReservation { guest_names: changed.collect(), ..UpdateReservation::new(opened.reservation.id) };
+    match context.attempt(&opened.call, update).await? {
         Ok(_) => context.flash("", text!(locale, "room-guests-saved")),
         Err(refusal) => context.flash("failed", wording::for_guests(context.locale, &refusal)),
     }

@@ -1,7 +1,7 @@
 //! Confirming a hold for which nothing is due now, or whose deposit follows by transfer. Visitors enter the code that they were mailed.
 
 use contracts::reservations::{
-    Awaited, Cancel, EmailCheck, EmailCode, Guest, InvalidField, Modify, Refusal, Reservation,
+    Awaited, Cancel, EmailCheck, EmailCode, Guest, InvalidField, Refusal, Reservation, UpdateReservation,
 };
 use domain::input::Email;
 use group::Call;
@@ -166,7 +166,10 @@ async fn mail(
         form.reject("/email", text!(context.locale, "form-missing"));
         return Ok(None);
     };
-    let correction = Modify { guest: Some(Guest { email, ..hold.guest.clone() }), ..Modify::new(hold.id) };
+    let correction = UpdateReservation {
+        guest: Some(Guest { email, ..hold.guest.clone() }),
+        ..UpdateReservation::new(hold.id)
+    };
     let Some(hold) = form.outcome(context.client().call(call, correction).await)? else { return Ok(None) };
     let after = send(context, call, &hold, None, false).await?;
     let check = after.email_check;

@@ -1,8 +1,8 @@
 //! The guest adds an address for the invoice, also after the stay. A simplified invoice is then replaced with a full one.
 
 use contracts::reservations::{
-    DetailsChange, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress, Modify, Payer,
-    Reservation, VAT_ID_CHARS_MAX,
+    DetailsChange, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress, Payer, Reservation,
+    UpdateReservation, VAT_ID_CHARS_MAX,
 };
 use input::{Input, Lines, Text};
 use poem::{Response, handler};
@@ -47,8 +47,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     if let Some(AddressForm { name, address, vat_id }) = form.submitted(&context, &fields)? {
         let invoice = Some(Some(InvoiceAddress { name, address, vat_id }));
         let details = DetailsChange { invoice, ..DetailsChange::default() };
-        let modify = Modify { details, ..Modify::new(opened.reservation.id) };
-        if form.send(&context, &opened.call, modify).await?.is_some() {
+        let update = UpdateReservation { details, ..UpdateReservation::new(opened.reservation.id) };
+        if form.send(&context, &opened.call, update).await?.is_some() {
             context.flash("", text!(locale, "booking-invoice-address-saved"));
             return Ok(context.redirect(&href));
         }

@@ -7,8 +7,8 @@ use contracts::payments::{
 };
 use contracts::reservations::{
     BookingLink, CalendarChange, Cancel, GetOffers, GetPayable, GetReservation, Guest, Hold, ImportHotels,
-    Modify, Nights, Owner, PaymentOpening, Quote, Refusal, Reservation, RevokeLinks, SendLink, SetCalendar,
-    StartPayment, Status, VisitorAddress,
+    Nights, Owner, PaymentOpening, Quote, Refusal, Reservation, RevokeLinks, SendLink, SetCalendar,
+    StartPayment, Status, UpdateReservation, VisitorAddress,
 };
 use contracts::scope;
 use domain::{BlockId, CompanyId, Date, HotelId, Money, PaymentId, ReservationId, RoomTypeId, StayDates};
@@ -219,17 +219,17 @@ impl World {
             _ => {
                 let email = format!("guest{}@example.org", self.rng.below(3));
                 let guest = Some(Guest { name: "A guest".to_owned(), email, phone: None });
-                let request = Modify { guest, ..Modify::new(reservation) };
+                let request = UpdateReservation { guest, ..UpdateReservation::new(reservation) };
                 self.call::<Reservations, _>(&who, request).map(|_| ())
             }
         }
     }
 
     /// A guest changes the special requests.
-    pub fn modify(&mut self) -> Result<(), Violation> {
+    pub fn update_reservation(&mut self) -> Result<(), Violation> {
         let Some((reservation, who)) = self.some_reservation() else { return Ok(()) };
         let requests = Some(self.rng.chance(70).then(|| "A quiet room".to_owned()));
-        let request = Modify { requests, ..Modify::new(reservation) };
+        let request = UpdateReservation { requests, ..UpdateReservation::new(reservation) };
         self.call::<Reservations, _>(&who, request).map(|_| ())
     }
 

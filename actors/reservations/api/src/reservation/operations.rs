@@ -4,7 +4,8 @@ use api_types::details::{InvoiceAddress, arrival_time};
 use api_types::{Money, scope};
 use contracts::reservations::{
     Cancel, DetailsChange, GetReservation, GetReservationByLink, Guest, GuestDetails, ListBy,
-    ListReservations, Modify, Position, Quote, Refusal, Reservation, RevokeLinks, SendLink, merge_pages,
+    ListReservations, Position, Quote, Refusal, Reservation, RevokeLinks, SendLink, UpdateReservation,
+    merge_pages,
 };
 use domain::{HotelId, ReservationId};
 use edge::{
@@ -291,7 +292,7 @@ impl Api {
         };
         let changed = self
             .0
-            .call(&call, Modify { reservation: id, expect, guest, requests, details, guest_names })
+            .call(&call, UpdateReservation { reservation: id, expect, guest, requests, details, guest_names })
             .await?;
         Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
     }

@@ -165,7 +165,7 @@ pub(crate) fn number(id: &str, pointer: &str) -> Result<u16, ApiError> {
     id.parse().map_err(|_| ApiError::invalid(pointer, "not the id of a stay"))
 }
 
-/// [`Modify::guest_names`](contracts::reservations::Modify::guest_names).
+/// [`UpdateReservation::guest_names`](contracts::reservations::UpdateReservation::guest_names).
 pub(crate) fn guest_names(stays: Vec<StayUpdate>) -> Result<Vec<(u16, Option<String>)>, ApiError> {
     let read = |(nth, stay): (usize, StayUpdate)| {
         Ok((

@@ -64,7 +64,7 @@ pub fn is_visitor(subject: &str) -> bool {
 /// Changes the guest, guest details or special requests: all of them, or none.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
-pub struct Modify {
+pub struct UpdateReservation {
     pub reservation: ReservationId,
     /// The version that the reservation must have.
     pub expect: Option<u32>,
@@ -76,7 +76,7 @@ pub struct Modify {
     pub guest_names: Vec<(u16, Option<String>)>,
 }
 
-impl Modify {
+impl UpdateReservation {
     /// Changes nothing.
     pub fn new(reservation: ReservationId) -> Self {
         Self {

@@ -1,6 +1,8 @@
 //! Changes by staff: the guest's details, notes and emails.
 
-use contracts::reservations::{AddNote, DetailsChange, Guest, Modify, NOTE_CHARS_MAX, Reservation, SendLink};
+use contracts::reservations::{
+    AddNote, DetailsChange, Guest, NOTE_CHARS_MAX, Reservation, SendLink, UpdateReservation,
+};
 use contracts::users::NAME_CHARS_MAX;
 use domain::input::{Country, Email, Phone};
 use input::{Input, Lines, Text};
@@ -52,11 +54,11 @@ pub(in crate::desk) async fn change_guest(
         && form.is_based_on(&stored)
     {
         let email = email.as_deref().map(domain::email::readable).unwrap_or_default();
-        let command = Modify {
+        let command = UpdateReservation {
             guest: Some(Guest { name, email, phone }),
             requests: Some(requests),
             details: DetailsChange { country: Some(country), ..DetailsChange::default() },
-            ..Modify::new(reservation.id)
+            ..UpdateReservation::new(reservation.id)
         };
         let result = context.client().call(&desk.call, command).await;
         if outcome(&context, &mut form, result)?.is_some() {

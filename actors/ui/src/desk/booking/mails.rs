@@ -2,8 +2,8 @@
 
 use contracts::payments::{Payment, RefundStatus};
 use contracts::reservations::{
-    CancelledBy, DetailsChange, GetCompany, GetGuest, GetInvoice, GuestMessage, MESSAGE_CHARS_MAX, Modify,
-    Payer, Reservation, SUBJECT_CHARS_MAX, SendMessage, TimelineEntry, TimelineEvent,
+    CancelledBy, DetailsChange, GetCompany, GetGuest, GetInvoice, GuestMessage, MESSAGE_CHARS_MAX, Payer,
+    Reservation, SUBJECT_CHARS_MAX, SendMessage, TimelineEntry, TimelineEvent, UpdateReservation,
 };
 use domain::InvoiceId;
 use domain::input::Email;
@@ -160,7 +160,7 @@ pub(in crate::desk) async fn change_language(
     let GuestLanguage { language } = Form::<GuestLanguage>::of_button(&context, &fields)?;
     let opened = Opened::of(&mut context).await?;
     let details = DetailsChange { language: Some(language), ..DetailsChange::default() };
-    let command = Modify { details, ..Modify::new(opened.reservation.id) };
+    let command = UpdateReservation { details, ..UpdateReservation::new(opened.reservation.id) };
     let changed = context.client().call(&opened.desk.call, command).await;
     let done = text!(context.locale, "desk-mail-language-changed");
     opened.show_result(context, changed.map(|_| done), "#mails")

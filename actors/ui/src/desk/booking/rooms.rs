@@ -1,6 +1,6 @@
 //! The table of a booking's rooms, and the name of the guest in each.
 
-use contracts::reservations::{Modify, State, Stay, StayStatus};
+use contracts::reservations::{State, Stay, StayStatus, UpdateReservation};
 use contracts::users::NAME_CHARS_MAX;
 use input::{Input, Text};
 use poem::{Response, handler};
@@ -140,7 +140,10 @@ pub(in crate::desk) async fn name_guest(
     let stay = opened.stay(&link)?.ok_or(PageError::NotFound)?;
     let mut form = Form::showing(&context, RoomGuest { guest_name: stay.guest_name.clone() });
     if let Some(RoomGuest { guest_name }) = form.submitted(&context, &fields)? {
-        let command = Modify { guest_names: vec![(stay.number, guest_name)], ..Modify::new(reservation.id) };
+        let command = UpdateReservation {
+            guest_names: vec![(stay.number, guest_name)],
+            ..UpdateReservation::new(reservation.id)
+        };
         let result = context.client().call(&desk.call, command).await;
         if outcome(&context, &mut form, result)?.is_some() {
             let done = text!(context.locale, "desk-guest-name-saved");

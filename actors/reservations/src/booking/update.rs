@@ -2,7 +2,7 @@
 //! was sent to the old address stops working. That address is told so.
 
 use contracts::reservations::{
-    BookingLink, DetailsChange, InvalidField, Modify, Refusal, Reservation, Status, TimelineEvent,
+    BookingLink, DetailsChange, InvalidField, Refusal, Reservation, Status, TimelineEvent, UpdateReservation,
 };
 use group::Turn;
 
@@ -15,15 +15,19 @@ use crate::{Occasion, Reservations, clock};
 /// The most changes of a confirmed reservation's address: enough for typing errors, and too few to send spam with.
 const EMAIL_CHANGES_MAX: u32 = 3;
 
-pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Result<Reservation, Refusal> {
+pub(crate) fn update(
+    turn: &mut Turn<'_, Reservations>,
+    request: UpdateReservation,
+) -> Result<Reservation, Refusal> {
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
     require_guest(&reservation)?;
     let adds_address =
         reservation.details.invoice.is_none() && matches!(request.details.invoice, Some(Some(_)));
     let details = DetailsChange { invoice: request.details.invoice.clone(), ..DetailsChange::default() };
-    let only_address = Modify { details, expect: request.expect, ..Modify::new(request.reservation) };
+    let only_address =
+        UpdateReservation { details, expect: request.expect, ..UpdateReservation::new(request.reservation) };
     let details = DetailsChange { language: request.details.language.clone(), ..DetailsChange::default() };
-    let only_language = Modify { details, ..only_address.clone() };
+    let only_language = UpdateReservation { details, ..only_address.clone() };
     match reservation.status() {
         // Invoices and mails follow the stay.
         _ if request.details.language.is_some()
