@@ -6,17 +6,16 @@ use group::Turn;
 use crate::booking::bank::{payment, reconciliation, start};
 use crate::booking::dues::credit::within_rights;
 use crate::booking::dues::{collect, postings};
-use crate::booking::guest::{erase, links, merge, notes, register};
+use crate::booking::privacy::erase;
 use crate::booking::sale::{book_for_guest, confirm_unpaid, hold, option};
 use crate::booking::stay::{accept_review, arrival, assign_room, departure, undo};
-use crate::booking::{cancel, change, external, update};
+use crate::booking::{cancel, change, external, links, merge_guests, notes, register, update};
 use crate::books::cash_book;
 use crate::hotel::{put, reindex};
 use crate::inventory::{ari_watch, calendar_history, set_calendar};
 use crate::invoices::issue;
-use crate::messages;
 use crate::rooms::{edit, outages};
-use crate::{Reservations, companies, configure, feeds, guests, test_clock};
+use crate::{Reservations, companies, configure, feeds, guests, staff_messages, test_clock};
 
 #[allow(clippy::unit_arg, reason = "requests without a result reply with the unit value")]
 pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> Result<Reply, Refusal> {
@@ -68,8 +67,8 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::DeleteTestClock(request) => test_clock::delete(turn, &request)?.into(),
         Command::BookForGuest(request) => book_for_guest::book_for_guest(turn, request)?.into(),
         Command::UndoCalendarChange(request) => calendar_history::undo(turn, &request)?.into(),
-        Command::SendMessage(request) => messages::send(turn, request)?.into(),
-        Command::MessageHandled(report) => messages::handled(turn, report).into(),
+        Command::SendMessage(request) => staff_messages::send(turn, request)?.into(),
+        Command::MessageHandled(report) => staff_messages::handled(turn, report).into(),
         Command::AddNote(request) => notes::add_note(turn, request)?.into(),
         Command::MarkReconciled(request) => reconciliation::mark_reconciled(turn, request).into(),
         Command::ChangeStay(request) => {
@@ -114,7 +113,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::UpdateGuest(request) => guests::edit::update(turn, request)?.into(),
         Command::AddGuestNote(request) => guests::edit::add_note(turn, request)?.into(),
         Command::RemoveGuestNote(request) => guests::edit::remove_note(turn, &request)?.into(),
-        Command::MergeGuests(request) => merge::merge_guests(turn, &request)?.into(),
+        Command::MergeGuests(request) => merge_guests::merge_guests(turn, &request)?.into(),
         Command::ReportFeed(request) => feeds::incoming::report(turn, request).into(),
         Command::ForgetFeed(request) => feeds::incoming::forget(turn, &request).into(),
         Command::RecordPublication(request) => feeds::outgoing::record_publication(turn, request).into(),

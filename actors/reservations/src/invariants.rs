@@ -34,7 +34,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     let mut accounts = crate::companies::invariants::Accounts::default();
     let mut stay_indices = StayIndices::default();
     let to_invoice = invoices::due_reservations(view);
-    let mut privacy = crate::booking::guest::privacy_index::Check::default();
+    let mut privacy = crate::booking::privacy::index::Check::default();
     let mut books = crate::books::invariants::Check::new(view);
     for (_, reservation) in view.all(&RESERVATIONS) {
         violations.extend(books.add(&reservation));
@@ -91,7 +91,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     violations.extend(guests::invariants::records_are_indexed(view, of_guests));
     violations.extend(the_list_of_bookings_has_no_other_rows(view, listed));
     violations.extend(counters_match_the_holds(view));
-    violations.extend(crate::booking::guest::register::invariants::entries_follow_their_stays(view));
+    violations.extend(crate::booking::register::invariants::entries_follow_their_stays(view));
     violations.extend(deadlines::rows_have_their_deadlines(view));
     violations.extend(the_uses_of_codes_are_counted(view, &uses));
     violations

@@ -43,11 +43,11 @@ pub mod invariants;
 mod inventory;
 mod invoices;
 mod mails;
-mod messages;
 mod query;
 mod reports;
 mod rooms;
 mod shards;
+mod staff_messages;
 mod state;
 mod stored;
 mod test_clock;
@@ -197,12 +197,12 @@ impl Service for Reservations {
             Timer::ForgetHold(id, until) => booking::sale::hold_limits::forget(turn, id, until),
             Timer::SendRefund(reservation) => booking::stay::arrival::send_refund(turn, reservation),
             Timer::Collect(reservation) => booking::dues::collect::wake(turn, reservation),
-            Timer::InviteToRegister(reservation) => booking::guest::register::invite(turn, reservation),
+            Timer::InviteToRegister(reservation) => booking::register::invite(turn, reservation),
             Timer::CancelTestBookings(first) => going_live::cancel_test_bookings(turn, first),
             Timer::CloseDemoHotels(first) => going_live::close_demo_hotels(turn, first),
             Timer::Midnight(hotel) => inventory::ari_watch::time_changed(turn, hotel),
             Timer::Reindex(after) => hotel::reindex::send_next(turn, after),
-            Timer::ExpireRegister(hotel) => booking::guest::register::entries::expire(turn, hotel),
+            Timer::ExpireRegister(hotel) => booking::register::entries::expire(turn, hotel),
             Timer::CloseDay(hotel) => {
                 books::close::wake(turn, hotel);
                 invoices::automatic::issue_due(turn, hotel);
@@ -233,7 +233,7 @@ impl Service for Reservations {
     }
 
     fn redact(&self, turn: &Turn<'_, Self>, reply: &mut Reply) {
-        booking::guest::erase::redact(turn, reply);
+        booking::privacy::erase::redact(turn, reply);
     }
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {

@@ -6,10 +6,9 @@ use protocol::Principal;
 
 use crate::blocks::queries as blocks;
 use crate::booking::bank::reconciliation;
-use crate::booking::guest::{privacy_queries, register};
 use crate::booking::lists::{day_list, deadlines, filtered, folio_lines, lookup, of_guest, pages};
 use crate::booking::stay::departure;
-use crate::booking::{external, offers, queries};
+use crate::booking::{external, offers, privacy, queries, register};
 use crate::inventory::calendar_queries;
 use crate::state::RECONCILED;
 use crate::{Reservations, books, clock, companies, feeds, hotel, invoices, reports, rooms, test_clock};
@@ -75,9 +74,9 @@ pub(crate) fn dispatch(
         Query::FindBooking(request) => queries::find_booking(view, &request).into(),
         Query::ListHotelReservations(request) => filtered::list(view, caller, &request)?.into(),
         Query::ListCalendarChanges(request) => calendar_queries::list_changes(view, caller, &request)?.into(),
-        Query::FindGuestReservations(request) => privacy_queries::find_reservations(view, &request).into(),
-        Query::FindGuestRecords(request) => privacy_queries::find_records(view, &request).into(),
-        Query::ListPastRetention(request) => privacy_queries::list_past_retention(view, &request).into(),
+        Query::FindGuestReservations(request) => privacy::queries::find_reservations(view, &request).into(),
+        Query::FindGuestRecords(request) => privacy::queries::find_records(view, &request).into(),
+        Query::ListPastRetention(request) => privacy::queries::list_past_retention(view, &request).into(),
         Query::ListRooms(request) => rooms::queries::list_rooms(view, caller, &request)?.into(),
         Query::GetTapeChart(request) => rooms::queries::get_tape_chart(view, caller, &request)?.into(),
         Query::GetChartRevision(request) => rooms::queries::get_revision(view, caller, &request)?.into(),

@@ -7,10 +7,14 @@ pub(crate) mod consistency;
 pub(crate) mod dues;
 pub(crate) mod expire;
 pub(crate) mod external;
-pub(crate) mod guest;
+pub(crate) mod links;
 pub(crate) mod lists;
+pub(crate) mod merge_guests;
+pub(crate) mod notes;
 pub(crate) mod offers;
+pub(crate) mod privacy;
 pub(crate) mod queries;
+pub(crate) mod register;
 pub(crate) mod sale;
 pub(crate) mod stay;
 pub(crate) mod update;
@@ -51,6 +55,12 @@ pub(crate) fn find(turn: &Turn<'_, Reservations>, id: ReservationId) -> Option<R
 pub(crate) fn find_visible(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<Reservation, Refusal> {
     let found = find(turn, id).filter(|found| access::may_reach(turn.caller(), found, scope::DESK_WRITE));
     found.ok_or(Refusal::NoSuchReservation)
+}
+
+/// Refuses a transition that stores personal data or resumes the stay. An erased reservation has no address by which another erasure
+/// could find it.
+pub(crate) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
+    if reservation.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
 }
 
 /// The reservation, for staff with a scope at its hotel. It does not exist for those who could not read it either.
@@ -190,7 +200,7 @@ fn write_linked(
     now: Timestamp,
     is_moved: bool,
 ) -> Reservation {
-    guest::register::entries::follow(turn, before, &mut after);
+    register::entries::follow(turn, before, &mut after);
     versions::publish(turn, before, &mut after, other_events, now);
     crate::books::update(turn, before, &after, is_moved);
     lists::filtered::update_index(turn, before, &after);
@@ -201,7 +211,7 @@ fn write_linked(
     lists::invoice_indices::update(turn, before, &after);
     crate::companies::index::update(turn, before, &after);
     let stored = assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today);
-    guest::privacy_index::update(turn, before, &stored);
+    privacy::index::update(turn, before, &stored);
     crate::events::stays::publish(turn, before, &stored, now);
     stored
 }
@@ -243,7 +253,7 @@ fn confirm(
     record(reservation, now, TimelineEvent::Confirmed);
     list_for_staff(turn, reservation);
     stay::invite_to_review::schedule(turn, reservation);
-    guest::register::schedule(turn, reservation);
+    register::schedule(turn, reservation);
     mail(turn, reservation.id, Occasion::Confirmed);
 }
 

@@ -6,10 +6,9 @@ use contracts::reservations::{
 };
 use group::Turn;
 
-use super::guest::erase::require_guest;
-use super::guest::links::replace_link;
+use super::links::replace_link;
 use super::sale::hold::check_guest_name;
-use super::{find_expected, mail_guest, record, save};
+use super::{find_expected, mail_guest, record, require_guest, save};
 use crate::{Occasion, Reservations, clock};
 
 /// The most changes of a confirmed reservation's address: enough for typing errors, and too few to send spam with.

@@ -13,8 +13,7 @@ use group::Turn;
 use super::{chain, lines, settled, status};
 use crate::access::require_version;
 use crate::booking::dues::collect;
-use crate::booking::guest::erase;
-use crate::booking::{find_with_scope, save};
+use crate::booking::{find_with_scope, require_guest, save};
 use crate::state::{HOTELS, INVOICES, LETTERHEADS};
 use crate::{Reservations, clock, zone};
 
@@ -24,7 +23,7 @@ pub(crate) fn issue_invoice(
 ) -> Result<InvoiceStatus, Refusal> {
     let mut reservation = find_with_scope(turn, request.reservation, scope::BILLING_WRITE)?;
     require_version(reservation.version, request.expect)?;
-    erase::require_guest(&reservation)?;
+    require_guest(&reservation)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let form = if request.buyer == Buyer::default() { InvoiceForm::Simplified } else { InvoiceForm::Written };
     check(&request, &reservation, form).map_err(Refusal::Invalid)?;

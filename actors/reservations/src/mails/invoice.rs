@@ -9,7 +9,7 @@ use guest_texts::text;
 use mail::{Address, Attachment, Message};
 use serde_json::json;
 
-use super::{MailError, Mails, TIMEOUT, hotel_address, own_words};
+use super::{MailError, Mails, TIMEOUT, hotel_address, hotel_texts};
 use crate::invoices::addressee::email_of;
 use crate::invoices::document::{invoice_file_name, invoice_pdf, title};
 use crate::invoices::queries;
@@ -76,7 +76,7 @@ impl Mails {
         let Some(email) = written.map(|own| own.to.clone()).or(email) else { return Ok(None) };
         // Staff can write to any address, and has no right to the guest's link.
         let link = link.filter(|_| written.is_none());
-        let own_text = own_words::lines(written.map(|own| own.text.as_str()));
+        let own_text = hotel_texts::lines(written.map(|own| own.text.as_str()));
         if !own_text.is_empty() {
             name.clear();
         }

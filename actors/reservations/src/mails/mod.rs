@@ -1,11 +1,11 @@
 //! Mails to guests and hotels, with the confirmation as PDF and a calendar file.
 
 mod attachments;
+mod hotel_texts;
 mod invoice;
 mod occasions;
-mod own_words;
+mod staff_message;
 mod templates;
-mod written;
 
 use std::time::Duration;
 
@@ -16,8 +16,8 @@ use guest_texts::{Locale, MailTemplates, text};
 use mail::{Address, Mailer, Message, SendError};
 use serde_json::json;
 
+pub use self::hotel_texts::preview_mail;
 pub(crate) use self::invoice::InvoiceMail;
-pub use self::own_words::preview_mail;
 use self::templates::TEMPLATES;
 use crate::documents::booking_links::BookingLinks;
 use crate::documents::rooms::Reader;
@@ -102,7 +102,7 @@ impl Mails {
         else {
             return Ok(None);
         };
-        let own_text = own_words::of(occasion, reservation, hotel);
+        let own_text = hotel_texts::of(occasion, reservation, hotel);
         let invites = match occasion {
             Occasion::ReviewInvited => self.invites_to_review && reservation.review.is_none(),
             Occasion::RegistrationInvited => reservation.unregistered_stay().is_some(),

@@ -6,7 +6,7 @@ use domain::{Hotel, StayMail};
 use guest_texts::{Locale, text};
 use language::DateStyle;
 
-use super::own_words;
+use super::hotel_texts;
 use crate::{Occasion, Recipient};
 
 /// Whether the reservation has changed since, so that the mail would mislead.
@@ -132,7 +132,7 @@ pub(super) fn subject(
         let days = text!(locale, "hotel-days", from = from, to = until);
         text!(locale, key, days = days, booking = BookingNumber::from(reservation.id).to_string())
     };
-    let of_stay = |mail| own_words::subject(locale, hotel, mail, invites);
+    let of_stay = |mail| hotel_texts::subject(locale, hotel, mail, invites);
     let is_room_cancelled =
         reservation.changes.latest.as_ref().is_some_and(|change| change.cancelled_room.is_some());
     match (occasion, to) {

@@ -14,7 +14,7 @@ use protocol::Timestamp;
 use crate::booking::dues::collect;
 use crate::booking::expire::expire;
 use crate::booking::find;
-use crate::booking::guest::register;
+use crate::booking::register;
 use crate::booking::sale::hold_limits::hold_secs_max;
 use crate::booking::stay::arrival::send_refund;
 use crate::booking::stay::invite_to_review;

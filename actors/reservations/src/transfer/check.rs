@@ -15,7 +15,7 @@ use protocol::{Personal, Timestamp};
 use crate::booking::consistency;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::calendar::check_bounds;
-use crate::messages;
+use crate::staff_messages;
 
 /// The most stays of a reservation, with those that were cancelled, and the most extras.
 const STAYS_MAX: usize = 500;
@@ -210,7 +210,7 @@ fn has_texts(found: &Reservation) -> bool {
         && found.requests.iter().all(|text| text.chars().count() <= NOTE_CHARS_MAX)
         && found.messages.len() <= MESSAGES_MAX
         && found.messages.iter().all(|one| {
-            messages::fits(one)
+            staff_messages::fits(one)
                 && is_time(one.at)
                 && one.invoice.iter().chain([&one.by]).all(|text| is_line(text))
         })

@@ -228,7 +228,7 @@ fn take_effect(
     let refund = refund_overpayment(turn, reservation);
     super::dues::mandate::stay_changed(turn, reservation);
     turn.put(&BY_HOTEL, &place(reservation), &());
-    super::guest::register::schedule(turn, reservation);
+    super::register::schedule(turn, reservation);
     if ends_earlier {
         invite_to_review::schedule(turn, reservation);
     }

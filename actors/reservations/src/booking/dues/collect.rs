@@ -353,7 +353,7 @@ fn find_idle(
 ) -> Result<(Reservation, Timestamp), Refusal> {
     let reservation = find_with_scope(turn, id, scope::BILLING_WRITE)?;
     require_version(reservation.version, expect)?;
-    crate::booking::guest::erase::require_guest(&reservation)?;
+    crate::booking::require_guest(&reservation)?;
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }

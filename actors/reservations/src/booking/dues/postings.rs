@@ -13,8 +13,7 @@ use group::Turn;
 use super::collect::require_idle;
 use super::discounts;
 use super::payers::require_known;
-use crate::booking::guest::erase;
-use crate::booking::{author, find_with_scope, record, save};
+use crate::booking::{author, find_with_scope, record, require_guest, save};
 use crate::folio::{self, Posting, portal};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::state::HOTELS;
@@ -164,7 +163,7 @@ fn find(
 
 /// Refuses a reservation whose folio takes no further lines.
 pub(super) fn open(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Result<Posting, Refusal> {
-    erase::require_guest(reservation)?;
+    require_guest(reservation)?;
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }

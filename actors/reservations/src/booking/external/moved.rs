@@ -5,7 +5,7 @@ use domain::Date;
 use group::Turn;
 
 use crate::booking::dues::collect;
-use crate::booking::guest::register;
+use crate::booking::register;
 use crate::booking::stay::{accept_review, invite_to_review};
 use crate::booking::{list_for_owner, list_for_staff, write_linked};
 use crate::clock::HotelClock;

@@ -6,8 +6,7 @@ use group::Turn;
 use protocol::{Timestamp, codec};
 
 use crate::access::require_version;
-use crate::booking::find_visible;
-use crate::booking::guest::erase::require_guest;
+use crate::booking::{find_visible, require_guest};
 use crate::state::ROOM_TYPES;
 use crate::{Reservations, access, clock, zone};
 

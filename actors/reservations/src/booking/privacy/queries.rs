@@ -11,7 +11,7 @@ use domain::{Date, GuestId, HotelId, ReservationId};
 use group::View;
 
 use super::erase::{Extent, obstacle, obstacle_of_rooms, past_retention, requested, rooms_of};
-use super::register;
+use crate::booking::register;
 use crate::state::{
     BY_OWNER, BY_PERSON, GUEST_RESERVATIONS, GUESTS, GUESTS_BY_PERSON, HOTELS, INVOICES, RESERVATIONS,
     RETENTION, TEST_CLOCKS, guest_key, period, short_hash,

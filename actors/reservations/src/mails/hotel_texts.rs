@@ -8,7 +8,7 @@ use guest_texts::{Locale, MailTemplates, text};
 use serde_json::json;
 
 use super::templates::TEMPLATES;
-use crate::booking::guest::register::misses_invitation;
+use crate::booking::register::misses_invitation;
 use crate::{BookingLinks, Occasion};
 
 /// Texts as templates take them, with an empty line between two. A single value would lose its line breaks.

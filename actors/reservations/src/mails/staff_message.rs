@@ -7,7 +7,7 @@ use guest_texts::text;
 use mail::{Address, Message};
 use serde_json::json;
 
-use super::{Booking, MailError, Mails, TIMEOUT, hotel_address, own_words};
+use super::{Booking, MailError, Mails, TIMEOUT, hotel_address, hotel_texts};
 
 impl Mails {
     pub(crate) async fn send_message(
@@ -52,7 +52,7 @@ impl Mails {
             "title": subject, "test": is_test, "public_url": self.links.root(), "time_zone": hotel.time_zone, "brand": brand,
             "hotel": {"name": hotel.name, "address": hotel.address, "city": hotel.city, "country": hotel.country},
             "booking": {"number": BookingNumber::from(reservation.id).to_string()},
-            "own_text": own_words::lines([written.text.as_str()]),
+            "own_text": hotel_texts::lines([written.text.as_str()]),
         });
         let parts = self.templates.of_mail(locale, &data);
         let render = |name: &str| parts.render(name).map_err(|error| MailError::Permanent(error.to_string()));

@@ -4,9 +4,8 @@ use contracts::reservations::{AddNote, Note, Refusal};
 use contracts::scope;
 use group::Turn;
 
-use super::erase::require_guest;
 use crate::access::require_version;
-use crate::booking::find_visible;
+use crate::booking::{find_visible, require_guest};
 use crate::guests::edit::{check_note, check_note_count};
 use crate::{Reservations, access, clock};
 

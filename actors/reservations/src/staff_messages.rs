@@ -10,8 +10,7 @@ use domain::text::is_blank;
 use group::Turn;
 
 use crate::access::require_version;
-use crate::booking::guest::erase::require_guest;
-use crate::booking::{find, find_with_scope};
+use crate::booking::{find, find_with_scope, require_guest};
 use crate::state::{COMPANIES, GUESTS, INVOICES};
 use crate::{Effect, Reservations, clock};
 

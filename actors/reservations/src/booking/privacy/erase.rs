@@ -4,16 +4,15 @@ use contracts::payments::ErasePayer;
 use contracts::privacy::{AddressHash, Retention};
 use contracts::reservations::{
     Collection, EraseGuest, ErasureCause, ErasureObstacle, FolioLine, InvoiceForm, Invoiced, Owner, Payer,
-    RefundStatus, Refusal, Reply, Reservation, Status, Stay, StayStatus,
+    RefundStatus, Reply, Reservation, Status, Stay, StayStatus,
 };
 use contracts::search::EraseReview;
 use domain::{Date, GuestId};
 use group::Turn;
 use protocol::{Personal, Timestamp};
 
-use super::links::replace_link;
-use super::register;
-use crate::booking::{find, save};
+use crate::booking::links::replace_link;
+use crate::booking::{find, register, save};
 use crate::state::{BLOCKS, BY_OWNER, BY_REFERENCE, COMPANIES, GUESTS, INVOICES, period, rank, short_hash};
 use crate::{Reservations, clock, guests};
 
@@ -170,12 +169,6 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
         guests::erase::remove_unused(turn, hotel, guest, now);
     }
     turn.request_vacuum();
-}
-
-/// Refuses a transition that stores personal data or resumes the stay. An erased reservation has no address by which another erasure
-/// could find it.
-pub(crate) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
-    if reservation.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
 }
 
 /// Removes the guest of some rooms, with the descriptions of their charges, their messages, their entries in the register and

@@ -14,9 +14,8 @@ use group::Turn;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
-use super::erase::require_guest;
 use crate::access::{self, require_version};
-use crate::booking::{find, find_visible, has_mail_text, mail_guest, record_for, save};
+use crate::booking::{find, find_visible, has_mail_text, mail_guest, record_for, require_guest, save};
 use crate::clock::HotelClock;
 use crate::state::{HOTELS, REGISTER, Timer};
 use crate::{Occasion, Reservations, clock, zone};
