@@ -13,7 +13,7 @@ use crate::booking::sale::promotions;
 use crate::booking::{consistency, external};
 use crate::events::versions;
 use crate::inventory::chunk::night_at;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::invoices::invariants as invoices;
 use crate::rooms::{outages, segments};
 use crate::state::{
@@ -59,7 +59,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
         listed += filtered::rows(&reservation).len();
         indexed += rows.len();
         if reservation.status().takes_rooms() {
-            for (place, rooms) in taken::of_reservation(&reservation).taken {
+            for (place, rooms) in room_nights::of_reservation(&reservation).taken {
                 *reserved.entry(place).or_default() += i64::from(rooms);
             }
         }

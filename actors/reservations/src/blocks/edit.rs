@@ -14,7 +14,7 @@ use protocol::Timestamp;
 use crate::clock::{self, HotelClock};
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::inventory::calendar::{Calendar, check_bounds};
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, CHART_REVISIONS, COMPANIES, HOTELS, Timer};
 use crate::{Reservations, access, companies, events, rooms, zone};
 
@@ -62,7 +62,7 @@ pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Resul
     // By the server's time, because a hotel with a test clock can come back to it.
     let today = hotel.times.business_date(&time_zone, turn.now());
     let blocked = before.as_ref().map(Block::blocked).unwrap_or_default();
-    if let Some(place) = taken::shortage(turn, &blocked, &block.blocked(), today) {
+    if let Some(place) = room_nights::shortage(turn, &blocked, &block.blocked(), today) {
         return Err(does_not_fit(&hotel, place));
     }
     check_taken(turn, &hotel, &block)?;
@@ -103,7 +103,7 @@ pub(crate) fn import(
     }
     let now = clock::now(turn, hotel.id);
     let block = save(turn, None, block, EventType::BlockCreated, now);
-    taken::mark_overbooked(turn, &block.blocked(), server_date);
+    room_nights::mark_overbooked(turn, &block.blocked(), server_date);
     Ok(())
 }
 
@@ -295,7 +295,7 @@ fn save(
     turn.put(&BLOCKS, &id, &block);
     let object = EventObject::Block(Box::new((&block).into()));
     events::publish(turn, hotel, now, vec![Change { kind, object }]);
-    taken::replace(turn, hotel, &before.map(Block::blocked).unwrap_or_default(), &block.blocked(), now);
+    room_nights::replace(turn, hotel, &before.map(Block::blocked).unwrap_or_default(), &block.blocked(), now);
     if turn.has(&CHART_REVISIONS, &hotel) {
         rooms::count_change(turn, hotel);
     }

@@ -1,10 +1,10 @@
 //! The invariants of blocks. [`crate::invariants`] compares the rooms that they keep with the calendar.
 
-use contracts::reservations::Reservation;
+use contracts::reservations::{Reservation, RoomNights};
 use group::View;
 
 use super::queries::live_pick_ups;
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::room_nights;
 use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, BY_BLOCK};
 
 /// A block's pick-up equals the rooms of its reservations, and the indices have each block once.
@@ -13,8 +13,8 @@ pub(crate) fn all(view: &View<'_>) -> Vec<String> {
     for (id, block) in view.all(&BLOCKS) {
         blocks += 1;
         let pick_ups = live_pick_ups(view, id);
-        let each = pick_ups.iter().map(|found| taken::of_reservation(found).picked_up);
-        let rooms = each.fold(Taken::new(), |all, rooms| taken::sum(all, &rooms));
+        let each = pick_ups.iter().map(|found| room_nights::of_reservation(found).picked_up);
+        let rooms = each.fold(RoomNights::new(), |all, rooms| room_nights::sum(all, &rooms));
         if rooms != block.picked_up || pick_ups.iter().any(|found| found.block != Some(id)) {
             violations.push(format!("the pick-up of {id} is not the rooms of its reservations"));
         }

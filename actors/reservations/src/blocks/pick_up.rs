@@ -9,7 +9,7 @@ use group::Turn;
 use protocol::{Principal, Timestamp};
 
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken::{self, Rooms};
+use crate::inventory::room_nights::{self, Rooms};
 use crate::state::{BLOCKS, BY_BLOCK};
 use crate::{Reservations, access};
 
@@ -43,18 +43,19 @@ pub(crate) fn check_hold(
     }
     let block = block_of(turn, hold).ok_or(Refusal::NoSuchBlock)?;
     require_open(&block, access::is_desk(turn.caller(), hold.hotel))?;
-    let (none, wanted, first) = (Rooms::default(), taken::of_reservation(hold), hold.dates().check_in());
+    let (none, wanted, first) =
+        (Rooms::default(), room_nights::of_reservation(hold), hold.dates().check_in());
     if !is_overridden {
         check_beyond(turn, hold, &none, &wanted, first)?;
     }
-    taken::check(turn, &block.blocked(), &wanted.taken, first)
+    room_nights::check(turn, &block.blocked(), &wanted.taken, first)
 }
 
 /// Gives a new hold of a block its rooms.
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, hold: &Reservation, now: Timestamp) {
     if let Some(block) = hold.block {
         turn.put(&BY_BLOCK, &(block, hold.id), &());
-        taken::exchange(turn, hold, &Rooms::default(), &taken::of_reservation(hold), now);
+        room_nights::exchange(turn, hold, &Rooms::default(), &room_nights::of_reservation(hold), now);
     }
 }
 
@@ -74,7 +75,7 @@ pub(crate) fn check_change(
         return Err(Refusal::Invalid(InvalidField::OfferOfOtherBlock));
     }
     check_beyond(turn, reservation, before, after, today)?;
-    taken::check_exchange(turn, reservation.block, before, after, today)
+    room_nights::check_exchange(turn, reservation.block, before, after, today)
 }
 
 /// Refuses the rooms beyond its block that a pick-up may not take from general inventory.
@@ -87,7 +88,7 @@ fn check_beyond(
 ) -> Result<(), Refusal> {
     let Some(block) = block_of(turn, reservation) else { return Ok(()) };
     for (old, new) in [(&before.taken, &after.taken), (&before.picked_up, &after.picked_up)] {
-        let own = taken::sum(block.remaining(), old);
+        let own = room_nights::sum(block.remaining(), old);
         for (place @ (room_type, night), rooms) in new {
             if *night < today || own.get(place).is_some_and(|own| rooms <= own) {
                 continue;

@@ -14,7 +14,7 @@ use super::pick_up;
 use crate::access;
 use crate::hotel::queries as hotels;
 use crate::inventory::calendar::check_bounds;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, BY_BLOCK, RESERVATIONS};
 
 /// The most reservations that one page reads. Holds that have ended are skipped, and there can be many.
@@ -68,7 +68,8 @@ pub(crate) fn blocked_rooms(
     access::require(caller, hotel, scope::RATES_READ)?;
     check_bounds(nights)?;
     let blocks = listed(view, &ListBlocks { limit: u32::MAX, ..ListBlocks::on(hotel, nights) });
-    let mut blocked = blocks.iter().fold(RoomNights::new(), |all, block| taken::sum(all, &block.blocked()));
+    let mut blocked =
+        blocks.iter().fold(RoomNights::new(), |all, block| room_nights::sum(all, &block.blocked()));
     blocked.retain(|(_, night), _| (nights.from..=nights.to).contains(night));
     Ok(blocked)
 }

@@ -1,12 +1,12 @@
 //! Ends a hold or a change that was not paid in time, releases its rooms, and has its open payment cancelled at the bank.
 
-use contracts::reservations::{State, TimelineEvent};
+use contracts::reservations::{RoomNights, State, TimelineEvent};
 use domain::ReservationId;
 use group::Turn;
 
 use super::change::pending;
 use super::{cancel_open_payment, find, record, release_rooms, save, save_with, set_state};
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::room_nights;
 use crate::{Reservations, clock};
 
 pub(crate) fn expire(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
@@ -25,11 +25,11 @@ pub(crate) fn expire(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
         release_rooms(turn, &reservation, now);
         Vec::new()
     } else {
-        taken::write(
+        room_nights::write(
             turn,
             reservation.hotel,
-            &taken::of_nights(reservation.kept_nights()).taken,
-            &Taken::new(),
+            &room_nights::of_nights(reservation.kept_nights()).taken,
+            &RoomNights::new(),
         )
     };
     cancel_open_payment(turn, &reservation);

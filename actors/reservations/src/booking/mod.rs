@@ -33,7 +33,7 @@ use crate::access::require_version;
 use crate::clock::HotelClock;
 use crate::events::versions;
 use crate::folio::Posting;
-use crate::inventory::taken::{self, Rooms};
+use crate::inventory::room_nights::{self, Rooms};
 use crate::rooms::assignment;
 use crate::state::{
     BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, HOTELS, RESERVATIONS, SETTINGS, Timer, rank, short_hash,
@@ -295,7 +295,13 @@ fn extend_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
 
 /// Releases the rooms of a reservation and notifies search.
 fn release_rooms(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, now: Timestamp) {
-    taken::exchange(turn, reservation, &taken::of_nights(reservation.kept_nights()), &Rooms::default(), now);
+    room_nights::exchange(
+        turn,
+        reservation,
+        &room_nights::of_nights(reservation.kept_nights()),
+        &Rooms::default(),
+        now,
+    );
 }
 
 /// The hold has ended: its open payment is cancelled at the bank. If that is too late, payments reports the success.

@@ -10,7 +10,7 @@ use super::{horizon, is_sold_out};
 use crate::booking::find;
 use crate::feed_state::{FeedNights, FeedState};
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::rooms::segments::{self, Row};
 use crate::rooms::{assignment, closures, count_change};
 use crate::state::{FEEDS, HOTELS, ROOMS};
@@ -79,7 +79,7 @@ fn judge(
     let stays = stays_around(turn, room, &added);
     let unsaleable = added.span().map(|span| {
         let calendar = Calendar::of_turn(turn, room.room_type, span.from, span.to);
-        let rooms = taken::inventory(turn, room.room_type).rooms;
+        let rooms = room_nights::inventory(turn, room.room_type).rooms;
         let busy = closures::occupied(room, &stays).union(&room.closed);
         let is_unsaleable = |&night: &Date| {
             busy.contains(night) || is_sold_out(&calendar, night, rooms) || calendar.night(night).stop_sell

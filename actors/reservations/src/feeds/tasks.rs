@@ -11,7 +11,7 @@ use group::{Turn, View};
 use super::{closed_rooms, horizon, is_of_portal, stays_on};
 use crate::feed_state::FeedState;
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::rooms::closures;
 use crate::rooms::segments::{self, Row};
 use crate::state::{FEEDS, RESERVATIONS, ROOMS};
@@ -124,7 +124,7 @@ pub(crate) fn dismiss(turn: &mut Turn<'_, Reservations>, request: &DismissFeedTa
     let state = &mut feed.nights;
     if let Some(span) = state.closed.span() {
         let calendar = Calendar::of_turn(turn, room.room_type, span.from, span.to);
-        let rooms = taken::inventory(turn, room.room_type).rooms;
+        let rooms = room_nights::inventory(turn, room.room_type).rooms;
         // The other nights get a task if they are contested later.
         let is_contested = |&night: &Date| {
             state.doubtful.contains(night)

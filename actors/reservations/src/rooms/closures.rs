@@ -2,14 +2,14 @@
 //!
 //! A closure is a fact, and takes its room even if none is left: the night then stays closed when a hold expires or a block shrinks.
 
-use contracts::reservations::{Closure, NightSet, Nights, Room, Source};
+use contracts::reservations::{Closure, NightSet, Nights, Room, RoomNights, Source};
 use domain::{Date, HotelId, RoomId};
 use group::{Turn, View};
 
 use super::segments::{self, Row};
 use crate::feed_state::FeedState;
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::room_nights;
 use crate::state::{FEEDS, RESERVATIONS, ROOMS};
 use crate::{Reservations, clock};
 
@@ -43,7 +43,7 @@ fn occupied_within(turn: &Turn<'_, Reservations>, room: &Room, nights: Nights) -
 }
 
 /// The inventory that these nights of a room take.
-pub(crate) fn taken_by(room: &Room, nights: &NightSet) -> Taken {
+pub(crate) fn taken_by(room: &Room, nights: &NightSet) -> RoomNights {
     nights.each().map(|night| ((room.room_type, night), 1)).collect()
 }
 
@@ -63,8 +63,8 @@ pub(crate) fn recount(
     }
     if before != after {
         let now = clock::now(turn, hotel);
-        taken::replace(turn, hotel, &taken_by(&room, &before), &taken_by(&room, &after), now);
-        taken::mark_overbooked(turn, &taken_by(&room, &after.without(&before)), Date(0));
+        room_nights::replace(turn, hotel, &taken_by(&room, &before), &taken_by(&room, &after), now);
+        room_nights::mark_overbooked(turn, &taken_by(&room, &after.without(&before)), Date(0));
         room.closed = room.closed.without(&before).union(&after);
         turn.put(&ROOMS, &(hotel, room.id), &room);
     }
@@ -94,7 +94,7 @@ pub(super) fn is_same_booking(
 
 /// The closure has taken a room that was held or sold already.
 pub(super) fn has_displaced(turn: &Turn<'_, Reservations>, room: &Room, row: &Row) -> bool {
-    let (nights, own) = (segments::nights(row), taken::inventory(turn, room.room_type));
+    let (nights, own) = (segments::nights(row), room_nights::inventory(turn, room.room_type));
     let calendar = Calendar::of_turn(turn, room.room_type, nights.from, nights.to);
     nights.each().filter(|night| room.closed.contains(*night)).any(|night| {
         let (chunk, index) = calendar.at(night);

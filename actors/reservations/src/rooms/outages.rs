@@ -1,7 +1,7 @@
 //! Takes rooms out of order, and returns them to service.
 
 use contracts::reservations::{
-    AddOutage, EndOutage, InvalidField, Nights, Outage, REASON_CHARS_MAX, Refusal, Room,
+    AddOutage, EndOutage, InvalidField, Nights, Outage, REASON_CHARS_MAX, Refusal, Room, RoomNights,
 };
 use contracts::scope;
 use domain::text::is_blank;
@@ -11,7 +11,7 @@ use super::assignment::{fill_all, fill_around, move_to, require_movable, stays_i
 use super::{closures, find, save, signature};
 use crate::access::require_version;
 use crate::inventory::calendar::check_bounds;
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::room_nights;
 use crate::{Reservations, clock};
 
 /// The most periods that a room keeps. The oldest is forgotten for a new one, and its nights count as available in reports again.
@@ -43,13 +43,13 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Resu
         (stays_in(turn, &room, nights.from, nights.to.plus_days(1)), taken_by(&room, nights));
     require_movable(&stays, nights.from)?;
     let closed = room.closed.within(nights);
-    taken::check(turn, &closures::taken_by(&room, &closed), &rooms, today)?;
+    room_nights::check(turn, &closures::taken_by(&room, &closed), &rooms, today)?;
     // No writes above this line, no refusals below it.
     if is_full {
         let oldest = room.outages.remove(0);
         release(turn, &room, oldest.nights);
     }
-    taken::replace(turn, hotel, &closures::taken_by(&room, &closed), &rooms, now);
+    room_nights::replace(turn, hotel, &closures::taken_by(&room, &closed), &rooms, now);
     room.closed = room.closed.without(&closed);
     room.outages.push(Outage { nights, reason, signature });
     room.outages.sort_by_key(|outage| outage.nights.from);
@@ -91,12 +91,12 @@ pub(crate) fn check_reason(reason: &str) -> Result<(), Refusal> {
 }
 
 /// The inventory that these nights of a room take.
-pub(crate) fn taken_by(room: &Room, nights: Nights) -> Taken {
+pub(crate) fn taken_by(room: &Room, nights: Nights) -> RoomNights {
     nights.each().map(|night| ((room.room_type, night), 1)).collect()
 }
 
 /// Returns these nights of a room to the inventory.
 pub(super) fn release(turn: &mut Turn<'_, Reservations>, room: &Room, nights: Nights) {
     let now = clock::now(turn, room.hotel);
-    taken::replace(turn, room.hotel, &taken_by(room, nights), &Taken::new(), now);
+    room_nights::replace(turn, room.hotel, &taken_by(room, nights), &RoomNights::new(), now);
 }

@@ -15,7 +15,7 @@ use crate::booking::dues::{collect, mandate};
 use crate::booking::sale::unpaid;
 use crate::booking::{confirm, extend_hold, find, record, save};
 use crate::folio::{Posting, refund};
-use crate::inventory::taken::{self, Rooms};
+use crate::inventory::room_nights::{self, Rooms};
 use crate::{Effect, Occasion, Recipient, Reservations, clock};
 
 /// The bank accepted the card of an open payment, which takes longer: extends the hold or the change that waits for it, once.
@@ -157,11 +157,11 @@ fn confirm_paid(
 fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) -> bool {
     let now = clock::now(turn, reservation.hotel);
     let (today, rooms) =
-        (Posting::at(turn, reservation, now).today, taken::of_nights(reservation.kept_nights()));
+        (Posting::at(turn, reservation, now).today, room_nights::of_nights(reservation.kept_nights()));
     let is_free = reservation.dates().check_in() >= today
-        && taken::check_exchange(turn, reservation.block, &Rooms::default(), &rooms, today).is_ok();
+        && room_nights::check_exchange(turn, reservation.block, &Rooms::default(), &rooms, today).is_ok();
     if is_free {
-        taken::exchange(turn, reservation, &Rooms::default(), &rooms, now);
+        room_nights::exchange(turn, reservation, &Rooms::default(), &rooms, now);
     }
     is_free
 }

@@ -11,7 +11,7 @@ use crate::booking::sale::hold::{check_guest_name, check_quote};
 use crate::booking::sale::promotions;
 use crate::booking::{find_with_scope, require_guest, save};
 use crate::folio::{self, Posting};
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::{Reservations, clock};
 
 pub(crate) fn add_stays(
@@ -33,7 +33,7 @@ pub(crate) fn add_stays(
     if now > added.expires_at || added.currency != reservation.currency {
         return Err(Refusal::OfferExpired);
     }
-    let before = taken::of_reservation(&reservation);
+    let before = room_nights::of_reservation(&reservation);
     for part in added.parts() {
         check_sold(turn, None, &before.taken, part, now)?;
     }
@@ -41,11 +41,11 @@ pub(crate) fn add_stays(
     let last = reservation.last_stay_number();
     let quote = together(&reservation, added, last).map_err(Refusal::Invalid)?;
     check_stay_count(&reservation, &quote)?;
-    let after = taken::after_change(&reservation, &quote);
+    let after = room_nights::after_change(&reservation, &quote);
     let today = Posting::at(turn, &reservation, now).today;
     pick_up::check_change(turn, &reservation, &quote, (&before, &after), today)?;
     // No writes above this line, no refusals below it.
-    taken::exchange(turn, &reservation, &before, &after, now);
+    room_nights::exchange(turn, &reservation, &before, &after, now);
     pending::give_up(turn, &mut reservation, now);
     reservation.changes.number += 1;
     // The total with the new rooms is the baseline for later changes by the guest.

@@ -12,7 +12,7 @@ use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
 use crate::booking::sale::unpaid;
 use crate::booking::{find_expected, find_visible, save};
 use crate::folio::{self, Posting, split};
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::state::HOTELS;
 use crate::{Reservations, access, clock};
 
@@ -46,8 +46,8 @@ pub(crate) fn cancel_room(
     }
     // No writes above this line, no refusals below it.
     let (before, after) =
-        (taken::of_reservation(&reservation), taken::after_change(&reservation, &change.quote));
-    taken::exchange(turn, &reservation, &before, &after, now);
+        (room_nights::of_reservation(&reservation), room_nights::after_change(&reservation, &change.quote));
+    room_nights::exchange(turn, &reservation, &before, &after, now);
     if reservation.status() == Status::Held {
         change.status = ChangeStatus::Done;
         change_hold(turn, &mut reservation, &change.quote, now);

@@ -1,11 +1,10 @@
 //! The dates to which a stay can change: the restrictions that its guest already has behind them do not count.
 
-use contracts::reservations::{Refusal, Reservation, Status};
+use contracts::reservations::{Refusal, Reservation, RoomNights, Status};
 use domain::{Date, Obstacle, RatePlan, StayDates};
 
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken::Taken;
 
 pub(super) fn contains(outer: StayDates, inner: StayDates) -> bool {
     outer.check_in() <= inner.check_in() && inner.check_out() <= outer.check_out()
@@ -57,7 +56,7 @@ pub(crate) fn is_waived(
 /// behind it do not count. The calendar must not be written.
 pub(crate) fn open_for(
     calendar: &mut Calendar,
-    own: &Taken,
+    own: &RoomNights,
     reservation: &Reservation,
     stay: StayDates,
     today: Date,

@@ -13,7 +13,8 @@ use std::borrow::Cow;
 
 use contracts::reservations::{
     ChangeStatus, ChangeStay, ChangedReservation, Collection, PartyError, PaymentRequest, PreviewChange,
-    Quote, ROOMS_MAX, Refusal, RequestReason, Reservation, Status, StayChange, TimelineEvent, WithdrawChange,
+    Quote, ROOMS_MAX, Refusal, RequestReason, Reservation, RoomNights, Status, StayChange, TimelineEvent,
+    WithdrawChange,
 };
 use group::Turn;
 use protocol::Timestamp;
@@ -30,7 +31,7 @@ use crate::folio::refund::refund_overpayment;
 use crate::folio::{self, Posting, split};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::room_nights;
 use crate::state::{BY_HOTEL, HOTELS, ROOM_TYPES, SETTINGS};
 use crate::{Occasion, Reservations, access, zone};
 
@@ -72,8 +73,8 @@ pub(crate) fn change_stay(
     if reservation.changes.number >= CHANGES_MAX || folio::is_full(&reservation) {
         return Err(Refusal::TooManyChanges { limit: CHANGES_MAX });
     }
-    let before = taken::of_reservation(&reservation);
-    let new = taken::after_change(&reservation, &change.quote);
+    let before = room_nights::of_reservation(&reservation);
+    let new = room_nights::after_change(&reservation, &change.quote);
     if now > change.quote.expires_at || change.quote.currency != reservation.currency {
         return Err(Refusal::OfferExpired);
     }
@@ -83,7 +84,11 @@ pub(crate) fn change_stay(
             .map_or(Cow::Borrowed(&reservation), |booked_part| reservation.only(booked_part));
         check_sold(turn, Some(&*booked), &before.taken, part, now)?;
     }
-    let after = if waits { taken::of_both(&taken::of_nights(reservation.kept_nights()), &new) } else { new };
+    let after = if waits {
+        room_nights::of_both(&room_nights::of_nights(reservation.kept_nights()), &new)
+    } else {
+        new
+    };
     let today = Posting::at(turn, &reservation, now).today;
     // The hotel's day has ended since the offer was made.
     if change.quote.nights_over != kept_nights::count_over(&reservation, change.quote.stay, today) {
@@ -95,7 +100,7 @@ pub(crate) fn change_stay(
     super::dues::company::check_change(turn, &reservation, &change, Posting::on(now, today))?;
     super::sale::promotions::require_uses(turn, &change.quote, Some(&reservation))?;
     // No writes above this line, no refusals below it.
-    taken::exchange(turn, &reservation, &before, &after, now);
+    room_nights::exchange(turn, &reservation, &before, &after, now);
     if is_held {
         // A hold that staff changes still counts for its guest.
         if !by_staff {
@@ -155,7 +160,7 @@ fn check_stay_count(reservation: &Reservation, quote: &Quote) -> Result<(), Refu
 fn check_sold(
     turn: &Turn<'_, Reservations>,
     booked: Option<&Reservation>,
-    own: &Taken,
+    own: &RoomNights,
     quote: &Quote,
     now: Timestamp,
 ) -> Result<(), Refusal> {

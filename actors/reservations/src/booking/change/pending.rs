@@ -11,7 +11,7 @@ use crate::Reservations;
 use crate::booking::record;
 use crate::booking::sale::hold_limits::{self, End};
 use crate::clock::HotelClock;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::state::{SETTINGS, Timer};
 
 /// Holds a change until it is paid. The caller has taken the rooms.
@@ -27,9 +27,9 @@ pub(super) fn begin(turn: &mut Turn<'_, Reservations>, reservation: &mut Reserva
 /// Ends the change that waits, if there is one, and releases the rooms that only the new stay needs.
 pub(crate) fn end(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     let Some(change) = reservation.pending_change() else { return };
-    let old = taken::of_nights(reservation.kept_nights());
-    let both = taken::of_both(&old, &taken::after_change(reservation, &change.quote));
-    taken::exchange(turn, reservation, &both, &old, now);
+    let old = room_nights::of_nights(reservation.kept_nights());
+    let both = room_nights::of_both(&old, &room_nights::after_change(reservation, &change.quote));
+    room_nights::exchange(turn, reservation, &both, &old, now);
     give_up(turn, reservation, now);
 }
 
@@ -57,9 +57,9 @@ pub(crate) fn pay(
     let Some(pending) = reservation.changes.pending.take_if(|pending| is_paid(&pending.change)) else {
         return false;
     };
-    let new = taken::after_change(reservation, &pending.change.quote);
-    let both = taken::of_both(&taken::of_nights(reservation.kept_nights()), &new);
-    taken::exchange(turn, reservation, &both, &new, now);
+    let new = room_nights::after_change(reservation, &pending.change.quote);
+    let both = room_nights::of_both(&room_nights::of_nights(reservation.kept_nights()), &new);
+    room_nights::exchange(turn, reservation, &both, &new, now);
     hold_limits::end(turn, reservation.id, End::Settled);
     take_effect(turn, reservation, pending.change, now);
     true

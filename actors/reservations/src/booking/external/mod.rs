@@ -25,7 +25,7 @@ use self::unnumbered::Arrived;
 use super::{author, find, list_for_owner, list_for_staff, record, save};
 use crate::folio::Posting;
 use crate::folio::portal::keep_fee;
-use crate::inventory::taken::{self, Rooms};
+use crate::inventory::room_nights::{self, Rooms};
 use crate::state::{BY_EXTERNAL_ID, BY_NUMBER, COMPANIES, HOTELS, RESERVATIONS, ROOMS};
 use crate::{Effect, Occasion, Recipient, Reservations, access, clock, hotel, zone};
 
@@ -214,7 +214,7 @@ impl<'a> Recorder<'a> {
         // Saving it can put it into a room that a feed has closed for it, where both count once.
         let saved = save(turn, reservation, self.posting.now);
         let mut overbooked =
-            taken::mark_overbooked(turn, &taken::of_reservation(&saved).taken, self.server_date);
+            room_nights::mark_overbooked(turn, &room_nights::of_reservation(&saved).taken, self.server_date);
         overbooked.retain(|night| *night >= self.posting.today);
         if !overbooked.is_empty() && matches!(saved.source, Source::Channel { .. }) {
             let occasion = Occasion::Overbooked { version: saved.version };
@@ -317,7 +317,13 @@ impl<'a> Recorder<'a> {
         }
         posting.paid_elsewhere(&mut reservation.folio, paid);
         turn.put(&BY_EXTERNAL_ID, &key(self.hotel.id, &external.source), &id);
-        taken::exchange(turn, &reservation, &Rooms::default(), &taken::of_reservation(&reservation), now);
+        room_nights::exchange(
+            turn,
+            &reservation,
+            &Rooms::default(),
+            &room_nights::of_reservation(&reservation),
+            now,
+        );
         reservation
     }
 }

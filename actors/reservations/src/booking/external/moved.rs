@@ -11,7 +11,7 @@ use crate::booking::{list_for_owner, list_for_staff, write_linked};
 use crate::clock::HotelClock;
 use crate::events::versions;
 use crate::hotel::limits::QUANTITY_MAX;
-use crate::inventory::taken::{self, Rooms};
+use crate::inventory::room_nights::{self, Rooms};
 use crate::state::{BY_BLOCK, BY_EXTERNAL_ID, BY_NUMBER, Timer};
 use crate::{Reservations, guests, zone};
 
@@ -57,9 +57,9 @@ pub(crate) fn insert(
     if let Some(block) = reservation.block {
         turn.put(&BY_BLOCK, &(block, id), &());
     }
-    let rooms = taken::of_reservation(&reservation);
-    taken::exchange(turn, &reservation, &Rooms::default(), &rooms, now);
-    taken::mark_overbooked(turn, &rooms.taken, server_date);
+    let rooms = room_nights::of_reservation(&reservation);
+    room_nights::exchange(turn, &reservation, &Rooms::default(), &rooms, now);
+    room_nights::mark_overbooked(turn, &rooms.taken, server_date);
     // Not `save`, which would make the importer the author of its history, and link its guests anew.
     reservation.version = 0;
     versions::next_version(turn, &mut reservation, now);

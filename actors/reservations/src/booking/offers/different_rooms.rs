@@ -10,7 +10,7 @@ use domain::{StayDates, combination};
 use super::sale::{Own, Sale, Shop};
 use crate::booking::change::kept_nights;
 use crate::booking::sale::hold::rooms_needed;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 
 /// The cheapest combination, unless equal rooms for the total `equal` are as cheap.
 pub(super) fn cheapest(
@@ -94,7 +94,7 @@ fn for_one_room(
     let mut own = Own::new(shop, found, changed);
     let others =
         found.stays.iter().filter(|stay| stay.part_number != changed.number).flat_map(Stay::kept_nights);
-    for (place, rooms) in taken::of_nights(others).taken {
+    for (place, rooms) in room_nights::of_nights(others).taken {
         own.taken.entry(place).and_modify(|taken| *taken = taken.saturating_sub(rooms));
     }
     let mut offers = Vec::new();

@@ -2,7 +2,8 @@
 
 use contracts::reservations::{
     BlockRooms, BookForGuest, DeskPayment, DeskTerms, GetOffers, GuestDetails, InvalidField,
-    PriceRoomingList, PricedRoomingList, Quote, ROOMING_LINES_MAX, Refusal, RoomChoice, RoomingLine,
+    PriceRoomingList, PricedRoomingList, Quote, ROOMING_LINES_MAX, Refusal, RoomChoice, RoomNights,
+    RoomingLine,
 };
 use contracts::scope;
 use domain::{Date, Hotel, RoomType, StayDates};
@@ -14,7 +15,6 @@ use crate::access;
 use crate::blocks::{pick_up, queries};
 use crate::hotel::queries as hotels;
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken::Taken;
 
 pub(crate) fn price(
     view: &View<'_>,
@@ -33,7 +33,7 @@ pub(crate) fn price(
     let booked = booked.iter().map(|found| (found.guest.name.to_lowercase(), found.dates())).collect();
     let today = hotels::business_date(view, &hotel);
     let mut list =
-        List { view, caller, hotel, today, pick_up: PickUp::new(block), booked, taken: Taken::new() };
+        List { view, caller, hotel, today, pick_up: PickUp::new(block), booked, taken: RoomNights::new() };
     let booking = |line: RoomingLine| -> Result<BookForGuest, Refusal> {
         Ok(BookForGuest {
             quote: list.quote(&line)?,
@@ -65,7 +65,7 @@ struct List<'a> {
     /// The names, in lower case, and the dates of the block's reservations. A list that is sent twice must not book twice.
     booked: Vec<(String, StayDates)>,
     /// The rooms of the lines so far.
-    taken: Taken,
+    taken: RoomNights,
 }
 
 impl List<'_> {

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use contracts::reservations::{
     BookedDiscounts, BookedPart, CancelledBy, InvalidField, Night, OFFER_SECS, Offer, Policy, Quote,
-    ROOMS_MAX, Refusal, Reservation, Share, Status, continued_stays,
+    ROOMS_MAX, Refusal, Reservation, RoomNights, Share, Status, continued_stays,
 };
 use domain::party::distribute;
 use domain::tourist_tax::{Occupancy, TaxDue, due};
@@ -20,7 +20,7 @@ use crate::booking::change::{dates, kept_nights, terms};
 use crate::booking::sale::deposit;
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::room_nights;
 use crate::zone;
 
 /// The facts that all offers of a request share.
@@ -48,7 +48,7 @@ pub(super) struct Own<'a> {
     /// [`Reservation::only`] their part.
     found: Cow<'a, Reservation>,
     /// The rooms that count as free.
-    pub taken: Taken,
+    pub taken: RoomNights,
     by_guest: bool,
 }
 
@@ -57,7 +57,7 @@ impl<'a> Own<'a> {
     pub fn new(shop: &Shop<'_>, found: &'a Reservation, part: &BookedPart) -> Self {
         let by_guest = cancelled_by(Caller::of(shop.caller, found), found, None)
             .is_ok_and(|by| by != CancelledBy::Hotel);
-        Self { found: found.only(part), taken: taken::of_reservation(found).taken, by_guest }
+        Self { found: found.only(part), taken: room_nights::of_reservation(found).taken, by_guest }
     }
 }
 

@@ -17,7 +17,7 @@ use crate::booking::dues::{collect, open};
 use crate::booking::stay::assign_room;
 use crate::booking::{author, record, save};
 use crate::folio::Posting;
-use crate::inventory::taken::{self, Rooms};
+use crate::inventory::room_nights::{self, Rooms};
 use crate::rooms::outages::check_reason;
 use crate::state::{HOTELS, ROOMS};
 use crate::{Reservations, access, clock, guests};
@@ -103,11 +103,11 @@ pub(crate) fn book_for_guest(
     reservation.guest_id = picked.map(|record| record.id).or(held.guest_id);
     if let Some(room) = &room {
         put_into(&mut reservation.stays, room);
-        taken::exchange(
+        room_nights::exchange(
             turn,
             &held,
-            &taken::of_reservation(&held),
-            &taken::of_reservation(&reservation),
+            &room_nights::of_reservation(&held),
+            &room_nights::of_reservation(&reservation),
             now,
         );
         record(&mut reservation, now, TimelineEvent::RoomAssigned);
@@ -139,8 +139,8 @@ fn free_room(turn: &Turn<'_, Reservations>, quote: &Quote, id: RoomId) -> Result
     let mut stays = quote.stays(&[], 0);
     let stay = put_into(&mut stays, &room).ok_or(Refusal::NoSuchStay)?;
     assign_room::require_free(turn, &room, stay.check_in(), stay.check_out(), None)?;
-    let wanted = taken::of_nights(stays.iter().flat_map(|stay| &stay.nights));
-    taken::check_exchange(turn, quote.block, &Rooms::default(), &wanted, quote.stay.check_in())?;
+    let wanted = room_nights::of_nights(stays.iter().flat_map(|stay| &stay.nights));
+    room_nights::check_exchange(turn, quote.block, &Rooms::default(), &wanted, quote.stay.check_in())?;
     Ok(room)
 }
 

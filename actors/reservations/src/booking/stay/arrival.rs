@@ -17,7 +17,7 @@ use crate::booking::{find, save};
 use crate::clock::HotelClock;
 use crate::folio::refund::refund_overpayment;
 use crate::folio::{Posting, split};
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::state::{ROOM_TYPES, Timer};
 use crate::{Reservations, clock};
 
@@ -49,7 +49,7 @@ pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
     // No writes above this line, no refusals below it.
     end_pending_change(turn, &mut reservation, now);
     split::before_ending(&mut reservation, &stays);
-    let (before, departure) = (taken::of_reservation(&reservation), reservation.departure());
+    let (before, departure) = (room_nights::of_reservation(&reservation), reservation.departure());
     let is_chosen = |stay: &Stay| stays.contains(&stay.number);
     let parts = reservation.parts.iter().filter(|part| reservation.stays_of(part).any(is_chosen));
     let fee =
@@ -57,7 +57,7 @@ pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
     let (final_at, lines_before) = (times.end_of_day(&zone, now), reservation.folio.lines.len());
     each(&mut reservation, &stays)
         .for_each(|stay| stay.state = StayState::NoShow { final_at, settlement: Settlement::default() });
-    taken::exchange(turn, &reservation, &before, &taken::of_reservation(&reservation), now);
+    room_nights::exchange(turn, &reservation, &before, &room_nights::of_reservation(&reservation), now);
     let posting = Posting::at(turn, &reservation, now);
     if reservation.status() == Status::NoShow {
         posting.void_stay(&mut reservation, FeeKind::NoShow, fee);

@@ -10,7 +10,7 @@ use group::Turn;
 
 use crate::booking::{find, find_expected, find_visible, save};
 use crate::folio::Posting;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::rooms::assignment::{stays_in, store_stay};
 use crate::state::ROOMS;
 use crate::{Reservations, access, clock, rooms};
@@ -62,14 +62,14 @@ pub(crate) fn swap_rooms(
     }
     // Blocks count the booked room types, which stay the same.
     let of_both = |one: &Reservation, other: &Reservation| {
-        taken::sum(taken::of_reservation(one).taken, &taken::of_reservation(other).taken)
+        room_nights::sum(room_nights::of_reservation(one).taken, &room_nights::of_reservation(other).taken)
     };
     let after = moved(first, &[&one]);
     let (released, wanted) = (of_both(first, second), of_both(&after, &moved(second, &[&other])));
-    taken::check(turn, &released, &wanted, one.today)?;
+    room_nights::check(turn, &released, &wanted, one.today)?;
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, first.hotel);
-    taken::replace(turn, first.hotel, &released, &wanted, now);
+    room_nights::replace(turn, first.hotel, &released, &wanted, now);
     // Saving gives free rooms to waiting stays, and can move the other stays of both reservations. So the second stay has its new
     // room meanwhile, and each reservation is read again.
     store_stay(turn, second.id, &other.new);
@@ -140,11 +140,11 @@ fn move_within(
     if after == *before {
         return Ok(after);
     }
-    let (released, wanted) = (taken::of_reservation(before), taken::of_reservation(&after));
-    taken::check_exchange(turn, before.block, &released, &wanted, moves[0].today)?;
+    let (released, wanted) = (room_nights::of_reservation(before), room_nights::of_reservation(&after));
+    room_nights::check_exchange(turn, before.block, &released, &wanted, moves[0].today)?;
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, before.hotel);
-    taken::exchange(turn, before, &released, &wanted, now);
+    room_nights::exchange(turn, before, &released, &wanted, now);
     Ok(save_moves(turn, after, moves))
 }
 

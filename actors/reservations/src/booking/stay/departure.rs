@@ -17,7 +17,7 @@ use crate::access::require_version;
 use crate::booking::cancel::checked_fee;
 use crate::booking::save;
 use crate::folio::{Posting, split};
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::state::ROOM_TYPES;
 use crate::{Reservations, access, clock, zone};
 
@@ -26,10 +26,16 @@ pub(crate) fn check_out(
     request: &CheckOut,
 ) -> Result<Reservation, Refusal> {
     let (found, hours) = find_for_desk(turn, request.reservation, request.expect)?;
-    let (before, departure) = (taken::of_nights(found.kept_nights()), found.departure());
+    let (before, departure) = (room_nights::of_nights(found.kept_nights()), found.departure());
     let reservation = checked_out(found, request, &hours)?;
     // No writes above this line, no refusals below it.
-    taken::exchange(turn, &reservation, &before, &taken::of_nights(reservation.kept_nights()), hours.now);
+    room_nights::exchange(
+        turn,
+        &reservation,
+        &before,
+        &room_nights::of_nights(reservation.kept_nights()),
+        hours.now,
+    );
     follow_settlement(turn, &reservation, departure);
     Ok(save(turn, reservation, hours.now))
 }

@@ -14,7 +14,7 @@ use crate::booking::dues::collect;
 use crate::booking::save;
 use crate::booking::{end_pending_change, require_guest};
 use crate::folio::{self, Posting};
-use crate::inventory::taken::{self, Rooms};
+use crate::inventory::room_nights::{self, Rooms};
 use crate::rooms::assignment;
 
 /// The length of a timeline after which nothing is undone any more, so that undoing and repeating does not grow a row without
@@ -62,7 +62,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     let returning = reservation.stays.iter().filter(|stay| stays.contains(&stay.number));
     let released: Vec<_> =
         returning.clone().flat_map(|stay| &stay.nights[stay.kept_nights().len()..]).copied().collect();
-    let wanted = taken::of_nights(released.iter());
+    let wanted = room_nights::of_nights(released.iter());
     // By the server's time, because a hotel can come back to it.
     let server_date = times.business_date(&zone, turn.now());
     // A closure that has taken over a night gives it back.
@@ -71,8 +71,8 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
         room.is_some_and(|room| room.room_type == night.occupied_type() && room.closed.contains(night.date))
     };
     let closed =
-        Rooms { taken: taken::of_nights(released.iter().filter(is_closed)).taken, ..Rooms::default() };
-    taken::check_exchange(turn, reservation.block, &closed, &wanted, server_date)?;
+        Rooms { taken: room_nights::of_nights(released.iter().filter(is_closed)).taken, ..Rooms::default() };
+    room_nights::check_exchange(turn, reservation.block, &closed, &wanted, server_date)?;
     // Guests who return to their room must find it free.
     let is_return = request.action == DeskAction::CheckOut;
     let successors =
@@ -84,8 +84,8 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     }
     end_pending_change(turn, &mut reservation, now);
     successors.into_iter().for_each(|row| assignment::move_to(turn, row, None));
-    taken::exchange(turn, &reservation, &Rooms::default(), &wanted, now);
-    taken::mark_overbooked(turn, &closed.taken, server_date);
+    room_nights::exchange(turn, &reservation, &Rooms::default(), &wanted, now);
+    room_nights::mark_overbooked(turn, &closed.taken, server_date);
     each(&mut reservation, &stays).for_each(|stay| stay.state = before);
     for (settlement, stays) in settlements.into_values() {
         Posting::on(now, today).restore(&mut reservation, &stays, settlement);

@@ -16,7 +16,7 @@ use crate::booking::change::{kept_nights, pending, terms};
 use crate::booking::dues::collect;
 use crate::booking::{self, external, list_for_staff};
 use crate::folio::{self, portal as money, split};
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::state::{BY_EXTERNAL_ID, BY_HOTEL};
 
 impl Revision<'_> {
@@ -177,7 +177,7 @@ impl Revision<'_> {
     ) {
         let (posting, now) = (self.recorder.posting, self.recorder.posting.now);
         pending::end(turn, reservation, now);
-        let (before, since) = (taken::of_reservation(reservation), reservation.folio.lines.len());
+        let (before, since) = (room_nights::of_reservation(reservation), reservation.folio.lines.len());
         let cancelled: Vec<Stay> =
             cancelled.iter().filter_map(|number| reservation.stay(*number)).cloned().collect();
         let mut fee = 0;
@@ -242,7 +242,7 @@ impl Revision<'_> {
         if self.request.booking.is_cancelled || reservation.status() == Status::Cancelled {
             record.fee_lines = money::fees_after(reservation, since);
         }
-        taken::exchange(turn, reservation, &before, &taken::of_reservation(reservation), now);
+        room_nights::exchange(turn, reservation, &before, &room_nights::of_reservation(reservation), now);
     }
 }
 

@@ -1,12 +1,12 @@
 //! The messages that need staff. They are counted here, so that the desk sees its task while `channels` is down.
 
 use contracts::channels::booking_key;
-use contracts::reservations::DismissChannelBooking;
+use contracts::reservations::{DismissChannelBooking, RoomNights};
 use domain::HotelId;
 use group::Turn;
 
 use crate::booking::external::Recorder;
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::room_nights;
 use crate::state::{Claim, WAITING_MESSAGES};
 use crate::{Reservations, clock};
 
@@ -20,8 +20,8 @@ pub(super) fn begin(
     turn.put(&WAITING_MESSAGES, &key, &claims);
     let mut is_overbooked = false;
     for rooms in claims.into_iter().map(rooms) {
-        taken::replace(turn, key.0, &Taken::new(), &rooms, recorder.posting.now);
-        is_overbooked |= !taken::mark_overbooked(turn, &rooms, recorder.server_date).is_empty();
+        room_nights::replace(turn, key.0, &RoomNights::new(), &rooms, recorder.posting.now);
+        is_overbooked |= !room_nights::mark_overbooked(turn, &rooms, recorder.server_date).is_empty();
     }
     is_overbooked
 }
@@ -32,7 +32,7 @@ pub(super) fn end(turn: &mut Turn<'_, Reservations>, key: (HotelId, u128)) -> bo
     turn.remove(&WAITING_MESSAGES, &key);
     let now = clock::now(turn, key.0);
     for rooms in claims.into_iter().map(rooms) {
-        taken::replace(turn, key.0, &rooms, &Taken::new(), now);
+        room_nights::replace(turn, key.0, &rooms, &RoomNights::new(), now);
     }
     true
 }
@@ -41,6 +41,6 @@ pub(crate) fn dismiss(turn: &mut Turn<'_, Reservations>, request: &DismissChanne
     end(turn, (request.hotel, booking_key(&request.channel, &request.id)));
 }
 
-fn rooms(claim: Claim) -> Taken {
+fn rooms(claim: Claim) -> RoomNights {
     claim.into_iter().map(|place| (place, 1)).collect()
 }

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::events::{Change, Publish};
-use contracts::reservations::{Night, Quote, Refusal, Reservation, Status, Stay};
+use contracts::reservations::{Night, Quote, Refusal, Reservation, RoomNights, Status, Stay};
 use domain::{BlockId, Date, HotelId, Inventory, RoomTypeId, StayDates};
 use group::Turn;
 use protocol::Timestamp;
@@ -13,16 +13,13 @@ use super::calendar::Calendar;
 use crate::Reservations;
 use crate::state::{BLOCKS, ROOM_TYPES};
 
-/// The number of rooms by room type and night.
-pub(crate) type Taken = BTreeMap<(RoomTypeId, Date), u32>;
-
 /// The rooms of a reservation. The two counts differ after an upgrade.
 #[derive(Default)]
 pub(crate) struct Rooms {
     /// As the calendar counts them.
-    pub taken: Taken,
+    pub taken: RoomNights,
     /// As its block counts them, if it has one.
-    pub picked_up: Taken,
+    pub picked_up: RoomNights,
 }
 
 /// The rooms that these nights take.
@@ -47,7 +44,7 @@ pub(crate) fn of_both(one: &Rooms, other: &Rooms) -> Rooms {
     Rooms { taken: larger(&one.taken, &other.taken), picked_up: larger(&one.picked_up, &other.picked_up) }
 }
 
-fn larger(one: &Taken, other: &Taken) -> Taken {
+fn larger(one: &RoomNights, other: &RoomNights) -> RoomNights {
     let mut both = one.clone();
     for (place, rooms) in other {
         both.entry(*place).and_modify(|taken| *taken = (*taken).max(*rooms)).or_insert(*rooms);
@@ -67,7 +64,7 @@ pub(crate) fn of_reservation(reservation: &Reservation) -> Rooms {
 }
 
 /// The rooms of both.
-pub(crate) fn sum(mut one: Taken, other: &Taken) -> Taken {
+pub(crate) fn sum(mut one: RoomNights, other: &RoomNights) -> RoomNights {
     for (place, rooms) in other {
         *one.entry(*place).or_default() += rooms;
     }
@@ -75,7 +72,7 @@ pub(crate) fn sum(mut one: Taken, other: &Taken) -> Taken {
 }
 
 /// The rooms of `one` that `other` does not have.
-fn without(mut one: Taken, other: &Taken) -> Taken {
+fn without(mut one: RoomNights, other: &RoomNights) -> RoomNights {
     one.retain(|place, rooms| {
         *rooms = rooms.saturating_sub(other.get(place).copied().unwrap_or(0));
         *rooms > 0
@@ -102,8 +99,8 @@ pub(crate) fn check_exchange(
 /// Refuses `after` if it has a [`shortage`].
 pub(crate) fn check(
     turn: &Turn<'_, Reservations>,
-    before: &Taken,
-    after: &Taken,
+    before: &RoomNights,
+    after: &RoomNights,
     today: Date,
 ) -> Result<(), Refusal> {
     shortage(turn, before, after, today).map_or(Ok(()), |(_, night)| Err(Refusal::SoldOut { night }))
@@ -112,8 +109,8 @@ pub(crate) fn check(
 /// The first room type and night that lacks rooms which `after` has beyond `before`. Nights before `today` are not sold to others any more.
 pub(crate) fn shortage(
     turn: &Turn<'_, Reservations>,
-    before: &Taken,
-    after: &Taken,
+    before: &RoomNights,
+    after: &RoomNights,
     today: Date,
 ) -> Option<(RoomTypeId, Date)> {
     for (place @ (room_type, night), rooms) in after.iter().filter(|((_, night), _)| *night >= today) {
@@ -155,8 +152,8 @@ pub(crate) fn exchange(
 pub(crate) fn replace(
     turn: &mut Turn<'_, Reservations>,
     hotel: HotelId,
-    before: &Taken,
-    after: &Taken,
+    before: &RoomNights,
+    after: &RoomNights,
     now: Timestamp,
 ) {
     for change in write(turn, hotel, before, after) {
@@ -168,13 +165,13 @@ pub(crate) fn replace(
 pub(crate) fn write(
     turn: &mut Turn<'_, Reservations>,
     hotel: HotelId,
-    before: &Taken,
-    after: &Taken,
+    before: &RoomNights,
+    after: &RoomNights,
 ) -> Vec<Change> {
     let mut events = Vec::new();
     let mut changed: BTreeMap<RoomTypeId, Vec<(Date, i64)>> = BTreeMap::new();
     for place in larger(before, after).into_keys() {
-        let rooms = |taken: &Taken| i64::from(taken.get(&place).copied().unwrap_or(0));
+        let rooms = |taken: &RoomNights| i64::from(taken.get(&place).copied().unwrap_or(0));
         let more = rooms(after) - rooms(before);
         if more != 0 {
             changed.entry(place.0).or_default().push((place.1, more));
@@ -205,7 +202,11 @@ pub(crate) fn write(
 }
 
 /// Marks those of these nights as overbooked on which more rooms are taken than the hotel sells, and returns them in order.
-pub(crate) fn mark_overbooked(turn: &mut Turn<'_, Reservations>, taken: &Taken, today: Date) -> Vec<Date> {
+pub(crate) fn mark_overbooked(
+    turn: &mut Turn<'_, Reservations>,
+    taken: &RoomNights,
+    today: Date,
+) -> Vec<Date> {
     let mut nights = BTreeSet::new();
     for (room_type, night) in taken.keys().filter(|(_, night)| *night >= today) {
         let mut calendar = Calendar::of_turn(turn, *room_type, *night, *night);
