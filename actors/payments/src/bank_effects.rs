@@ -14,7 +14,7 @@ use protocol::Timestamp;
 use crate::bank::{Bank, BankError, BankSignals, Booking, CardUse, Confirmation, NewIntent};
 use crate::reconcile::Reconciliation;
 use crate::state::PAYMENTS;
-use crate::{Effect, account_effects, find, repetition};
+use crate::{Effect, account_effects, repeated_charge, retrieve};
 
 /// The number of attempts under one idempotency key. The bank repeats its response for a key, including its own errors, so a
 /// new key is used after that. Retrieving first has shown by then that nothing was done under the old key.
@@ -88,9 +88,11 @@ impl BankEffects {
                 self.reconciliation(context, self.bank.clone()).advance_account(account, run).await
             }
             Effect::FindRefunds { payment, intent } => {
-                find::refunds(&self.bank, context, payment, &intent).await
+                retrieve::refunds(&self.bank, context, payment, &intent).await
             }
-            Effect::FindDisputes { payment, intent } => find::disputes(&self.bank, payment, &intent).await,
+            Effect::FindDisputes { payment, intent } => {
+                retrieve::disputes(&self.bank, payment, &intent).await
+            }
             Effect::LeaveMark { mark } => self.leave_mark(mark).await,
             Effect::MailReceipt { .. } | Effect::MailRefund { .. } | Effect::MailLoss { .. } => {
                 Outcome::Poison("a mail is no request to the bank".to_owned())
@@ -177,7 +179,9 @@ impl BankEffects {
         if let Some(record) =
             record.as_ref().filter(|record| record.is_off_session || record.generation != generation)
         {
-            match repetition::find(&self.reconciliation(context, self.bank.clone()), record, intent).await {
+            match repeated_charge::find(&self.reconciliation(context, self.bank.clone()), record, intent)
+                .await
+            {
                 Ok(Some(report)) => return Outcome::Report(BankReported { payment, report }.into()),
                 Ok(None) => {}
                 Err(why) => return Outcome::Retry(why),
@@ -280,7 +284,7 @@ impl BankEffects {
             return Outcome::Done;
         }
         // The requested refund may have been made already: in the dashboard, or in a period that this group has lost.
-        if let Some(found) = find::unknown(payment, refunds, &known, Some(refund)) {
+        if let Some(found) = retrieve::unknown(payment, refunds, &known, Some(refund)) {
             return found;
         }
         let key = format!("{refund}-{key_number}");
@@ -293,7 +297,7 @@ impl BankEffects {
             Err(BankError::Declined { code, .. } | BankError::Refused { code, .. }) => {
                 // The cause may be a refund in the dashboard or a dispute, of which this service has not learnt yet.
                 let refunds = self.bank.refunds(payment, intent).await.unwrap_or_default();
-                if let Some(found) = find::unknown(payment, refunds, &known, Some(refund)) {
+                if let Some(found) = retrieve::unknown(payment, refunds, &known, Some(refund)) {
                     return found;
                 }
                 if code == "charge_disputed" {

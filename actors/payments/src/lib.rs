@@ -24,7 +24,7 @@
 mod access;
 mod account_effects;
 mod accounts;
-mod affected;
+mod affected_booking;
 mod apply;
 mod bank;
 mod bank_effects;
@@ -33,7 +33,6 @@ mod credit_note;
 mod description;
 mod disputes;
 mod effects;
-mod find;
 pub mod flow;
 mod invariants;
 mod mails;
@@ -42,8 +41,9 @@ mod query;
 mod receipt;
 mod reconcile;
 mod record;
-mod repetition;
+mod repeated_charge;
 pub mod rest;
+mod retrieve;
 mod shards;
 mod state;
 

@@ -71,7 +71,7 @@ fn release_guests(
     now: Timestamp,
 ) {
     let is_made = |record: &GuestRecord| record.created_at >= test.created_at && record.merged.is_empty();
-    for (guest, ..) in guests::link::rows(test) {
+    for (guest, ..) in guests::matching::rows(test) {
         let record = turn.get(&GUESTS, &(test.hotel, guest));
         let Some(record) = record.filter(|record| record.is_edited && is_made(record)) else { continue };
         let rows = turn.scan(&GUEST_RESERVATIONS, &(guest,), BATCH);

@@ -55,7 +55,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
         violations.extend(crate::blocks::invariants::a_pick_up_is_indexed(view, &reservation));
         violations.extend(guests::invariants::a_reservation_has_its_guests(view, &reservation));
         violations.extend(a_reservation_is_in_the_list_of_bookings(view, &reservation));
-        of_guests += guests::link::rows(&reservation).len();
+        of_guests += guests::matching::rows(&reservation).len();
         listed += filtered::rows(&reservation).len();
         indexed += rows.len();
         if reservation.status().takes_rooms() {

@@ -161,7 +161,7 @@ pub(crate) const LETTERHEADS: Tree<(HotelId, u128), String> = Tree::new(61, "let
 /// The records of a hotel's guests.
 pub(crate) const GUESTS: Tree<(HotelId, GuestId), GuestRecord> = Tree::new(125, "guests");
 
-/// The guests by their [terms](crate::guests::terms): the kind of a term, and its text.
+/// The guests by their [terms](crate::guests::search_terms): the kind of a term, and its text.
 pub(crate) const GUEST_TERMS: Tree<(HotelId, u8, String, GuestId), ()> = Tree::new(126, "guests by term");
 
 /// For the id of a record that was merged, the record that has its data now.

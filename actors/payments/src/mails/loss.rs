@@ -9,7 +9,7 @@ use mail::Message;
 use serde_json::json;
 
 use super::{Contact, MailError, Mails, TIMEOUT, failed, marked, not_rendered, not_sent, outcome};
-use crate::affected;
+use crate::affected_booking;
 use crate::bank::Bank;
 
 impl Mails {
@@ -37,7 +37,7 @@ impl Mails {
             Err(Failure::Refused(Refusal::NoSuchFinding)) => return Ok(()),
             details => details.map_err(failed)?,
         };
-        let booking = affected::booking(&context.client, &call, Some(bank), &details).await;
+        let booking = affected_booking::booking(&context.client, &call, Some(bank), &details).await;
         let booking = booking.map_err(MailError::Transient)?;
         let Some(booking) = booking.filter(|booking| !booking.guest_email.is_empty()) else { return Ok(()) };
         let (refunded, message_id) = match refund {

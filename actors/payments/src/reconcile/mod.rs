@@ -6,7 +6,7 @@
 
 mod account;
 mod at_bank;
-mod changes;
+mod refunds_and_disputes;
 pub(crate) mod schedule;
 mod stores;
 

@@ -17,7 +17,7 @@ use protocol::Timestamp;
 use tokio::time::{Instant, timeout_at};
 
 use super::{ApiSettings, Tag, failed};
-use crate::affected;
+use crate::affected_booking;
 use crate::bank::Booking;
 
 /// How long a response waits for the stays and guests of its findings.
@@ -260,7 +260,7 @@ impl FindingsApi {
         let fetch = async {
             let token = self.settings.credentials.service_token("payments", None).await.ok()?;
             let own = Call::bearer(token, FETCH_MAX);
-            affected::booking(&self.client, &own, self.settings.bank.as_ref(), details).await.ok()
+            affected_booking::booking(&self.client, &own, self.settings.bank.as_ref(), details).await.ok()
         };
         timeout_at(deadline, fetch).await.ok().flatten().ok_or_else(|| ApiError::unavailable(5))
     }

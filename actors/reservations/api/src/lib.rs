@@ -187,7 +187,7 @@ pub fn api(
         (
             transfer::spreadsheet::Api(shared.clone()),
             rooms::feeds::Api(shared.clone()),
-            transfer::portal::Api(shared.clone()),
+            transfer::channel_bookings::Api(shared.clone()),
             transfer::export::Api(shared.clone()),
             front_desk::register::Api(shared.clone()),
         ),

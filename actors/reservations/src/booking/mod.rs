@@ -187,7 +187,7 @@ fn write(
     mut other_events: Vec<Change>,
     now: Timestamp,
 ) -> Reservation {
-    guests::link::update(turn, before, &mut after, now, &mut other_events);
+    guests::matching::update(turn, before, &mut after, now, &mut other_events);
     write_linked(turn, before, after, other_events, now, false)
 }
 

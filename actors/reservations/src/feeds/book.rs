@@ -39,7 +39,7 @@ pub(crate) fn book(turn: &mut Turn<'_, Reservations>, request: BookClosure) -> R
         nightly: Vec::new(),
         guest_name: None,
     };
-    let id = external::unnumbered::next_id(turn, hotel, &feed.channel, from);
+    let id = external::provisional::next_id(turn, hotel, &feed.channel, from);
     let reservation = ExternalReservation {
         source: Source::Channel { name: feed.channel.clone(), id, revision: 1, commission: 0 },
         status: ExternalStatus::Confirmed,

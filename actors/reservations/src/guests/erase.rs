@@ -1,4 +1,4 @@
-//! The part of an erasure that concerns the records of guests. [`link`](super::link) removes a record with its last reservation.
+//! The part of an erasure that concerns the records of guests. [`matching`](super::matching) removes a record with its last reservation.
 
 use std::collections::BTreeSet;
 

@@ -7,7 +7,7 @@ use contracts::reservations::{GuestRecord, InvalidField, Reservation};
 use group::Turn;
 use protocol::Timestamp;
 
-use super::{find, link, put};
+use super::{find, matching, put};
 use crate::state::{GUEST_RESERVATIONS, GUESTS};
 use crate::{Reservations, clock, events};
 
@@ -31,8 +31,8 @@ pub(crate) fn keep_links(
     now: Timestamp,
     events: &mut Vec<Change>,
 ) {
-    let rows = link::rows(reservation);
-    let is_complete = link::has_its_links(reservation)
+    let rows = matching::rows(reservation);
+    let is_complete = matching::has_its_links(reservation)
         && rows.iter().all(|(guest, ..)| turn.has(&GUESTS, &(reservation.hotel, *guest)));
     if is_complete {
         for key in &rows {
@@ -40,6 +40,6 @@ pub(crate) fn keep_links(
         }
     } else {
         reservation.detach_guests();
-        link::update(turn, None, reservation, now, events);
+        matching::update(turn, None, reservation, now, events);
     }
 }

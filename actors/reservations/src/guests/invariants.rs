@@ -3,14 +3,14 @@
 use contracts::reservations::Reservation;
 use group::View;
 
-use super::{link, terms};
+use super::{matching, search_terms};
 use crate::state::{GUEST_RESERVATIONS, GUEST_TERMS, GUESTS, MERGED_GUESTS};
 
 /// From its confirmation until its erasure, a reservation and each of its named rooms refer to a record of its hotel, and are in the
 /// index of that.
 pub(crate) fn a_reservation_has_its_guests(view: &View<'_>, found: &Reservation) -> Option<String> {
-    let is_right = link::has_its_links(found)
-        && link::rows(found)
+    let is_right = matching::has_its_links(found)
+        && matching::rows(found)
             .iter()
             .all(|key| view.has(&GUEST_RESERVATIONS, key) && view.has(&GUESTS, &(found.hotel, key.0)));
     (!is_right).then(|| format!("{} lacks the record of a guest, or has one too many", found.id))
@@ -20,7 +20,7 @@ pub(crate) fn a_reservation_has_its_guests(view: &View<'_>, found: &Reservation)
 pub(crate) fn records_are_indexed(view: &View<'_>, linked: usize) -> Vec<String> {
     let (mut violations, mut with_terms, mut merged) = (Vec::new(), 0, 0);
     for ((hotel, id), record) in view.all(&GUESTS) {
-        let own = terms::of_record(&record);
+        let own = search_terms::of_record(&record);
         with_terms += own.len();
         merged += record.merged.len();
         let is_right = own.into_iter().all(|(kind, text)| view.has(&GUEST_TERMS, &(hotel, kind, text, id)))

@@ -1,13 +1,13 @@
-//! The records of guests. [`link`] gives each confirmed reservation its records, and [`edit`] has the changes by staff.
+//! The records of guests. [`matching`] gives each confirmed reservation its records, and [`edit`] has the changes by staff.
 //!
-//! Invariant: the [`terms`] of a record and its merged ids follow from the record alone, so [`unlist`] leaves nothing of it.
+//! Invariant: the [`search_terms`] of a record and its merged ids follow from the record alone, so [`unlist`] leaves nothing of it.
 
 pub(crate) mod edit;
 pub(crate) mod erase;
 pub(crate) mod import;
 pub(crate) mod invariants;
-pub(crate) mod link;
-pub(crate) mod terms;
+pub(crate) mod matching;
+pub(crate) mod search_terms;
 
 use contracts::events::{Change, EventObject, EventType};
 use contracts::reservations::{ContactDetails, GuestRecord};
@@ -15,7 +15,7 @@ use domain::{GuestId, HotelId};
 use group::Turn;
 use protocol::Timestamp;
 
-use self::terms::Term;
+use self::search_terms::Term;
 use crate::Reservations;
 use crate::state::{GUEST_RESERVATIONS, GUEST_TERMS, GUESTS, MERGED_GUESTS};
 
@@ -80,7 +80,8 @@ pub(crate) fn put(
         let kind = if before.is_some() { EventType::GuestUpdated } else { EventType::GuestCreated };
         events.push(event(kind, &record, None));
     }
-    let (old, new) = (before.as_ref().map(terms::of_record).unwrap_or_default(), terms::of_record(&record));
+    let (old, new) =
+        (before.as_ref().map(search_terms::of_record).unwrap_or_default(), search_terms::of_record(&record));
     for (kind, text) in old.difference(&new) {
         turn.remove(&GUEST_TERMS, &(hotel, *kind, text.clone(), id));
     }
@@ -99,7 +100,7 @@ pub(crate) fn put(
 /// Removes a record with its rows in the indices. `stored` has to be as it is stored. The caller detaches its reservations.
 pub(crate) fn unlist(turn: &mut Turn<'_, Reservations>, stored: &GuestRecord) {
     let (hotel, id) = (stored.hotel, stored.id);
-    for (kind, text) in terms::of_record(stored) {
+    for (kind, text) in search_terms::of_record(stored) {
         turn.remove(&GUEST_TERMS, &(hotel, kind, text, id));
     }
     for merged in &stored.merged {

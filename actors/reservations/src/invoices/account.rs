@@ -11,7 +11,7 @@ use group::Turn;
 use protocol::codec;
 
 use super::issue::seller;
-use super::{chain, lines, settled};
+use super::{chain, lines, paid_part};
 use crate::Reservations;
 use crate::access::{require_staff, require_version};
 use crate::booking::{find, save};
@@ -87,7 +87,7 @@ pub(crate) fn invoice_company(
         vat,
         total,
         paid,
-        payments: settled::of_credits(&credits, paid),
+        payments: paid_part::of_credits(&credits, paid),
         is_test: request.is_test || hotel.demo || ledger.test_bank().is_some(),
         letterhead,
         recipient_hash: [0; 32],

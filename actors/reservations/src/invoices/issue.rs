@@ -10,7 +10,7 @@ use domain::text::is_language_tag;
 use domain::{DocumentNumber, Hotel, InvoiceId};
 use group::Turn;
 
-use super::{chain, lines, settled, status};
+use super::{chain, lines, paid_part, status};
 use crate::access::require_version;
 use crate::booking::dues::collect;
 use crate::booking::{find_with_scope, require_guest, save};
@@ -61,7 +61,7 @@ pub(super) fn write_invoice(
         return Err(Refusal::Invalid(InvalidField::InvoicePaid { min, max }));
     }
     let seller = seller(hotel)?;
-    let payments = settled::of_payer(turn, reservation, payer, &charges, paid);
+    let payments = paid_part::of_payer(turn, reservation, payer, &charges, paid);
     draft.fit(currency);
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, hotel.id);

@@ -13,9 +13,9 @@ pub(crate) mod import_entry;
 pub(crate) mod invariants;
 pub(crate) mod issue;
 mod lines;
+mod paid_part;
 pub(crate) mod queries;
 mod rounding;
-mod settled;
 pub(crate) mod xml;
 
 use contracts::reservations::{Invoice, InvoiceStatus, Reservation};

@@ -1,8 +1,8 @@
 //! The messages of `payments`: payments, refunds and receipts, and reports from the bank.
 
-mod account;
 mod at_hotel;
 mod bank;
+mod bank_account;
 mod begin;
 mod dispute;
 mod finding;
@@ -17,14 +17,14 @@ mod reconciliation;
 mod refund;
 mod refusal;
 
-pub use account::{
-    AccountEvent, AccountKeys, AccountPassAdvanced, AccountSecrets, BankAccount, BankAccountId,
-    GetAccountSecrets, GetHotelBank, HotelBank, ListBankAccounts, RemoveBankAccount, SetBankAccount,
-};
 pub use at_hotel::HotelMethod;
 pub use bank::{
     BankCard, BankEvent, BankEventReply, BankMode, BankReport, BankReported, GetBankMode, IntentSnapshot,
     IntentState, SetBankMode,
+};
+pub use bank_account::{
+    AccountEvent, AccountKeys, AccountPassAdvanced, AccountSecrets, BankAccount, BankAccountId,
+    GetAccountSecrets, GetHotelBank, HotelBank, ListBankAccounts, RemoveBankAccount, SetBankAccount,
 };
 pub use begin::{BeginPayment, CheckOpenPayment, Tender};
 pub use dispute::{

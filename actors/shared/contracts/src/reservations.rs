@@ -1,10 +1,8 @@
 //! The messages of `reservations`: hotels with their rates and inventory, offers, and reservations.
 
-mod account;
 mod address;
 mod applied;
 mod ari;
-mod bill;
 mod block;
 mod book_for_guest;
 mod booking_filter;
@@ -18,6 +16,7 @@ mod channel_values;
 mod collection;
 mod combined;
 mod company;
+mod company_account;
 mod compulsory;
 mod confirm;
 mod day;
@@ -58,6 +57,7 @@ mod payment;
 mod payment_page;
 mod policy;
 mod portal;
+mod post_line;
 mod privacy;
 mod progress;
 mod reconciliation;
@@ -81,17 +81,9 @@ mod totals;
 mod transfer;
 mod translated;
 
-pub use account::{
-    ALLOCATIONS_MAX, Account, AccountEntry, AccountItem, Ages, AllocateCompanyPayment, Allocation,
-    BookingCommission, COMPANY_INVOICE_LINES_MAX, Commission, CompanyInvoiced, EntryKind, GetAccount,
-    GetAccountEntry, GetCommission, GetReceivables, GetStatement, INVOICED_BOOKINGS_MAX, InvoiceCompany,
-    PAYMENT_REFERENCE_CHARS_MAX, Receivables, RecordCompanyPayment, ReverseCompanyPayment,
-    STATEMENT_ROWS_MAX, Statement, Uninvoiced,
-};
 pub use address::PostalAddress;
 pub use applied::AwaitPaymentApplied;
 pub use ari::{Ari, AriNight, AriPlan, AriRate, GetAri, InexpressibleRule, WatchAri};
-pub use bill::{DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, ReverseLine};
 pub use block::{
     BLOCK_CODE_PREFIX, BLOCK_LINES_MAX, BLOCK_NAME_CHARS_MAX, BLOCK_PAGE_MAX, BLOCK_ROOMS_MAX, Block,
     BlockDetails, BlockInvitation, BlockRooms, BlockStatus, GetBlock, GetBlockInvitation, GetBlockedRooms,
@@ -121,6 +113,13 @@ pub use combined::{PARTS_MAX, RoomChoice};
 pub use company::{
     COMPANIES_MAX, Company, CompanyDetails, CompanyKind, CompanyPays, CompanyRefusal, CreateCompany,
     GetCompany, ListCompanies, SetCompany, UpdateCompany,
+};
+pub use company_account::{
+    ALLOCATIONS_MAX, Account, AccountEntry, AccountItem, Ages, AllocateCompanyPayment, Allocation,
+    BookingCommission, COMPANY_INVOICE_LINES_MAX, Commission, CompanyInvoiced, EntryKind, GetAccount,
+    GetAccountEntry, GetCommission, GetReceivables, GetStatement, INVOICED_BOOKINGS_MAX, InvoiceCompany,
+    PAYMENT_REFERENCE_CHARS_MAX, Receivables, RecordCompanyPayment, ReverseCompanyPayment,
+    STATEMENT_ROWS_MAX, Statement, Uninvoiced,
 };
 pub use confirm::{Awaited, Confirm, EmailCheck, EmailCode, NotAnEmailCode, UnpaidLimit};
 pub use day::{
@@ -199,6 +198,9 @@ pub use payment::{GetPayable, PaymentAccepted, PaymentFailed, PaymentSucceeded, 
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
 pub use portal::{ApplyChannelBooking, DismissChannelBooking, PortalRecord, PortalStay};
+pub use post_line::{
+    DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, ReverseLine,
+};
 pub use privacy::{
     BeginExport, EraseGuest, EraseGuestRecord, ErasureCause, ErasureObstacle, FindGuestRecords,
     FindGuestReservations, FoundGuest, GuestReservation, ListPastRetention, PastRetention, RecordPart,

@@ -1,11 +1,11 @@
 //! Records reservations that a portal has sold, or that an import brings along. They are facts: a night without a free room is
 //! marked as overbooked, and the hotel is mailed. Guests get no mail, because the other system has confirmed their booking.
 
+pub(crate) mod channel;
 mod details;
 pub(crate) mod moved;
-pub(crate) mod portal;
+pub(crate) mod provisional;
 mod quote;
-pub(crate) mod unnumbered;
 
 use contracts::channels::booking_key;
 use contracts::reservations::{
@@ -20,8 +20,8 @@ use domain::{Date, Hotel, HotelId, ReservationId, StayDates};
 use group::{Turn, View};
 use protocol::Principal;
 
+use self::provisional::Arrived;
 use self::quote::Priced;
-use self::unnumbered::Arrived;
 use super::{author, find, list_for_owner, list_for_staff, record, save};
 use crate::folio::Posting;
 use crate::folio::portal::keep_fee;
@@ -188,7 +188,7 @@ impl<'a> Recorder<'a> {
         let stored = |key| find(turn, turn.get(&BY_EXTERNAL_ID, &key)?);
         if let Some(stay) = arrived(external).and_then(|arrived| arrived.find(self.hotel, stored)) {
             let reservation = stay.id;
-            let outcome = portal::imported::complete(turn, self.hotel, stay, external);
+            let outcome = channel::imported::complete(turn, self.hotel, stay, external);
             return Recorded { reservation, outcome, overbooked: Vec::new() };
         }
         let mut reservation = self.create(turn, external, priced);
@@ -203,7 +203,7 @@ impl<'a> Recorder<'a> {
         {
             let imported_commission = external.details.commission;
             reservation.portal =
-                Some(Box::new(PortalRecord { imported_commission, ..portal::base::of(&reservation) }));
+                Some(Box::new(PortalRecord { imported_commission, ..channel::base::of(&reservation) }));
         }
         let (saved, overbooked) = self.save(turn, reservation);
         Recorded { reservation: saved.id, outcome: RecordOutcome::Created, overbooked }

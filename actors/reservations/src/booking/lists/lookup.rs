@@ -17,7 +17,7 @@ use protocol::Principal;
 use super::{deadlines, of_guest};
 use crate::access;
 use crate::booking::queries::reservation;
-use crate::guests::terms::{self, DETAIL, NAME, SORTED, Term};
+use crate::guests::search_terms::{self, DETAIL, NAME, SORTED, Term};
 use crate::hotel::queries::{business_date, hotel};
 use crate::state::{BY_NUMBER, BY_REFERENCE, GUEST_TERMS, GUESTS, OCCUPIED_ROOMS, ROOMS, short_hash};
 
@@ -75,7 +75,7 @@ pub(crate) fn list_guests(
 fn options_with(view: &View<'_>, hotel: HotelId, words: &[Word]) -> Vec<Reservation> {
     let mut options = if words.is_empty() { Vec::new() } else { deadlines::open_options(view, hotel) };
     options.retain(|option| {
-        let all = terms::of_hold(option);
+        let all = search_terms::of_hold(option);
         words.iter().all(|word| all.iter().any(|term| word.matches(term)))
     });
     options
@@ -107,7 +107,7 @@ fn search(
 
     // A guest with several terms that begin with the word is listed at the first.
     let is_listed_at = |record: &GuestRecord, row: &Row| {
-        let all = terms::of_record(record);
+        let all = search_terms::of_record(record);
         words.iter().all(|word| all.iter().any(|term| word.matches(term)))
             && all
                 .iter()
@@ -143,9 +143,9 @@ fn words_of(mut text: &str) -> Vec<Word> {
         return vec![Word::of([(SORTED, String::new())])];
     }
     match text.rsplit_once('@') {
-        Some(("", domain)) => return vec![Word::of([terms::of_domain(domain)])],
+        Some(("", domain)) => return vec![Word::of([search_terms::of_domain(domain)])],
         Some((_, domain)) if domain.contains('.') => {
-            return vec![Word::of([terms::of_email(AddressHash::of(text))])];
+            return vec![Word::of([search_terms::of_email(AddressHash::of(text))])];
         }
         Some((mailbox, _)) => text = mailbox,
         None => {}
@@ -170,7 +170,7 @@ fn words_of(mut text: &str) -> Vec<Word> {
 /// A phone number in either form, its beginning, or a postcode.
 fn number_terms(number: &str) -> Vec<Term> {
     let digits: String = number.chars().filter(char::is_ascii_digit).collect();
-    let mut all = vec![(DETAIL, digits), (DETAIL, phone::national(number)), terms::of_phone(number)];
+    let mut all = vec![(DETAIL, digits), (DETAIL, phone::national(number)), search_terms::of_phone(number)];
     // `0664` has three digits after its zero.
     all.retain(|(_, digits)| digits.len() + 1 >= DIGITS_MIN);
     all

@@ -2,11 +2,11 @@
 //! taken while the rest waits for staff.
 
 pub(crate) mod base;
+mod conversion;
 pub(super) mod imported;
 mod merge;
 mod revise;
-pub(crate) mod waiting;
-mod wanted;
+pub(crate) mod tasks;
 
 use contracts::channels::{BookingApplied, BookingOutcome, Origin, Problem, booking_key};
 use contracts::reservations::{
@@ -19,10 +19,10 @@ use group::{Turn, View};
 use jiff::tz::TimeZone;
 use protocol::Principal;
 
-use self::wanted::{Part, RESERVATIONS_MAX};
+use self::conversion::{Part, RESERVATIONS_MAX};
 use super::Recorder;
+use super::provisional::Arrived;
 use super::quote::Priced;
-use super::unnumbered::Arrived;
 use crate::booking::find;
 use crate::folio::portal as money;
 use crate::state::{BY_EXTERNAL_ID, Claim, HOTELS, RESERVATIONS};
@@ -53,7 +53,7 @@ pub(crate) fn apply(turn: &mut Turn<'_, Reservations>, request: &ApplyChannelBoo
     let key = (hotel, booking_key(&booking.channel, &booking.id));
     let outcome = match turn.get(&HOTELS, &hotel) {
         Some(managed) => {
-            let hotel = wanted::with_tourist_tax(managed.hotel, booking.tourist_tax);
+            let hotel = conversion::with_tourist_tax(managed.hotel, booking.tourist_tax);
             let mut revision = Revision {
                 request,
                 recorder: Recorder::new(turn, &hotel),
@@ -61,11 +61,11 @@ pub(crate) fn apply(turn: &mut Turn<'_, Reservations>, request: &ApplyChannelBoo
                 outcome: BookingOutcome::default(),
                 claims: Vec::new(),
             };
-            let has_waited = waiting::end(turn, key);
+            let has_waited = tasks::end(turn, key);
             revision.apply(turn, has_waited);
             if !revision.outcome.problems.is_empty() {
                 revision.outcome.is_overbooked |=
-                    waiting::begin(turn, key, revision.claims, &revision.recorder);
+                    tasks::begin(turn, key, revision.claims, &revision.recorder);
             }
             revision.outcome
         }
@@ -116,7 +116,7 @@ impl Revision<'_> {
         let bases = known
             .iter()
             .map(|(found, _)| found.as_ref().map(|found| base::of(found).stays).unwrap_or_default());
-        wanted::keep_places(&mut parts, bases.collect());
+        conversion::keep_places(&mut parts, bases.collect());
         for ((found, id), part) in known.into_iter().zip(parts) {
             let result = match found.or_else(|| self.unnumbered(turn, &part)) {
                 Some(found) => self.revise(turn, found, id, part),
@@ -168,7 +168,11 @@ impl Revision<'_> {
             status: if booking.is_cancelled { ExternalStatus::Cancelled } else { ExternalStatus::Confirmed },
             guest,
             country: booking.country.clone(),
-            stays: part.stays.iter().map(|one| wanted::external(&one.stay, one.guest_name.clone())).collect(),
+            stays: part
+                .stays
+                .iter()
+                .map(|one| conversion::external(&one.stay, one.guest_name.clone()))
+                .collect(),
             paid: 0,
             details: ExternalDetails { requests: booking.requests.clone(), ..ExternalDetails::default() },
         };

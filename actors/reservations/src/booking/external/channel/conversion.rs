@@ -20,14 +20,14 @@ pub(super) const RESERVATIONS_MAX: usize = PERIODS_MAX * CHANNEL_STAYS_MAX.div_c
 /// The share of one reservation in a booking. Amounts are in minor units, and `None` if they are not known.
 #[derive(Clone, Default)]
 pub(super) struct Part {
-    pub stays: Vec<Wanted>,
+    pub stays: Vec<IncomingStay>,
     pub commission: Option<i64>,
     pub fee: Option<i64>,
 }
 
 /// A room as the message has it.
 #[derive(Clone)]
-pub(super) struct Wanted {
+pub(super) struct IncomingStay {
     /// Without `number` and `prices`.
     pub stay: PortalStay,
     pub guest_name: Option<String>,
@@ -128,7 +128,7 @@ impl Revision<'_> {
     }
 
     /// Adds a room to each period in which it has nights. The first period begins on `start`.
-    fn divide(&mut self, stay: &ChannelStay, start: Date, periods: &mut [Vec<Wanted>]) {
+    fn divide(&mut self, stay: &ChannelStay, start: Date, periods: &mut [Vec<IncomingStay>]) {
         let hotel = self.recorder.hotel;
         let decided = self.request.decisions.rooms.iter().filter(|(room, _)| *room == stay.room);
         let room_type: Option<&RoomType> = (stay.room_type.into_iter().chain(decided.map(|(_, id)| *id)))
@@ -151,7 +151,7 @@ impl Revision<'_> {
         for (period, stays) in (0..).zip(periods) {
             let (from, to) = (stay.check_in.max(begin(period)), stay.check_out.min(begin(period + 1)));
             let Ok(dates) = StayDates::new(from, to) else { continue };
-            stays.push(Wanted {
+            stays.push(IncomingStay {
                 stay: PortalStay {
                     number: 0,
                     key: stay.key.clone(),

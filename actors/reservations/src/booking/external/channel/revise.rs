@@ -8,8 +8,8 @@ use contracts::reservations::{
 use domain::BookedExtra;
 use group::Turn;
 
+use super::conversion::Part;
 use super::merge::Plan;
-use super::wanted::Part;
 use super::{Revision, base};
 use crate::Reservations;
 use crate::booking::change::{kept_nights, pending, terms};
@@ -51,7 +51,7 @@ impl Revision<'_> {
         let commission = part.commission.unwrap_or(commission);
         reservation.source = Source::Channel { name, id, revision: message.revision, commission };
         if !turn.has(&BY_EXTERNAL_ID, &external::key(reservation.hotel, &reservation.source)) {
-            external::unnumbered::number(turn, &mut reservation);
+            external::provisional::number(turn, &mut reservation);
         }
         record.owner.clone_from(&self.outcome.owner);
         record.stays = std::mem::take(&mut plan.base);

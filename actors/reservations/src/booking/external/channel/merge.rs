@@ -7,7 +7,7 @@ use contracts::reservations::{
 };
 use domain::{Date, Money};
 
-use super::wanted::{Price, Wanted};
+use super::conversion::{IncomingStay, Price};
 use super::{Revision, base};
 
 /// The changes to the rooms of a reservation.
@@ -63,7 +63,7 @@ impl Revision<'_> {
         &mut self,
         reservation: &Reservation,
         record: &PortalRecord,
-        wanted: Vec<Wanted>,
+        wanted: Vec<IncomingStay>,
     ) -> Result<Plan, InvalidField> {
         let (mut plan, is_cancellation) = (Plan::default(), wanted.is_empty());
         let mut stays = record.stays.iter().filter_map(|base| present(reservation, base));
@@ -111,7 +111,7 @@ impl Revision<'_> {
         reservation: &Reservation,
         record: &PortalRecord,
         base: Option<&PortalStay>,
-        mut wanted: Wanted,
+        mut wanted: IncomingStay,
     ) -> Result<(), InvalidField> {
         let (status, index) = (reservation.status(), plan.base.len());
         let stay = base.and_then(|base| present(reservation, base));
@@ -119,7 +119,7 @@ impl Revision<'_> {
         if let Some(base) = base {
             self.complete(&mut wanted, base);
         }
-        let Wanted { stay: mut portal, guest_name, .. } = wanted;
+        let IncomingStay { stay: mut portal, guest_name, .. } = wanted;
         let has_ended = matches!(status, Status::CheckedOut | Status::NoShow)
             || stay.is_some_and(|stay| stay.state.has_ended());
         let takes_name =
@@ -178,7 +178,7 @@ impl Revision<'_> {
     }
 
     /// Takes the values that a message leaves open from the base.
-    fn complete(&self, wanted: &mut Wanted, base: &PortalStay) {
+    fn complete(&self, wanted: &mut IncomingStay, base: &PortalStay) {
         let stay = &mut wanted.stay;
         stay.number = base.number;
         let mut room_types = self.recorder.hotel.room_types.iter();
@@ -211,7 +211,7 @@ impl Revision<'_> {
 }
 
 /// Takes the base of each wanted room out of `bases`. Rooms without keys can come in any order, so the most similar ones are paired first.
-fn pair<'a>(bases: &mut Vec<&'a PortalStay>, wanted: &[Wanted]) -> Vec<Option<&'a PortalStay>> {
+fn pair<'a>(bases: &mut Vec<&'a PortalStay>, wanted: &[IncomingStay]) -> Vec<Option<&'a PortalStay>> {
     let mut paired = vec![None; wanted.len()];
     let distance = |base: &PortalStay, stay: &PortalStay| match (&base.key, &stay.key) {
         (Some(one), Some(other)) => (one == other).then_some([false; 6]),

@@ -16,7 +16,7 @@ use domain::{Date, GuestId, HotelId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
-use super::{delete, find, has_reservation, new_record, put, terms, with_term};
+use super::{delete, find, has_reservation, new_record, put, search_terms, with_term};
 use crate::state::{GUEST_RESERVATIONS, GUESTS};
 use crate::{Reservations, access};
 
@@ -158,7 +158,7 @@ fn matching(
     guest: &Guest,
     except: Option<GuestId>,
 ) -> Option<GuestRecord> {
-    let by_email = (!guest.email.is_empty()).then(|| terms::of_email(AddressHash::of(&guest.email)));
+    let by_email = (!guest.email.is_empty()).then(|| search_terms::of_email(AddressHash::of(&guest.email)));
     let fits = |record: &GuestRecord| {
         Some(record.id) != except
             && (record.aliases.len() < ALIASES_MAX
@@ -166,7 +166,7 @@ fn matching(
                 || record.details.guest().includes(guest))
             && record.matches(guest)
     };
-    by_email.into_iter().chain(guest.phone.as_deref().map(terms::of_phone)).find_map(|term| {
+    by_email.into_iter().chain(guest.phone.as_deref().map(search_terms::of_phone)).find_map(|term| {
         let found = with_term(turn, hotel, term).into_iter().filter(fits);
         found.min_by_key(|record| {
             (!is_same_name(&record.details.name, &guest.name), !record.has_name(&guest.name))
