@@ -4,8 +4,8 @@ use contracts::payments::{self as bank, HotelMethod, NotPayable, RefundStatus, R
 use contracts::reservations::CashKind::{CashIn, CashOut, Count, Payment, Payout, Refund, Reversal};
 use contracts::reservations::{
     BookForGuest, CashDay, CashEntry, CashKind, CashRefusal, Company, DeskPayment, GetBalances, GetCashDay,
-    LedgerAccount, MovedRecord, PaymentKind, PaymentOpening, PaymentSucceeded, RecordCash,
-    RecordCompanyPayment, RecordPayment, RefundChanged, Refusal, Reservation, ReverseCashEntry,
+    LedgerAccount, PaymentKind, PaymentOpening, PaymentSucceeded, RecordCash, RecordCompanyPayment,
+    RecordPayment, RefundChanged, Refusal, Reservation, ReverseCashEntry, TransferredRecord,
 };
 use contracts::{HotelRole, scope};
 use domain::{CashPayments, Date, Money, PaymentId, RefundId};
@@ -192,7 +192,7 @@ fn the_journal_follows_the_drawer_if_the_entries_of_an_import_come_late_or_never
     take_and_refund(&old);
     old.advance_secs(86_400);
     let new = successor(&old);
-    for record in export(&old).iter().filter(|one| !matches!(one.record, MovedRecord::CashEntry(_))) {
+    for record in export(&old).iter().filter(|one| !matches!(one.record, TransferredRecord::CashEntry(_))) {
         send(&new, record).unwrap();
     }
     assert_eq!(balance(&new, &LedgerAccount::Cash), 10_000);

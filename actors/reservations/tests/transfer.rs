@@ -6,10 +6,10 @@ use contracts::reservations::{
     AddGuestNote, BlockDetails, BlockRooms, BlockStatus, BookForGuest, CheckIn, CheckOut, Company,
     CompanyPays, ContactDetails, CreateGuest, DeskPayment, DeskTerms, ExportRecords, ExternalStatus,
     GetInvoice, GetManagedHotel, GetOffers, GetStatement, ImportHotels, ImportInvoices, ImportRecords,
-    InvalidField, InvoiceCompany, InvoiceOriginal, InvoiceStatus, IssueCreditNote, ListInvoices, MovedRecord,
-    Nights, NoShow, PaidBy, PaymentSucceeded, PutBlock, RecordCompanyPayment, RecordOriginal,
-    RecordReservations, RefundStatus, Refusal, Reservation, ReverseCompanyPayment, Routing, SetRouting,
-    Source, Status, StayStatus,
+    InvalidField, InvoiceCompany, InvoiceOriginal, InvoiceStatus, IssueCreditNote, ListInvoices, Nights,
+    NoShow, PaidBy, PaymentSucceeded, PutBlock, RecordCompanyPayment, RecordOriginal, RecordReservations,
+    RefundStatus, Refusal, Reservation, ReverseCompanyPayment, Routing, SetRouting, Source, Status,
+    StayStatus, TransferredRecord,
 };
 use domain::{CompanyId, Hotel, PaymentId, RatePlanId, ReservationId, RoomTypeId};
 use protocol::Timestamp;
@@ -149,7 +149,7 @@ pub fn send(bench: &ReservationBench, original: &RecordOriginal) -> Result<u32, 
 }
 
 const fn is_entry(original: &RecordOriginal) -> bool {
-    matches!(original.record, MovedRecord::AccountEntry(_) | MovedRecord::CashEntry(_))
+    matches!(original.record, TransferredRecord::AccountEntry(_) | TransferredRecord::CashEntry(_))
 }
 
 /// Imports all but the entries of accounts, and returns the number of new records.
@@ -173,24 +173,24 @@ pub fn import(from: &ReservationBench, to: &ReservationBench) -> u32 {
 }
 
 /// The records without the versions, the times of writing, and the ids that differ between the stores.
-fn comparable(bench: &ReservationBench) -> Vec<MovedRecord> {
+fn comparable(bench: &ReservationBench) -> Vec<TransferredRecord> {
     let (never, no_type, no_plan) = (Timestamp(0), RoomTypeId(0), RatePlanId(0));
     let mut records: Vec<_> = export(bench).into_iter().map(|original| original.record).collect();
     for record in &mut records {
         match record {
-            MovedRecord::Books(_) => {}
-            MovedRecord::Company(one) => {
+            TransferredRecord::Books(_) => {}
+            TransferredRecord::Company(one) => {
                 one.updated_at = never;
                 one.details.rate_plans.fill(no_plan);
             }
-            MovedRecord::Guest(one) => (one.version, one.updated_at) = (0, never),
-            MovedRecord::Block(one) => {
+            TransferredRecord::Guest(one) => (one.version, one.updated_at) = (0, never),
+            TransferredRecord::Block(one) => {
                 one.updated_at = never;
                 for rooms in &mut one.details.rooms {
                     (rooms.room_type, rooms.rate_plan) = (no_type, no_plan);
                 }
             }
-            MovedRecord::Reservation(moved) => {
+            TransferredRecord::Reservation(moved) => {
                 let one = &mut moved.reservation;
                 (one.version, one.updated_at) = (0, never);
                 for line in &mut one.folio.lines {
@@ -202,8 +202,8 @@ fn comparable(bench: &ReservationBench) -> Vec<MovedRecord> {
                     night.block_type = night.block_type.and(Some(no_type));
                 }
             }
-            MovedRecord::AccountEntry(moved) => moved.entry.updated_at = never,
-            MovedRecord::CashEntry(_) => {}
+            TransferredRecord::AccountEntry(moved) => moved.entry.updated_at = never,
+            TransferredRecord::CashEntry(_) => {}
         }
     }
     records
@@ -293,11 +293,11 @@ fn a_refund_that_is_owed_can_be_paid_out_after_an_import() {
         |one| one.payments.extend_from_within(..),
     ];
     let other = successor(&old);
-    let is_booking = |one: &RecordOriginal| matches!(one.record, MovedRecord::Reservation(_));
+    let is_booking = |one: &RecordOriginal| matches!(one.record, TransferredRecord::Reservation(_));
     let original = export(&old).into_iter().find(is_booking).unwrap();
     for edit in edits {
         let mut changed = original.clone();
-        let MovedRecord::Reservation(moved) = &mut changed.record else { unreachable!() };
+        let TransferredRecord::Reservation(moved) = &mut changed.record else { unreachable!() };
         edit(&mut moved.reservation);
         assert_eq!(send(&other, &changed), Err(Refusal::InvalidItem { index: 0, why: RecordChanged }));
     }
@@ -308,11 +308,12 @@ fn a_changed_reservation_is_refused() {
     type Edit = fn(&mut Reservation);
     let Scene { bench: old, reservations, .. } = scene();
     let (new, records) = (successor(&old), export(&old));
-    let is_party = |one: &&RecordOriginal| matches!(&one.record, MovedRecord::Reservation(moved) if moved.reservation.id == reservations[0]);
+    let is_party = |one: &&RecordOriginal| matches!(&one.record, TransferredRecord::Reservation(moved) if moved.reservation.id == reservations[0]);
     let party = records.iter().find(is_party).unwrap();
     let refused = |why| Err(Refusal::InvalidItem { index: 0, why });
     assert_eq!(send(&new, party), refused(RecordOutOfOrder));
-    send(&new, records.iter().find(|one| matches!(one.record, MovedRecord::Company(_))).unwrap()).unwrap();
+    send(&new, records.iter().find(|one| matches!(one.record, TransferredRecord::Company(_))).unwrap())
+        .unwrap();
     let table: [(Edit, InvalidField); 11] = [
         (|one| one.stays.clear(), RecordChanged),
         (|one| one.stays[1].nights.clear(), RecordChanged),
@@ -328,7 +329,7 @@ fn a_changed_reservation_is_refused() {
     ];
     for (nth, (edit, why)) in table.into_iter().enumerate() {
         let mut changed = party.clone();
-        let MovedRecord::Reservation(moved) = &mut changed.record else { unreachable!() };
+        let TransferredRecord::Reservation(moved) = &mut changed.record else { unreachable!() };
         edit(&mut moved.reservation);
         assert_eq!(send(&new, &changed), refused(why), "{nth}");
     }
@@ -345,7 +346,7 @@ fn an_account_takes_its_entries_unchanged_and_in_order_and_a_neighbour_cannot_ta
     let refused = |why| Err(Refusal::InvalidItem { index: 0, why });
     assert_eq!(send(&new, entries[1]), refused(RecordOutOfOrder));
     let mut shorter = entries[0].clone();
-    let MovedRecord::AccountEntry(moved) = &mut shorter.record else { unreachable!() };
+    let TransferredRecord::AccountEntry(moved) = &mut shorter.record else { unreachable!() };
     moved.folio_lines[0].pop();
     assert_eq!(send(&new, &shorter), refused(RecordChanged));
 
@@ -354,7 +355,7 @@ fn an_account_takes_its_entries_unchanged_and_in_order_and_a_neighbour_cannot_ta
         hotel_in(&(0..1_000_000).map(|nth| format!("inn-{nth}")).find(is_neighbour).unwrap(), "UTC");
     let hotel = neighbour.id;
     new.call(&administrator(), ImportHotels { hotels: vec![neighbour] }).unwrap();
-    let record = MovedRecord::Company(Box::new(Company { hotel, ..company }));
+    let record = TransferredRecord::Company(Box::new(Company { hotel, ..company }));
     let request = ImportRecords { hotel, originals: vec![RecordOriginal { record, names: Vec::new() }] };
     assert_eq!(new.call(&staff(hotel), request).map(|imported| imported.created), refused(RecordConflict));
 }

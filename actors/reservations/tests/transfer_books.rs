@@ -5,8 +5,8 @@ use contracts::reservations::InvalidField::{BooksInUse, BooksOutOfDate, RecordCh
 use contracts::reservations::{
     BookForGuest, CheckIn, CheckOut, Company, CompanyDetails, CreateCompany, DaySeal, ExtraChoice,
     GetBalances, GetJournal, GetOffers, GetReport, InvalidField, InvoiceCompany, JournalRow, LedgerAccount,
-    ListClosedDays, Measure, MovedBooks, MovedRecord, NewLine, Nights, Origin, PaymentSucceeded, PostLine,
-    RecordCompanyPayment, RecordOriginal, Refusal, Reservation, Status, Subject,
+    ListClosedDays, Measure, NewLine, Nights, Origin, PaymentSucceeded, PostLine, RecordCompanyPayment,
+    RecordOriginal, Refusal, Reservation, Status, Subject, TransferredBooks, TransferredRecord,
 };
 use domain::{Cancellation, Date, ExtraId, Money, PaymentId, Percent, ReservationId, StayDates};
 use proptest::prelude::*;
@@ -315,7 +315,7 @@ fn books_are_refused_by_a_hotel_with_postings_and_far_from_their_time() {
     for days in [-2, 367] {
         let new = successor(&old);
         let mut header = records[0].clone();
-        let MovedBooks::Header(changed) = part(&mut header) else { unreachable!() };
+        let TransferredBooks::Header(changed) = part(&mut header) else { unreachable!() };
         (changed.first_day, changed.open_day) =
             (changed.first_day.plus_days(-days), changed.open_day.plus_days(-days));
         assert_eq!(send(&new, &header), refused(BooksOutOfDate), "{days}");
@@ -327,7 +327,7 @@ fn books_are_refused_by_a_hotel_with_postings_and_far_from_their_time() {
     request.guest.email = "other@example.org".into();
     used.call(&clerk(), request).unwrap();
     for record in &records {
-        let is_of_books = matches!(record.record, MovedRecord::Books(_));
+        let is_of_books = matches!(record.record, TransferredRecord::Books(_));
         assert_eq!(send(&used, record), if is_of_books { refused(BooksInUse) } else { Ok(1) });
     }
     let journal =
@@ -337,8 +337,8 @@ fn books_are_refused_by_a_hotel_with_postings_and_far_from_their_time() {
     );
 }
 
-fn part(original: &mut RecordOriginal) -> &mut MovedBooks {
-    let MovedRecord::Books(part) = &mut original.record else { unreachable!() };
+fn part(original: &mut RecordOriginal) -> &mut TransferredBooks {
+    let TransferredRecord::Books(part) = &mut original.record else { unreachable!() };
     part
 }
 
@@ -363,13 +363,13 @@ fn changed_books_are_refused() {
     ];
     for (nth, edit) in edits.into_iter().enumerate() {
         let mut changed = records[1].clone();
-        let MovedBooks::Rows(_, rows) = part(&mut changed) else { unreachable!() };
+        let TransferredBooks::Rows(_, rows) = part(&mut changed) else { unreachable!() };
         edit(rows);
         assert_eq!(send(&new, &changed), refused(RecordChanged), "{nth}");
     }
     send(&new, &records[1]).unwrap();
     let mut changed = records[2].clone();
-    let MovedBooks::Day(day) = part(&mut changed) else { unreachable!() };
+    let TransferredBooks::Day(day) = part(&mut changed) else { unreachable!() };
     day.figures.add(Measure::RoomsAvailable("Double".into()), 1);
     assert_eq!((send(&new, &changed), send(&new, &records[2])), (refused(RecordChanged), Ok(1)));
 }

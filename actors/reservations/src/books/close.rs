@@ -63,7 +63,7 @@ fn seal(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
         }
     }
     if !closed.is_empty() {
-        cash_book::moved::finish(turn, books);
+        cash_book::transferred::finish(turn, books);
         let now = HotelClock::of(turn, hotel.id).now;
         publish(turn, hotel.id, now, closed);
     }

@@ -3,7 +3,7 @@
 
 use contracts::reservations::InvalidField::{RecordChanged, RecordOutOfOrder};
 use contracts::reservations::{
-    AccountEntry, Allocation, CompanyInvoiced, InvalidField, Invoice, InvoiceContent, MovedEntry,
+    AccountEntry, Allocation, CompanyInvoiced, InvalidField, Invoice, InvoiceContent, TransferredEntry,
 };
 use domain::{CompanyId, Hotel};
 use group::Turn;
@@ -18,9 +18,9 @@ use crate::state::{ACCOUNT_ENTRIES, ENTRIES_BY_INVOICE, INVOICES, INVOICES_BY_CH
 pub(crate) fn insert(
     turn: &mut Turn<'_, Reservations>,
     hotel: &Hotel,
-    moved: MovedEntry,
+    moved: TransferredEntry,
 ) -> Result<(), InvalidField> {
-    let MovedEntry { mut entry, business_date, folio_lines } = moved;
+    let TransferredEntry { mut entry, business_date, folio_lines } = moved;
     let (company, number) = (entry.company, entry.number);
     let (last, date) = turn.get(&LAST_ACCOUNT_ENTRY, &company).unwrap_or((0, entry.date));
     if number != last + 1 || entry.date < date {

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use contracts::reservations::{
     ALIASES_MAX, AccountItem, Block, BookedPart, CHILD_AGE_MAX, Company, DiscountKind, Folio, FolioItem,
-    FolioLine, Guest, GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MESSAGES_MAX, MovedEntry,
-    NOTE_CHARS_MAX, NOTES_MAX, Nights, Quote, Reduction, Reservation, RevenueKind, Share, Source, State,
-    Stay, StayState,
+    FolioLine, Guest, GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MESSAGES_MAX, NOTE_CHARS_MAX,
+    NOTES_MAX, Nights, Quote, Reduction, Reservation, RevenueKind, Share, Source, State, Stay, StayState,
+    TransferredEntry,
 };
 use domain::{BookedExtra, Date, Penalty, Percent, StayDates, TaxAmount, TimeOfDay};
 use protocol::{Personal, Timestamp};
@@ -62,7 +62,7 @@ pub(super) fn is_block(block: &Block) -> bool {
 }
 
 /// `invoices` compares it with its document and its account.
-pub(super) fn is_entry(MovedEntry { entry, business_date, .. }: &MovedEntry) -> bool {
+pub(super) fn is_entry(TransferredEntry { entry, business_date, .. }: &TransferredEntry) -> bool {
     let has_reference = match &entry.item {
         AccountItem::Payment { reference, .. } => reference.as_deref().is_none_or(is_line),
         AccountItem::Document { .. } => true,

@@ -4,8 +4,8 @@
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
-    AccountEntry, Deadline, ExportRecords, MOVED_RECORDS_MAX, MovedEntry, MovedRecord, MovedReservation,
-    RecordPage, RecordPosition, Refusal, Reservation, RoomNights, Stay,
+    AccountEntry, Deadline, ExportRecords, MOVED_RECORDS_MAX, RecordPage, RecordPosition, Refusal,
+    Reservation, RoomNights, Stay, TransferredEntry, TransferredRecord, TransferredReservation,
 };
 use contracts::scope;
 use domain::{BlockId, CompanyId, Date, GuestId, HotelId, ReservationId};
@@ -63,13 +63,13 @@ pub(crate) fn list(
         }
         let Some(record) = read(view, hotel.id, *position) else { continue };
         lines += match &record {
-            MovedRecord::Reservation(moved) => moved.reservation.folio.lines.len(),
-            MovedRecord::CashEntry(_) => 1,
-            MovedRecord::AccountEntry(moved) => moved.folio_lines.iter().map(Vec::len).sum(),
-            MovedRecord::Books(_)
-            | MovedRecord::Company(_)
-            | MovedRecord::Guest(_)
-            | MovedRecord::Block(_) => 0,
+            TransferredRecord::Reservation(moved) => moved.reservation.folio.lines.len(),
+            TransferredRecord::CashEntry(_) => 1,
+            TransferredRecord::AccountEntry(moved) => moved.folio_lines.iter().map(Vec::len).sum(),
+            TransferredRecord::Books(_)
+            | TransferredRecord::Company(_)
+            | TransferredRecord::Guest(_)
+            | TransferredRecord::Block(_) => 0,
         };
         page.items.push(names.attach(record));
     }
@@ -110,7 +110,7 @@ fn positions_after(
             .take(limit)
             .map(|((_, id), ())| (list, date, id.0, 0))
             .collect(),
-        OF_CASH => (number..cash_book::moved::last_number(view, hotel))
+        OF_CASH => (number..cash_book::transferred::last_number(view, hotel))
             .take(limit)
             .map(|before| (list, date, 0, before + 1))
             .collect(),
@@ -138,29 +138,28 @@ fn positions_after(
     }
 }
 
-fn read(view: &View<'_>, hotel: HotelId, (list, _, id, number): RecordPosition) -> Option<MovedRecord> {
+fn read(view: &View<'_>, hotel: HotelId, (list, _, id, number): RecordPosition) -> Option<TransferredRecord> {
     Some(match list {
-        OF_COMPANIES => MovedRecord::Company(Box::new(view.get(&COMPANIES, &(hotel, CompanyId(id)))?)),
-        OF_GUESTS => MovedRecord::Guest(Box::new(view.get(&GUESTS, &(hotel, GuestId(id)))?)),
+        OF_COMPANIES => TransferredRecord::Company(Box::new(view.get(&COMPANIES, &(hotel, CompanyId(id)))?)),
+        OF_GUESTS => TransferredRecord::Guest(Box::new(view.get(&GUESTS, &(hotel, GuestId(id)))?)),
         OF_BLOCKS => {
             let mut block = view.get(&BLOCKS, &BlockId(id))?;
             // Its pick-ups are counted again.
             block.picked_up = RoomNights::new();
-            MovedRecord::Block(Box::new(block))
+            TransferredRecord::Block(Box::new(block))
         }
-        OF_CASH => MovedRecord::CashEntry(Box::new(cash_book::moved::read(view, hotel, number)?)),
-        OF_CONFIRMED | OF_OPTIONS | OF_PAID_TOO_LATE => MovedRecord::Reservation(Box::new(reservation(
-            view,
-            view.get(&RESERVATIONS, &ReservationId(id))?,
-        ))),
+        OF_CASH => TransferredRecord::CashEntry(Box::new(cash_book::transferred::read(view, hotel, number)?)),
+        OF_CONFIRMED | OF_OPTIONS | OF_PAID_TOO_LATE => TransferredRecord::Reservation(Box::new(
+            reservation(view, view.get(&RESERVATIONS, &ReservationId(id))?),
+        )),
         _ => {
             let found = view.get(&ACCOUNT_ENTRIES, &(CompanyId(id), number))?;
-            MovedRecord::AccountEntry(Box::new(entry(view, hotel, found)))
+            TransferredRecord::AccountEntry(Box::new(entry(view, hotel, found)))
         }
     })
 }
 
-fn reservation(view: &View<'_>, mut found: Reservation) -> MovedReservation {
+fn reservation(view: &View<'_>, mut found: Reservation) -> TransferredReservation {
     let registration = |stay: &Stay| {
         let row = view.get(&REGISTER, &(found.hotel, stay.check_in(), found.id, stay.number))?;
         Some((stay.number, row.registration))
@@ -172,10 +171,10 @@ fn reservation(view: &View<'_>, mut found: Reservation) -> MovedReservation {
     }
     super::detach(&mut found);
     found.test_bank = discarded(view, found.test_bank);
-    MovedReservation { reservation: found, register, review: None }
+    TransferredReservation { reservation: found, register, review: None }
 }
 
-fn entry(view: &View<'_>, hotel: HotelId, mut entry: AccountEntry) -> MovedEntry {
+fn entry(view: &View<'_>, hotel: HotelId, mut entry: AccountEntry) -> TransferredEntry {
     let is_posted_on =
         |date: &Date| view.has(&COMPANY_PAYMENTS, &(hotel, *date, entry.company, entry.number));
     // The business date is the local date, or next to it.
@@ -190,7 +189,7 @@ fn entry(view: &View<'_>, hotel: HotelId, mut entry: AccountEntry) -> MovedEntry
         }
     }
     entry.test_bank = discarded(view, entry.test_bank);
-    MovedEntry { business_date: posted_on.unwrap_or(entry.date), entry, folio_lines }
+    TransferredEntry { business_date: posted_on.unwrap_or(entry.date), entry, folio_lines }
 }
 
 /// The bank of a test that no longer counts.

@@ -3,8 +3,8 @@
 use contracts::reservations::InvalidField::{RecordChanged, RecordConflict, RecordOutOfOrder};
 use contracts::reservations::{
     BankAccount, Block, Company, GuestRecord, ImportRecords, Imported, InvalidField, MOVED_RECORDS_MAX,
-    MovedCashEntry, MovedEntry, MovedRecord, MovedReservation, NUMBERED_ROOMS_MAX, Night, Payer, Refusal,
-    Reservation, Room,
+    NUMBERED_ROOMS_MAX, Night, Payer, Refusal, Reservation, Room, TransferredCashEntry, TransferredEntry,
+    TransferredRecord, TransferredReservation,
 };
 use contracts::{scope, staff_may};
 use domain::{CompanyId, Date, Hotel, HotelId, InvoiceId, RoomTypeId};
@@ -40,13 +40,13 @@ pub(crate) fn import_records(
     let mut imported = Imported { created: 0, updated: 0, unchanged: 0 };
     for (index, original) in (0..).zip(originals) {
         let is_new = match names.resolve(original) {
-            MovedRecord::Books(part) => journal::import::insert(turn, &importer.hotel, *part),
-            MovedRecord::Company(company) => importer.company(turn, *company),
-            MovedRecord::Guest(record) => importer.guest(turn, *record),
-            MovedRecord::Block(block) => importer.block(turn, *block),
-            MovedRecord::Reservation(moved) => importer.reservation(turn, *moved),
-            MovedRecord::AccountEntry(moved) => importer.entry(turn, *moved),
-            MovedRecord::CashEntry(moved) => importer.cash_entry(turn, *moved),
+            TransferredRecord::Books(part) => journal::import::insert(turn, &importer.hotel, *part),
+            TransferredRecord::Company(company) => importer.company(turn, *company),
+            TransferredRecord::Guest(record) => importer.guest(turn, *record),
+            TransferredRecord::Block(block) => importer.block(turn, *block),
+            TransferredRecord::Reservation(moved) => importer.reservation(turn, *moved),
+            TransferredRecord::AccountEntry(moved) => importer.entry(turn, *moved),
+            TransferredRecord::CashEntry(moved) => importer.cash_entry(turn, *moved),
         };
         if is_new.map_err(|why| Refusal::InvalidItem { index, why })? {
             imported.created += 1;
@@ -123,7 +123,7 @@ impl Importer {
     fn reservation(
         &self,
         turn: &mut Turn<'_, Reservations>,
-        mut moved: MovedReservation,
+        mut moved: TransferredReservation,
     ) -> Result<bool, InvalidField> {
         let (new, hotel) = (&mut moved.reservation, self.hotel.id);
         self.require_own(new.hotel, new.id.slot())?;
@@ -159,7 +159,7 @@ impl Importer {
             deposit.account = BankAccount::of(&self.hotel);
         }
         super::payments::send(turn, new, &self.hotel);
-        external::moved::insert(turn, moved, self.server_date).map(|()| true)
+        external::transferred::insert(turn, moved, self.server_date).map(|()| true)
     }
 
     fn check_references(&self, turn: &Turn<'_, Reservations>, new: &Reservation) -> Result<(), InvalidField> {
@@ -176,7 +176,11 @@ impl Importer {
         require(has_all, RecordOutOfOrder)
     }
 
-    fn entry(&self, turn: &mut Turn<'_, Reservations>, moved: MovedEntry) -> Result<bool, InvalidField> {
+    fn entry(
+        &self,
+        turn: &mut Turn<'_, Reservations>,
+        moved: TransferredEntry,
+    ) -> Result<bool, InvalidField> {
         let entry = &moved.entry;
         require(self.has_company(turn, entry.company), RecordOutOfOrder)?;
         if let Some(known) = turn.get(&ACCOUNT_ENTRIES, &(entry.company, entry.number)) {
@@ -192,12 +196,12 @@ impl Importer {
     fn cash_entry(
         &self,
         turn: &mut Turn<'_, Reservations>,
-        moved: MovedCashEntry,
+        moved: TransferredCashEntry,
     ) -> Result<bool, InvalidField> {
         require(moved.entry.hotel == self.hotel.id, RecordConflict)?;
         require(!journal::import::is_incomplete(turn, self.hotel.id), RecordOutOfOrder)?;
         require(check::is_cash_entry(&moved.entry), RecordChanged)?;
-        crate::books::cash_book::moved::insert(turn, moved)
+        crate::books::cash_book::transferred::insert(turn, moved)
     }
 
     fn require_own(&self, hotel: HotelId, slot: Slot) -> Result<(), InvalidField> {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{MovedRecord, RecordOriginal, Room};
+use contracts::reservations::{RecordOriginal, Room, TransferredRecord};
 use domain::Hotel;
 
 /// The names of a hotel's room types, rate plans and rooms.
@@ -29,14 +29,14 @@ impl Names {
     }
 
     /// Adds the names that a record needs.
-    pub fn attach(&self, mut record: MovedRecord) -> RecordOriginal {
+    pub fn attach(&self, mut record: TransferredRecord) -> RecordOriginal {
         let mut names = BTreeMap::new();
         each_id(&mut record, &mut |id| names.extend(self.by_id.get(&*id).map(|name| (*id, name))));
         RecordOriginal { record, names: names.into_iter().map(|(id, name)| (id, name.clone())).collect() }
     }
 
     /// Gives a record the ids of this server. One without a match stays, like that of a rate plan that was removed.
-    pub fn resolve(&self, RecordOriginal { mut record, names }: RecordOriginal) -> MovedRecord {
+    pub fn resolve(&self, RecordOriginal { mut record, names }: RecordOriginal) -> TransferredRecord {
         let is_other = |(id, name): &&(u128, String)| self.by_id.get(id) != Some(name);
         let others = names.iter().filter(is_other);
         let ids: BTreeMap<_, _> =
@@ -46,20 +46,20 @@ impl Names {
     }
 }
 
-fn each_id(record: &mut MovedRecord, visit: &mut dyn FnMut(&mut u128)) {
+fn each_id(record: &mut TransferredRecord, visit: &mut dyn FnMut(&mut u128)) {
     match record {
-        MovedRecord::Company(company) => {
+        TransferredRecord::Company(company) => {
             for plan in &mut company.details.rate_plans {
                 visit(&mut plan.0);
             }
         }
-        MovedRecord::Block(block) => {
+        TransferredRecord::Block(block) => {
             for rooms in &mut block.details.rooms {
                 visit(&mut rooms.room_type.0);
                 visit(&mut rooms.rate_plan.0);
             }
         }
-        MovedRecord::Reservation(moved) => {
+        TransferredRecord::Reservation(moved) => {
             let reservation = &mut moved.reservation;
             for stay in reservation.portal.iter_mut().flat_map(|portal| &mut portal.stays) {
                 visit(&mut stay.room_type.0);
@@ -80,9 +80,9 @@ fn each_id(record: &mut MovedRecord, visit: &mut dyn FnMut(&mut u128)) {
                 }
             }
         }
-        MovedRecord::Books(_)
-        | MovedRecord::Guest(_)
-        | MovedRecord::AccountEntry(_)
-        | MovedRecord::CashEntry(_) => {}
+        TransferredRecord::Books(_)
+        | TransferredRecord::Guest(_)
+        | TransferredRecord::AccountEntry(_)
+        | TransferredRecord::CashEntry(_) => {}
     }
 }

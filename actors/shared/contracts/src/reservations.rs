@@ -99,7 +99,7 @@ pub use calendar::{
 pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
 pub use cash_book::{
     CASH_AMOUNT_MAX, CASH_PAGE_MAX, CASH_REASON_CHARS_MAX, CashDay, CashEntry, CashKind, CashOfPerson,
-    CashRefusal, GetCashDay, MovedCashEntry, RecordCash, ReverseCashEntry,
+    CashRefusal, GetCashDay, RecordCash, ReverseCashEntry, TransferredCashEntry,
 };
 pub use change::{
     AddStays, AgreedPrice, CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation,
@@ -247,8 +247,8 @@ pub use text_field::TextField;
 pub use timeline::{TimelineEntry, TimelineEvent};
 pub use totals::Totals;
 pub use transfer::{
-    BooksHeader, ExportRecords, ImportRecords, MOVED_RECORDS_MAX, MovedBooks, MovedEntry, MovedRecord,
-    MovedReservation, RecordOriginal, RecordPage, RecordPosition,
+    BooksHeader, ExportRecords, ImportRecords, MOVED_RECORDS_MAX, RecordOriginal, RecordPage, RecordPosition,
+    TransferredBooks, TransferredEntry, TransferredRecord, TransferredReservation,
 };
 
 pub use domain::party::{CHILD_AGE_MAX, PartyError, ROOMS_MAX, check_children, check_party, default_guests};

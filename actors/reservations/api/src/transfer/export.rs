@@ -4,7 +4,7 @@ use api_types::scope;
 use contracts::reservations::{
     BeginExport, ExportRecords, GetInvoice, GetManagedHotel, GetRegistrations, ImportInvoices, ImportRecords,
     InvoiceOriginal, InvoiceStatus, ListBy, ListCompanies, ListInvoices, ListReservations, ListRooms,
-    MovedRecord, merge_pages,
+    TransferredRecord, merge_pages,
 };
 use contracts::search::ReviewStatus;
 use data_encoding::BASE64;
@@ -195,7 +195,7 @@ impl Api {
         let page = self.0.call(&call, ExportRecords { hotel, after, limit: limit.0.get() as u32 }).await?;
         let mut items = Vec::new();
         for mut original in page.items {
-            if let MovedRecord::Reservation(moved) = &mut original.record
+            if let TransferredRecord::Reservation(moved) = &mut original.record
                 && moved.reservation.review.is_some()
             {
                 let review = self.0.review_of(moved.reservation.id).await?;
@@ -203,13 +203,13 @@ impl Api {
                 moved.review = review.map(|review| (review.content, review.written_at));
             }
             let kind = match original.record {
-                MovedRecord::Books(_) => OriginalRecordKind::Books,
-                MovedRecord::Company(_) => OriginalRecordKind::Company,
-                MovedRecord::Guest(_) => OriginalRecordKind::Guest,
-                MovedRecord::Block(_) => OriginalRecordKind::Block,
-                MovedRecord::Reservation(_) => OriginalRecordKind::Reservation,
-                MovedRecord::AccountEntry(_) => OriginalRecordKind::AccountEntry,
-                MovedRecord::CashEntry(_) => OriginalRecordKind::CashEntry,
+                TransferredRecord::Books(_) => OriginalRecordKind::Books,
+                TransferredRecord::Company(_) => OriginalRecordKind::Company,
+                TransferredRecord::Guest(_) => OriginalRecordKind::Guest,
+                TransferredRecord::Block(_) => OriginalRecordKind::Block,
+                TransferredRecord::Reservation(_) => OriginalRecordKind::Reservation,
+                TransferredRecord::AccountEntry(_) => OriginalRecordKind::AccountEntry,
+                TransferredRecord::CashEntry(_) => OriginalRecordKind::CashEntry,
             };
             items.push(OriginalRecord { kind, original: BASE64.encode(&codec::encode(&original)) });
         }

@@ -3,9 +3,9 @@
 
 pub(crate) mod channel;
 mod details;
-pub(crate) mod moved;
 pub(crate) mod provisional;
 mod quote;
+pub(crate) mod transferred;
 
 use contracts::channels::booking_key;
 use contracts::reservations::{

@@ -6,8 +6,8 @@
 
 pub(crate) mod by_hand;
 pub(crate) mod invariants;
-pub(crate) mod moved;
 pub(crate) mod queries;
+pub(crate) mod transferred;
 
 use std::collections::BTreeMap;
 
@@ -39,7 +39,7 @@ pub(crate) struct Drawer {
 impl Drawer {
     fn of(turn: &Turn<'_, Reservations>, books: &Books) -> Self {
         turn.get(&DRAWERS, &(books.hotel, books.series)).unwrap_or_else(|| Self {
-            is_moving: books.is_restored && moved::journal_cash(turn, books) != 0,
+            is_moving: books.is_restored && transferred::journal_cash(turn, books) != 0,
             ..Self::default()
         })
     }

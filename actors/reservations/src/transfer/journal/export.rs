@@ -1,7 +1,7 @@
 //! Lists the books at the start of an export.
 
 use contracts::reservations::{
-    BooksHeader, JournalRow, MovedBooks, MovedRecord, RecordOriginal, RecordPage, RecordPosition,
+    BooksHeader, JournalRow, RecordOriginal, RecordPage, RecordPosition, TransferredBooks, TransferredRecord,
 };
 use domain::{Date, HotelId};
 use group::View;
@@ -40,14 +40,14 @@ pub(crate) fn page(
             return RecordPage { items, next: None };
         };
         sums += match &part {
-            MovedBooks::Header(_) => 0,
-            MovedBooks::PastDay(_, figures) => figures.0.len(),
-            MovedBooks::Rows(_, rows) => {
+            TransferredBooks::Header(_) => 0,
+            TransferredBooks::PastDay(_, figures) => figures.0.len(),
+            TransferredBooks::Rows(_, rows) => {
                 rows.iter().map(|row| row.figures.0.len() + row.opening.0.len()).sum()
             }
-            MovedBooks::Day(day) => day.figures.0.len(),
+            TransferredBooks::Day(day) => day.figures.0.len(),
         };
-        items.push(RecordOriginal { record: MovedRecord::Books(Box::new(part)), names: Vec::new() });
+        items.push(RecordOriginal { record: TransferredRecord::Books(Box::new(part)), names: Vec::new() });
         after = Some(position);
     }
     RecordPage { items, next: after }
@@ -57,7 +57,7 @@ fn next(
     view: &View<'_>,
     books: &Books,
     after: Option<RecordPosition>,
-) -> Option<(RecordPosition, MovedBooks)> {
+) -> Option<(RecordPosition, TransferredBooks)> {
     let Some((list, date, id, number)) = after else {
         let header = BooksHeader {
             currency: books.currency,
@@ -65,7 +65,7 @@ fn next(
             open_day: books.sealing.date,
             rooms_before: books.rooms_before.clone(),
         };
-        return Some(((OF_PAST_DAYS, Date(i32::MIN), 0, 0), MovedBooks::Header(header)));
+        return Some(((OF_PAST_DAYS, Date(i32::MIN), 0, 0), TransferredBooks::Header(header)));
     };
     match list {
         OF_PAST_DAYS => {
@@ -73,7 +73,7 @@ fn next(
             let found = view.scan_after(&PAST_DAYS, &prefix, &start, false).next();
             match found {
                 Some(((_, _, date), figures)) => {
-                    Some(((list, date, 0, 0), MovedBooks::PastDay(date, figures)))
+                    Some(((list, date, 0, 0), TransferredBooks::PastDay(date, figures)))
                 }
                 None => of_day(view, books, books.first_day, None),
             }
@@ -90,7 +90,7 @@ fn of_day(
     books: &Books,
     date: Date,
     last: Option<(u128, u32)>,
-) -> Option<(RecordPosition, MovedBooks)> {
+) -> Option<(RecordPosition, TransferredBooks)> {
     let key = books.day_key(date);
     let day = view.get(&CLOSED_DAYS, &key)?;
     let start =
@@ -99,7 +99,7 @@ fn of_day(
         view.scan_after(&JOURNAL, &key, &start, false).take(ROWS_MAX).map(|(_, row)| row).collect();
     let end = rows.last().map(|row| row.origin.key());
     Some(match end {
-        Some((id, number)) => ((OF_ROWS, date, id, number), MovedBooks::Rows(date, rows)),
-        None => ((OF_DAYS, date, 0, 0), MovedBooks::Day(day)),
+        Some((id, number)) => ((OF_ROWS, date, id, number), TransferredBooks::Rows(date, rows)),
+        None => ((OF_DAYS, date, 0, 0), TransferredBooks::Day(day)),
     })
 }

@@ -8,7 +8,7 @@ use contracts::reservations::InvalidField::{
     BooksInUse, BooksOutOfDate, RecordChanged, RecordConflict, RecordOutOfOrder,
 };
 use contracts::reservations::{
-    BooksHeader, ClosedDay, Figures, InvalidField, JournalRow, MovedBooks, TEST_CLOCK_DAYS_MAX,
+    BooksHeader, ClosedDay, Figures, InvalidField, JournalRow, TEST_CLOCK_DAYS_MAX, TransferredBooks,
 };
 use domain::{Date, Hotel, HotelId};
 use group::Turn;
@@ -28,15 +28,15 @@ const AGE_DAYS_MAX: i32 = 366;
 pub(crate) fn insert(
     turn: &mut Turn<'_, Reservations>,
     hotel: &Hotel,
-    part: MovedBooks,
+    part: TransferredBooks,
 ) -> Result<bool, InvalidField> {
     let today = hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), clock::now(turn, hotel.id));
     let books = Books::current(turn, hotel.id);
     match part {
-        MovedBooks::Header(header) => begin(turn, hotel, books, header, today),
-        MovedBooks::PastDay(date, figures) => add_past_day(turn, &books, date, &figures, today),
-        MovedBooks::Rows(date, rows) => add_rows(turn, books, date, rows),
-        MovedBooks::Day(day) => add_day(turn, books, day),
+        TransferredBooks::Header(header) => begin(turn, hotel, books, header, today),
+        TransferredBooks::PastDay(date, figures) => add_past_day(turn, &books, date, &figures, today),
+        TransferredBooks::Rows(date, rows) => add_rows(turn, books, date, rows),
+        TransferredBooks::Day(day) => add_day(turn, books, day),
     }
 }
 

@@ -177,7 +177,7 @@ pub struct CashOfPerson {
 
 /// An entry in an export.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct MovedCashEntry {
+pub struct TransferredCashEntry {
     pub entry: CashEntry,
     /// Whether the cash book ends with it.
     pub is_last: bool,

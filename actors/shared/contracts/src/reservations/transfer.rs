@@ -13,23 +13,23 @@ pub const MOVED_RECORDS_MAX: usize = 100;
 
 /// A record of an export. Each refers only to records before it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub enum MovedRecord {
+pub enum TransferredRecord {
     Company(Box<Company>),
     Guest(Box<GuestRecord>),
     Block(Box<Block>),
     /// One that was confirmed, or an open option.
-    Reservation(Box<MovedReservation>),
+    Reservation(Box<TransferredReservation>),
     /// It also needs its [invoice](super::ImportInvoices), and the earlier entries of its account.
-    AccountEntry(Box<MovedEntry>),
+    AccountEntry(Box<TransferredEntry>),
     /// These come before all others.
-    Books(Box<MovedBooks>),
+    Books(Box<TransferredBooks>),
     /// It follows the reservations and the entries of accounts, and the earlier entries of the cash book.
-    CashEntry(Box<super::MovedCashEntry>),
+    CashEntry(Box<super::TransferredCashEntry>),
 }
 
 /// A part of the books. The days that are open are not exported: their entries follow from the other records.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum MovedBooks {
+pub enum TransferredBooks {
     /// It comes first.
     Header(BooksHeader),
     /// The statistics that an import has brought for a day.
@@ -53,7 +53,7 @@ pub struct BooksHeader {
 
 /// A reservation without its owner, its card and the bank's records. Its payments are [imported](crate::payments::ImportPayment) with it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct MovedReservation {
+pub struct TransferredReservation {
     pub reservation: Reservation,
     /// Its entries in the guest register, by the numbers of their stays.
     pub register: Vec<(u16, Registration)>,
@@ -63,7 +63,7 @@ pub struct MovedReservation {
 
 /// An entry of a company's account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct MovedEntry {
+pub struct TransferredEntry {
     pub entry: AccountEntry,
     /// The day on which reports count a payment.
     pub business_date: Date,
@@ -74,7 +74,7 @@ pub struct MovedEntry {
 /// A record with the names of its room types, rate plans and rooms, whose ids can differ between servers.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct RecordOriginal {
-    pub record: MovedRecord,
+    pub record: TransferredRecord,
     pub names: Vec<(u128, String)>,
 }
 

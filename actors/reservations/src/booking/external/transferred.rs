@@ -1,6 +1,6 @@
 //! Writes a reservation of another server as it was there. `transfer` has checked it.
 
-use contracts::reservations::{BookingNumber, InvalidField, MovedReservation};
+use contracts::reservations::{BookingNumber, InvalidField, TransferredReservation};
 use domain::Date;
 use group::Turn;
 
@@ -18,10 +18,10 @@ use crate::{Reservations, guests, zone};
 /// `server_date` is the business date by the server's time. A refusal drops the writes of the turn.
 pub(crate) fn insert(
     turn: &mut Turn<'_, Reservations>,
-    moved: MovedReservation,
+    moved: TransferredReservation,
     server_date: Date,
 ) -> Result<(), InvalidField> {
-    let MovedReservation { mut reservation, register: entries, review } = moved;
+    let TransferredReservation { mut reservation, register: entries, review } = moved;
     let (id, clock) = (reservation.id, HotelClock::of(turn, reservation.hotel));
     let now = clock.now;
     let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);

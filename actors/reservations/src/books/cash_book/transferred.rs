@@ -1,7 +1,7 @@
 //! Exports and imports the entries of a cash book, with their numbers.
 
 use contracts::reservations::{
-    CashEntry, CashKind, Figures, InvalidField, LedgerAccount, MovedCashEntry, Origin, Subject,
+    CashEntry, CashKind, Figures, InvalidField, LedgerAccount, Origin, Subject, TransferredCashEntry,
 };
 use domain::HotelId;
 use group::{Turn, View};
@@ -19,13 +19,16 @@ pub(crate) fn last_number(view: &View<'_>, hotel: HotelId) -> u32 {
     drawer.map_or(0, |drawer| drawer.last)
 }
 
-pub(crate) fn read(view: &View<'_>, hotel: HotelId, number: u32) -> Option<MovedCashEntry> {
+pub(crate) fn read(view: &View<'_>, hotel: HotelId, number: u32) -> Option<TransferredCashEntry> {
     let entry = view.get(&CASH_ENTRIES, &view.get(&BOOKS, &hotel)?.cash_key(number))?;
-    Some(MovedCashEntry { entry, is_last: number == last_number(view, hotel) })
+    Some(TransferredCashEntry { entry, is_last: number == last_number(view, hotel) })
 }
 
 /// Returns whether the entry is new. The caller has checked the bounds of its values.
-pub(crate) fn insert(turn: &mut Turn<'_, Reservations>, moved: MovedCashEntry) -> Result<bool, InvalidField> {
+pub(crate) fn insert(
+    turn: &mut Turn<'_, Reservations>,
+    moved: TransferredCashEntry,
+) -> Result<bool, InvalidField> {
     let entry = CashEntry { reversed_by: None, ..moved.entry };
     let mut books = Books::current(turn, entry.hotel);
     let known = turn.get(&CASH_ENTRIES, &books.cash_key(entry.number));
