@@ -86,7 +86,7 @@ fn taxes(of: &Reservation) -> Vec<(i64, i64)> {
 /// The rest of each standing night.
 fn nightly(of: &Reservation) -> Vec<i64> {
     let is_night = |number: u32| matches!(of.folio.line(number).unwrap().item, FolioItem::RoomNight { .. });
-    of.folio.rests().into_iter().filter(|(number, _)| is_night(*number)).map(|(_, rest)| rest).collect()
+    of.folio.remainders().into_iter().filter(|(number, _)| is_night(*number)).map(|(_, rest)| rest).collect()
 }
 
 #[test]
@@ -345,7 +345,7 @@ fn act(bench: &ReservationBench, of: &Reservation, (kind, amount, pick): (u8, i6
         0 => drop(post(bench, of, spa(amount))),
         1 | 2 => drop(post(bench, of, discount(amount, &[]))),
         3 | 4 => {
-            let rest = of.folio.rests().get(&number).copied().unwrap_or(1);
+            let rest = of.folio.remainders().get(&number).copied().unwrap_or(1);
             drop(post(bench, of, discount(amount.min(rest), &[number])));
         }
         5 => drop(post(bench, of, waiver(1 + pick % 2))),
@@ -391,14 +391,14 @@ proptest! {
             found = now(&bench, &found);
             // Each tax of each charge, in proportion to its rest. Each reduction is rounded.
             let mut remaining = Vec::new();
-            for (number, rest) in found.folio.rests() {
+            for (number, rest) in found.folio.remainders() {
                 let line = found.folio.line(number).unwrap();
                 line.taxes.iter().for_each(|tax| tax.share(rest, line.amount).add_to(&mut remaining, 1));
             }
             let reductions = found.folio.standing().map(|(_, line)| line.reduces.len() as i64).sum::<i64>();
             found.folio.taxes(|_| true).into_iter().for_each(|tax| tax.add_to(&mut remaining, -1));
             prop_assert!(remaining.iter().all(|tax| tax.amount.abs() <= reductions), "{:?}", remaining);
-            prop_assert!(found.folio.sum(FolioItem::is_charge) <= found.folio.rests().values().sum::<i64>());
+            prop_assert!(found.folio.sum(FolioItem::is_charge) <= found.folio.remainders().values().sum::<i64>());
         }
     }
 }

@@ -76,7 +76,7 @@ async fn the_booker_pays_the_rooms_and_a_guest_the_minibar() {
     let page = submit(&mut browser, &page.body, "/post/waiver", &typed).await;
     assert!(page.has("tourist tax waived for") && page.has("Business trip"), "{}", page.body);
     let folio = site.reservation(party.id).await.folio;
-    assert_eq!(folio.rests()[&1], folio.lines[0].amount - 500);
+    assert_eq!(folio.remainders()[&1], folio.lines[0].amount - 500);
 
     browser.language = "de";
     assert!(open(&mut browser, &booking).await.has("Wer zahlt"));

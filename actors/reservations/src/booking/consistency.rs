@@ -148,9 +148,10 @@ fn discounts_take_back_the_taxes_of_their_charges(found: &Reservation) -> bool {
                 && rest.all(|(part, _)| part.amount < 0 && part.taxes.is_empty())
         }
     };
-    let (rests, mut taxes) = (folio.rests(), BTreeMap::<(u32, usize), (i64, i64)>::new());
+    let (remainders, mut taxes) = (folio.remainders(), BTreeMap::<(u32, usize), (i64, i64)>::new());
     for reduction in folio.standing().flat_map(|(_, line)| &line.reduces) {
-        let Some(reduced) = folio.line(reduction.line).filter(|_| rests.contains_key(&reduction.line)) else {
+        let Some(reduced) = folio.line(reduction.line).filter(|_| remainders.contains_key(&reduction.line))
+        else {
             return false;
         };
         for (index, (tax, (amount, base))) in reduced.taxes.iter().zip(&reduction.taxes).enumerate() {
@@ -159,6 +160,6 @@ fn discounts_take_back_the_taxes_of_their_charges(found: &Reservation) -> bool {
         }
     }
     folio.lines.iter().all(adds_up)
-        && rests.values().all(|rest| *rest >= 0)
-        && taxes.iter().all(|((number, _), left)| rests[number] > 0 || *left == (0, 0))
+        && remainders.values().all(|rest| *rest >= 0)
+        && taxes.iter().all(|((number, _), left)| remainders[number] > 0 || *left == (0, 0))
 }

@@ -9,7 +9,7 @@ use domain::TaxAmount;
 
 use super::Posting;
 use super::payment::reduce_paid_at_hotel;
-use super::rests::{NAMED, Rank, Rests};
+use super::remainders::{NAMED, Rank, Remainders};
 
 /// The [`Rank`] of a charge for a discount that names none. The payer's own charges come first, nights with their percentage tourist
 /// taxes before all others, and those that are due at the hotel last.
@@ -31,7 +31,7 @@ pub(crate) fn rank(line: &FolioLine, payer: Payer) -> u8 {
 
 /// The sum that discounts have left of the charges with a rank.
 pub(crate) fn left(reservation: &Reservation, rank: Rank<'_>) -> i64 {
-    Rests::of(reservation).left(rank)
+    Remainders::of(reservation).left(rank)
 }
 
 /// The sum of some reductions, as a positive amount.
@@ -81,7 +81,7 @@ impl Posting {
         if amount <= 0 {
             return;
         }
-        let reduces = Rests::of(reservation).spread(amount, rank);
+        let reduces = Remainders::of(reservation).spread(amount, rank);
         let (folio, unlinked) = (&mut reservation.folio, amount - sum(&reduces));
         let stays: BTreeSet<_> =
             reduces.iter().map(|one| folio.line(one.line).and_then(|line| line.stay)).collect();
@@ -129,7 +129,7 @@ impl Posting {
 
     /// Exempts so many guests of a stay from the tourist taxes of its nights. Those who are exempt already count.
     pub fn waive_tax(self, reservation: &mut Reservation, stay: u16, persons: u32, reason: &str) {
-        let Rests { by_number, currency } = Rests::of(reservation);
+        let Remainders { by_number, currency } = Remainders::of(reservation);
         let mut by_payer: BTreeMap<Payer, Vec<Reduction>> = BTreeMap::new();
         for mut rest in by_number.into_values().filter(|rest| rest.line.stay == Some(stay)) {
             if let Some(reduction) = rest.waive(i64::from(persons) - rest.exempt, currency) {
@@ -155,7 +155,7 @@ impl Posting {
             |line: &&FolioLine| line.item.is_discount() && line.amount < 0 && line.reduces.is_empty();
         let Some(stated) = reservation.folio.lines.last().filter(is_discount) else { return };
         let reduces =
-            Rests::of(reservation).spread(-stated.amount, &|_, line| Some(rank(line, stated.payer)));
+            Remainders::of(reservation).spread(-stated.amount, &|_, line| Some(rank(line, stated.payer)));
         let linked = reducing(&reservation.folio, stated.clone(), reduces, 0);
         let taxes =
             |line: &FolioLine| line.taxes.iter().map(|tax| (tax.rate, tax.amount)).collect::<BTreeSet<_>>();

@@ -7,7 +7,7 @@ use contracts::reservations::{
 };
 
 use super::discounts::reducing;
-use super::rests::Rests;
+use super::remainders::Remainders;
 use super::{Posting, shares};
 
 impl Posting {
@@ -63,9 +63,9 @@ impl Posting {
     /// Takes `amount` off the fees of a payer, in proportion, with its share of their taxes.
     pub fn waive(self, reservation: &mut Reservation, payer: Payer, amount: i64) {
         let is_own = |line: &FolioLine| matches!(line.item, FolioItem::Fee(_)) && line.payer == payer;
-        let mut rests = Rests::of(reservation);
+        let mut remainders = Remainders::of(reservation);
         let mut by_stay: BTreeMap<Option<u16>, (FolioItem, Vec<Reduction>)> = BTreeMap::new();
-        for reduction in rests.spread(amount, &|_, line| is_own(line).then_some(0)).into_iter().rev() {
+        for reduction in remainders.spread(amount, &|_, line| is_own(line).then_some(0)).into_iter().rev() {
             let Some(fee) = reservation.folio.line(reduction.line) else { continue };
             by_stay.entry(fee.stay).or_insert_with(|| (fee.item.clone(), Vec::new())).1.push(reduction);
         }

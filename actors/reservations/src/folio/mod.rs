@@ -12,7 +12,7 @@ pub(crate) mod portal;
 pub(crate) mod receipt;
 mod refit;
 pub(crate) mod refund;
-pub(crate) mod rests;
+pub(crate) mod remainders;
 mod shares;
 pub(crate) mod split;
 

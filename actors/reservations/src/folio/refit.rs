@@ -14,7 +14,7 @@ use domain::pricing::allocate;
 
 use super::Posting;
 use super::discounts::{rank, reducing, sum};
-use super::rests::Rests;
+use super::remainders::Remainders;
 
 /// Why charges were reversed.
 #[derive(Clone, Copy)]
@@ -84,7 +84,7 @@ type Drafts<'a> = BTreeMap<(u32, Payer), Draft<'a>>;
 struct Charges<'a> {
     folio: &'a Folio,
     since: usize,
-    rests: Rests<'a>,
+    remainders: Remainders<'a>,
     /// The standing line that has taken the place of each reversed one, if there is one.
     successors: BTreeMap<u32, u32>,
 }
@@ -96,8 +96,12 @@ impl Posting {
         if !folio.lines.iter().any(FolioLine::is_reducing) {
             return;
         }
-        let mut charges =
-            Charges { folio, since, rests: Rests::of(reservation), successors: successors(folio, since) };
+        let mut charges = Charges {
+            folio,
+            since,
+            remainders: Remainders::of(reservation),
+            successors: successors(folio, since),
+        };
         let mut drafts = Drafts::new();
         for (number, line) in folio.standing().filter(|(_, line)| line.is_reducing() && line.amount < 0) {
             let draft =
@@ -152,7 +156,7 @@ impl<'a> Charges<'a> {
     fn carry(&mut self, draft: &mut Draft<'a>, reduction: &Reduction) {
         let (folio, discount) = (self.folio, draft.line);
         let Some(reduced) = folio.line(reduction.line) else { return };
-        let kept = if self.rests.by_number.contains_key(&reduction.line) {
+        let kept = if self.remainders.by_number.contains_key(&reduction.line) {
             Some((discount.payer, reduction.clone()))
         } else {
             draft.is_changed = true;
@@ -172,9 +176,10 @@ impl<'a> Charges<'a> {
 
     /// The share of a reversed line, as far as its successor can take it. On an equal line it has the same taxes.
     fn follow(&mut self, discount: &FolioLine, old: &Reduction) -> Option<(Payer, Reduction)> {
-        let (folio, currency, is_waiver) = (self.folio, self.rests.currency, discount.discount.is_waiver());
+        let (folio, currency, is_waiver) =
+            (self.folio, self.remainders.currency, discount.discount.is_waiver());
         let (reduced, rest) =
-            (folio.line(old.line)?, self.rests.by_number.get_mut(self.successors.get(&old.line)?)?);
+            (folio.line(old.line)?, self.remainders.by_number.get_mut(self.successors.get(&old.line)?)?);
         let is_equal = (reduced.amount, &reduced.taxes) == (rest.line.amount, &rest.line.taxes);
         let reduction = if is_equal && -old.amount < rest.amount && -old.persons <= rest.persons {
             rest.apply(old.clone(), is_waiver)
@@ -190,7 +195,7 @@ impl<'a> Charges<'a> {
     /// has posted shrinks in proportion.
     fn shrink(&mut self, drafts: &mut Drafts<'a>, saved: i64, price: i64) {
         let (saved, increment) =
-            ((saved - self.pass_to_fees(drafts)).max(0), self.rests.currency.rounding_increment());
+            ((saved - self.pass_to_fees(drafts)).max(0), self.remainders.currency.rounding_increment());
         let (goodwill, posted): (Vec<_>, Vec<_>) = drafts.values_mut().partition(|draft| draft.is_goodwill());
         let pools: Vec<i64> = posted.iter().map(|draft| draft.pool()).collect();
         let share = allocate(pools.iter().sum(), &[saved, (price - saved).max(0)], increment)[0].min(saved);
@@ -206,7 +211,8 @@ impl<'a> Charges<'a> {
 
     /// By the same rules, discounts that name nights which were given up pass to the fee for these. Returns the amount that lapses.
     fn pass_to_fees(&mut self, drafts: &mut Drafts<'a>) -> i64 {
-        let (folio, since, increment) = (self.folio, self.since, self.rests.currency.rounding_increment());
+        let (folio, since, increment) =
+            (self.folio, self.since, self.remainders.currency.rounding_increment());
         let is_new_fee = |number: u32, line: &FolioLine| {
             (number as usize > since && matches!(line.item, FolioItem::Fee(_))).then_some(0_u8)
         };
@@ -214,7 +220,7 @@ impl<'a> Charges<'a> {
             is_night(line) && line.reverses.is_some_and(|number| !self.successors.contains_key(&number))
         };
         let given_up: i64 = folio.lines[since..].iter().filter(is_given_up).map(|line| -line.amount).sum();
-        let (fees, mut lapsed) = (self.rests.left(&is_new_fee).min(given_up), 0_i64);
+        let (fees, mut lapsed) = (self.remainders.left(&is_new_fee).min(given_up), 0_i64);
         for draft in drafts.values_mut().filter(|draft| draft.of_lost_nights > 0) {
             let (lost, payer) = (draft.of_lost_nights, draft.line.payer);
             let lapsing = if draft.is_goodwill() {
@@ -222,7 +228,7 @@ impl<'a> Charges<'a> {
             } else {
                 allocate(lost, &[given_up - fees, fees], increment)[0]
             };
-            let passed = self.rests.spread(lost - lapsing, &is_new_fee);
+            let passed = self.remainders.spread(lost - lapsing, &is_new_fee);
             lapsed += lost - sum(&passed);
             draft.bound.extend(passed.into_iter().map(|reduction| (payer, reduction)));
         }
@@ -265,17 +271,17 @@ impl<'a> Charges<'a> {
         // The rounding difference of a tax can be negative.
         let others = self.folio.standing().filter(|(_, line)| is_price(line) && !line.is_reducing());
         let negative: i64 = others.map(|(_, line)| line.amount.min(0)).sum();
-        let room = self.rests.left(&|_, line| is_price(line).then_some(0)) + negative;
+        let room = self.remainders.left(&|_, line| is_price(line).then_some(0)) + negative;
         let wanted = (draft.pool() - draft.lapsing).min(placed + room).max(0);
         let shrinks = wanted < placed;
         if shrinks {
             for (_, reduction) in std::mem::take(&mut draft.pooled) {
-                if let Some(rest) = self.rests.by_number.get_mut(&reduction.line) {
+                if let Some(rest) = self.remainders.by_number.get_mut(&reduction.line) {
                     rest.apply(reduction.reversed(), false);
                 }
             }
         }
-        let more = self.rests.spread(wanted - draft.placed(), &|number, line| {
+        let more = self.remainders.spread(wanted - draft.placed(), &|number, line| {
             let is_new = number as usize > since
                 && (is_night(line) || line.follows_night_price() || matches!(line.item, FolioItem::Fee(_)));
             let is_first = is_new && !shrinks && line.payer == payer;

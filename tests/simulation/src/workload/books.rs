@@ -33,7 +33,7 @@ impl World {
             0 => return self.refund_night(&found, amount),
             1 => (NewLine::TaxWaiver { persons: 1, reason: "On business".to_owned() }, Some(stay)),
             _ => {
-                let lines = found.folio.rests().into_keys().filter(|_| self.rng.chance(30)).collect();
+                let lines = found.folio.remainders().into_keys().filter(|_| self.rng.chance(30)).collect();
                 (NewLine::Discount { amount, lines }, None)
             }
         };

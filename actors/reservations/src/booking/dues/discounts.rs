@@ -9,7 +9,7 @@ use domain::text::is_blank;
 
 use crate::folio::Posting;
 use crate::folio::discounts::{left, rank};
-use crate::folio::rests::NAMED;
+use crate::folio::remainders::NAMED;
 
 /// Posts a discount on the named `lines`. Without any it is for the request's stay, or else for the whole booking.
 pub(super) fn grant(
@@ -66,10 +66,10 @@ fn payer_of_lines(
     request: &PostLine,
     numbers: &BTreeSet<u32>,
 ) -> Result<Option<Payer>, InvalidField> {
-    let (rests, mut payer) = (reservation.folio.rests(), request.payer);
+    let (remainders, mut payer) = (reservation.folio.remainders(), request.payer);
     for &number in numbers {
         let found = reservation.folio.line(number).filter(|line| {
-            rests.contains_key(&number)
+            remainders.contains_key(&number)
                 && payer.is_none_or(|payer| payer == line.payer)
                 && (request.stay.is_none() || request.stay == line.stay)
         });

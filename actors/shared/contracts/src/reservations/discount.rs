@@ -55,17 +55,17 @@ impl FolioLine {
 
 impl Folio {
     /// The amount that discounts have left of each standing charge, by its number.
-    pub fn rests(&self) -> BTreeMap<u32, i64> {
-        let mut rests = BTreeMap::new();
+    pub fn remainders(&self) -> BTreeMap<u32, i64> {
+        let mut remainders = BTreeMap::new();
         for (number, line) in self.standing() {
             if line.is_reducible() {
-                rests.insert(number, line.amount);
+                remainders.insert(number, line.amount);
             }
             for reduction in &line.reduces {
-                rests.entry(reduction.line).and_modify(|rest| *rest += reduction.amount);
+                remainders.entry(reduction.line).and_modify(|rest| *rest += reduction.amount);
             }
         }
-        rests
+        remainders
     }
 
     /// The part of a line that is for charges whose item is `wanted`. Of a discount, these are the shares that
@@ -106,13 +106,13 @@ impl Reservation {
     /// # Errors
     /// If a line is no standing charge of the payer, or the amount is too high.
     pub fn refund_for(&self, payer: Payer, lines: &[u32], amount: Option<i64>) -> Result<i64, InvalidField> {
-        let (rests, mut left) = (self.folio.rests(), 0_i64);
+        let (remainders, mut left) = (self.folio.remainders(), 0_i64);
         let is_own = |line: &FolioLine| {
             line.payer == payer || (payer == Payer::Booker && line.payer.company().is_none())
         };
         for (index, number) in lines.iter().copied().collect::<BTreeSet<u32>>().into_iter().enumerate() {
             let is_valid = index < NAMED_LINES_MAX && self.folio.line(number).is_some_and(is_own);
-            left += rests
+            left += remainders
                 .get(&number)
                 .copied()
                 .filter(|_| is_valid)

@@ -428,10 +428,10 @@ impl Reservation {
         if !self.is_day_use {
             return 0;
         }
-        let rests = self.folio.rests();
+        let remainders = self.folio.remainders();
         let prices =
             self.folio.standing().filter(|(_, line)| line.is_day_price() && line.payer.company().is_none());
-        prices.filter_map(|(number, _)| rests.get(&number)).sum()
+        prices.filter_map(|(number, _)| remainders.get(&number)).sum()
     }
 
     /// The refund of a cancellation by the guest at `now`: 0 if nothing is paid or the guest cannot cancel any more.

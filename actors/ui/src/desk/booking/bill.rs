@@ -234,7 +234,7 @@ impl<'a> Bill<'a> {
     /// The payer's charges that a discount or a refund can name.
     pub fn reducible(&self) -> Vec<Choice> {
         let folio = &self.reservation.folio;
-        let lines = folio.rests().into_iter().filter(|(_, rest)| *rest > 0);
+        let lines = folio.remainders().into_iter().filter(|(_, rest)| *rest > 0);
         let lines = lines.filter_map(|(number, _)| Some((number, folio.line(number)?)));
         let lines: Vec<_> = lines.filter(|(_, line)| line.payer == self.tab.payer).collect();
         let collapses = lines.len() > CHOICES_MAX;

@@ -179,8 +179,11 @@ fn offer_taxes(form: &mut FormState, context: &PageContext, hotel: &domain::Hote
 /// The form that exempts guests from tourist tax, if a room owes any.
 fn waiver(bill: &Bill<'_>) -> Option<FormView> {
     let folio = &bill.reservation.folio;
-    let owed =
-        folio.rests().into_iter().filter(|(_, rest)| *rest > 0).filter_map(|(number, _)| folio.line(number));
+    let owed = folio
+        .remainders()
+        .into_iter()
+        .filter(|(_, rest)| *rest > 0)
+        .filter_map(|(number, _)| folio.line(number));
     let taxed = owed.filter(|line| line.taxes.iter().any(|tax| tax.is_tourist_tax()));
     let stays: BTreeSet<u16> = taxed.filter_map(|line| line.stay).collect();
     let first = bill.tab.payer.stay().filter(|own| stays.contains(own)).or(stays.first().copied())?;

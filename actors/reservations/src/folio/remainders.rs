@@ -14,7 +14,7 @@ pub(crate) type Rank<'a> = &'a dyn Fn(u32, &FolioLine) -> Option<u8>;
 pub(crate) const NAMED: u8 = u8::MAX;
 
 /// A standing charge less its reductions.
-pub(super) struct Rest<'a> {
+pub(super) struct Remainder<'a> {
     number: u32,
     pub line: &'a FolioLine,
     pub amount: i64,
@@ -28,7 +28,7 @@ pub(super) struct Rest<'a> {
     pub exempt: i64,
 }
 
-impl<'a> Rest<'a> {
+impl<'a> Remainder<'a> {
     fn new(reservation: &Reservation, number: u32, line: &'a FolioLine) -> Self {
         // As the books count them.
         let charged = match line.taxes.iter().find(|tax| tax.is_tourist_tax()) {
@@ -117,17 +117,17 @@ impl<'a> Rest<'a> {
 }
 
 /// The standing charges of a reservation.
-pub(super) struct Rests<'a> {
-    pub by_number: BTreeMap<u32, Rest<'a>>,
+pub(super) struct Remainders<'a> {
+    pub by_number: BTreeMap<u32, Remainder<'a>>,
     pub currency: Currency,
 }
 
-impl<'a> Rests<'a> {
+impl<'a> Remainders<'a> {
     pub fn of(reservation: &'a Reservation) -> Self {
-        let mut by_number: BTreeMap<u32, Rest<'a>> = BTreeMap::new();
+        let mut by_number: BTreeMap<u32, Remainder<'a>> = BTreeMap::new();
         for (number, line) in reservation.folio.standing() {
             if line.is_reducible() {
-                by_number.insert(number, Rest::new(reservation, number, line));
+                by_number.insert(number, Remainder::new(reservation, number, line));
             }
             for reduction in &line.reduces {
                 if let Some(rest) = by_number.get_mut(&reduction.line) {
@@ -147,21 +147,21 @@ impl<'a> Rests<'a> {
     /// Takes up to `amount` off the charges, rank by rank, and within each in proportion.
     pub fn spread(&mut self, mut amount: i64, rank: Rank<'_>) -> Vec<Reduction> {
         let increment = self.currency.rounding_increment();
-        let mut ranks: BTreeMap<u8, Vec<&mut Rest<'a>>> = BTreeMap::new();
+        let mut ranks: BTreeMap<u8, Vec<&mut Remainder<'a>>> = BTreeMap::new();
         for rest in self.by_number.values_mut().filter(|rest| rest.amount > 0) {
             if let Some(rank) = rank(rest.number, rest.line) {
                 ranks.entry(rank).or_default().push(rest);
             }
         }
         let mut reductions = Vec::new();
-        for (rank, rests) in ranks {
-            let weights: Vec<i64> = rests.iter().map(|rest| rest.amount).collect();
+        for (rank, remainders) in ranks {
+            let weights: Vec<i64> = remainders.iter().map(|rest| rest.amount).collect();
             let taken = amount.clamp(0, weights.iter().sum());
             let shares = allocate(taken, &weights, increment);
             // Rounding to the increment can give a charge more than it has.
             let mut excess: i64 =
                 shares.iter().zip(&weights).map(|(share, most)| (share - most).max(0)).sum();
-            for (rest, share) in rests.into_iter().zip(shares) {
+            for (rest, share) in remainders.into_iter().zip(shares) {
                 let more = excess.min(rest.amount - share).max(0);
                 excess -= more;
                 reductions.extend(rest.cut(share + more, rank == NAMED));
