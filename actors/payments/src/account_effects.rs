@@ -43,7 +43,7 @@ fn account_of(view: &View<'_>, effect: &Effect) -> Option<BankAccountId> {
         | Effect::Refund { payment, .. }
         | Effect::RefundAll { payment, .. } => payment,
         // With the charges that it is about, so that one pass enters both in their order.
-        Effect::LeaveMark { mark } => &mark.payment,
+        Effect::WriteRecoveryRecord { record } => &record.payment,
         Effect::ReconcileAccount { account, .. } => return Some(account.clone()),
         Effect::Reconcile { .. }
         | Effect::MailReceipt { .. }

@@ -20,7 +20,7 @@ pub(crate) struct Account {
     pub ended_at: Option<Timestamp>,
     /// Where its next pass begins.
     pub compared_until: Timestamp,
-    /// Whether the bank may have charges or marks in it that were lost here.
+    /// Whether the bank may have charges or recovery records in it that were lost here.
     pub is_set_back: bool,
     /// The pass that runs or waits for its timer, with its random id.
     pub pass: Option<(u128, Pass)>,

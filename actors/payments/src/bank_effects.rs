@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::payments::{
-    BankMode, BankReport, BankReported, Command, IntentSnapshot, IntentState, Mark, RefundReason,
+    BankMode, BankReport, BankReported, Command, IntentSnapshot, IntentState, RecoveryRecord, RefundReason,
     RefundStatus,
 };
 use domain::{Money, PaymentId, RefundId};
@@ -93,7 +93,7 @@ impl BankEffects {
             Effect::FindDisputes { payment, intent } => {
                 retrieve::disputes(&self.bank, payment, &intent).await
             }
-            Effect::LeaveMark { mark } => self.leave_mark(mark).await,
+            Effect::WriteRecoveryRecord { record } => self.write_recovery_record(record).await,
             Effect::MailReceipt { .. } | Effect::MailRefund { .. } | Effect::MailLoss { .. } => {
                 Outcome::Poison("a mail is no request to the bank".to_owned())
             }
@@ -109,14 +109,14 @@ impl BankEffects {
         self.bank.clone().with_signals(BankSignals::default())
     }
 
-    async fn leave_mark(&self, mark: Mark) -> Outcome<Command> {
+    async fn write_recovery_record(&self, record: RecoveryRecord) -> Outcome<Command> {
         if self.bank.mode() == BankMode::None {
             return Outcome::Done;
         }
-        // A mark can cause a refund.
+        // A recovery record can cause a refund.
         match async {
             self.bank.check_epoch().await?;
-            self.bank.leave_mark(mark).await
+            self.bank.write_recovery_record(record).await
         }
         .await
         {

@@ -20,7 +20,7 @@ pub(crate) fn describe(view: &View<'_>, effect: &Effect) -> EffectDescription {
         | Effect::FindDisputes { payment, .. }
         | Effect::Cancel { payment, .. } => bank().about(payment),
         Effect::Refund { refund, .. } | Effect::RefundAll { refund, .. } => bank().about(refund),
-        Effect::LeaveMark { mark } => bank().about(mark.reservation),
+        Effect::WriteRecoveryRecord { record } => bank().about(record.reservation),
         Effect::Reconcile { .. } => bank(),
         Effect::ReconcileAccount { account, .. } => bank().about(account.0),
         Effect::MailReceipt { payment } | Effect::MailLoss { payment, .. } => mail(payment).about(payment),

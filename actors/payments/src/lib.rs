@@ -57,7 +57,7 @@ pub use mails::{BookingUrl, Mails};
 pub use reconcile::schedule::problem as reconciliation_problem;
 pub use state::limits;
 
-use contracts::payments::{Answer, Command, Mark, Pass, Query, Refusal, Reply};
+use contracts::payments::{Answer, Command, Pass, Query, RecoveryRecord, Refusal, Reply};
 use domain::{Money, PaymentId, RefundId, ReservationId};
 use group::{Distribution, IsFinal, RowKey, Service, Turn, View};
 use protocol::{Principal, Timestamp};
@@ -129,8 +129,8 @@ pub enum Effect {
         /// The refund that is the occasion, in place of [`Effect::MailRefund`], which needs the booking.
         refund: Option<(RefundId, Money)>,
     },
-    /// Writes a mark at the bank.
-    LeaveMark { mark: Mark },
+    /// Writes a recovery record at the bank.
+    WriteRecoveryRecord { record: RecoveryRecord },
     /// Looks for refunds of an intent that this service lacks.
     FindRefunds { payment: PaymentId, intent: String },
     /// Retrieves the disputes of an intent.

@@ -71,7 +71,7 @@ fn of_effect(effect: &Effect) -> Slot {
         | Effect::MailRefund { payment, .. }
         | Effect::MailLoss { payment, .. }
         | Effect::RefundAll { payment, .. } => payment.slot(),
-        Effect::LeaveMark { mark } => mark.reservation.slot(),
+        Effect::WriteRecoveryRecord { record } => record.reservation.slot(),
         Effect::ReconcileAccount { account, .. } => account.0.slot(),
         Effect::Reconcile { .. } => Slot::default(),
     }

@@ -1,7 +1,7 @@
-//! A state that was set back repeats no charge of the lost period, and gets back the marks of its cancellations.
+//! A state that was set back repeats no charge of the lost period, and gets back the recovery records of its cancellations.
 
 use contracts::payments::*;
-use contracts::reservations::{self, ChargePostponed, ReconcileMark, Reservations};
+use contracts::reservations::{self, ChargePostponed, ReconcileRecoveryRecord, Reservations};
 use domain::PaymentId;
 use payments::Effect;
 use protocol::Timestamp;
@@ -110,24 +110,28 @@ fn a_shard_that_was_set_back_postpones_charges_until_a_pass_has_caught_up() {
 #[tokio::test]
 async fn a_mark_comes_back_from_the_bank_and_ends_the_finding_of_a_free_cancellation() {
     let world = World::new().await;
-    let mark = |n: u64, kind| Mark { reservation: reservation(n), payment: PaymentId(n.into()), kind };
-    let marks = [
-        mark(1, MarkKind::Cancelled { fee: 0 }),
-        mark(2, MarkKind::Cancelled { fee: 500 }),
-        mark(3, MarkKind::Changed { number: 2 }),
+    let record =
+        |n: u64, kind| RecoveryRecord { reservation: reservation(n), payment: PaymentId(n.into()), kind };
+    let records = [
+        record(1, RecoveryRecordKind::Cancelled { fee: 0 }),
+        record(2, RecoveryRecordKind::Cancelled { fee: 500 }),
+        record(3, RecoveryRecordKind::Changed { number: 2 }),
     ];
-    for mark in marks {
-        world.lost_intent(mark.payment, mark.reservation, &[]).await;
+    for record in records {
+        world.lost_intent(record.payment, record.reservation, &[]).await;
         world
             .services
             .client()
-            .call(&world.call(&from_reservations()), LeaveMark { mark })
+            .call(&world.call(&from_reservations()), WriteRecoveryRecord { record })
             .await
-            .expect("a mark");
+            .expect("a recovery record");
     }
     world.reconcile().await;
     let received = world.reservations.state().received.clone();
-    assert!(marks.into_iter().all(|mark| received.contains(&ReconcileMark { mark }.into())), "{received:?}");
+    assert!(
+        records.into_iter().all(|record| received.contains(&ReconcileRecoveryRecord { record }.into())),
+        "{received:?}"
+    );
     let open: Vec<_> = world.open_findings().await.into_iter().map(|(payment, _)| payment.0).collect();
     assert_eq!(open, [3, 2]);
 }

@@ -77,7 +77,7 @@ fn report(effect: Effect, rng: &mut Rng) -> Option<BankReported> {
         Effect::MailReceipt { .. }
         | Effect::MailRefund { .. }
         | Effect::MailLoss { .. }
-        | Effect::LeaveMark { .. }
+        | Effect::WriteRecoveryRecord { .. }
         | Effect::FindRefunds { .. }
         | Effect::FindDisputes { .. }
         | Effect::ReconcileAccount { .. }

@@ -58,7 +58,9 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::SendLink(request) => links::send_link(turn, request)?.into(),
         Command::RevokeLinks(request) => links::revoke_links(turn, request)?.into(),
         Command::ReconcilePayment(request) => reconciliation::reconcile_payment(turn, request).into(),
-        Command::ReconcileMark(request) => reconciliation::reconcile_mark(turn, request.mark).into(),
+        Command::ReconcileRecoveryRecord(request) => {
+            reconciliation::reconcile_recovery_record(turn, request.record).into()
+        }
         Command::ResumeCharges(request) => reconciliation::resume_charges(turn, request).into(),
         Command::ChargePostponed(request) => collect::postponed(turn, request).into(),
         Command::BeginPass(request) => reconciliation::begin_pass(turn, request).into(),

@@ -52,7 +52,10 @@ fn a_taken_room_books_nothing() {
     bench.effects();
     let refused = bench.call(&clerk(), booking(&bench, rooms[1], CASH));
     assert_eq!(refused, Err(Refusal::RoomTaken { night: date("2026-11-24") }));
-    assert_eq!((taken_by_type(&bench), bench.effects(), sent_except_marks(&bench)), ([1, 0], vec![], vec![]));
+    assert_eq!(
+        (taken_by_type(&bench), bench.effects(), sent_except_recovery_records(&bench)),
+        ([1, 0], vec![], vec![])
+    );
 }
 
 #[test]
@@ -71,7 +74,7 @@ fn a_repeated_key_books_and_pays_once() {
     let send = || bench.command_under(Some(7), &clerk(), request.clone().into()).unwrap();
     assert_eq!(send(), send());
     assert_eq!(taken_by_type(&bench), [1, 0]);
-    let sent = sent_except_marks(&bench);
+    let sent = sent_except_recovery_records(&bench);
     let [Command::BeginPayment(paid)] = sent.as_slice() else { panic!("{sent:?}") };
     assert_eq!(paid.payable.amount.amount, request.quote.total);
 }

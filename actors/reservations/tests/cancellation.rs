@@ -150,7 +150,7 @@ fn a_hotel_that_cancels_refunds_everything_unless_staff_sets_a_fee() {
         let (amount, payment) = (Money::new(back, paid.currency), PaymentId(paid.id.0));
         let reservation = paid.id;
         let sent = RefundPayment { payment, reservation, amount, reason: RefundReason::Cancelled }.into();
-        assert_eq!(sent_except_marks(&bench), if back > 0 { vec![sent] } else { vec![] });
+        assert_eq!(sent_except_recovery_records(&bench), if back > 0 { vec![sent] } else { vec![] });
         assert_eq!(taken(&bench, paid.room_type(), date(DAY)), 0);
         assert_eq!(bench.violations(), [] as [String; 0]);
     }

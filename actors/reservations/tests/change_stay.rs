@@ -199,7 +199,7 @@ fn a_cheaper_stay_is_refunded_in_full_while_cancellation_is_free() {
         amount: money(31_500),
         reason: RefundReason::Cancelled,
     };
-    assert_eq!(sent_except_marks(&bench), [all.into()]);
+    assert_eq!(sent_except_recovery_records(&bench), [all.into()]);
     assert_eq!((cancelled.penalty(), cancelled.refund().unwrap().amount), (0, 31_500));
     check(&bench);
 }
@@ -257,7 +257,7 @@ fn a_dearer_stay_waits_for_its_payment_and_both_stays_are_held() {
             reason,
         })
     };
-    assert_eq!(sent_except_marks(&bench), [refund(72, 10_500), refund(paid.id.0, 21_000)]);
+    assert_eq!(sent_except_recovery_records(&bench), [refund(72, 10_500), refund(paid.id.0, 21_000)]);
     check(&bench);
 }
 
@@ -375,7 +375,7 @@ fn after_free_cancellation_the_dates_are_fixed_and_what_is_given_up_costs_the_fe
         amount: money(2_100 + 4_200),
         reason: RefundReason::Cancelled,
     };
-    assert_eq!(sent_except_marks(&bench), [refund.into()]);
+    assert_eq!(sent_except_recovery_records(&bench), [refund.into()]);
     check(&bench);
 }
 
@@ -453,7 +453,7 @@ fn a_refund_by_staff_counts_towards_that_of_a_change() {
         amount: money(31_500),
         reason: RefundReason::Cancelled,
     };
-    assert_eq!(sent_except_marks(&bench), [all.into()]);
+    assert_eq!(sent_except_recovery_records(&bench), [all.into()]);
 }
 
 #[test]
@@ -536,7 +536,7 @@ fn what_a_change_by_the_hotel_costs_is_paid_there() {
     pay_sum(&bench, &paid, 10, money(21_000));
     assert_eq!(refunds_ordered(&bench), [(10, 21_000, RefundReason::TooLate)]);
     cancel(&bench, &desk, paid.id).unwrap();
-    assert_eq!(sent_except_marks(&bench).len(), 2);
+    assert_eq!(sent_except_recovery_records(&bench).len(), 2);
     check(&bench);
 }
 

@@ -84,7 +84,9 @@ fn a_cancellation_fee_is_not_charged_on_extras() {
     bench.sent::<Payments>();
     let cancelled = cancel(&bench, &user("ann"), booked.id).unwrap();
     assert_eq!((cancelled.penalty(), charges(&cancelled)), (10_000, vec![]));
-    let [Command::RefundPayment(order)] = &sent_except_marks(&bench)[..] else { panic!("one refund") };
+    let [Command::RefundPayment(order)] = &sent_except_recovery_records(&bench)[..] else {
+        panic!("one refund")
+    };
     assert_eq!(order.amount.amount, 14_760);
     check(&bench);
 }

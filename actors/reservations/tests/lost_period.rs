@@ -1,12 +1,13 @@
 //! Saved cards after a restore or a recovery: nothing is charged twice, or for a booking that was cancelled or changed.
 
 use contracts::payments::{
-    self, CapturedPayment, FindingKind, FindingOutcome, HotelMethod, Mark, MarkKind, Payments, RefundSums,
+    self, CapturedPayment, FindingKind, FindingOutcome, HotelMethod, Payments, RecoveryRecord,
+    RecoveryRecordKind, RefundSums,
 };
 use contracts::reservations::{
     BeginPass, ChargePostponed, DeskAction, GetBookingStates, NewLine, NoShow, PaymentFailed, PostLine,
-    ReconcileMark, ReconcilePayment, Refusal, Reservation, ResumeCharges, RetryCharge, Status, Undo,
-    WaiveFees,
+    ReconcilePayment, ReconcileRecoveryRecord, Refusal, Reservation, ResumeCharges, RetryCharge, Status,
+    Undo, WaiveFees,
 };
 use domain::{Money, PaymentId};
 use protocol::Timestamp;
@@ -35,20 +36,22 @@ fn catch_up(bench: &ReservationBench) {
     bench.advance_secs(0);
 }
 
-fn marks(bench: &ReservationBench) -> Vec<MarkKind> {
-    let mark = |sent| if let payments::Command::LeaveMark(left) = sent { Some(left.mark.kind) } else { None };
-    bench.sent::<Payments>().into_iter().filter_map(mark).collect()
+fn recovery_records(bench: &ReservationBench) -> Vec<RecoveryRecordKind> {
+    let record = |sent| {
+        if let payments::Command::WriteRecoveryRecord(left) = sent { Some(left.record.kind) } else { None }
+    };
+    bench.sent::<Payments>().into_iter().filter_map(record).collect()
 }
 
-/// The finding that a mark causes, and the total refund that it orders.
+/// The finding that a recovery record causes, and the total refund that it orders.
 fn enter(
     bench: &ReservationBench,
     of: &Reservation,
-    kind: MarkKind,
+    kind: RecoveryRecordKind,
 ) -> (Option<(FindingKind, Option<FindingOutcome>)>, i64) {
     bench.sent::<Payments>();
-    let mark = Mark { reservation: of.id, payment: PaymentId(1), kind };
-    bench.call(&payments(), ReconcileMark { mark }).unwrap();
+    let record = RecoveryRecord { reservation: of.id, payment: PaymentId(1), kind };
+    bench.call(&payments(), ReconcileRecoveryRecord { record }).unwrap();
     let (mut finding, mut refund) = (None, 0);
     for sent in bench.sent::<Payments>() {
         match sent {
@@ -147,12 +150,12 @@ fn a_cancellation_leaves_its_fee_at_the_bank_also_without_a_refund() {
         let (bench, booked) = booked_with(GUARANTEE);
         go_to(&bench, time);
         cancel(&bench, &agency(), booked.id).unwrap();
-        assert_eq!(marks(&bench), [MarkKind::Cancelled { fee }]);
+        assert_eq!(recovery_records(&bench), [RecoveryRecordKind::Cancelled { fee }]);
     }
     // A card that has paid everything is not saved.
     let bench = open();
     cancel(&bench, &agency(), confirmed(&bench, &agency(), nights(DAY, 1)).id).unwrap();
-    assert_eq!(marks(&bench), [MarkKind::Cancelled { fee: 0 }]);
+    assert_eq!(recovery_records(&bench), [RecoveryRecordKind::Cancelled { fee: 0 }]);
 }
 
 #[test]
@@ -160,7 +163,7 @@ fn a_lost_cancellation_gets_the_fee_of_its_mark_and_charges_nothing() {
     let cancelled = Some(FindingOutcome::Cancelled);
     for (fee, refund, outcome) in [(0, 6_300, cancelled), (2_000, 4_300, cancelled), (16_800, 0, None)] {
         let (bench, booked) = restored();
-        let kind = MarkKind::Cancelled { fee };
+        let kind = RecoveryRecordKind::Cancelled { fee };
         assert_eq!(enter(&bench, &booked, kind), (Some((FindingKind::CancellationLost, outcome)), refund));
         assert_eq!(enter(&bench, &booked, kind), (None, 0));
         catch_up(&bench);
@@ -179,7 +182,7 @@ fn a_guest_who_has_cancelled_pays_no_fee_for_a_no_show() {
     go_to(&bench, "2026-12-24T22:00:00Z");
     bench.call(&staff(hotel().id), NoShow::all(booked.id)).unwrap();
     assert_eq!(
-        enter(&bench, &booked, MarkKind::Cancelled { fee: 0 }),
+        enter(&bench, &booked, RecoveryRecordKind::Cancelled { fee: 0 }),
         (Some((FindingKind::CancellationLost, None)), 0)
     );
     catch_up(&bench);
@@ -191,11 +194,11 @@ fn a_guest_who_has_cancelled_pays_no_fee_for_a_no_show() {
 fn after_a_lost_change_the_card_is_charged_only_when_the_change_is_made_again() {
     for is_made_again in [false, true] {
         let (bench, booked) = booked_with(DEPOSIT);
-        let kind = MarkKind::Changed { number: 1 };
+        let kind = RecoveryRecordKind::Changed { number: 1 };
         assert_eq!(enter(&bench, &booked, kind), (Some((FindingKind::ChangeLost, None)), 0));
         if is_made_again {
             change(&bench, &agency(), &booked, nights(DAY, 1), 1).unwrap();
-            assert_eq!(marks(&bench), [kind]);
+            assert_eq!(recovery_records(&bench), [kind]);
         }
         go_to(&bench, DUE);
         let amounts: Vec<_> = charges(&bench).iter().map(|charge| charge.amount.amount).collect();
@@ -211,7 +214,7 @@ fn a_charge_that_has_waited_for_a_lost_change_follows_it() {
     ];
     for enter_again in changes {
         let (bench, booked) = restored();
-        enter(&bench, &booked, MarkKind::Changed { number: 1 });
+        enter(&bench, &booked, RecoveryRecordKind::Changed { number: 1 });
         catch_up(&bench);
         go_to(&bench, "2026-12-17T16:00:00Z");
         assert_eq!(charges(&bench), []);
@@ -233,7 +236,7 @@ fn a_card_is_not_charged_for_what_the_desk_has_settled_in_the_lost_period() {
     for settle in settlements {
         let (original, booked) = booked_with(DEPOSIT);
         settle(&original, &booked);
-        let [kind] = marks(&original)[..] else { panic!("no mark") };
+        let [kind] = recovery_records(&original)[..] else { panic!("no recovery record") };
 
         let (bench, booked) = restored();
         assert_eq!(enter(&bench, &booked, kind), (Some((FindingKind::ChangeLost, None)), 0));
@@ -248,16 +251,16 @@ fn an_undone_no_show_and_a_waived_fee_leave_a_mark_and_a_charge_of_the_card_none
     let reservation = booked.id;
     go_to(&bench, "2026-12-24T22:00:00Z");
     bench.call(&desk, NoShow::all(reservation)).unwrap();
-    marks(&bench);
+    recovery_records(&bench);
     bench.call(&desk, Undo { reservation, stay: None, expect: None, action: DeskAction::NoShow }).unwrap();
-    assert_eq!(marks(&bench).len(), 1);
+    assert_eq!(recovery_records(&bench).len(), 1);
     bench.call(&desk, NoShow::all(reservation)).unwrap();
-    marks(&bench);
+    recovery_records(&bench);
     bench.call(&desk, WaiveFees { reservation, expect: None }).unwrap();
-    assert_eq!(marks(&bench).len(), 1);
+    assert_eq!(recovery_records(&bench).len(), 1);
 
     let (bench, booked) = booked_with(DEPOSIT);
     go_to(&bench, DUE);
     pay_sum(&bench, &booked, charged(&bench, 14_700).payment.0, Money::new(14_700, booked.currency));
-    assert_eq!(marks(&bench), []);
+    assert_eq!(recovery_records(&bench), []);
 }

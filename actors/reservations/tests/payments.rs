@@ -340,7 +340,10 @@ fn the_cancellation_fee_follows_the_policy_in_the_hotels_time_zone() {
             "{zone} {when}"
         );
         assert_eq!(cancelled.refund(), Some(Refund { amount: back, status: RefundStatus::Pending }));
-        assert_eq!(sent_except_marks(&bench), [refund(paid.id, paid.id.0, back, RefundReason::Cancelled)]);
+        assert_eq!(
+            sent_except_recovery_records(&bench),
+            [refund(paid.id, paid.id.0, back, RefundReason::Cancelled)]
+        );
         assert_eq!(bench.effects(), mails(paid.id, Occasion::Cancelled));
         assert_eq!(bench.violations(), [] as [String; 0]);
     }
@@ -369,7 +372,7 @@ fn a_non_refundable_rate_refunds_nothing_and_a_hold_is_free_to_cancel() {
     bench.sent::<Payments>();
     let cancelled = cancel(&bench, &user("ann"), paid.id).unwrap();
     assert_eq!((cancelled.penalty(), cancelled.refund()), (9_450, None));
-    assert_eq!(sent_except_marks(&bench), []);
+    assert_eq!(sent_except_recovery_records(&bench), []);
 }
 
 #[test]
@@ -404,7 +407,10 @@ fn refunds_by_staff_and_by_cancellation_add_up() {
     let cancelled = cancel(&bench, &ann, paid.id).unwrap();
     assert_eq!(cancelled.refund(), Some(Refund { amount: 9_000, status: RefundStatus::Pending }));
     // Payments gets the total, because another refund may be on its way there.
-    assert_eq!(sent_except_marks(&bench), [refund(paid.id, paid.id.0, 10_500, RefundReason::Cancelled)]);
+    assert_eq!(
+        sent_except_recovery_records(&bench),
+        [refund(paid.id, paid.id.0, 10_500, RefundReason::Cancelled)]
+    );
     // A refund by staff settles before payments has started that of the cancellation.
     assert_eq!(changed(Succeeded, (1_600, 0, 0)), (Some((8_900, RefundStatus::Pending)), 1_600));
     changed(Pending, (1_600, 8_900, 0));
@@ -431,7 +437,10 @@ fn a_refund_that_fails_before_the_cancellation_is_part_of_what_is_owed() {
     bench.sent::<Payments>();
     let cancelled = cancel(&bench, &ann, paid.id).unwrap();
     assert_eq!(cancelled.refund(), Some(Refund { amount: 10_500, status: RefundStatus::Pending }));
-    assert_eq!(sent_except_marks(&bench), [refund(paid.id, paid.id.0, 10_500, RefundReason::Cancelled)]);
+    assert_eq!(
+        sent_except_recovery_records(&bench),
+        [refund(paid.id, paid.id.0, 10_500, RefundReason::Cancelled)]
+    );
 }
 
 #[test]

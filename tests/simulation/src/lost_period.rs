@@ -97,13 +97,14 @@ impl World {
 
     /// The guests cancel, the bank learns of it, and the remaining booking is charged.
     pub fn cancel_and_charge(&mut self, bookings: &Bookings) -> Result<(), Violation> {
-        let marks = self.bank.marks();
+        let records = self.bank.recovery_records();
         for reservation in bookings.cancelled {
             let request = Cancel { reservation, expect: None, penalty: None };
             self.call::<Reservations, _>(&administrator(), request)?.map_err(refused)?;
         }
-        // Bounded and not checked, so that a product without marks fails where it does harm.
-        let _ = self.perform_until("the marks", |world| Ok(world.bank.marks() >= marks + 2));
+        // Bounded and not checked, so that a product without recovery records fails where it does harm.
+        let _ = self
+            .perform_until("the recovery records", |world| Ok(world.bank.recovery_records() >= records + 2));
         self.perform_until("the refund", |world| Ok(world.kept_of(bookings.cancelled[0]).1 == 0))?;
         trace::note("the rest of a deposit becomes due");
         self.cluster.jump((bookings.due_at - machine::now().seconds()).max(0) + 1)?;

@@ -17,9 +17,9 @@ mod fail;
 mod finding;
 mod import;
 mod intent_reported;
-mod mark;
 mod mismatch;
 mod pass;
+mod recovery_record;
 mod refund;
 mod refund_reported;
 mod refunds_found;
@@ -67,8 +67,8 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::RecordEpoch(request) => pass::record_epoch(turn, request).into(),
         Command::ResumeCharges(request) => pass::resume_charges(turn, request).into(),
         Command::EnterSavedCard(request) => enter_intent::enter_saved_card(turn, request).into(),
-        Command::LeaveMark(request) => mark::leave(turn, request.mark).into(),
-        Command::EnterMark(request) => mark::enter(turn, request.mark).into(),
+        Command::WriteRecoveryRecord(request) => recovery_record::write(turn, request.record).into(),
+        Command::EnterRecoveryRecord(request) => recovery_record::enter(turn, request.record).into(),
         Command::ReportFinding(request) => finding::reported(turn, request).into(),
         Command::SetBankAccount(request) => account::set(turn, request)?.into(),
         Command::RemoveBankAccount(request) => account::remove(turn, request.hotel)?.into(),

@@ -83,7 +83,7 @@ pub(super) struct BankRefund {
     pub payment_intent: Option<serde_json::Value>,
 }
 
-/// A Customer. Marks and epochs are customers too.
+/// A Customer. Recovery records and epochs are customers too.
 #[derive(Debug, Clone, Deserialize)]
 pub(super) struct Customer {
     pub id: String,

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::{
-    BankReport, BankReported, EnterIntent, EnterMark, EnterSavedCard, FoundRefund, IntentState, Mark, Pass,
-    Payable, Recorded,
+    BankReport, BankReported, EnterIntent, EnterRecoveryRecord, EnterSavedCard, FoundRefund, IntentState,
+    Pass, Payable, Recorded, RecoveryRecord,
 };
 use contracts::privacy::AddressHash;
 use contracts::reservations::{
@@ -86,19 +86,21 @@ impl Reconciliation<'_> {
         result
     }
 
-    pub(super) async fn compare_marks(&self, marks: Vec<Mark>) -> Result<(), Why> {
+    pub(super) async fn compare_recovery_records(&self, records: Vec<RecoveryRecord>) -> Result<(), Why> {
         let own = self.of_own_payments(
-            marks,
-            |mark| mark.payment,
-            |mark, record| mark.reservation == record.reservation,
+            records,
+            |record| record.payment,
+            |record, payment| record.reservation == payment.reservation,
         );
-        let mut marks = own.await?;
-        marks.reverse();
+        let mut records = own.await?;
+        records.reverse();
         let mut result = Ok(());
-        for (mark, state) in self.with_states(marks, |mark| (mark.reservation, mark.payment)).await? {
-            if state.is_none_or(|state| state.lacks(mark.kind)) {
-                tracing::warn!(reservation = %mark.reservation, "the bank has the mark of a cancellation or a change that is missing here");
-                result = self.call(EnterMark { mark }).await.and(result);
+        for (record, state) in
+            self.with_states(records, |record| (record.reservation, record.payment)).await?
+        {
+            if state.is_none_or(|state| state.lacks(record.kind)) {
+                tracing::warn!(reservation = %record.reservation, "the bank has the recovery record of a cancellation or a change that is missing here");
+                result = self.call(EnterRecoveryRecord { record }).await.and(result);
             }
         }
         result

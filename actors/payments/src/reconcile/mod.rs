@@ -159,10 +159,11 @@ impl Reconciliation<'_> {
                 let next = self.compare_disputes(pass.from, after.as_deref()).await?;
                 next.map(|last| PassStep::Disputes { after: Some(last) })
             }
-            PassStep::Marks { after } => {
-                let page = self.bank.list_marks(bank_from, after.as_deref()).await.map_err(away)?;
-                self.compare_marks(page.items).await?;
-                page.next.map(|last| PassStep::Marks { after: Some(last) })
+            PassStep::RecoveryRecords { after } => {
+                let page =
+                    self.bank.list_recovery_records(bank_from, after.as_deref()).await.map_err(away)?;
+                self.compare_recovery_records(page.items).await?;
+                page.next.map(|last| PassStep::RecoveryRecords { after: Some(last) })
             }
             PassStep::Payments { after } => {
                 let (last, in_progress) = self.compare_payments(period, after).await?;
@@ -269,8 +270,8 @@ fn next_step(pass: &Pass) -> Option<PassStep> {
         PassStep::Intents { .. } => PassStep::SavedCards { after: None },
         PassStep::SavedCards { .. } => PassStep::Refunds { after: None },
         PassStep::Refunds { .. } => PassStep::Disputes { after: None },
-        PassStep::Disputes { .. } => PassStep::Marks { after: None },
-        PassStep::Marks { .. } => PassStep::Payments { after: None },
+        PassStep::Disputes { .. } => PassStep::RecoveryRecords { after: None },
+        PassStep::RecoveryRecords { .. } => PassStep::Payments { after: None },
         // The last step would tell staff that the bank lacks payments which were only not read.
         PassStep::Payments { .. } if lacks_charges => return None,
         PassStep::Payments { .. } => PassStep::Reservations { after: None },
@@ -284,7 +285,7 @@ const fn name(step: &PassStep) -> &'static str {
         PassStep::SavedCards { .. } => "the bank's saved cards",
         PassStep::Refunds { .. } => "the bank's refunds",
         PassStep::Disputes { .. } => "the bank's disputes",
-        PassStep::Marks { .. } => "the marks of cancellations at the bank",
+        PassStep::RecoveryRecords { .. } => "the recovery records of cancellations at the bank",
         PassStep::Payments { .. } => "captured payments",
         PassStep::Reservations { .. } => "paid reservations",
     }

@@ -253,7 +253,7 @@ impl Service for FakeReservations {
             reservations::Command::RefundChanged(_)
             | reservations::Command::BeginPass(_)
             | reservations::Command::ChargePostponed(_)
-            | reservations::Command::ReconcileMark(_)
+            | reservations::Command::ReconcileRecoveryRecord(_)
             | reservations::Command::MarkReconciled(_)
             | reservations::Command::PaymentAccepted(_) => {}
             other => panic!("unexpected: {other:?}"),

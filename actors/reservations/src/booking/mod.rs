@@ -169,7 +169,7 @@ fn save_with(
     dues::credit::audit(turn, before.as_ref(), &reservation);
     dues::collect::update_request(turn, before.as_ref(), &mut reservation);
     dues::collect::update_balance(turn, before.as_ref(), &reservation);
-    bank::reconciliation::leave_mark(turn, before.as_ref(), &mut reservation);
+    bank::reconciliation::write_recovery_record(turn, before.as_ref(), &mut reservation);
     sale::unpaid::update(turn, before.as_ref(), &reservation);
     let known = before.as_ref().map_or(0, |before| before.timeline.len());
     for entry in reservation.timeline.iter_mut().skip(known) {

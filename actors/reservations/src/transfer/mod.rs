@@ -27,8 +27,8 @@ fn detach(reservation: &mut Reservation) {
     reservation.changes = Changes { number, agreed_total, ..Changes::default() };
     let is_confirmed = reservation.email_check.is_confirmed;
     reservation.email_check = EmailCheck { is_confirmed, ..EmailCheck::default() };
-    reservation.lost_change = u16::from(reservation.marked_changes < reservation.lost_change);
-    (reservation.marked_changes, reservation.card_attempts, reservation.hold_command) = (0, 0, None);
+    reservation.lost_change = u16::from(reservation.changes_at_bank < reservation.lost_change);
+    (reservation.changes_at_bank, reservation.card_attempts, reservation.hold_command) = (0, 0, None);
     reservation.owner = Owner::Hotel(reservation.hotel);
     reservation.collection = reservation.payment_request().map(Collection::Requested);
     reservation.company_invoices.clear();

@@ -335,10 +335,10 @@ pub fn refunds_ordered(bench: &ReservationBench) -> Vec<(u128, i64, RefundReason
     bench.sent::<contracts::payments::Payments>().into_iter().filter_map(order).collect()
 }
 
-/// The messages to `payments`. The marks of cancellations have tests of their own.
-pub fn sent_except_marks(bench: &ReservationBench) -> Vec<contracts::payments::Command> {
+/// The messages to `payments`. The recovery records of cancellations have tests of their own.
+pub fn sent_except_recovery_records(bench: &ReservationBench) -> Vec<contracts::payments::Command> {
     let mut sent = bench.sent::<contracts::payments::Payments>();
-    sent.retain(|command| !matches!(command, contracts::payments::Command::LeaveMark(_)));
+    sent.retain(|command| !matches!(command, contracts::payments::Command::WriteRecoveryRecord(_)));
     sent
 }
 

@@ -8,12 +8,12 @@ mod dispute;
 mod finding;
 mod imported;
 mod invalid;
-mod mark;
 mod payable;
 mod payment;
 mod privacy;
 mod receipt;
 mod reconciliation;
+mod recovery_record;
 mod refund;
 mod refusal;
 
@@ -37,7 +37,6 @@ pub use finding::{
 };
 pub use imported::ImportPayment;
 pub use invalid::InvalidField;
-pub use mark::{EnterMark, LeaveMark, Mark, MarkKind};
 pub use payable::{NotPayable, Payable, rooms_text};
 pub use payment::{
     Attention, AwaitPayment, CancelPayment, Failure, GetPayment, GuestReturned, ListChangedPayments,
@@ -52,6 +51,7 @@ pub use reconciliation::{
     ReconciledUntil, ReconciliationHealth, RecordEpoch, Recorded, ResumeCharges, StartReconciliation,
     reconcile_from,
 };
+pub use recovery_record::{EnterRecoveryRecord, RecoveryRecord, RecoveryRecordKind, WriteRecoveryRecord};
 pub use refund::{
     Refund, RefundPayment, RefundReason, RefundStatus, RefundSums, RequestRefund, RetryRefund, SettleRefund,
     SettledRefunds,
@@ -96,8 +96,8 @@ protocol::contract! {
         SetBankMode,
         ResumeCharges,
         EnterSavedCard,
-        LeaveMark,
-        EnterMark,
+        WriteRecoveryRecord,
+        EnterRecoveryRecord,
         ReportFinding,
         ImportPayment,
         SetBankAccount,

@@ -208,7 +208,7 @@ pub use privacy::{
 };
 pub use reconciliation::{
     BeginPass, BookingState, ChargePostponed, CompareCaptured, Compared, GetBookingStates, GetReceiptDetails,
-    GetReconciledUntil, ListPaid, MarkReconciled, PaidReservation, ReconcileMark, ReconcilePayment,
+    GetReconciledUntil, ListPaid, MarkReconciled, PaidReservation, ReconcilePayment, ReconcileRecoveryRecord,
     ResumeCharges,
 };
 pub use refusal::{CurrencyUse, Refusal};
@@ -339,7 +339,7 @@ protocol::contract! {
         SetBankMode,
         ResumeCharges,
         ChargePostponed,
-        ReconcileMark,
+        ReconcileRecoveryRecord,
         Reindex,
         KeepReply,
         BeginExport,

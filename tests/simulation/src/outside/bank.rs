@@ -217,8 +217,8 @@ impl Bank {
         self.intents().into_iter().filter(|intent| intent.is_undecided).collect()
     }
 
-    /// The number of marks. The customers of bookings have no address.
-    pub fn marks(&self) -> usize {
+    /// The number of recovery records. The customers of bookings have no address.
+    pub fn recovery_records(&self) -> usize {
         let form =
             [("email", "auberge-marks-simulation@example.com".to_owned()), ("limit", "100".to_owned())];
         self.sandbox.request(false, "/v1/customers", &form, None).1["data"].as_array().map_or(0, Vec::len)

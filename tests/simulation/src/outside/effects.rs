@@ -105,7 +105,7 @@ impl World {
             | Effect::Cancel { .. }
             | Effect::Refund { .. }
             | Effect::RefundAll { .. }
-            | Effect::LeaveMark { .. }
+            | Effect::WriteRecoveryRecord { .. }
             | Effect::FindRefunds { .. }
             | Effect::FindDisputes { .. }
             | Effect::ReconcileAccount { .. }

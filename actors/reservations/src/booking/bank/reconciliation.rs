@@ -1,9 +1,9 @@
-//! A reservation differs from its payments or from its marks at the bank, because one of the groups has lost entries. Only facts are
+//! A reservation differs from its payments or from its recovery records at the bank, because one of the groups has lost entries. Only facts are
 //! entered again. No fee is inferred from the money that is left: staff decides.
 
 use contracts::payments::{
-    CapturedPayment, FindingKind, FindingOutcome, LeaveMark, Mark, MarkKind, PAGE_MAX, PaymentReconciled,
-    PaymentUnmatched, RefundReason, ReportFinding,
+    CapturedPayment, FindingKind, FindingOutcome, PAGE_MAX, PaymentReconciled, PaymentUnmatched,
+    RecoveryRecord, RecoveryRecordKind, RefundReason, ReportFinding, WriteRecoveryRecord,
 };
 use contracts::reservations::{
     BeginPass, BookingState, CompareCaptured, Compared, FeeKind, FolioItem, GetBookingStates, ListPaid,
@@ -68,13 +68,13 @@ fn booking_state(found: &Reservation) -> BookingState {
         was_confirmed: found.was_confirmed(),
         was_cancelled: found.has_event(TimelineEvent::Cancelled) || found.lost_change == u16::MAX,
         is_card_since_loss: false,
-        change: found.marked_changes.max(found.lost_change),
+        change: found.changes_at_bank.max(found.lost_change),
         updated_at: found.updated_at,
     }
 }
 
 /// Has the bank record that a reservation which is written was cancelled, or that its saved card owes another amount.
-pub(in crate::booking) fn leave_mark(
+pub(in crate::booking) fn write_recovery_record(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
     after: &mut Reservation,
@@ -85,20 +85,23 @@ pub(in crate::booking) fn leave_mark(
     let Some(payment) = card.or_else(by_card) else { return };
     let kind = match after.state {
         State::Cancelled { by: Some(_), .. } if before.status() != Status::Cancelled => {
-            MarkKind::Cancelled { fee: (fees(after) - after.folio.discount_on_stay()).max(0) }
+            RecoveryRecordKind::Cancelled { fee: (fees(after) - after.folio.discount_on_stay()).max(0) }
         }
         State::Cancelled { .. } => return,
         _ if card.is_some() && is_hidden_from_bank(before, after) => {
-            after.marked_changes = after.marked_changes.saturating_add(1).min(u16::MAX - 1);
+            after.changes_at_bank = after.changes_at_bank.saturating_add(1).min(u16::MAX - 1);
             // The last lost change is entered again. A charge may have become due meanwhile.
-            if after.marked_changes == after.lost_change {
+            if after.changes_at_bank == after.lost_change {
                 turn.schedule(turn.now(), Timer::Collect(after.id));
             }
-            MarkKind::Changed { number: after.marked_changes }
+            RecoveryRecordKind::Changed { number: after.changes_at_bank }
         }
         _ => return,
     };
-    turn.emit(after.id.0, LeaveMark { mark: Mark { reservation: after.id, payment, kind } });
+    turn.emit(
+        after.id.0,
+        WriteRecoveryRecord { record: RecoveryRecord { reservation: after.id, payment, kind } },
+    );
 }
 
 /// Whether a restored `before` would charge its card wrongly, and no charge at the bank shows why.
@@ -118,13 +121,13 @@ fn fees(reservation: &Reservation) -> i64 {
 }
 
 /// A booking that was lost as a whole has a finding of its own.
-pub(crate) fn reconcile_mark(turn: &mut Turn<'_, Reservations>, mark: Mark) {
-    let lacks = |found: &Reservation| found.was_confirmed() && booking_state(found).lacks(mark.kind);
-    let Some(mut reservation) = find(turn, mark.reservation).filter(lacks) else { return };
+pub(crate) fn reconcile_recovery_record(turn: &mut Turn<'_, Reservations>, record: RecoveryRecord) {
+    let lacks = |found: &Reservation| found.was_confirmed() && booking_state(found).lacks(record.kind);
+    let Some(mut reservation) = find(turn, record.reservation).filter(lacks) else { return };
     let now = clock::now(turn, reservation.hotel);
-    let (kind, is_settled) = match mark.kind {
-        MarkKind::Cancelled { fee } if reservation.status() == Status::Confirmed => {
-            // The bank's dashboard can edit a mark.
+    let (kind, is_settled) = match record.kind {
+        RecoveryRecordKind::Cancelled { fee } if reservation.status() == Status::Confirmed => {
+            // The bank's dashboard can edit a recovery record.
             let fee =
                 fee.saturating_sub(fees(&reservation)).clamp(0, *reservation.currency.charge_limits().end());
             cancel_again(turn, &mut reservation, fee, now);
@@ -135,17 +138,17 @@ pub(crate) fn reconcile_mark(turn: &mut Turn<'_, Reservations>, mark: Mark) {
             (FindingKind::CancellationLost, reservation.totals().due == 0)
         }
         // The desk has recorded an arrival or a no-show since.
-        MarkKind::Cancelled { .. } => {
+        RecoveryRecordKind::Cancelled { .. } => {
             reservation.lost_change = u16::MAX;
             (FindingKind::CancellationLost, false)
         }
-        MarkKind::Changed { number } => {
+        RecoveryRecordKind::Changed { number } => {
             reservation.lost_change = number;
             (FindingKind::ChangeLost, false)
         }
     };
     collect::restart(turn, &mut reservation);
-    report(turn, &reservation, mark.payment, kind, is_settled.then_some(FindingOutcome::Cancelled));
+    report(turn, &reservation, record.payment, kind, is_settled.then_some(FindingOutcome::Cancelled));
     save(turn, reservation, now);
 }
 
@@ -234,7 +237,7 @@ fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Opti
     Some(outcome)
 }
 
-/// A refund shows that the reservation was cancelled, and there is no mark with the fee. The money that is left may be a fee, or a
+/// A refund shows that the reservation was cancelled, and there is no recovery record with the fee. The money that is left may be a fee, or a
 /// refund that never reached the bank, so it stays on the folio as owed to the guest.
 fn cancel_by_refund(
     turn: &mut Turn<'_, Reservations>,

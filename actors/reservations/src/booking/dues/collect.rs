@@ -110,7 +110,7 @@ fn is_set_back(turn: &Turn<'_, Reservations>) -> bool {
 
 /// After a lost change, the amount that is due is unknown. After a lost cancellation, its fee may have been waived or paid in cash.
 fn is_left_to_staff(reservation: &Reservation) -> bool {
-    reservation.marked_changes < reservation.lost_change
+    reservation.changes_at_bank < reservation.lost_change
         || matches!(reservation.state, State::Cancelled { by: None, .. })
 }
 

@@ -113,8 +113,8 @@ pub enum PassStep {
     Reservations { after: Option<(Timestamp, ReservationId)> },
     /// Cards that the bank has saved without a charge, and whose payments or bookings were lost.
     SavedCards { after: Option<String> },
-    /// [Marks](super::Mark) that their reservations lack.
-    Marks { after: Option<String> },
+    /// [Recovery records](super::RecoveryRecord) that their reservations lack.
+    RecoveryRecords { after: Option<String> },
     /// Disputes that are new or have changed.
     Disputes { after: Option<String> },
 }

@@ -5,7 +5,7 @@ use protocol::{Access, Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::Status;
-use crate::payments::{CapturedPayment, Mark, MarkKind, Payable, ReconciledUntil};
+use crate::payments::{CapturedPayment, Payable, ReconciledUntil, RecoveryRecord, RecoveryRecordKind};
 
 /// Only `payments` sends it.
 const BILLING: Access = Access::services(&["payments"]);
@@ -54,11 +54,11 @@ pub struct ChargePostponed {
     pub payment: PaymentId,
 }
 
-/// The bank has a mark that its reservation may lack. If it does, the answer is the event [`crate::payments::ReportFinding`].
+/// The bank has a recovery record that its reservation may lack. If it does, the answer is the event [`crate::payments::ReportFinding`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.mark.reservation.slot()), access = BILLING)]
-pub struct ReconcileMark {
-    pub mark: Mark,
+#[request(reply = (), route = Route::Slot(self.record.reservation.slot()), access = BILLING)]
+pub struct ReconcileRecoveryRecord {
+    pub record: RecoveryRecord,
 }
 
 /// Reads the states of the reservations of payments, in their order; `None` for one that does not exist. All are of one shard.
@@ -72,7 +72,7 @@ pub struct GetBookingStates {
     pub payments: Vec<(ReservationId, PaymentId)>,
 }
 
-/// The facts of a reservation that are compared with the saved cards and the marks at the bank.
+/// The facts of a reservation that are compared with the saved cards and the recovery records at the bank.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookingState {
     pub status: Status,
@@ -87,11 +87,11 @@ pub struct BookingState {
 }
 
 impl BookingState {
-    /// Whether the event of a mark is missing.
-    pub const fn lacks(&self, kind: MarkKind) -> bool {
+    /// Whether the event of a recovery record is missing.
+    pub const fn lacks(&self, kind: RecoveryRecordKind) -> bool {
         match kind {
-            MarkKind::Cancelled { .. } => !self.was_cancelled,
-            MarkKind::Changed { number } => !self.was_cancelled && self.change < number,
+            RecoveryRecordKind::Cancelled { .. } => !self.was_cancelled,
+            RecoveryRecordKind::Changed { number } => !self.was_cancelled && self.change < number,
         }
     }
 }

@@ -116,10 +116,10 @@ pub struct Reservation {
     pub is_day_use: bool,
     /// The bank for tests that was in use when it was booked. `None` for real bookings, and for those of imports and portals.
     pub test_bank: Option<crate::payments::BankMode>,
-    /// The number of changes that have left a [mark](crate::payments::MarkKind::Changed) at the bank.
-    pub marked_changes: u16,
+    /// The number of changes that have a [recovery record](crate::payments::RecoveryRecordKind::Changed) at the bank.
+    pub changes_at_bank: u16,
     /// The number of such a change that a restore or a recovery has lost, [`u16::MAX`] for a cancellation that could not be entered
-    /// again, or 0. While `marked_changes` is lower, only staff collects money.
+    /// again, or 0. While `changes_at_bank` is lower, only staff collects money.
     pub lost_change: u16,
     /// The limit of the charges of `card`.
     pub mandate: Option<Box<Mandate>>,
@@ -220,7 +220,7 @@ impl Reservation {
             invited_to_register: false,
             is_day_use: false,
             test_bank: None,
-            marked_changes: 0,
+            changes_at_bank: 0,
             lost_change: 0,
             mandate: None,
             company: None,

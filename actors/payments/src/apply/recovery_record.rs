@@ -1,0 +1,41 @@
+//! Recovery records at the bank: writes one for reservations, and returns one that reservations has lost.
+
+use contracts::payments::{CapturedPayment, FindingKind, FindingOutcome, RecoveryRecord, RecoveryRecordKind};
+use contracts::reservations::{ReconcilePayment, ReconcileRecoveryRecord};
+use protocol::codec;
+
+use super::{T, bank_mode, finding};
+use crate::Effect;
+use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS};
+
+/// Also if this group has lost the payment.
+pub(super) fn write(turn: &mut T<'_>, record: RecoveryRecord) {
+    let payment = turn.get(&PAYMENTS, &record.payment);
+    if !payment.is_some_and(|payment| payment.is_imported || bank_mode::is_of_earlier_test(turn, &payment)) {
+        turn.effect(
+            codec::hash128(&[b"mark", &record.reservation.0.to_be_bytes()]),
+            &Effect::WriteRecoveryRecord { record },
+        );
+    }
+}
+
+pub(super) fn enter(turn: &mut T<'_>, record: RecoveryRecord) {
+    let reservation = record.reservation;
+    // The refunds of a cancellation depend on all payments. Without `cancelled`, the fee is that of the recovery record.
+    for ((_, id), ()) in turn.scan(&OF_RESERVATION, &reservation, usize::MAX) {
+        if let Some(payment) = turn.get(&PAYMENTS, &id).and_then(|payment| payment.to_captured()) {
+            turn.emit(
+                reservation.0,
+                ReconcilePayment { payment: CapturedPayment { cancelled: false, ..payment } },
+            );
+        }
+    }
+    turn.emit(reservation.0, ReconcileRecoveryRecord { record });
+    // A guest who has saved a card and cancelled for free has lost nothing.
+    let is_lost =
+        turn.get(&FINDINGS, &record.payment).is_some_and(|found| found.kind == FindingKind::BookingLost);
+    let is_unpaid = turn.get(&PAYMENTS, &record.payment).is_some_and(|payment| payment.captured == 0);
+    if is_lost && is_unpaid && record.kind == (RecoveryRecordKind::Cancelled { fee: 0 }) {
+        finding::end(turn, record.payment, FindingOutcome::Cancelled, None);
+    }
+}

@@ -1,0 +1,60 @@
+//! Recovery records at the bank. Like an [epoch](super::epoch), each is a customer with an address that is derived from the store's name. So
+//! they can be listed by the time of their creation, which metadata that is added to an old intent could not.
+
+use contracts::payments::{RecoveryRecord, RecoveryRecordKind};
+use protocol::Timestamp;
+
+use super::client::Bank;
+use super::error::BankError;
+use super::lists::Page;
+use super::objects::Customer;
+
+impl Bank {
+    /// Safe to repeat.
+    pub(crate) async fn write_recovery_record(&self, record: RecoveryRecord) -> Result<(), BankError> {
+        let (description, fact) = match record.kind {
+            RecoveryRecordKind::Cancelled { fee } => {
+                ("cancelled", ("metadata[cancellation_fee]", fee.to_string()))
+            }
+            RecoveryRecordKind::Changed { number } => ("changed", ("metadata[change]", number.to_string())),
+        };
+        let form = vec![
+            ("email", self.recovery_address()),
+            ("description", format!("Auberge: a booking was {description}. Do not delete.")),
+            ("metadata[reservation]", record.reservation.to_string()),
+            ("metadata[payment]", record.payment.to_string()),
+            fact,
+        ];
+        self.post::<Customer>("/v1/customers", form, None).await.map(drop)
+    }
+
+    /// The recovery records that were written since `from`.
+    pub(crate) async fn list_recovery_records(
+        &self,
+        from: Timestamp,
+        after: Option<&str>,
+    ) -> Result<Page<RecoveryRecord>, BankError> {
+        self.list(
+            ("/v1/customers", vec![("email", self.recovery_address())]),
+            (from, Vec::new()),
+            after,
+            parse,
+        )
+        .await
+    }
+
+    fn recovery_address(&self) -> String {
+        format!("auberge-marks-{}@example.com", self.installation)
+    }
+}
+
+fn parse(customer: &Customer) -> Option<RecoveryRecord> {
+    let metadata = customer.metadata.as_ref()?;
+    let kind = match metadata.get("cancellation_fee") {
+        Some(fee) => RecoveryRecordKind::Cancelled { fee: fee.parse::<u64>().ok()?.try_into().ok()? },
+        None => RecoveryRecordKind::Changed { number: metadata.get("change")?.parse().ok()? },
+    };
+    let (reservation, payment) =
+        (metadata.get("reservation")?.parse().ok()?, metadata.get("payment")?.parse().ok()?);
+    Some(RecoveryRecord { reservation, payment, kind })
+}
