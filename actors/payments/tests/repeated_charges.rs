@@ -108,7 +108,7 @@ fn a_shard_that_was_set_back_postpones_charges_until_a_pass_has_caught_up() {
 }
 
 #[tokio::test]
-async fn a_mark_comes_back_from_the_bank_and_ends_the_finding_of_a_free_cancellation() {
+async fn a_recovery_record_comes_back_from_the_bank_and_ends_the_finding_of_a_free_cancellation() {
     let world = World::new().await;
     let record =
         |n: u64, kind| RecoveryRecord { reservation: reservation(n), payment: PaymentId(n.into()), kind };

@@ -159,7 +159,7 @@ fn a_cancellation_leaves_its_fee_at_the_bank_also_without_a_refund() {
 }
 
 #[test]
-fn a_lost_cancellation_gets_the_fee_of_its_mark_and_charges_nothing() {
+fn a_lost_cancellation_gets_the_fee_of_its_recovery_record_and_charges_nothing() {
     let cancelled = Some(FindingOutcome::Cancelled);
     for (fee, refund, outcome) in [(0, 6_300, cancelled), (2_000, 4_300, cancelled), (16_800, 0, None)] {
         let (bench, booked) = restored();
@@ -246,7 +246,7 @@ fn a_card_is_not_charged_for_what_the_desk_has_settled_in_the_lost_period() {
 }
 
 #[test]
-fn an_undone_no_show_and_a_waived_fee_leave_a_mark_and_a_charge_of_the_card_none() {
+fn an_undone_no_show_and_a_waived_fee_write_a_recovery_record_and_a_charge_of_the_card_none() {
     let ((bench, booked), desk) = (booked_with(GUARANTEE), staff(hotel().id));
     let reservation = booked.id;
     go_to(&bench, "2026-12-24T22:00:00Z");

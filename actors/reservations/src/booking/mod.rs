@@ -191,18 +191,18 @@ fn write(
     write_linked(turn, before, after, other_events, now, false)
 }
 
-/// [`write()`], for a reservation that has the records of its guests. `is_moved`: it comes from another server.
+/// [`write()`], for a reservation that has the records of its guests. `is_transferred`: it comes from another server.
 fn write_linked(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
     mut after: Reservation,
     other_events: Vec<Change>,
     now: Timestamp,
-    is_moved: bool,
+    is_transferred: bool,
 ) -> Reservation {
     register::entries::follow(turn, before, &mut after);
     versions::publish(turn, before, &mut after, other_events, now);
-    crate::books::update(turn, before, &after, is_moved);
+    crate::books::update(turn, before, &after, is_transferred);
     lists::filtered::update_index(turn, before, &after);
     lists::stay_index::update(turn, before, &after);
     sale::promotions::count(turn, before, &after);

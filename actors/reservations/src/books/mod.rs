@@ -46,17 +46,17 @@ pub(crate) enum Entering {
     /// It has a past in another system, or in earlier books. That becomes an opening entry, and statistics outside the hashes.
     Opening,
     /// It comes from the export of another server, whose closed days may be here already.
-    Moved,
+    Transferred,
     /// The same for a record that the other server had as [`Self::Opening`].
-    MovedOpening,
+    TransferredOpening,
 }
 
-/// Enters the change of a reservation. `is_moved`: it comes from another server.
+/// Enters the change of a reservation. `is_transferred`: it comes from another server.
 pub(crate) fn update(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
     after: &Reservation,
-    is_moved: bool,
+    is_transferred: bool,
 ) {
     if after.folio.lines.is_empty() && after.payments.is_empty() {
         return;
@@ -65,11 +65,11 @@ pub(crate) fn update(
     for (found, sign) in before.map(|before| (before, -1)).into_iter().chain([(after, 1)]) {
         reservation::add(&mut difference, &books, found, sign);
     }
-    let entering = match (before.is_none() && after.was_imported(), is_moved) {
+    let entering = match (before.is_none() && after.was_imported(), is_transferred) {
         (false, false) => Entering::Posted,
         (true, false) => Entering::Opening,
-        (false, true) => Entering::Moved,
-        (true, true) => Entering::MovedOpening,
+        (false, true) => Entering::Transferred,
+        (true, true) => Entering::TransferredOpening,
     };
     let by = |subject| cash_book::cashier(after, subject);
     books.enter_by(turn, Origin::Reservation(after.id), difference, entering, &by);
@@ -180,14 +180,14 @@ impl Books {
         by: &dyn Fn(Subject) -> Option<String>,
     ) {
         let (id, number) = origin.key();
-        let is_moved = matches!(entering, Entering::Moved | Entering::MovedOpening);
+        let is_transferred = matches!(entering, Entering::Transferred | Entering::TransferredOpening);
         let carried_key = (self.hotel, self.series, id, number);
-        let carried = if is_moved { turn.get(&CARRIED, &carried_key) } else { None };
+        let carried = if is_transferred { turn.get(&CARRIED, &carried_key) } else { None };
         let is_opening = carried.is_none()
             && match entering {
                 Entering::Posted => false,
-                Entering::Opening | Entering::MovedOpening => true,
-                Entering::Moved => !self.is_restored || self.begin_after(&figures),
+                Entering::Opening | Entering::TransferredOpening => true,
+                Entering::Transferred => !self.is_restored || self.begin_after(&figures),
             };
         let recent = first_pick_up_day(HotelClock::of(turn, self.hotel).now);
         let mut changes: BTreeMap<Date, (JournalRow, Figures)> = BTreeMap::new();
@@ -206,7 +206,7 @@ impl Books {
                 .0
                 .retain(|measure, _| !matches!(measure, Measure::PickUp(day) if is_past || *day < recent));
             // An export has the statistics of the past.
-            if is_past && is_opening && date != AT_ONCE && !(is_moved && self.is_restored) {
+            if is_past && is_opening && date != AT_ONCE && !(is_transferred && self.is_restored) {
                 let key = (self.hotel, self.series, date);
                 let mut past = turn.get(&PAST_DAYS, &key).unwrap_or_default();
                 past.add_all(figures.by_account());
@@ -231,7 +231,7 @@ impl Books {
         for (row, _) in changes.values() {
             takings.add(&row.figures);
         }
-        takings.enter(turn, self, origin, is_moved, by);
+        takings.enter(turn, self, origin, is_transferred, by);
         for (date, (row, night)) in changes {
             self.add_to_day(turn, date, row, night, recent);
         }

@@ -51,7 +51,7 @@ impl Ledger {
 
     /// The same account for the import of a payment, which reports count on the day of its posting.
     pub const fn on(self, business_date: Date) -> Self {
-        Self { business_date, entering: Entering::Moved, ..self }
+        Self { business_date, entering: Entering::Transferred, ..self }
     }
 
     /// Whether a record belongs to the present books.

@@ -60,7 +60,7 @@ pub(crate) fn import_invoices(
         if let Some(text) = letterheads.remove(&hash) {
             turn.put(&LETTERHEADS, &(hotel, hash), &text);
         }
-        chain::store(turn, invoice, Entering::Moved);
+        chain::store(turn, invoice, Entering::Transferred);
         // Saving its reservation lists any other document.
         let InvoiceContent { id, subject, issued_at, sequence, .. } = invoice.content;
         if subject.company().is_some() {

@@ -27,7 +27,8 @@ pub(super) fn enter(turn: &mut Turn<'_, Reservations>, content: &InvoiceContent,
     let test_bank = first.and_then(|id| turn.get(&RESERVATIONS, &id)).and_then(|found| found.test_bank);
     let mut books = Books::current(turn, content.hotel);
     // The exported books did not have the documents from before their first day either.
-    let is_earlier = entering == Entering::Moved && books.is_restored && content.issued_on < books.first_day;
+    let is_earlier =
+        entering == Entering::Transferred && books.is_restored && content.issued_on < books.first_day;
     if books.includes(content.currency, test_bank) && !is_earlier {
         // After midnight, the business day of the issue can still be the day before its date.
         let date = content.issued_on.min(books.open_day);

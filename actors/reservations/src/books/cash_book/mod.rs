@@ -140,7 +140,7 @@ impl Takings {
         turn: &mut Turn<'_, Reservations>,
         books: &Books,
         origin: Origin,
-        is_moved: bool,
+        is_transferred: bool,
         by: &dyn Fn(Subject) -> Option<String>,
     ) {
         if matches!(origin, Origin::CashBook(_)) {
@@ -148,7 +148,7 @@ impl Takings {
         }
         for (subject, amount) in self.amounts.into_iter().filter(|(_, amount)| *amount != 0) {
             let drawer = Drawer::of(turn, books);
-            if is_moved {
+            if is_transferred {
                 return Drawer { is_moving: true, ..drawer }.store(turn, books);
             }
             let is_refund = match subject {

@@ -46,7 +46,7 @@ pub(crate) fn insert(
         if !follows(turn, &books, drawer, &entry) {
             return Err(InvalidField::RecordChanged);
         }
-        post(turn, &mut books, drawer, &entry, Entering::Moved);
+        post(turn, &mut books, drawer, &entry, Entering::Transferred);
     }
     if moved.is_last {
         finish(turn, &mut books);
