@@ -262,7 +262,7 @@ fn foreign_crates(folder: &Path) -> Vec<String> {
     names.filter(|name| !CRATES.contains(name)).map(|name| name.replace('-', "_")).collect()
 }
 
-fn sources(folder: &Path) -> Vec<PathBuf> {
+pub(super) fn sources(folder: &Path) -> Vec<PathBuf> {
     let (mut open, mut found) = (vec![folder.to_owned()], Vec::new());
     while let Some(folder) = open.pop() {
         for path in std::fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()) {

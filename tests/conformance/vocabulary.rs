@@ -1,10 +1,12 @@
 //! The rules for money and names, applied to every member and parameter of the documents. A new one is covered as soon as it is there.
+//! Retired words are also kept out of the names of modules and types.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
 use crate::conformance::documents::documents;
+use crate::conformance::turns::sources;
 
 /// Words for totals and balances, which have a currency.
 const TOTALS: [&str; 12] = [
@@ -44,6 +46,18 @@ const RELIED_ON: &[&str] = &[
 
 /// Operations that create nothing with a path, or whose reply is a secret.
 const WITHOUT_LOCATION: [&str; 3] = ["createClient", "createClusterToken", "createDocument"];
+
+/// Words that end no name of a module or type in `reservations`, `payments` and the contracts, each with its replacement.
+const RETIRED: [(&str, &str); 8] = [
+    ("mark", "recovery record"),
+    ("marks", "recovery records"),
+    ("modify", "update, or change"),
+    ("moved", "transferred"),
+    ("rests", "remainders"),
+    ("taken", "room nights"),
+    ("unnumbered", "provisional"),
+    ("wanted", "incoming"),
+];
 
 /// A member of a schema, or a parameter of an operation.
 struct Member<'a> {
@@ -190,4 +204,58 @@ fn a_new_member_that_breaks_a_rule_is_found() {
         json!({"content": {"application/json": {"schema": {"properties": {"dry_run": {}, "guests": {}}}}}});
     let operation = json!({"operationId": "createBlock", "requestBody": body});
     assert_eq!(faults(&json!({"paths": {"/v1/blocks": {"post": operation}}})).len(), 3);
+}
+
+/// The last word of a name in snake case or camel case. It is the noun: `MarkReconciled` is no mark.
+fn last_word(name: &str) -> String {
+    let start = name.rfind(|letter: char| letter == '_' || letter.is_ascii_uppercase()).unwrap_or(0);
+    name[start..].trim_start_matches('_').to_ascii_lowercase()
+}
+
+/// One line for each module or type that a source file declares with a retired word.
+fn retired_names(source: &str) -> Vec<String> {
+    let mut found = Vec::new();
+    for line in source.lines() {
+        let code = line.split("//").next().unwrap_or_default();
+        let tokens: Vec<&str> =
+            code.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').collect();
+        for (keyword, name) in tokens.iter().zip(&tokens[1..]) {
+            if !["mod", "struct", "enum", "type", "trait"].contains(keyword) {
+                continue;
+            }
+            let noun = last_word(name);
+            if let Some((_, term)) = RETIRED.iter().find(|(word, _)| *word == noun) {
+                found.push(format!("{name}: use \"{term}\""));
+            }
+        }
+    }
+    found
+}
+
+#[test]
+fn modules_and_types_have_no_retired_names() {
+    let actors = test_support::workspace().join("actors");
+    let mut found = Vec::new();
+    for folder in ["reservations/src", "payments/src", "shared/contracts/src"] {
+        let files = sources(&actors.join(folder));
+        assert!(!files.is_empty(), "{folder} has no sources");
+        for file in files {
+            let names = retired_names(&std::fs::read_to_string(&file).unwrap());
+            found.extend(names.iter().map(|name| format!("{}: {name}", file.display())));
+        }
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn a_retired_name_is_found() {
+    for (source, count) in [
+        ("pub(crate) mod modify;", 1),
+        ("pub struct LeaveMark {", 1),
+        ("mod bank_marks;", 1),
+        ("pub struct MarkReconciled {", 0),
+        ("// The room type taken.", 0),
+    ] {
+        assert_eq!(retired_names(source).len(), count, "{source}");
+    }
 }
