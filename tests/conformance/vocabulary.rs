@@ -56,7 +56,7 @@ const RETIRED: [(&str, &str); 8] = [
     ("rests", "remainders"),
     ("taken", "room nights"),
     ("unnumbered", "provisional"),
-    ("wanted", "incoming"),
+    ("wanted", "a noun"),
 ];
 
 /// A member of a schema, or a parameter of an operation.
@@ -225,7 +225,7 @@ fn retired_names(source: &str) -> Vec<String> {
             }
             let noun = last_word(name);
             if let Some((_, term)) = RETIRED.iter().find(|(word, _)| *word == noun) {
-                found.push(format!("{name}: use \"{term}\""));
+                found.push(format!("{name}: use {term}"));
             }
         }
     }

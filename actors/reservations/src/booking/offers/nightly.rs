@@ -11,7 +11,7 @@ use domain::{Currency, Date, RatePlan, RatePlanId, Rates, RoomUse, StayDates};
 use super::discounts::{Discount, Discounts};
 
 /// The stay to price.
-pub(super) struct Wanted<'a> {
+pub(super) struct StayToPrice<'a> {
     pub stay: StayDates,
     /// The guests of each room.
     pub parties: Vec<RoomParty>,
@@ -38,7 +38,7 @@ pub(super) struct Priced {
     pub can_have_code: bool,
 }
 
-impl Wanted<'_> {
+impl StayToPrice<'_> {
     /// `None` if the rate plan has no price for some night.
     pub fn price<C>(&self, rates: &Rates<'_, C>, plan: &RatePlan) -> Option<Priced>
     where

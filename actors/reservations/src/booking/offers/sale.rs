@@ -14,7 +14,7 @@ use jiff::tz::TimeZone;
 use protocol::{Principal, Timestamp};
 
 use super::discounts::{self, Discounts};
-use super::nightly::Wanted;
+use super::nightly::StayToPrice;
 use crate::booking::cancel::{Caller, cancelled_by};
 use crate::booking::change::{dates, kept_nights, terms};
 use crate::booking::sale::deposit;
@@ -79,7 +79,7 @@ pub(super) struct Sale<'a> {
     own: Option<&'a Own<'a>>,
     check_in: zone::CheckIn,
     nights_over: u8,
-    /// See [`Wanted`].
+    /// See [`StayToPrice`].
     discounts: Discounts<'a>,
     agreed: [Discounts<'a>; 2],
     booked_discounts: Option<BookedDiscounts>,
@@ -161,7 +161,7 @@ impl<'a> Sale<'a> {
         }
         let first_open = self.stay.check_in().plus_days(self.nights_over.into());
         let own = self.own.filter(|own| own.found.currency == self.shop.hotel.currency);
-        let wanted = Wanted {
+        let wanted = StayToPrice {
             stay: self.stay,
             parties: distribute(guests, children, rooms),
             discounts: self.discounts,
@@ -215,7 +215,7 @@ impl<'a> Sale<'a> {
         &self,
         stock: &Stock<'_>,
         plan: &RatePlan,
-        wanted: &Wanted<'_>,
+        wanted: &StayToPrice<'_>,
         people: Occupancy<'_>,
     ) -> Option<Quote> {
         let Shop { hotel, now, ref company, .. } = *self.shop;
