@@ -11,15 +11,16 @@ use crate::booking::lists::invariants::StayIndices;
 use crate::booking::lists::{audit_indices, deadlines, filtered};
 use crate::booking::sale::promotions;
 use crate::booking::{consistency, external};
+use crate::events::versions;
 use crate::inventory::chunk::night_at;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::invoices::invariants as invoices;
 use crate::rooms::{outages, segments};
 use crate::state::{
     BOOKING_LIST, BY_EXTERNAL_ID, BY_HOTEL, BY_OWNER, CALENDAR, COUNTED_HOLDS, HOLD_COUNTERS, OPEN_BALANCES,
     PAID, PAYMENT_REQUESTED, PROMOTION_USES, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, rank, short_hash,
 };
-use crate::{changes, guests, zone};
+use crate::{guests, zone};
 
 /// A number of rooms for each room type and night.
 type Rooms = BTreeMap<(RoomTypeId, Date), i64>;
@@ -33,7 +34,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     let mut accounts = crate::companies::invariants::Accounts::default();
     let mut stay_indices = StayIndices::default();
     let to_invoice = invoices::due_reservations(view);
-    let mut privacy = crate::booking::guest::privacy_index::Check::default();
+    let mut privacy = crate::booking::privacy::index::Check::default();
     let mut books = crate::books::invariants::Check::new(view);
     for (_, reservation) in view.all(&RESERVATIONS) {
         violations.extend(books.add(&reservation));
@@ -54,11 +55,11 @@ pub fn all(view: &View<'_>) -> Vec<String> {
         violations.extend(crate::blocks::invariants::a_pick_up_is_indexed(view, &reservation));
         violations.extend(guests::invariants::a_reservation_has_its_guests(view, &reservation));
         violations.extend(a_reservation_is_in_the_list_of_bookings(view, &reservation));
-        of_guests += guests::link::rows(&reservation).len();
+        of_guests += guests::matching::rows(&reservation).len();
         listed += filtered::rows(&reservation).len();
         indexed += rows.len();
         if reservation.status().takes_rooms() {
-            for (place, rooms) in taken::of_reservation(&reservation).taken {
+            for (place, rooms) in room_nights::of_reservation(&reservation).taken {
                 *reserved.entry(place).or_default() += i64::from(rooms);
             }
         }
@@ -90,7 +91,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     violations.extend(guests::invariants::records_are_indexed(view, of_guests));
     violations.extend(the_list_of_bookings_has_no_other_rows(view, listed));
     violations.extend(counters_match_the_holds(view));
-    violations.extend(crate::booking::guest::register::invariants::entries_follow_their_stays(view));
+    violations.extend(crate::booking::register::invariants::entries_follow_their_stays(view));
     violations.extend(deadlines::rows_have_their_deadlines(view));
     violations.extend(the_uses_of_codes_are_counted(view, &uses));
     violations
@@ -190,7 +191,7 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
         || found.payment_request().is_some() != view.has(&PAYMENT_REQUESTED, &(found.hotel, found.id))
         || has_open_balance(found) != view.has(&OPEN_BALANCES, &(found.hotel, found.id))
         || !audit_indices::are_right_for(view, found)
-        || !changes::are_indexed(view, found)
+        || !versions::are_indexed(view, found)
         || !deadlines::is_indexed(view, found)
         || (found.source.external_id().is_some()
             && view.get(&BY_EXTERNAL_ID, &external::key(found.hotel, &found.source)) != Some(found.id))

@@ -21,7 +21,7 @@
 //! - at each hotel, an unpaid hold is counted once for its owner and once for its IP address;
 //! - the quoted price is charged to the cent; a client can only choose to pay part of a folio.
 //!
-//! Subjects, each built on those before it: `inventory`, `books`, `hotel`, `folio`, `rooms`, `guests`,
+//! Subjects, each built on those before it: `events`, `inventory`, `books`, `hotel`, `folio`, `rooms`, `guests`,
 //! `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`, `transfer`. `apply.rs` and `query.rs`
 //! dispatch to them.
 //!
@@ -33,12 +33,12 @@ mod apply;
 mod blocks;
 mod booking;
 mod books;
-mod changes;
 mod clock;
 mod companies;
 mod configure;
 pub mod documents;
 mod effects;
+mod events;
 mod feed_state;
 mod feeds;
 mod folio;
@@ -49,14 +49,13 @@ pub mod invariants;
 mod inventory;
 mod invoices;
 mod mails;
-mod messages;
-mod publish;
 mod query;
 mod reports;
 mod rooms;
 mod shards;
+mod staff_messages;
 mod state;
-mod stay_events;
+mod stored;
 mod test_clock;
 mod timers;
 mod transfer;
@@ -205,12 +204,12 @@ impl Service for Reservations {
             Timer::ForgetHold(id, until) => booking::sale::hold_limits::forget(turn, id, until),
             Timer::SendRefund(reservation) => booking::stay::arrival::send_refund(turn, reservation),
             Timer::Collect(reservation) => booking::dues::collect::wake(turn, reservation),
-            Timer::InviteToRegister(reservation) => booking::guest::register::invite(turn, reservation),
+            Timer::InviteToRegister(reservation) => booking::register::invite(turn, reservation),
             Timer::CancelTestBookings(first) => going_live::cancel_test_bookings(turn, first),
             Timer::CloseDemoHotels(first) => going_live::close_demo_hotels(turn, first),
             Timer::Midnight(hotel) => inventory::ari_watch::time_changed(turn, hotel),
             Timer::Reindex(after) => hotel::reindex::send_next(turn, after),
-            Timer::ExpireRegister(hotel) => booking::guest::register::entries::expire(turn, hotel),
+            Timer::ExpireRegister(hotel) => booking::register::entries::expire(turn, hotel),
             Timer::CloseDay(hotel) => {
                 books::close::wake(turn, hotel);
                 invoices::automatic::issue_due(turn, hotel);
@@ -237,7 +236,7 @@ impl Service for Reservations {
     }
 
     fn redact(&self, turn: &Turn<'_, Self>, reply: &mut Reply) {
-        booking::guest::erase::redact(turn, reply);
+        booking::privacy::erase::redact(turn, reply);
     }
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {

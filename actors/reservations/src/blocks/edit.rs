@@ -14,9 +14,9 @@ use protocol::Timestamp;
 use crate::clock::{self, HotelClock};
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::inventory::calendar::{Calendar, check_bounds};
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, CHART_REVISIONS, COMPANIES, HOTELS, Timer};
-use crate::{Reservations, access, companies, publish, rooms, zone};
+use crate::{Reservations, access, companies, events, rooms, zone};
 
 /// The characters of a block code, without easily confused ones.
 const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
@@ -63,7 +63,7 @@ pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Resul
     // By the server's clock, because a hotel with a test clock can return to it.
     let today = hotel.times.business_date(&time_zone, turn.now());
     let blocked = before.as_ref().map(Block::blocked).unwrap_or_default();
-    if let Some(place) = taken::shortage(turn, &blocked, &block.blocked(), today) {
+    if let Some(place) = room_nights::shortage(turn, &blocked, &block.blocked(), today) {
         return Err(does_not_fit(&hotel, place));
     }
     check_taken(turn, &hotel, &block)?;
@@ -104,7 +104,7 @@ pub(crate) fn import(
     }
     let now = clock::now(turn, hotel.id);
     let block = save(turn, None, block, EventType::BlockCreated, now);
-    taken::mark_overbooked(turn, &block.blocked(), server_date);
+    room_nights::mark_overbooked(turn, &block.blocked(), server_date);
     Ok(())
 }
 
@@ -298,8 +298,8 @@ fn save(
     turn.put(&BLOCKS_BY_END, &(hotel, dates.check_out(), id), &dates.check_in());
     turn.put(&BLOCKS, &id, &block);
     let object = EventObject::Block(Box::new((&block).into()));
-    publish::publish(turn, hotel, now, vec![Change { kind, object }]);
-    taken::replace(turn, hotel, &before.map(Block::blocked).unwrap_or_default(), &block.blocked(), now);
+    events::publish(turn, hotel, now, vec![Change { kind, object }]);
+    room_nights::replace(turn, hotel, &before.map(Block::blocked).unwrap_or_default(), &block.blocked(), now);
     if turn.has(&CHART_REVISIONS, &hotel) {
         rooms::count_change(turn, hotel);
     }

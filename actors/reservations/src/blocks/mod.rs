@@ -2,7 +2,7 @@
 //!
 //! The calendar counts [blocked](contracts::reservations::Block::blocked) rooms as taken, so search, offers,
 //! feeds and holds need no special case for blocks. A pick-up takes its rooms through
-//! [`crate::inventory::taken::exchange`], like any reservation.
+//! [`crate::inventory::room_nights::exchange`], like any reservation.
 
 pub(crate) mod edit;
 pub(crate) mod invariants;

@@ -7,13 +7,17 @@ pub(crate) mod consistency;
 pub(crate) mod dues;
 pub(crate) mod expire;
 pub(crate) mod external;
-pub(crate) mod guest;
+pub(crate) mod links;
 pub(crate) mod lists;
-pub(crate) mod modify;
+pub(crate) mod merge_guests;
+pub(crate) mod notes;
 pub(crate) mod offers;
+pub(crate) mod privacy;
 pub(crate) mod queries;
+pub(crate) mod register;
 pub(crate) mod sale;
 pub(crate) mod stay;
+pub(crate) mod update;
 
 use contracts::events::Change;
 use contracts::reservations::{
@@ -27,13 +31,14 @@ use protocol::Timestamp;
 use self::sale::hold_limits::{self, End};
 use crate::access::require_version;
 use crate::clock::HotelClock;
+use crate::events::versions;
 use crate::folio::Posting;
-use crate::inventory::taken::{self, Rooms};
+use crate::inventory::room_nights::{self, Rooms};
 use crate::rooms::assignment;
 use crate::state::{
     BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, HOTELS, RESERVATIONS, SETTINGS, Timer, rank, short_hash,
 };
-use crate::{Effect, Occasion, Recipient, Reservations, access, changes, guests};
+use crate::{Effect, Occasion, Recipient, Reservations, access, guests};
 
 /// The timeline length beyond which only status changes are recorded, so that failed payments cannot grow a
 /// row without bound.
@@ -50,6 +55,12 @@ pub(crate) fn find(turn: &Turn<'_, Reservations>, id: ReservationId) -> Option<R
 pub(crate) fn find_visible(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<Reservation, Refusal> {
     let found = find(turn, id).filter(|found| access::may_reach(turn.caller(), found, scope::DESK_WRITE));
     found.ok_or(Refusal::NoSuchReservation)
+}
+
+/// Refuses a transition that would store personal data in an erased reservation, or resume its stay. It has
+/// no email address left, so a later erasure could not find that data.
+pub(crate) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
+    if reservation.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
 }
 
 /// The reservation, for staff with `scope` at its hotel. A caller who may not read it either gets
@@ -154,12 +165,12 @@ fn save_with(
     if reservation.status() != Status::Confirmed {
         end_pending_change(turn, &mut reservation, now);
     }
-    changes::next_version(turn, &mut reservation, now);
+    versions::next_version(turn, &mut reservation, now);
     let before = find(turn, reservation.id);
     dues::credit::audit(turn, before.as_ref(), &reservation);
     dues::collect::update_request(turn, before.as_ref(), &mut reservation);
     dues::collect::update_balance(turn, before.as_ref(), &reservation);
-    bank::reconciliation::leave_mark(turn, before.as_ref(), &mut reservation);
+    bank::reconciliation::write_recovery_record(turn, before.as_ref(), &mut reservation);
     sale::unpaid::update(turn, before.as_ref(), &reservation);
     let known = before.as_ref().map_or(0, |before| before.timeline.len());
     for entry in reservation.timeline.iter_mut().skip(known) {
@@ -177,11 +188,11 @@ fn write(
     mut other_events: Vec<Change>,
     now: Timestamp,
 ) -> Reservation {
-    guests::link::update(turn, before, &mut after, now, &mut other_events);
+    guests::matching::update(turn, before, &mut after, now, &mut other_events);
     write_linked(turn, before, after, other_events, now, false)
 }
 
-/// [`write()`], for a reservation that is already linked to its guest records. `is_moved` is set if it was
+/// [`write()`], for a reservation that is already linked to its guest records. `is_transferred` is set if it was
 /// transferred from another server.
 fn write_linked(
     turn: &mut Turn<'_, Reservations>,
@@ -189,11 +200,11 @@ fn write_linked(
     mut after: Reservation,
     other_events: Vec<Change>,
     now: Timestamp,
-    is_moved: bool,
+    is_transferred: bool,
 ) -> Reservation {
-    guest::register::entries::follow(turn, before, &mut after);
-    changes::announce(turn, before, &mut after, other_events, now);
-    crate::books::update(turn, before, &after, is_moved);
+    register::entries::follow(turn, before, &mut after);
+    versions::publish(turn, before, &mut after, other_events, now);
+    crate::books::update(turn, before, &after, is_transferred);
     lists::filtered::update_index(turn, before, &after);
     lists::stay_index::update(turn, before, &after);
     sale::promotions::count(turn, before, &after);
@@ -202,8 +213,8 @@ fn write_linked(
     lists::invoice_indices::update(turn, before, &after);
     crate::companies::index::update(turn, before, &after);
     let stored = assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today);
-    guest::privacy_index::update(turn, before, &stored);
-    crate::stay_events::announce(turn, before, &stored, now);
+    privacy::index::update(turn, before, &stored);
+    crate::events::stays::publish(turn, before, &stored, now);
     stored
 }
 
@@ -244,7 +255,7 @@ fn confirm(
     record(reservation, now, TimelineEvent::Confirmed);
     list_for_staff(turn, reservation);
     stay::invite_to_review::schedule(turn, reservation);
-    guest::register::schedule(turn, reservation);
+    register::schedule(turn, reservation);
     mail(turn, reservation.id, Occasion::Confirmed);
 }
 
@@ -286,7 +297,13 @@ fn extend_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
 
 /// Releases the rooms of a reservation and notifies search.
 fn release_rooms(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, now: Timestamp) {
-    taken::exchange(turn, reservation, &taken::of_nights(reservation.kept_nights()), &Rooms::default(), now);
+    room_nights::exchange(
+        turn,
+        reservation,
+        &room_nights::of_nights(reservation.kept_nights()),
+        &Rooms::default(),
+        now,
+    );
 }
 
 /// Cancels the open payment of a reservation that has ended. If the bank has already taken the money,

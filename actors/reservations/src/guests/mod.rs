@@ -1,15 +1,15 @@
-//! Guest records. [`link`] links each confirmed reservation to its records, and [`edit`] has the changes that
+//! Guest records. [`matching`] links each confirmed reservation to its records, and [`edit`] has the changes that
 //! staff make.
 //!
-//! Invariant: a record's [`terms`] and merged ids are derived from the record alone, so [`unlist`] removes
+//! Invariant: a record's [`search_terms`] and merged ids are derived from the record alone, so [`unlist`] removes
 //! every trace of it.
 
 pub(crate) mod edit;
 pub(crate) mod erase;
 pub(crate) mod import;
 pub(crate) mod invariants;
-pub(crate) mod link;
-pub(crate) mod terms;
+pub(crate) mod matching;
+pub(crate) mod search_terms;
 
 use contracts::events::{Change, EventObject, EventType};
 use contracts::reservations::{ContactDetails, GuestRecord};
@@ -17,7 +17,7 @@ use domain::{GuestId, HotelId};
 use group::Turn;
 use protocol::Timestamp;
 
-use self::terms::Term;
+use self::search_terms::Term;
 use crate::Reservations;
 use crate::state::{GUEST_RESERVATIONS, GUEST_TERMS, GUESTS, MERGED_GUESTS};
 
@@ -83,7 +83,8 @@ pub(crate) fn put(
         let kind = if before.is_some() { EventType::GuestUpdated } else { EventType::GuestCreated };
         events.push(event(kind, &record, None));
     }
-    let (old, new) = (before.as_ref().map(terms::of_record).unwrap_or_default(), terms::of_record(&record));
+    let (old, new) =
+        (before.as_ref().map(search_terms::of_record).unwrap_or_default(), search_terms::of_record(&record));
     for (kind, text) in old.difference(&new) {
         turn.remove(&GUEST_TERMS, &(hotel, *kind, text.clone(), id));
     }
@@ -103,7 +104,7 @@ pub(crate) fn put(
 /// reservations.
 pub(crate) fn unlist(turn: &mut Turn<'_, Reservations>, stored: &GuestRecord) {
     let (hotel, id) = (stored.hotel, stored.id);
-    for (kind, text) in terms::of_record(stored) {
+    for (kind, text) in search_terms::of_record(stored) {
         turn.remove(&GUEST_TERMS, &(hotel, kind, text, id));
     }
     for merged in &stored.merged {

@@ -14,8 +14,9 @@ use group::Turn;
 use super::board::{Block, Board, Lane};
 use super::segments::{self, Row};
 use super::{closures, count_change, mark_dirty};
+use crate::events::versions;
 use crate::state::{CHART_REVISIONS, RESERVATIONS, ROOMS, Segment};
-use crate::{Reservations, changes, clock};
+use crate::{Reservations, clock};
 
 /// How many days before and after the changed nights other stays may be moved or assigned.
 const MARGIN_DAYS: i32 = 14;
@@ -320,8 +321,8 @@ fn fill_closed(
 fn announce_move(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(before) = turn.get(&RESERVATIONS, &id) else { return };
     let (mut after, now) = (before.clone(), clock::now(turn, before.hotel));
-    changes::next_version(turn, &mut after, now);
-    let of_stays = crate::stay_events::of_assignment(turn, &after, now);
-    changes::announce(turn, Some(&before), &mut after, of_stays, now);
-    turn.put(&RESERVATIONS, &after.id, &after);
+    versions::next_version(turn, &mut after, now);
+    let of_stays = crate::events::stays::of_assignment(turn, &after, now);
+    versions::publish(turn, Some(&before), &mut after, of_stays, now);
+    crate::stored::put(turn, &after);
 }

@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 
 use contracts::reservations::{
     ALIASES_MAX, AccountItem, Block, BookedPart, CHILD_AGE_MAX, Company, DiscountKind, Folio, FolioItem,
-    FolioLine, Guest, GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MESSAGES_MAX, MovedEntry,
-    NOTE_CHARS_MAX, NOTES_MAX, Nights, Quote, Reduction, Reservation, RevenueKind, Share, Source, State,
-    Stay, StayState,
+    FolioLine, Guest, GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MESSAGES_MAX, NOTE_CHARS_MAX,
+    NOTES_MAX, Nights, Quote, Reduction, Reservation, RevenueKind, Share, Source, State, Stay, StayState,
+    TransferredEntry,
 };
 use domain::{BookedExtra, Date, Penalty, Percent, StayDates, TaxAmount, TimeOfDay};
 use protocol::{Personal, Timestamp};
@@ -16,7 +16,7 @@ use protocol::{Personal, Timestamp};
 use crate::booking::consistency;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::calendar::check_bounds;
-use crate::messages;
+use crate::staff_messages;
 
 /// The maximum number of a reservation's stays, including cancelled ones, and of its extras.
 const STAYS_MAX: usize = 500;
@@ -63,7 +63,7 @@ pub(super) fn is_block(block: &Block) -> bool {
 }
 
 /// `invoices` compares the entry with its document and its account.
-pub(super) fn is_entry(MovedEntry { entry, business_date, .. }: &MovedEntry) -> bool {
+pub(super) fn is_entry(TransferredEntry { entry, business_date, .. }: &TransferredEntry) -> bool {
     let has_reference = match &entry.item {
         AccountItem::Payment { reference, .. } => reference.as_deref().is_none_or(is_line),
         AccountItem::Document { .. } => true,
@@ -211,7 +211,7 @@ fn has_texts(found: &Reservation) -> bool {
         && found.requests.iter().all(|text| text.chars().count() <= NOTE_CHARS_MAX)
         && found.messages.len() <= MESSAGES_MAX
         && found.messages.iter().all(|one| {
-            messages::fits(one)
+            staff_messages::fits(one)
                 && is_time(one.at)
                 && one.invoice.iter().chain([&one.by]).all(|text| is_line(text))
         })

@@ -1,10 +1,8 @@
 //! The messages of `reservations`: hotels with their rates and inventory, offers, and reservations.
 
-mod account;
 mod address;
 mod applied;
 mod ari;
-mod bill;
 mod block;
 mod book_for_guest;
 mod booking_filter;
@@ -18,6 +16,7 @@ mod channel_values;
 mod collection;
 mod combined;
 mod company;
+mod company_account;
 mod compulsory;
 mod confirm;
 mod day;
@@ -58,6 +57,7 @@ mod payment;
 mod payment_page;
 mod policy;
 mod portal;
+mod post_line;
 mod privacy;
 mod progress;
 mod reconciliation;
@@ -81,17 +81,9 @@ mod totals;
 mod transfer;
 mod translated;
 
-pub use account::{
-    ALLOCATIONS_MAX, Account, AccountEntry, AccountItem, Ages, AllocateCompanyPayment, Allocation,
-    BookingCommission, COMPANY_INVOICE_LINES_MAX, Commission, CompanyInvoiced, EntryKind, GetAccount,
-    GetAccountEntry, GetCommission, GetReceivables, GetStatement, INVOICED_BOOKINGS_MAX, InvoiceCompany,
-    PAYMENT_REFERENCE_CHARS_MAX, Receivables, RecordCompanyPayment, ReverseCompanyPayment,
-    STATEMENT_ROWS_MAX, Statement, Uninvoiced,
-};
 pub use address::PostalAddress;
 pub use applied::AwaitPaymentApplied;
 pub use ari::{Ari, AriNight, AriPlan, AriRate, GetAri, InexpressibleRule, WatchAri};
-pub use bill::{DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, ReverseLine};
 pub use block::{
     BLOCK_CODE_PREFIX, BLOCK_LINES_MAX, BLOCK_NAME_CHARS_MAX, BLOCK_PAGE_MAX, BLOCK_ROOMS_MAX, Block,
     BlockDetails, BlockInvitation, BlockRooms, BlockStatus, GetBlock, GetBlockInvitation, GetBlockedRooms,
@@ -107,7 +99,7 @@ pub use calendar::{
 pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
 pub use cash_book::{
     CASH_AMOUNT_MAX, CASH_PAGE_MAX, CASH_REASON_CHARS_MAX, CashDay, CashEntry, CashKind, CashOfPerson,
-    CashRefusal, GetCashDay, MovedCashEntry, RecordCash, ReverseCashEntry,
+    CashRefusal, GetCashDay, RecordCash, ReverseCashEntry, TransferredCashEntry,
 };
 pub use change::{
     AddStays, AgreedPrice, CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation,
@@ -121,6 +113,13 @@ pub use combined::{PARTS_MAX, RoomChoice};
 pub use company::{
     COMPANIES_MAX, Company, CompanyDetails, CompanyKind, CompanyPays, CompanyRefusal, CreateCompany,
     GetCompany, ListCompanies, SetCompany, UpdateCompany,
+};
+pub use company_account::{
+    ALLOCATIONS_MAX, Account, AccountEntry, AccountItem, Ages, AllocateCompanyPayment, Allocation,
+    BookingCommission, COMPANY_INVOICE_LINES_MAX, Commission, CompanyInvoiced, EntryKind, GetAccount,
+    GetAccountEntry, GetCommission, GetReceivables, GetStatement, INVOICED_BOOKINGS_MAX, InvoiceCompany,
+    PAYMENT_REFERENCE_CHARS_MAX, Receivables, RecordCompanyPayment, ReverseCompanyPayment,
+    STATEMENT_ROWS_MAX, Statement, Uninvoiced,
 };
 pub use confirm::{Awaited, Confirm, EmailCheck, EmailCode, NotAnEmailCode, UnpaidLimit};
 pub use day::{
@@ -156,8 +155,8 @@ pub use guest_record::{
 };
 pub use head_count::{HeadCount, ListHeadCounts};
 pub use hold::{
-    Cancel, CancelRoom, GetReservation, GetReservationByLink, GetReservations, Hold, Modify,
-    PreviewCancelRoom, VisitorAddress, is_visitor,
+    Cancel, CancelRoom, GetReservation, GetReservationByLink, GetReservations, Hold, PreviewCancelRoom,
+    UpdateReservation, VisitorAddress, is_visitor,
 };
 pub use hotel::{
     AddRoomType, GetHotel, GetManagedHotel, IMPORT_MAX, ImportHotels, Imported, ListManagedHotels,
@@ -199,6 +198,9 @@ pub use payment::{GetPayable, PaymentAccepted, PaymentFailed, PaymentSucceeded, 
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
 pub use portal::{ApplyChannelBooking, DismissChannelBooking, PortalRecord, PortalStay};
+pub use post_line::{
+    DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, ReverseLine,
+};
 pub use privacy::{
     BeginExport, EraseGuest, EraseGuestRecord, ErasureCause, ErasureObstacle, FindGuestRecords,
     FindGuestReservations, FoundGuest, GuestReservation, ListPastRetention, PastRetention, RecordPart,
@@ -206,7 +208,7 @@ pub use privacy::{
 };
 pub use reconciliation::{
     BeginPass, BookingState, ChargePostponed, CompareCaptured, Compared, GetBookingStates, GetReceiptDetails,
-    GetReconciledUntil, ListPaid, MarkReconciled, PaidReservation, ReconcileMark, ReconcilePayment,
+    GetReconciledUntil, ListPaid, MarkReconciled, PaidReservation, ReconcilePayment, ReconcileRecoveryRecord,
     ResumeCharges,
 };
 pub use refusal::{CurrencyUse, Refusal};
@@ -245,8 +247,8 @@ pub use text_field::TextField;
 pub use timeline::{TimelineEntry, TimelineEvent};
 pub use totals::Totals;
 pub use transfer::{
-    BooksHeader, ExportRecords, ImportRecords, MOVED_RECORDS_MAX, MovedBooks, MovedEntry, MovedRecord,
-    MovedReservation, RecordOriginal, RecordPage, RecordPosition,
+    BooksHeader, ExportRecords, ImportRecords, MOVED_RECORDS_MAX, RecordOriginal, RecordPage, RecordPosition,
+    TransferredBooks, TransferredEntry, TransferredRecord, TransferredReservation,
 };
 
 pub use domain::party::{CHILD_AGE_MAX, PartyError, ROOMS_MAX, check_children, check_party, default_guests};
@@ -275,7 +277,7 @@ protocol::contract! {
         PaymentFailed,
         RefundChanged,
         Hold,
-        Modify,
+        UpdateReservation,
         Cancel,
         PutHotel,
         SetCalendar,
@@ -337,7 +339,7 @@ protocol::contract! {
         SetBankMode,
         ResumeCharges,
         ChargePostponed,
-        ReconcileMark,
+        ReconcileRecoveryRecord,
         Reindex,
         KeepReply,
         BeginExport,

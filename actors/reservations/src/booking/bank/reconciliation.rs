@@ -1,10 +1,10 @@
-//! Reconciles a reservation with its payments and with the cancellations and changes recorded at the bank,
+//! Reconciles a reservation with its payments and with its recovery records at the bank,
 //! after a group has lost log entries. Only known facts are re-entered. A fee is never inferred from the
 //! remaining balance: staff decide.
 
 use contracts::payments::{
-    CapturedPayment, FindingKind, FindingOutcome, LeaveMark, Mark, MarkKind, PAGE_MAX, PaymentReconciled,
-    PaymentUnmatched, RefundReason, ReportFinding,
+    CapturedPayment, FindingKind, FindingOutcome, PAGE_MAX, PaymentReconciled, PaymentUnmatched,
+    RecoveryRecord, RecoveryRecordKind, RefundReason, ReportFinding, WriteRecoveryRecord,
 };
 use contracts::reservations::{
     BeginPass, BookingState, CompareCaptured, Compared, FeeKind, FolioItem, GetBookingStates, ListPaid,
@@ -69,14 +69,14 @@ fn booking_state(found: &Reservation) -> BookingState {
         was_confirmed: found.was_confirmed(),
         was_cancelled: found.has_event(TimelineEvent::Cancelled) || found.lost_change == u16::MAX,
         is_card_since_loss: false,
-        change: found.marked_changes.max(found.lost_change),
+        change: found.changes_at_bank.max(found.lost_change),
         updated_at: found.updated_at,
     }
 }
 
 /// Records at the bank that a reservation was cancelled, or that the amount to charge to its saved card has
 /// changed.
-pub(in crate::booking) fn leave_mark(
+pub(in crate::booking) fn write_recovery_record(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
     after: &mut Reservation,
@@ -87,20 +87,23 @@ pub(in crate::booking) fn leave_mark(
     let Some(payment) = card.or_else(by_card) else { return };
     let kind = match after.state {
         State::Cancelled { by: Some(_), .. } if before.status() != Status::Cancelled => {
-            MarkKind::Cancelled { fee: (fees(after) - after.folio.discount_on_stay()).max(0) }
+            RecoveryRecordKind::Cancelled { fee: (fees(after) - after.folio.discount_on_stay()).max(0) }
         }
         State::Cancelled { .. } => return,
         _ if card.is_some() && is_hidden_from_bank(before, after) => {
-            after.marked_changes = after.marked_changes.saturating_add(1).min(u16::MAX - 1);
+            after.changes_at_bank = after.changes_at_bank.saturating_add(1).min(u16::MAX - 1);
             // The last lost change has now been re-entered. A charge may have fallen due meanwhile.
-            if after.marked_changes == after.lost_change {
+            if after.changes_at_bank == after.lost_change {
                 turn.schedule(turn.now(), Timer::Collect(after.id));
             }
-            MarkKind::Changed { number: after.marked_changes }
+            RecoveryRecordKind::Changed { number: after.changes_at_bank }
         }
         _ => return,
     };
-    turn.emit(after.id.0, LeaveMark { mark: Mark { reservation: after.id, payment, kind } });
+    turn.emit(
+        after.id.0,
+        WriteRecoveryRecord { record: RecoveryRecord { reservation: after.id, payment, kind } },
+    );
 }
 
 /// Whether restoring `before` from a backup would charge the card wrongly, with no charge at the bank to
@@ -122,12 +125,12 @@ fn fees(reservation: &Reservation) -> i64 {
 
 /// Reapplies a lost cancellation, or reports a lost change. A booking that was lost entirely has a separate
 /// finding.
-pub(crate) fn reconcile_mark(turn: &mut Turn<'_, Reservations>, mark: Mark) {
-    let lacks = |found: &Reservation| found.was_confirmed() && booking_state(found).lacks(mark.kind);
-    let Some(mut reservation) = find(turn, mark.reservation).filter(lacks) else { return };
+pub(crate) fn reconcile_recovery_record(turn: &mut Turn<'_, Reservations>, record: RecoveryRecord) {
+    let lacks = |found: &Reservation| found.was_confirmed() && booking_state(found).lacks(record.kind);
+    let Some(mut reservation) = find(turn, record.reservation).filter(lacks) else { return };
     let now = clock::now(turn, reservation.hotel);
-    let (kind, is_settled) = match mark.kind {
-        MarkKind::Cancelled { fee } if reservation.status() == Status::Confirmed => {
+    let (kind, is_settled) = match record.kind {
+        RecoveryRecordKind::Cancelled { fee } if reservation.status() == Status::Confirmed => {
             // The fee can be edited in the bank's dashboard, so it is clamped.
             let fee =
                 fee.saturating_sub(fees(&reservation)).clamp(0, *reservation.currency.charge_limits().end());
@@ -139,17 +142,17 @@ pub(crate) fn reconcile_mark(turn: &mut Turn<'_, Reservations>, mark: Mark) {
             (FindingKind::CancellationLost, reservation.totals().due == 0)
         }
         // The front desk has since recorded an arrival or a no-show.
-        MarkKind::Cancelled { .. } => {
+        RecoveryRecordKind::Cancelled { .. } => {
             reservation.lost_change = u16::MAX;
             (FindingKind::CancellationLost, false)
         }
-        MarkKind::Changed { number } => {
+        RecoveryRecordKind::Changed { number } => {
             reservation.lost_change = number;
             (FindingKind::ChangeLost, false)
         }
     };
     collect::restart(turn, &mut reservation);
-    report(turn, &reservation, mark.payment, kind, is_settled.then_some(FindingOutcome::Cancelled));
+    report(turn, &reservation, record.payment, kind, is_settled.then_some(FindingOutcome::Cancelled));
     save(turn, reservation, now);
 }
 

@@ -110,7 +110,7 @@ fn is_set_back(turn: &Turn<'_, Reservations>) -> bool {
 
 /// After a lost change, the amount that is due is unknown. After a lost cancellation, its fee may have been waived or paid in cash.
 fn is_left_to_staff(reservation: &Reservation) -> bool {
-    reservation.marked_changes < reservation.lost_change
+    reservation.changes_at_bank < reservation.lost_change
         || matches!(reservation.state, State::Cancelled { by: None, .. })
 }
 
@@ -353,7 +353,7 @@ fn find_idle(
 ) -> Result<(Reservation, Timestamp), Refusal> {
     let reservation = find_with_scope(turn, id, scope::BILLING_WRITE)?;
     require_version(reservation.version, expect)?;
-    crate::booking::guest::erase::require_guest(&reservation)?;
+    crate::booking::require_guest(&reservation)?;
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }

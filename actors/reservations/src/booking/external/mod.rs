@@ -2,11 +2,11 @@
 //! of rooms: such nights are marked as overbooked, and the hotel is notified of a portal's overbooking.
 //! Guests get no mail, because the other system has confirmed their booking.
 
+pub(crate) mod channel;
 mod details;
-pub(crate) mod moved;
-pub(crate) mod portal;
+pub(crate) mod provisional;
 mod quote;
-pub(crate) mod unnumbered;
+pub(crate) mod transferred;
 
 use contracts::channels::booking_key;
 use contracts::reservations::{
@@ -21,12 +21,12 @@ use domain::{Date, Hotel, HotelId, ReservationId, StayDates};
 use group::{Turn, View};
 use protocol::Principal;
 
+use self::provisional::Arrived;
 use self::quote::Priced;
-use self::unnumbered::Arrived;
 use super::{author, find, list_for_owner, list_for_staff, record, save};
 use crate::folio::Posting;
 use crate::folio::portal::keep_fee;
-use crate::inventory::taken::{self, Rooms};
+use crate::inventory::room_nights::{self, Rooms};
 use crate::state::{BY_EXTERNAL_ID, BY_NUMBER, COMPANIES, HOTELS, RESERVATIONS, ROOMS};
 use crate::{Effect, Occasion, Recipient, Reservations, access, clock, hotel, zone};
 
@@ -190,7 +190,7 @@ impl<'a> Recorder<'a> {
         let stored = |key| find(turn, turn.get(&BY_EXTERNAL_ID, &key)?);
         if let Some(stay) = arrived(external).and_then(|arrived| arrived.find(self.hotel, stored)) {
             let reservation = stay.id;
-            let outcome = portal::imported::complete(turn, self.hotel, stay, external);
+            let outcome = channel::imported::complete(turn, self.hotel, stay, external);
             return Recorded { reservation, outcome, overbooked: Vec::new() };
         }
         let mut reservation = self.create(turn, external, priced);
@@ -205,7 +205,7 @@ impl<'a> Recorder<'a> {
         {
             let imported_commission = external.details.commission;
             reservation.portal =
-                Some(Box::new(PortalRecord { imported_commission, ..portal::base::of(&reservation) }));
+                Some(Box::new(PortalRecord { imported_commission, ..channel::base::of(&reservation) }));
         }
         let (saved, overbooked) = self.save(turn, reservation);
         Recorded { reservation: saved.id, outcome: RecordOutcome::Created, overbooked }
@@ -217,7 +217,7 @@ impl<'a> Recorder<'a> {
         // count once.
         let saved = save(turn, reservation, self.posting.now);
         let mut overbooked =
-            taken::mark_overbooked(turn, &taken::of_reservation(&saved).taken, self.server_date);
+            room_nights::mark_overbooked(turn, &room_nights::of_reservation(&saved).taken, self.server_date);
         overbooked.retain(|night| *night >= self.posting.today);
         if !overbooked.is_empty() && matches!(saved.source, Source::Channel { .. }) {
             let occasion = Occasion::Overbooked { version: saved.version };
@@ -320,7 +320,13 @@ impl<'a> Recorder<'a> {
         }
         posting.paid_elsewhere(&mut reservation.folio, paid);
         turn.put(&BY_EXTERNAL_ID, &key(self.hotel.id, &external.source), &id);
-        taken::exchange(turn, &reservation, &Rooms::default(), &taken::of_reservation(&reservation), now);
+        room_nights::exchange(
+            turn,
+            &reservation,
+            &Rooms::default(),
+            &room_nights::of_reservation(&reservation),
+            now,
+        );
         reservation
     }
 }

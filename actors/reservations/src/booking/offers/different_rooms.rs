@@ -11,7 +11,7 @@ use domain::{StayDates, combination};
 use super::sale::{Own, Sale, Shop};
 use crate::booking::change::kept_nights;
 use crate::booking::sale::hold::rooms_needed;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 
 /// The cheapest combination of rooms. `None` unless it is cheaper than `equal`, the best total for identical
 /// rooms.
@@ -96,7 +96,7 @@ fn for_one_room(
     let mut own = Own::new(shop, found, changed);
     let others =
         found.stays.iter().filter(|stay| stay.part_number != changed.number).flat_map(Stay::kept_nights);
-    for (place, rooms) in taken::of_nights(others).taken {
+    for (place, rooms) in room_nights::of_nights(others).taken {
         own.taken.entry(place).and_modify(|taken| *taken = taken.saturating_sub(rooms));
     }
     let mut offers = Vec::new();

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use contracts::reservations::{
     BookedDiscounts, BookedPart, CancelledBy, InvalidField, Night, OFFER_SECS, Offer, Policy, Quote,
-    ROOMS_MAX, Refusal, Reservation, Share, Status, continued_stays,
+    ROOMS_MAX, Refusal, Reservation, RoomNights, Share, Status, continued_stays,
 };
 use domain::party::distribute;
 use domain::tourist_tax::{Occupancy, TaxDue, due};
@@ -14,13 +14,13 @@ use jiff::tz::TimeZone;
 use protocol::{Principal, Timestamp};
 
 use super::discounts::{self, Discounts};
-use super::nightly::Wanted;
+use super::nightly::StayToPrice;
 use crate::booking::cancel::{Caller, cancelled_by};
 use crate::booking::change::{dates, kept_nights, terms};
 use crate::booking::sale::deposit;
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::room_nights;
 use crate::zone;
 
 /// The context shared by all offers of a request.
@@ -48,7 +48,7 @@ pub(super) struct Own<'a> {
     /// The reservation, reduced to their part by [`Reservation::only`].
     found: Cow<'a, Reservation>,
     /// The rooms that count as free.
-    pub taken: Taken,
+    pub taken: RoomNights,
     by_guest: bool,
 }
 
@@ -57,7 +57,7 @@ impl<'a> Own<'a> {
     pub fn new(shop: &Shop<'_>, found: &'a Reservation, part: &BookedPart) -> Self {
         let by_guest = cancelled_by(Caller::of(shop.caller, found), found, None)
             .is_ok_and(|by| by != CancelledBy::Hotel);
-        Self { found: found.only(part), taken: taken::of_reservation(found).taken, by_guest }
+        Self { found: found.only(part), taken: room_nights::of_reservation(found).taken, by_guest }
     }
 }
 
@@ -79,7 +79,7 @@ pub(super) struct Sale<'a> {
     own: Option<&'a Own<'a>>,
     check_in: zone::CheckIn,
     nights_over: u8,
-    /// See [`Wanted`].
+    /// See [`StayToPrice`].
     discounts: Discounts<'a>,
     agreed: [Discounts<'a>; 2],
     booked_discounts: Option<BookedDiscounts>,
@@ -162,7 +162,7 @@ impl<'a> Sale<'a> {
         }
         let first_open = self.stay.check_in().plus_days(self.nights_over.into());
         let own = self.own.filter(|own| own.found.currency == self.shop.hotel.currency);
-        let wanted = Wanted {
+        let wanted = StayToPrice {
             stay: self.stay,
             parties: distribute(guests, children, rooms),
             discounts: self.discounts,
@@ -216,7 +216,7 @@ impl<'a> Sale<'a> {
         &self,
         stock: &Stock<'_>,
         plan: &RatePlan,
-        wanted: &Wanted<'_>,
+        wanted: &StayToPrice<'_>,
         people: Occupancy<'_>,
     ) -> Option<Quote> {
         let Shop { hotel, now, ref company, .. } = *self.shop;

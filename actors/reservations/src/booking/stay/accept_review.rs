@@ -6,9 +6,8 @@ use group::Turn;
 use protocol::{Timestamp, codec};
 
 use crate::access::require_version;
-use crate::booking::find_visible;
-use crate::booking::guest::erase::require_guest;
-use crate::state::{RESERVATIONS, ROOM_TYPES};
+use crate::booking::{find_visible, require_guest};
+use crate::state::ROOM_TYPES;
 use crate::{Reservations, access, clock, zone};
 
 pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay) -> Result<(), Refusal> {

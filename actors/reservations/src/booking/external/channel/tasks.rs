@@ -2,12 +2,12 @@
 //! task while `channels` is down.
 
 use contracts::channels::booking_key;
-use contracts::reservations::DismissChannelBooking;
+use contracts::reservations::{DismissChannelBooking, RoomNights};
 use domain::HotelId;
 use group::Turn;
 
 use crate::booking::external::Recorder;
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::room_nights;
 use crate::state::{Claim, WAITING_MESSAGES};
 use crate::{Reservations, clock};
 
@@ -21,8 +21,8 @@ pub(super) fn begin(
     turn.put(&WAITING_MESSAGES, &key, &claims);
     let mut is_overbooked = false;
     for rooms in claims.into_iter().map(rooms) {
-        taken::replace(turn, key.0, &Taken::new(), &rooms, recorder.posting.now);
-        is_overbooked |= !taken::mark_overbooked(turn, &rooms, recorder.server_date).is_empty();
+        room_nights::replace(turn, key.0, &RoomNights::new(), &rooms, recorder.posting.now);
+        is_overbooked |= !room_nights::mark_overbooked(turn, &rooms, recorder.server_date).is_empty();
     }
     is_overbooked
 }
@@ -33,7 +33,7 @@ pub(super) fn end(turn: &mut Turn<'_, Reservations>, key: (HotelId, u128)) -> bo
     turn.remove(&WAITING_MESSAGES, &key);
     let now = clock::now(turn, key.0);
     for rooms in claims.into_iter().map(rooms) {
-        taken::replace(turn, key.0, &rooms, &Taken::new(), now);
+        room_nights::replace(turn, key.0, &rooms, &RoomNights::new(), now);
     }
     true
 }
@@ -42,6 +42,6 @@ pub(crate) fn dismiss(turn: &mut Turn<'_, Reservations>, request: &DismissChanne
     end(turn, (request.hotel, booking_key(&request.channel, &request.id)));
 }
 
-fn rooms(claim: Claim) -> Taken {
+fn rooms(claim: Claim) -> RoomNights {
     claim.into_iter().map(|place| (place, 1)).collect()
 }

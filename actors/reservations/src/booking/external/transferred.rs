@@ -1,26 +1,27 @@
 //! Stores a reservation from another server unchanged. `transfer` has validated it.
 
-use contracts::reservations::{BookingNumber, InvalidField, MovedReservation};
+use contracts::reservations::{BookingNumber, InvalidField, TransferredReservation};
 use domain::Date;
 use group::Turn;
 
 use crate::booking::dues::collect;
-use crate::booking::guest::register;
+use crate::booking::register;
 use crate::booking::stay::{accept_review, invite_to_review};
 use crate::booking::{list_for_owner, list_for_staff, write_linked};
 use crate::clock::HotelClock;
+use crate::events::versions;
 use crate::hotel::limits::QUANTITY_MAX;
-use crate::inventory::taken::{self, Rooms};
+use crate::inventory::room_nights::{self, Rooms};
 use crate::state::{BY_BLOCK, BY_EXTERNAL_ID, BY_NUMBER, Timer};
-use crate::{Reservations, changes, guests, zone};
+use crate::{Reservations, guests, zone};
 
 /// `server_date` is the business date by the server's clock. A refusal discards the turn's writes.
 pub(crate) fn insert(
     turn: &mut Turn<'_, Reservations>,
-    moved: MovedReservation,
+    moved: TransferredReservation,
     server_date: Date,
 ) -> Result<(), InvalidField> {
-    let MovedReservation { mut reservation, register: entries, review } = moved;
+    let TransferredReservation { mut reservation, register: entries, review } = moved;
     let (id, clock) = (reservation.id, HotelClock::of(turn, reservation.hotel));
     let now = clock.now;
     let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
@@ -57,12 +58,12 @@ pub(crate) fn insert(
     if let Some(block) = reservation.block {
         turn.put(&BY_BLOCK, &(block, id), &());
     }
-    let rooms = taken::of_reservation(&reservation);
-    taken::exchange(turn, &reservation, &Rooms::default(), &rooms, now);
-    taken::mark_overbooked(turn, &rooms.taken, server_date);
+    let rooms = room_nights::of_reservation(&reservation);
+    room_nights::exchange(turn, &reservation, &Rooms::default(), &rooms, now);
+    room_nights::mark_overbooked(turn, &rooms.taken, server_date);
     // `save` would make the importer the author of the timeline, and would relink the guests.
     reservation.version = 0;
-    changes::next_version(turn, &mut reservation, now);
+    versions::next_version(turn, &mut reservation, now);
     collect::update_request(turn, None, &mut reservation);
     collect::update_balance(turn, None, &reservation);
     let mut events = Vec::new();

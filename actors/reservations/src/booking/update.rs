@@ -2,28 +2,31 @@
 //! The old link stops working, and the old address is notified.
 
 use contracts::reservations::{
-    BookingLink, DetailsChange, InvalidField, Modify, Refusal, Reservation, Status, TimelineEvent,
+    BookingLink, DetailsChange, InvalidField, Refusal, Reservation, Status, TimelineEvent, UpdateReservation,
 };
 use group::Turn;
 
-use super::guest::erase::require_guest;
-use super::guest::links::replace_link;
+use super::links::replace_link;
 use super::sale::hold::check_guest_name;
-use super::{find_expected, mail_guest, record, save};
+use super::{find_expected, mail_guest, record, require_guest, save};
 use crate::{Occasion, Reservations, clock};
 
 /// How often a confirmed reservation's email address can change: enough for typos, too few for sending spam.
 const EMAIL_CHANGES_MAX: u32 = 3;
 
-pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Result<Reservation, Refusal> {
+pub(crate) fn update(
+    turn: &mut Turn<'_, Reservations>,
+    request: UpdateReservation,
+) -> Result<Reservation, Refusal> {
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
     require_guest(&reservation)?;
     let adds_address =
         reservation.details.invoice.is_none() && matches!(request.details.invoice, Some(Some(_)));
     let details = DetailsChange { invoice: request.details.invoice.clone(), ..DetailsChange::default() };
-    let only_address = Modify { details, expect: request.expect, ..Modify::new(request.reservation) };
+    let only_address =
+        UpdateReservation { details, expect: request.expect, ..UpdateReservation::new(request.reservation) };
     let details = DetailsChange { language: request.details.language.clone(), ..DetailsChange::default() };
-    let only_language = Modify { details, ..only_address.clone() };
+    let only_language = UpdateReservation { details, ..only_address.clone() };
     match reservation.status() {
         // Invoices and mails are still sent after the stay, so their language can change.
         _ if request.details.language.is_some()

@@ -8,15 +8,15 @@ use contracts::reservations::{
 use domain::BookedExtra;
 use group::Turn;
 
+use super::conversion::Part;
 use super::merge::Plan;
-use super::wanted::Part;
 use super::{Revision, base};
 use crate::Reservations;
 use crate::booking::change::{kept_nights, pending, terms};
 use crate::booking::dues::collect;
 use crate::booking::{self, external, list_for_staff};
 use crate::folio::{self, portal as money, split};
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::state::{BY_EXTERNAL_ID, BY_HOTEL};
 
 impl Revision<'_> {
@@ -51,7 +51,7 @@ impl Revision<'_> {
         let commission = part.commission.unwrap_or(commission);
         reservation.source = Source::Channel { name, id, revision: message.revision, commission };
         if !turn.has(&BY_EXTERNAL_ID, &external::key(reservation.hotel, &reservation.source)) {
-            external::unnumbered::number(turn, &mut reservation);
+            external::provisional::number(turn, &mut reservation);
         }
         record.owner.clone_from(&self.outcome.owner);
         record.stays = std::mem::take(&mut plan.base);
@@ -179,7 +179,7 @@ impl Revision<'_> {
     ) {
         let (posting, now) = (self.recorder.posting, self.recorder.posting.now);
         pending::end(turn, reservation, now);
-        let (before, since) = (taken::of_reservation(reservation), reservation.folio.lines.len());
+        let (before, since) = (room_nights::of_reservation(reservation), reservation.folio.lines.len());
         let cancelled: Vec<Stay> =
             cancelled.iter().filter_map(|number| reservation.stay(*number)).cloned().collect();
         let mut fee = 0;
@@ -244,7 +244,7 @@ impl Revision<'_> {
         if self.request.booking.is_cancelled || reservation.status() == Status::Cancelled {
             record.fee_lines = money::fees_after(reservation, since);
         }
-        taken::exchange(turn, reservation, &before, &taken::of_reservation(reservation), now);
+        room_nights::exchange(turn, reservation, &before, &room_nights::of_reservation(reservation), now);
     }
 }
 

@@ -11,9 +11,8 @@ use domain::text::is_blank;
 use group::Turn;
 
 use crate::access::require_version;
-use crate::booking::guest::erase::require_guest;
-use crate::booking::{find, find_with_scope};
-use crate::state::{COMPANIES, GUESTS, INVOICES, RESERVATIONS};
+use crate::booking::{find, find_with_scope, require_guest};
+use crate::state::{COMPANIES, GUESTS, INVOICES};
 use crate::{Effect, Reservations, clock};
 
 /// SMTP's limit on the length of an address.

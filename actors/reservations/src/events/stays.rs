@@ -6,13 +6,12 @@ use contracts::reservations::{Reservation, Stay, StayStatus};
 use group::Turn;
 use protocol::Timestamp;
 
-use crate::folio::Posting;
-use crate::state::ROOMS;
-use crate::{Reservations, publish};
+use crate::state::{ROOM_TYPES, ROOMS};
+use crate::{Reservations, events, zone};
 
 /// Publishes the stay events of a reservation that was written. They go in a separate message, because rooms
 /// are assigned only during the write.
-pub(crate) fn announce(
+pub(crate) fn publish(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
     after: &Reservation,
@@ -49,7 +48,7 @@ pub(crate) fn announce(
         changes.push(Change { kind, object: object(turn, after, (stay, status), has_room, now) });
     }
     if !changes.is_empty() {
-        publish::publish(turn, after.hotel, now, changes);
+        events::publish(turn, after.hotel, now, changes);
     }
 }
 
@@ -80,7 +79,9 @@ fn object(
     has_room: bool,
     now: Timestamp,
 ) -> EventObject {
-    let night = stay.night_around(Posting::at(turn, of, now).today);
+    let facts = turn.get(&ROOM_TYPES, &of.room_type()).expect("a reservation's room type is never removed");
+    let today = facts.times.business_date(&zone::in_turn(turn, &facts.time_zone), now);
+    let night = stay.night_around(today);
     let room = night.room.filter(|_| has_room).and_then(|room| turn.get(&ROOMS, &(of.hotel, room)));
     EventObject::Stay(Box::new(StayProgress {
         reservation: of.id,

@@ -8,7 +8,7 @@ use guest_texts::{Locale, MailTemplates, text};
 use serde_json::json;
 
 use super::templates::TEMPLATES;
-use crate::booking::guest::register::misses_invitation;
+use crate::booking::register::misses_invitation;
 use crate::{BookingLinks, Occasion};
 
 /// Splits texts into lines for a template, with an empty line between texts. Passed as a single value, a text
