@@ -45,9 +45,9 @@ fn account_of(view: &View<'_>, effect: &Effect) -> Option<BankAccountId> {
         | Effect::FindDisputes { payment, .. }
         | Effect::Refund { payment, .. }
         | Effect::RefundAll { payment, .. } => payment,
-        // A mark goes to the same account as the charges it concerns, so that one pass restores both in
-        // order.
-        Effect::LeaveMark { mark } => &mark.payment,
+        // A recovery record goes to the same account as the charges it concerns, so that one pass restores
+        // both in order.
+        Effect::WriteRecoveryRecord { record } => &record.payment,
         Effect::ReconcileAccount { account, .. } => return Some(account.clone()),
         Effect::Reconcile { .. }
         | Effect::MailReceipt { .. }

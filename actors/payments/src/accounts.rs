@@ -20,7 +20,7 @@ pub(crate) struct Account {
     pub ended_at: Option<Timestamp>,
     /// Where its next pass begins.
     pub compared_until: Timestamp,
-    /// Whether the account may have charges or marks that were lost here.
+    /// Whether the account may have charges or recovery records that were lost here.
     pub is_set_back: bool,
     /// The running or scheduled pass, with its random id.
     pub pass: Option<(u128, Pass)>,

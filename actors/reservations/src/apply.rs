@@ -6,17 +6,16 @@ use group::Turn;
 use crate::booking::bank::{payment, reconciliation, start};
 use crate::booking::dues::credit::within_rights;
 use crate::booking::dues::{collect, postings};
-use crate::booking::guest::{erase, links, merge, notes, register};
+use crate::booking::privacy::erase;
 use crate::booking::sale::{book_for_guest, confirm_unpaid, hold, option};
 use crate::booking::stay::{accept_review, arrival, assign_room, departure, undo};
-use crate::booking::{cancel, change, external, modify};
+use crate::booking::{cancel, change, external, links, merge_guests, notes, register, update};
 use crate::books::cash_book;
 use crate::hotel::{put, reindex};
 use crate::inventory::{ari_watch, calendar_history, set_calendar};
 use crate::invoices::issue;
-use crate::messages;
 use crate::rooms::{edit, outages};
-use crate::{Reservations, companies, configure, feeds, guests, test_clock};
+use crate::{Reservations, companies, configure, feeds, guests, staff_messages, test_clock};
 
 #[allow(clippy::unit_arg, reason = "requests without a result reply with the unit value")]
 pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> Result<Reply, Refusal> {
@@ -28,14 +27,15 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::PaymentFailed(request) => payment::failed(turn, request).into(),
         Command::RefundChanged(request) => payment::refund_changed(turn, request).into(),
         Command::Hold(request) => hold::hold(turn, request)?.into(),
-        Command::Modify(request) => modify::modify(turn, request)?.into(),
+        Command::UpdateReservation(request) => update::update(turn, request)?.into(),
         Command::Cancel(request) => {
             within_rights(turn, request.reservation, |turn| cancel::cancel(turn, request))?.into()
         }
         Command::PutHotel(PutHotel { hotel, expect, rooms }) => {
             let stored = put::put(turn, hotel, expect)?;
             if !rooms.is_empty() {
-                // The rooms need their room types. If they are refused, the turn leaves nothing.
+                // Rooms come second, because they need their room types. If they are refused, the whole turn
+                // is rolled back.
                 edit::add(turn, AddRooms { hotel: stored.hotel.id, rooms })?;
             }
             stored.into()
@@ -59,7 +59,9 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::SendLink(request) => links::send_link(turn, request)?.into(),
         Command::RevokeLinks(request) => links::revoke_links(turn, request)?.into(),
         Command::ReconcilePayment(request) => reconciliation::reconcile_payment(turn, request).into(),
-        Command::ReconcileMark(request) => reconciliation::reconcile_mark(turn, request.mark).into(),
+        Command::ReconcileRecoveryRecord(request) => {
+            reconciliation::reconcile_recovery_record(turn, request.record).into()
+        }
         Command::ResumeCharges(request) => reconciliation::resume_charges(turn, request).into(),
         Command::ChargePostponed(request) => collect::postponed(turn, request).into(),
         Command::BeginPass(request) => reconciliation::begin_pass(turn, request).into(),
@@ -68,8 +70,8 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::DeleteTestClock(request) => test_clock::delete(turn, &request)?.into(),
         Command::BookForGuest(request) => book_for_guest::book_for_guest(turn, request)?.into(),
         Command::UndoCalendarChange(request) => calendar_history::undo(turn, &request)?.into(),
-        Command::SendMessage(request) => messages::send(turn, request)?.into(),
-        Command::MessageHandled(report) => messages::handled(turn, report).into(),
+        Command::SendMessage(request) => staff_messages::send(turn, request)?.into(),
+        Command::MessageHandled(report) => staff_messages::handled(turn, report).into(),
         Command::AddNote(request) => notes::add_note(turn, request)?.into(),
         Command::MarkReconciled(request) => reconciliation::mark_reconciled(turn, request).into(),
         Command::ChangeStay(request) => {
@@ -102,8 +104,8 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::MoveLines(request) => crate::booking::dues::payers::move_lines(turn, &request)?.into(),
         Command::SetRouting(request) => crate::booking::dues::payers::set_routing(turn, &request)?.into(),
         Command::ReverseLine(request) => postings::reverse_line(turn, &request)?.into(),
-        Command::ApplyChannelBooking(request) => external::portal::apply(turn, &request).into(),
-        Command::DismissChannelBooking(request) => external::portal::waiting::dismiss(turn, &request).into(),
+        Command::ApplyChannelBooking(request) => external::channel::apply(turn, &request).into(),
+        Command::DismissChannelBooking(request) => external::channel::tasks::dismiss(turn, &request).into(),
         Command::RecordReservations(request) => external::record_reservations(turn, request)?.into(),
         Command::IssueInvoice(request) => issue::issue_invoice(turn, request)?.into(),
         Command::IssueCreditNote(request) => issue::issue_credit_note(turn, &request)?.into(),
@@ -114,7 +116,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::UpdateGuest(request) => guests::edit::update(turn, request)?.into(),
         Command::AddGuestNote(request) => guests::edit::add_note(turn, request)?.into(),
         Command::RemoveGuestNote(request) => guests::edit::remove_note(turn, &request)?.into(),
-        Command::MergeGuests(request) => merge::merge_guests(turn, &request)?.into(),
+        Command::MergeGuests(request) => merge_guests::merge_guests(turn, &request)?.into(),
         Command::ReportFeed(request) => feeds::incoming::report(turn, request).into(),
         Command::ForgetFeed(request) => feeds::incoming::forget(turn, &request).into(),
         Command::RecordPublication(request) => feeds::outgoing::record_publication(turn, request).into(),

@@ -11,15 +11,16 @@ use crate::booking::lists::invariants::StayIndices;
 use crate::booking::lists::{audit_indices, deadlines, filtered};
 use crate::booking::sale::promotions;
 use crate::booking::{consistency, external};
+use crate::events::versions;
 use crate::inventory::chunk::night_at;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::invoices::invariants as invoices;
 use crate::rooms::{outages, segments};
 use crate::state::{
     BOOKING_LIST, BY_EXTERNAL_ID, BY_HOTEL, BY_OWNER, CALENDAR, COUNTED_HOLDS, HOLD_COUNTERS, OPEN_BALANCES,
     PAID, PAYMENT_REQUESTED, PROMOTION_USES, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, rank, short_hash,
 };
-use crate::{changes, guests, zone};
+use crate::{guests, zone};
 
 /// A number of rooms for each room type and night.
 type Rooms = BTreeMap<(RoomTypeId, Date), i64>;
@@ -33,7 +34,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     let mut accounts = crate::companies::invariants::Accounts::default();
     let mut stay_indices = StayIndices::default();
     let to_invoice = invoices::due_reservations(view);
-    let mut privacy = crate::booking::guest::privacy_index::Check::default();
+    let mut privacy = crate::booking::privacy::index::Check::default();
     let mut books = crate::books::invariants::Check::new(view);
     for (_, reservation) in view.all(&RESERVATIONS) {
         violations.extend(books.add(&reservation));
@@ -54,11 +55,11 @@ pub fn all(view: &View<'_>) -> Vec<String> {
         violations.extend(crate::blocks::invariants::a_pick_up_is_indexed(view, &reservation));
         violations.extend(guests::invariants::a_reservation_has_its_guests(view, &reservation));
         violations.extend(a_reservation_is_in_the_list_of_bookings(view, &reservation));
-        of_guests += guests::link::rows(&reservation).len();
+        of_guests += guests::matching::rows(&reservation).len();
         listed += filtered::rows(&reservation).len();
         indexed += rows.len();
         if reservation.status().takes_rooms() {
-            for (place, rooms) in taken::of_reservation(&reservation).taken {
+            for (place, rooms) in room_nights::of_reservation(&reservation).taken {
                 *reserved.entry(place).or_default() += i64::from(rooms);
             }
         }
@@ -90,7 +91,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     violations.extend(guests::invariants::records_are_indexed(view, of_guests));
     violations.extend(the_list_of_bookings_has_no_other_rows(view, listed));
     violations.extend(counters_match_the_holds(view));
-    violations.extend(crate::booking::guest::register::invariants::entries_follow_their_stays(view));
+    violations.extend(crate::booking::register::invariants::entries_follow_their_stays(view));
     violations.extend(deadlines::rows_have_their_deadlines(view));
     violations.extend(the_uses_of_codes_are_counted(view, &uses));
     violations
@@ -112,9 +113,9 @@ fn the_uses_of_codes_are_counted(view: &View<'_>, uses: &BTreeMap<(HotelId, Stri
     is_wrong.then(|| "the counted uses of promotion codes are not those of the reservations".to_owned())
 }
 
-/// For each room type and each night from the hotel's current date on, the rooms held and sold do not exceed the inventory and
-/// its allowance for overbooking by more than is recorded as overbooked.
-/// (The inventory of past nights may be reduced.)
+/// For each room type and each night from the hotel's current date onwards, the rooms taken do not exceed the
+/// inventory, plus the overbooking allowance, plus the rooms recorded as overbooked. Past nights are exempt,
+/// because their inventory may be reduced.
 fn never_more_rooms_taken_than_exist(view: &View<'_>) -> Vec<String> {
     let mut violations = Vec::new();
     for ((room_type, chunk), row) in view.all(&CALENDAR) {
@@ -134,12 +135,12 @@ fn never_more_rooms_taken_than_exist(view: &View<'_>) -> Vec<String> {
     violations
 }
 
-/// No two stays share a numbered room on a night, and none has a room that is out of order. The index has no rows besides the
-/// `expected` ones of reservations.
+/// No two stays share a numbered room on the same night, and no stay is in an out-of-order room. The index
+/// has exactly the `expected` number of rows.
 fn a_room_has_one_stay_a_night(view: &View<'_>, expected: usize) -> Vec<String> {
     let rooms: BTreeMap<_, _> = view.all(&ROOMS).map(|((_, id), room)| (id, room)).collect();
     let (mut violations, mut free_from, mut rows) = (Vec::new(), BTreeMap::new(), 0);
-    // In the order of their ends, so that each stay has to begin after the one before.
+    // Rows are sorted by end date, so each stay must begin no earlier than the previous one in its room ends.
     for ((room_type, until, id, _), segment) in view.all(&SEGMENTS) {
         rows += 1;
         let Some(room) =
@@ -163,7 +164,8 @@ fn a_room_has_one_stay_a_night(view: &View<'_>, expected: usize) -> Vec<String> 
     violations
 }
 
-/// The rooms taken in the calendar equal the rooms of live reservations, those that are out of order or closed, and those that blocks keep.
+/// The calendar's count of taken rooms equals the sum of active reservations, outages, closures, blocks and
+/// waiting portal messages.
 fn rooms_taken_are_those_of_live_reservations(view: &View<'_>, mut reserved: Rooms) -> Vec<String> {
     for ((room_type, chunk), row) in view.all(&CALENDAR) {
         for index in 0..32 {
@@ -176,9 +178,8 @@ fn rooms_taken_are_those_of_live_reservations(view: &View<'_>, mut reserved: Roo
     reserved.into_iter().filter(|(_, more)| *more != 0).map(violation).collect()
 }
 
-/// A reservation is in the index of its owner and, once it is confirmed, of its hotel; a paid one in that of paid ones,
-/// and likewise one with a payment request, an open balance, an amount owed to the guest, an external id
-/// or stays in rooms.
+/// A reservation is in every index that applies to it: by owner, by hotel once confirmed, and for payments,
+/// payment requests, open balances, amounts owed to the guest, deadlines, external ids and room assignments.
 fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Option<String> {
     let is_confirmed =
         matches!(found.status(), Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow);
@@ -190,7 +191,7 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
         || found.payment_request().is_some() != view.has(&PAYMENT_REQUESTED, &(found.hotel, found.id))
         || has_open_balance(found) != view.has(&OPEN_BALANCES, &(found.hotel, found.id))
         || !audit_indices::are_right_for(view, found)
-        || !changes::are_indexed(view, found)
+        || !versions::are_indexed(view, found)
         || !deadlines::is_indexed(view, found)
         || (found.source.external_id().is_some()
             && view.get(&BY_EXTERNAL_ID, &external::key(found.hotel, &found.source)) != Some(found.id))
@@ -200,7 +201,7 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
     is_missing.then(|| format!("{} is missing in an index", found.id))
 }
 
-/// Each counter is the sum of its counts, and a count that has not ended belongs to rooms that are still held.
+/// Each counter is the sum of its counts, and every active count belongs to a hold or a pending change.
 fn counters_match_the_holds(view: &View<'_>) -> Vec<String> {
     let (mut violations, mut sums) = (Vec::new(), BTreeMap::<u128, i64>::new());
     for (id, counts) in view.all(&COUNTED_HOLDS) {

@@ -11,15 +11,15 @@ mod credit_note;
 mod disputes_found;
 mod enter_intent;
 mod erase;
+mod events;
 mod expire;
 mod fail;
 mod finding;
 mod import;
 mod intent_reported;
-mod mark;
 mod mismatch;
 mod pass;
-mod publish;
+mod recovery_record;
 mod refund;
 mod refund_reported;
 mod refunds_found;
@@ -67,8 +67,8 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::RecordEpoch(request) => pass::record_epoch(turn, request).into(),
         Command::ResumeCharges(request) => pass::resume_charges(turn, request).into(),
         Command::EnterSavedCard(request) => enter_intent::enter_saved_card(turn, request).into(),
-        Command::LeaveMark(request) => mark::leave(turn, request.mark).into(),
-        Command::EnterMark(request) => mark::enter(turn, request.mark).into(),
+        Command::WriteRecoveryRecord(request) => recovery_record::write(turn, request.record).into(),
+        Command::EnterRecoveryRecord(request) => recovery_record::enter(turn, request.record).into(),
         Command::ReportFinding(request) => finding::reported(turn, request).into(),
         Command::SetBankAccount(request) => account::set(turn, request)?.into(),
         Command::RemoveBankAccount(request) => account::remove(turn, request.hotel)?.into(),
@@ -117,7 +117,7 @@ pub(crate) fn fire(turn: &mut T<'_>, timer: Timer) {
 /// Writes a payment and updates its indexes.
 fn save(turn: &mut T<'_>, record: &Record) {
     let now = turn.now();
-    publish::publish(turn, record);
+    events::publish(turn, record);
     unmatched::end_if_refunded(turn, record);
     let mut stored = Record { changed_at: now, ..record.clone() };
     if stored.is_erased {

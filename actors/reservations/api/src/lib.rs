@@ -38,7 +38,6 @@ use reservations::documents::booking_links::BookingLinks;
 use reservations::documents::hotel_time;
 
 pub use books::InvoiceWriter;
-pub use offers::fast_path::{LIST_OFFERS, fast_path};
 pub use problems::ALL as PROBLEMS;
 pub use transfer::export::{IMPORT_BYTES_MAX, IMPORT_PATHS};
 
@@ -187,7 +186,7 @@ pub fn api(
         (
             transfer::spreadsheet::Api(shared.clone()),
             rooms::feeds::Api(shared.clone()),
-            transfer::portal::Api(shared.clone()),
+            transfer::channel_bookings::Api(shared.clone()),
             transfer::export::Api(shared.clone()),
             front_desk::register::Api(shared.clone()),
         ),

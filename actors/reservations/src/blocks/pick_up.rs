@@ -1,7 +1,8 @@
 //! The rules for the rooms of a pick-up.
 //!
-//! The restrictions of the calendar do not apply to the room types of a block, and on a closed night it gives its own rooms only.
-//! Further rooms and nights come from general inventory, but not for guests who book on the organiser's account.
+//! Calendar restrictions do not apply to a block's room types. On a closed night, only the block's own rooms
+//! are available. Additional rooms and nights come from general inventory, except for guests who book on the
+//! organiser's account.
 
 use contracts::reservations::{Block, BlockStatus, InvalidField, Quote, Refusal, Reservation};
 use domain::Date;
@@ -9,30 +10,30 @@ use group::Turn;
 use protocol::{Principal, Timestamp};
 
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken::{self, Rooms};
+use crate::inventory::room_nights::{self, Rooms};
 use crate::state::{BLOCKS, BY_BLOCK};
 use crate::{Reservations, access};
 
-/// Refuses new bookings that a block does not take. Staff can still book at its rates after its release.
+/// Refuses new bookings on a closed block. Staff can still book at its rates after its release.
 pub(crate) fn require_open(block: &Block, is_staff: bool) -> Result<(), Refusal> {
     let is_open = if is_staff { block.details.status != BlockStatus::Cancelled } else { block.is_open() };
     if is_open { Ok(()) } else { Err(Refusal::Invalid(InvalidField::BlockClosed)) }
 }
 
-/// Whether the caller can give a pick-up only the rooms and the rates that its organiser has agreed to.
+/// Whether the caller is limited to the rooms and rates that the block's organiser has agreed to pay for.
 pub(crate) fn is_confined(caller: &Principal, reservation: &Reservation) -> bool {
     reservation.block.is_some()
         && reservation.folio.routing.bills_rooms()
         && !access::is_desk(caller, reservation.hotel)
 }
 
-/// Whether a quote for equal rooms is of a block that has such rooms on some of its nights.
+/// Whether a quote is from a block that has its room type on at least one of its nights.
 pub(crate) fn has_rooms(turn: &Turn<'_, Reservations>, quote: &Quote) -> bool {
     let block = quote.block.and_then(|block| turn.get(&BLOCKS, &block));
     block.is_some_and(|block| block.has_rooms(quote.room_type, quote.stay))
 }
 
-/// Refuses a new hold that its block cannot give rooms. `is_overridden`: closed nights do not count.
+/// Refuses a new hold if its block cannot supply the rooms. With `is_overridden`, closed nights are ignored.
 pub(crate) fn check_hold(
     turn: &Turn<'_, Reservations>,
     hold: &Reservation,
@@ -43,22 +44,24 @@ pub(crate) fn check_hold(
     }
     let block = block_of(turn, hold).ok_or(Refusal::NoSuchBlock)?;
     require_open(&block, access::is_desk(turn.caller(), hold.hotel))?;
-    let (none, wanted, first) = (Rooms::default(), taken::of_reservation(hold), hold.dates().check_in());
+    let (none, wanted, first) =
+        (Rooms::default(), room_nights::of_reservation(hold), hold.dates().check_in());
     if !is_overridden {
         check_beyond(turn, hold, &none, &wanted, first)?;
     }
-    taken::check(turn, &block.blocked(), &wanted.taken, first)
+    room_nights::check(turn, &block.blocked(), &wanted.taken, first)
 }
 
-/// Gives a new hold of a block its rooms.
+/// Takes the rooms for a new hold from its block.
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, hold: &Reservation, now: Timestamp) {
     if let Some(block) = hold.block {
         turn.put(&BY_BLOCK, &(block, hold.id), &());
-        taken::exchange(turn, hold, &Rooms::default(), &taken::of_reservation(hold), now);
+        room_nights::exchange(turn, hold, &Rooms::default(), &room_nights::of_reservation(hold), now);
     }
 }
 
-/// Refuses the change of any reservation to `quote` if it cannot have the rooms `after` in place of those `before`.
+/// Refuses a change to `quote` if the rooms `before` cannot be exchanged for `after`. Applies to all
+/// reservations, with or without a block.
 pub(crate) fn check_change(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,
@@ -74,10 +77,10 @@ pub(crate) fn check_change(
         return Err(Refusal::Invalid(InvalidField::OfferOfOtherBlock));
     }
     check_beyond(turn, reservation, before, after, today)?;
-    taken::check_exchange(turn, reservation.block, before, after, today)
+    room_nights::check_exchange(turn, reservation.block, before, after, today)
 }
 
-/// Refuses the rooms beyond its block that a pick-up may not take from general inventory.
+/// Refuses rooms beyond the block if the pick-up may not take them from general inventory.
 fn check_beyond(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,
@@ -87,7 +90,7 @@ fn check_beyond(
 ) -> Result<(), Refusal> {
     let Some(block) = block_of(turn, reservation) else { return Ok(()) };
     for (old, new) in [(&before.taken, &after.taken), (&before.picked_up, &after.picked_up)] {
-        let own = taken::sum(block.remaining(), old);
+        let own = room_nights::sum(block.remaining(), old);
         for (place @ (room_type, night), rooms) in new {
             if *night < today || own.get(place).is_some_and(|own| rooms <= own) {
                 continue;

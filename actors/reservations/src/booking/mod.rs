@@ -7,13 +7,17 @@ pub(crate) mod consistency;
 pub(crate) mod dues;
 pub(crate) mod expire;
 pub(crate) mod external;
-pub(crate) mod guest;
+pub(crate) mod links;
 pub(crate) mod lists;
-pub(crate) mod modify;
+pub(crate) mod merge_guests;
+pub(crate) mod notes;
 pub(crate) mod offers;
+pub(crate) mod privacy;
 pub(crate) mod queries;
+pub(crate) mod register;
 pub(crate) mod sale;
 pub(crate) mod stay;
+pub(crate) mod update;
 
 use contracts::events::Change;
 use contracts::reservations::{
@@ -27,19 +31,20 @@ use protocol::Timestamp;
 use self::sale::hold_limits::{self, End};
 use crate::access::require_version;
 use crate::clock::HotelClock;
+use crate::events::versions;
 use crate::folio::Posting;
-use crate::inventory::taken::{self, Rooms};
+use crate::inventory::room_nights::{self, Rooms};
 use crate::rooms::assignment;
 use crate::state::{
     BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, HOTELS, RESERVATIONS, SETTINGS, Timer, rank, short_hash,
 };
-use crate::{Effect, Occasion, Recipient, Reservations, access, changes, guests};
+use crate::{Effect, Occasion, Recipient, Reservations, access, guests};
 
-/// The length of a timeline after which only changes of status are recorded, so that failed payments do not grow a row
-/// without bound.
+/// The timeline length beyond which only status changes are recorded, so that failed payments cannot grow a
+/// row without bound.
 const TIMELINE_MAX: usize = 60;
 
-/// The same for a portal that keeps cancelling and reinstating a stay that has begun.
+/// The corresponding limit for a portal that keeps cancelling and reinstating a stay that has begun.
 const PORTAL_TIMELINE_MAX: usize = 1000;
 
 pub(crate) fn find(turn: &Turn<'_, Reservations>, id: ReservationId) -> Option<Reservation> {
@@ -52,7 +57,14 @@ pub(crate) fn find_visible(turn: &Turn<'_, Reservations>, id: ReservationId) -> 
     found.ok_or(Refusal::NoSuchReservation)
 }
 
-/// The reservation, for staff with a scope at its hotel. It does not exist for those who could not read it either.
+/// Refuses a transition that would store personal data in an erased reservation, or resume its stay. It has
+/// no email address left, so a later erasure could not find that data.
+pub(crate) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
+    if reservation.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
+}
+
+/// The reservation, for staff with `scope` at its hotel. A caller who may not read it either gets
+/// `NoSuchReservation`.
 pub(crate) fn find_with_scope(
     turn: &Turn<'_, Reservations>,
     id: ReservationId,
@@ -75,17 +87,16 @@ fn find_expected(
     require_version(reservation.version, expect).map(|()| reservation)
 }
 
-/// Appends an event of the whole reservation to the timeline.
 fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
     record_for(reservation, None, now, event);
 }
 
-/// Appends to the timeline. If the group's clock was ahead and was set back, the times before are in the future: the order stays
-/// that of the events.
+/// Appends an event to the timeline. Its time is never before that of the previous entry, which can be in the
+/// future if the group's clock ran ahead and was reset.
 fn record_for(reservation: &mut Reservation, stay: Option<u16>, now: Timestamp, event: TimelineEvent) {
     let at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
     let changes_status = match event {
-        // These begin and end a task of the night audit.
+        // These events open and close a night audit task.
         TimelineEvent::RevisionNotApplied => {
             !is_cancelled_at_portal(reservation) && reservation.timeline.len() < PORTAL_TIMELINE_MAX
         }
@@ -126,7 +137,8 @@ fn record_for(reservation: &mut Reservation, stay: Option<u16>, now: Timestamp, 
     }
 }
 
-/// Until a later revision, or a change by staff, shows that the stay goes on.
+/// Whether a portal's revision could not be applied, and no later revision or change by staff has shown that
+/// the stay continues.
 pub(crate) fn is_cancelled_at_portal(found: &Reservation) -> bool {
     use TimelineEvent::{Changed, RevisionNotApplied, StayChanged};
     let is_decisive = |event: &TimelineEvent| matches!(event, Changed | RevisionNotApplied | StayChanged);
@@ -149,16 +161,16 @@ fn save_with(
     other_events: Vec<Change>,
     now: Timestamp,
 ) -> Reservation {
-    // A change that waits for its payment ends with the reservation, and when the guest arrives.
+    // A pending change is dropped when the reservation ends or the guest checks in.
     if reservation.status() != Status::Confirmed {
         end_pending_change(turn, &mut reservation, now);
     }
-    changes::next_version(turn, &mut reservation, now);
+    versions::next_version(turn, &mut reservation, now);
     let before = find(turn, reservation.id);
     dues::credit::audit(turn, before.as_ref(), &reservation);
     dues::collect::update_request(turn, before.as_ref(), &mut reservation);
     dues::collect::update_balance(turn, before.as_ref(), &reservation);
-    bank::reconciliation::leave_mark(turn, before.as_ref(), &mut reservation);
+    bank::reconciliation::write_recovery_record(turn, before.as_ref(), &mut reservation);
     sale::unpaid::update(turn, before.as_ref(), &reservation);
     let known = before.as_ref().map_or(0, |before| before.timeline.len());
     for entry in reservation.timeline.iter_mut().skip(known) {
@@ -167,8 +179,8 @@ fn save_with(
     write(turn, before.as_ref(), reservation, other_events, now)
 }
 
-/// Writes and publishes a reservation, and returns it with its numbered rooms. `before` is the stored one. The `other_events` go into
-/// the same message.
+/// Writes and publishes a reservation, and returns it with its room assignments. `before` is the stored
+/// version. The `other_events` go into the same message.
 fn write(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -176,22 +188,23 @@ fn write(
     mut other_events: Vec<Change>,
     now: Timestamp,
 ) -> Reservation {
-    guests::link::update(turn, before, &mut after, now, &mut other_events);
+    guests::matching::update(turn, before, &mut after, now, &mut other_events);
     write_linked(turn, before, after, other_events, now, false)
 }
 
-/// [`write()`], for a reservation that has the records of its guests. `is_moved`: it comes from another server.
+/// [`write()`], for a reservation that is already linked to its guest records. `is_transferred` is set if it was
+/// transferred from another server.
 fn write_linked(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
     mut after: Reservation,
     other_events: Vec<Change>,
     now: Timestamp,
-    is_moved: bool,
+    is_transferred: bool,
 ) -> Reservation {
-    guest::register::entries::follow(turn, before, &mut after);
-    changes::announce(turn, before, &mut after, other_events, now);
-    crate::books::update(turn, before, &after, is_moved);
+    register::entries::follow(turn, before, &mut after);
+    versions::publish(turn, before, &mut after, other_events, now);
+    crate::books::update(turn, before, &after, is_transferred);
     lists::filtered::update_index(turn, before, &after);
     lists::stay_index::update(turn, before, &after);
     sale::promotions::count(turn, before, &after);
@@ -200,21 +213,21 @@ fn write_linked(
     lists::invoice_indices::update(turn, before, &after);
     crate::companies::index::update(turn, before, &after);
     let stored = assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today);
-    guest::privacy_index::update(turn, before, &stored);
-    crate::stay_events::announce(turn, before, &stored, now);
+    privacy::index::update(turn, before, &stored);
+    crate::events::stays::publish(turn, before, &stored, now);
     stored
 }
 
-/// The author of the turn's entries in a timeline. Services and timers are no authors.
+/// The author of this turn's timeline entries. `None` for services and timers.
 fn author(turn: &Turn<'_, Reservations>) -> Option<String> {
     let subject = turn.caller().effective_subject();
     (!subject.is_empty() && !subject.starts_with("svc:")).then(|| subject.to_owned())
 }
 
-/// Enters a state. A hold that was paid or has ended does not count as unpaid any more.
+/// Sets the state. A hold that was paid or has ended no longer counts as an unpaid hold.
 fn set_state(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, state: State) {
     if matches!(reservation.state, State::Held { .. }) {
-        // An unpaid booking counts for the visitor's address like a hold that is released.
+        // An unpaid booking counts against the visitor's IP address, like a released hold.
         let is_paid = state == State::Confirmed && !sale::unpaid::is_unpaid(reservation);
         hold_limits::end(turn, reservation.id, if is_paid { End::Settled } else { End::Unpaid });
     }
@@ -242,17 +255,17 @@ fn confirm(
     record(reservation, now, TimelineEvent::Confirmed);
     list_for_staff(turn, reservation);
     stay::invite_to_review::schedule(turn, reservation);
-    guest::register::schedule(turn, reservation);
+    register::schedule(turn, reservation);
     mail(turn, reservation.id, Occasion::Confirmed);
 }
 
-/// Enters a reservation into the indices of confirmed ones.
+/// Adds a reservation to the indices of confirmed reservations.
 fn list_for_staff(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
     turn.put(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id), &());
     turn.put(&BY_NUMBER, &(BookingNumber::from(reservation.id).0, reservation.id), &());
 }
 
-/// Enters a new reservation into the indices of its owner.
+/// Adds a new reservation to its owner's indices.
 fn list_for_owner(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
     let (owner, rank) = (short_hash(&reservation.owner.subject()), rank(reservation.created_at));
     turn.put(&BY_OWNER, &(owner, rank, reservation.id), &());
@@ -261,12 +274,12 @@ fn list_for_owner(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) 
     }
 }
 
-/// Ends a change that waits for its payment. Its price is that of the stays as they were.
+/// Drops a change that is awaiting payment, because it was priced for the stays as they were.
 fn end_pending_change(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     change::pending::end(turn, reservation, now);
 }
 
-/// Gives a hold or a change more time, once.
+/// Extends the expiry of a hold or a pending change, at most once.
 fn extend_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, for_change: bool) {
     let (extended, expires_at) = match (reservation.changes.pending.as_deref_mut(), &mut reservation.state) {
         (Some(pending), _) if for_change => (&mut pending.extended, pending.change.expires_at.as_mut()),
@@ -284,14 +297,21 @@ fn extend_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
 
 /// Releases the rooms of a reservation and notifies search.
 fn release_rooms(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, now: Timestamp) {
-    taken::exchange(turn, reservation, &taken::of_nights(reservation.kept_nights()), &Rooms::default(), now);
+    room_nights::exchange(
+        turn,
+        reservation,
+        &room_nights::of_nights(reservation.kept_nights()),
+        &Rooms::default(),
+        now,
+    );
 }
 
-/// The hold has ended: its open payment is cancelled at the bank. If that is too late, payments reports the success.
+/// Cancels the open payment of a reservation that has ended. If the bank has already taken the money,
+/// `payments` reports the success.
 fn cancel_open_payment(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
     if let Some(payment) = reservation.open_payment {
         turn.emit(reservation.id.0, payments::CancelPayment { payment, expect: None });
-        // A payment that was lost would stay open otherwise, and prevent the guest's erasure.
+        // Otherwise a lost payment would stay open and block the guest's erasure.
         turn.emit(reservation.id.0, payments::CheckOpenPayment { payment, reservation: reservation.id });
     }
 }

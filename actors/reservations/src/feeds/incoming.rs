@@ -1,4 +1,5 @@
-//! Applies the results of fetches, and the removal of a feed. Neither moves nor changes a stay that has a room.
+//! Applies the result of fetching a feed, or the removal of a feed. Neither moves or changes a stay that has
+//! a room.
 
 use contracts::channels::RemoveFeedsOfRoom;
 use contracts::reservations::{FeedReading, ForgetFeed, NightSet, ReportFeed, Room};
@@ -10,7 +11,7 @@ use super::{horizon, is_sold_out};
 use crate::booking::find;
 use crate::feed_state::{FeedNights, FeedState};
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::rooms::segments::{self, Row};
 use crate::rooms::{assignment, closures, count_change};
 use crate::state::{FEEDS, HOTELS, ROOMS};
@@ -79,7 +80,7 @@ fn judge(
     let stays = stays_around(turn, room, &added);
     let unsaleable = added.span().map(|span| {
         let calendar = Calendar::of_turn(turn, room.room_type, span.from, span.to);
-        let rooms = taken::inventory(turn, room.room_type).rooms;
+        let rooms = room_nights::inventory(turn, room.room_type).rooms;
         let busy = closures::occupied(room, &stays).union(&room.closed);
         let is_unsaleable = |&night: &Date| {
             busy.contains(night) || is_sold_out(&calendar, night, rooms) || calendar.night(night).stop_sell
@@ -98,7 +99,7 @@ fn stays_around(turn: &Turn<'_, Reservations>, room: &Room, nights: &NightSet) -
         .unwrap_or_default()
 }
 
-/// These nights were closed or reopened.
+/// Recounts closures and reassigns rooms after the `changed` nights were closed or reopened.
 fn follow(turn: &mut Turn<'_, Reservations>, room: &Room, changed: &NightSet, today: Date) {
     if !changed.is_empty() {
         closures::recount(turn, room.hotel, room.id, Some(changed));

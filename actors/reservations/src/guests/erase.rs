@@ -1,4 +1,4 @@
-//! The part of an erasure that concerns the records of guests. [`link`](super::link) removes a record with its last reservation.
+//! Erasure of guest records. [`matching`](super::matching) removes a record along with its last reservation.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use protocol::{Personal, Timestamp};
 
 use super::{delete, find, has_reservation, put};
 use crate::state::{GUESTS_BY_PERSON, RETENTION, guest_key, period};
-use crate::{Reservations, clock, publish};
+use crate::{Reservations, clock, events};
 
 pub(crate) fn erase_record(turn: &mut Turn<'_, Reservations>, request: &EraseGuestRecord) {
     let EraseGuestRecord { hotel, guest, cause } = *request;
@@ -38,7 +38,7 @@ pub(crate) fn erase_record(turn: &mut Turn<'_, Reservations>, request: &EraseGue
         let mut events = Vec::new();
         put(turn, record, now, &mut events);
         if !events.is_empty() {
-            publish::publish(turn, hotel, now, events);
+            events::publish(turn, hotel, now, events);
         }
         turn.request_vacuum();
     }
@@ -49,12 +49,13 @@ pub(crate) fn remove_unused(turn: &mut Turn<'_, Reservations>, hotel: HotelId, i
     if let Some(record) = find(turn, hotel, id).filter(|record| !has_reservation(turn, record.id)) {
         let mut events = Vec::new();
         delete(turn, &record, &mut events);
-        publish::publish(turn, hotel, now, events);
+        events::publish(turn, hotel, now, events);
         turn.request_vacuum();
     }
 }
 
-/// Replaces the record in a stored reply by the present one, if that lacks any of its data: it may have been erased.
+/// Replaces the record in a stored reply with its current version if any of its data has since been removed,
+/// because that may have been an erasure.
 pub(crate) fn redact(turn: &Turn<'_, Reservations>, stored: &mut GuestRecord) {
     let has_all = |present: &GuestRecord| {
         let mut pairs = texts(&stored.details).into_iter().zip(texts(&present.details));
@@ -75,7 +76,7 @@ fn texts(details: &ContactDetails) -> Vec<Option<&String>> {
     optional.into_iter().chain([Some(name)]).collect()
 }
 
-/// Keeps [`GUESTS_BY_PERSON`] and [`RETENTION`] in step with a record that is written or removed.
+/// Updates [`GUESTS_BY_PERSON`] and [`RETENTION`] when a record is written or removed.
 pub(super) fn update_index(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&GuestRecord>,

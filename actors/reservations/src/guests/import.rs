@@ -1,4 +1,4 @@
-//! Takes over the records of guests from another server, and the links of reservations to them.
+//! Imports guest records from another server, with their links to reservations.
 
 use std::collections::BTreeSet;
 
@@ -7,9 +7,9 @@ use contracts::reservations::{GuestRecord, InvalidField, Reservation};
 use group::Turn;
 use protocol::Timestamp;
 
-use super::{find, link, put};
+use super::{find, matching, put};
 use crate::state::{GUEST_RESERVATIONS, GUESTS};
-use crate::{Reservations, clock, publish};
+use crate::{Reservations, clock, events};
 
 /// Adds a record whose id is new.
 pub(crate) fn insert(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> Result<(), InvalidField> {
@@ -19,20 +19,20 @@ pub(crate) fn insert(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> 
     }
     let (now, mut events) = (clock::now(turn, hotel), Vec::new());
     put(turn, GuestRecord { version: 0, ..record }, now, &mut events);
-    publish::publish(turn, hotel, now, events);
+    events::publish(turn, hotel, now, events);
     Ok(())
 }
 
-/// Indexes the links that a new reservation brings along. If a record is missing, as when the guest booked during the export, the
-/// reservation is linked like any other.
+/// Indexes the guest links of an imported reservation. If a record is missing, for example because the guest
+/// booked during the export, the reservation is linked afresh.
 pub(crate) fn keep_links(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
     now: Timestamp,
     events: &mut Vec<Change>,
 ) {
-    let rows = link::rows(reservation);
-    let is_complete = link::has_its_links(reservation)
+    let rows = matching::rows(reservation);
+    let is_complete = matching::has_its_links(reservation)
         && rows.iter().all(|(guest, ..)| turn.has(&GUESTS, &(reservation.hotel, *guest)));
     if is_complete {
         for key in &rows {
@@ -40,6 +40,6 @@ pub(crate) fn keep_links(
         }
     } else {
         reservation.detach_guests();
-        link::update(turn, None, reservation, now, events);
+        matching::update(turn, None, reservation, now, events);
     }
 }

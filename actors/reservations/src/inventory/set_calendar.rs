@@ -1,19 +1,20 @@
-//! Sets rates, inventory or restrictions for some nights, or for none of them.
+//! Sets rates, inventory or restrictions for a range of nights. Either all edits apply or none does.
 
 use std::collections::BTreeMap;
 
+use contracts::events::{Change, EventObject, EventType, RatesChange, RatesNight};
 use contracts::reservations::{
     CALENDAR_EDITS_MAX, CalendarChange, CalendarEdit, InvalidField, Nights, Refusal, SetCalendar,
 };
 use contracts::scope;
 use contracts::search::UpdateNights;
-use domain::{Date, Hotel, RoomType, RoomTypeId};
+use domain::{Currency, Date, Hotel, HotelId, RoomType, RoomTypeId};
 use group::Turn;
 
 use super::calendar::{Calendar, check_bounds};
 use super::{ari_watch, calendar_history};
 use crate::state::HOTELS;
-use crate::{Reservations, access, clock, publish};
+use crate::{Reservations, access, clock, events};
 
 pub(crate) fn set_calendar(turn: &mut Turn<'_, Reservations>, request: SetCalendar) -> Result<(), Refusal> {
     access::require(turn.caller(), request.hotel, scope::RATES_WRITE)?;
@@ -25,14 +26,16 @@ pub(crate) fn set_calendar(turn: &mut Turn<'_, Reservations>, request: SetCalend
     Ok(())
 }
 
-/// Whether its turn may take milliseconds. It publishes all nights from the first to the last, for each room type.
+/// Whether the request's turn may take milliseconds, because it publishes every night from the first to the
+/// last for each room type.
 pub(crate) fn is_large(request: &SetCalendar) -> bool {
     const NIGHTS: usize = 200;
     let span = request.edits.iter().map(|edit| edit.nights).reduce(Nights::span);
     span.is_some_and(|span| span.each().take(NIGHTS).count() * request.edits.len() >= NIGHTS)
 }
 
-/// Writes the edits, and returns those that undo them. Refuses one that is invalid, or that leaves fewer rooms than are taken.
+/// Writes the edits, and returns the edits that undo them. Refuses an edit that is invalid, or that leaves
+/// fewer rooms than are taken.
 pub(super) fn apply(
     turn: &mut Turn<'_, Reservations>,
     request: &SetCalendar,
@@ -77,7 +80,7 @@ fn check(edit: &CalendarEdit, room_type: &RoomType, calendar: &Calendar) -> Resu
     let Some(rooms) = rooms.map(|rooms| rooms.unwrap_or(room_type.rooms)) else { return Ok(()) };
     let oversold = edit.each_night().find_map(|night| {
         let (chunk, index) = calendar.at(night);
-        // A night that a portal has overbooked can keep its number.
+        // An overbooked night can keep its current room count.
         let is_lowered = rooms < chunk.rooms(index).unwrap_or(room_type.rooms);
         let is_short = chunk.taken(index) > room_type.inventory().limit(Some(rooms));
         (is_lowered && is_short).then(|| (night, chunk.taken(index)))
@@ -87,7 +90,7 @@ fn check(edit: &CalendarEdit, room_type: &RoomType, calendar: &Calendar) -> Resu
     })
 }
 
-/// Sends the nights to the feed of events and to search, and notifies the channels.
+/// Sends the changed nights to the event feed and to `search`, and notifies `channels`.
 fn notify(
     turn: &mut Turn<'_, Reservations>,
     hotel: &Hotel,
@@ -101,17 +104,49 @@ fn notify(
         changes.push(calendar.availability(hotel.id, nights.each(), room_type.inventory()));
     }
     if edits.iter().any(|edit| changes_rates(&edit.change)) {
-        changes.push(publish::of_rates(hotel.id, room_type, hotel.currency, calendar, nights));
+        changes.push(rates_event(hotel.id, room_type, hotel.currency, calendar, nights));
     }
     if !changes.is_empty() {
-        publish::publish(turn, hotel.id, clock::now(turn, hotel.id), changes);
+        events::publish(turn, hotel.id, clock::now(turn, hotel.id), changes);
     }
     ari_watch::nights_changed(turn, hotel.id, room_type.id, nights);
     let nights = nights.each().map(|night| (night, calendar.night(night))).collect();
     turn.emit(hotel.id.0, UpdateNights { hotel: hotel.id, room_type: room_type.id, nights, at: turn.now() });
 }
 
-/// Whether the change is about more than the number of rooms that can be sold.
+/// The event with the prices and restrictions of some nights.
+fn rates_event(
+    hotel: HotelId,
+    room: &RoomType,
+    currency: Currency,
+    calendar: &Calendar,
+    nights: Nights,
+) -> Change {
+    let plans = room.rate_plans.iter().filter(|plan| plan.active);
+    let rates = calendar.rates(room, currency);
+    let prices =
+        plans.map(|plan| (plan.id, nights.each().map(|night| rates.standard(plan, night)).collect()));
+    let restrictions = |night| {
+        let (chunk, index) = calendar.at(night);
+        RatesNight {
+            min_stay: chunk.min_stay(index),
+            closed_to_arrival: chunk.closed_to_arrival(index),
+            closed_to_departure: chunk.closed_to_departure(index),
+            restrictions: chunk.restricted_plans(index),
+        }
+    };
+    let rates = RatesChange {
+        hotel,
+        room_type: room.id,
+        currency,
+        from: nights.from,
+        prices: prices.collect(),
+        nights: nights.each().map(restrictions).collect(),
+    };
+    Change { kind: EventType::RatesUpdated, object: EventObject::Rates(Box::new(rates)) }
+}
+
+/// Whether the change affects prices or restrictions, not just availability.
 fn changes_rates(change: &CalendarChange) -> bool {
     !change.prices.is_empty()
         || !change.restrictions.is_empty()

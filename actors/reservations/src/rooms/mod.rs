@@ -1,7 +1,8 @@
-//! Numbered rooms, and the stays in them. A room has at most one stay a night, and none while it is out of order.
+//! Numbered rooms and the stays in them. A room has at most one stay a night, and none while it is out of
+//! order.
 //!
-//! [`segments`] indexes the stays, [`board`] decides about rooms, and [`assignment`] keeps both in step with reservations.
-//! [`closures`] counts the nights that portals have closed.
+//! [`segments`] indexes the stays, [`board`] chooses rooms, and [`assignment`] applies both when a
+//! reservation changes. [`closures`] counts the nights that portals have closed.
 
 pub(crate) mod assignment;
 mod board;
@@ -18,7 +19,7 @@ use domain::{HotelId, RoomId};
 use group::Turn;
 
 use crate::state::{CHART_REVISIONS, HOTELS, ROOMS};
-use crate::{Reservations, access, clock, publish, zone};
+use crate::{Reservations, access, clock, events, zone};
 
 /// The room, if the caller has the scope at its hotel.
 fn find(turn: &Turn<'_, Reservations>, hotel: HotelId, room: RoomId, scope: &str) -> Result<Room, Refusal> {
@@ -44,27 +45,27 @@ fn save_all(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rooms: &[Room]) {
     for room in rooms {
         let (key, room) = ((hotel, room.id), Room { updated_at: now, ..room.clone() });
         let kind = if turn.has(&ROOMS, &key) { EventType::RoomUpdated } else { EventType::RoomCreated };
-        events.push(publish::of_room(kind, &room));
+        events.push(events::of_room(kind, &room));
         turn.put(&ROOMS, &key, &room);
     }
     if !events.is_empty() {
         count_change(turn, hotel);
-        publish::publish(turn, hotel, now, events);
+        events::publish(turn, hotel, now, events);
     }
 }
 
 fn delete(turn: &mut Turn<'_, Reservations>, room: &Room) {
     let now = clock::now(turn, room.hotel);
     turn.remove(&ROOMS, &(room.hotel, room.id));
-    let event = publish::of_room(EventType::RoomDeleted, &Room { updated_at: now, ..room.clone() });
-    publish::publish(turn, room.hotel, now, vec![event]);
+    let event = events::of_room(EventType::RoomDeleted, &Room { updated_at: now, ..room.clone() });
+    events::publish(turn, room.hotel, now, vec![event]);
 }
 
 pub(crate) fn count_change(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     turn.put(&CHART_REVISIONS, &hotel, &(turn.get(&CHART_REVISIONS, &hotel).unwrap_or(0) + 1));
 }
 
-/// Guests have left a room.
+/// Marks a room as dirty after its guests have left.
 pub(crate) fn mark_dirty(turn: &mut Turn<'_, Reservations>, hotel: HotelId, room: RoomId) {
     if let (Some(room), Ok(condition_set)) = (turn.get(&ROOMS, &(hotel, room)), signature(turn, hotel)) {
         save(turn, &Room { version: room.version + 1, condition: Condition::Dirty, condition_set, ..room });

@@ -47,7 +47,7 @@ use std::time::Duration;
 use futures::future::BoxFuture;
 use poem::endpoint::BoxEndpoint;
 use poem::http::Method;
-use poem::middleware::{AddData, CookieJarManager};
+use poem::middleware::AddData;
 use poem::{Endpoint, EndpointExt, IntoEndpoint, Response, Route};
 use poem_openapi::OpenApi;
 use token::Verifier;
@@ -264,11 +264,10 @@ impl Server {
         self
     }
 
-    /// Has plain requests of an operation answered by a [`FastPath`]. `template` is the operation's path as in the document:
-    /// `/v1/notes/{note_id}`.
+    /// Has plain requests of an operation answered by a [`FastPath`]. Its `path` has no parameter.
     #[must_use]
-    pub fn fast_path(mut self, template: &str, fast_path: impl FastPath) -> Self {
-        self.fast_paths.push((template.to_owned(), Box::new(fast_path)));
+    pub fn fast_path(mut self, path: &str, fast_path: impl FastPath) -> Self {
+        self.fast_paths.push((path.to_owned(), Box::new(fast_path)));
         self
     }
 
@@ -424,7 +423,7 @@ impl Server {
             route = route.at(path, undocumented);
         }
         let pages = self.pages.map(|pages| pages.with(AddData::new(operations)).boxed());
-        let route = route.nest_no_strip("/", routes::Fallback(pages)).with(CookieJarManager::new());
+        let route = route.nest_no_strip("/", routes::Fallback(pages));
         let special =
             middleware::Special { fast_routes, body_limits: self.body_limits, overload: self.overload };
         middleware::Middleware::new(route, special, self.settings, self.error_page, requests, shutdown)

@@ -1,4 +1,5 @@
-//! Adds rooms to a reservation: a change that keeps all its parts, and has those of an offer for a new booking besides.
+//! Adds rooms to a reservation. This is a change that keeps all existing parts and appends those of an offer
+//! for a new booking.
 
 use contracts::reservations::{AddStays, InvalidField, PaymentSchedule, Quote, Refusal, Reservation, Status};
 use contracts::scope;
@@ -7,12 +8,11 @@ use group::Turn;
 use super::{CHANGES_MAX, check_sold, check_stay_count, kept_nights, pending, take_effect, terms};
 use crate::access::require_version;
 use crate::blocks::pick_up;
-use crate::booking::guest::erase::require_guest;
 use crate::booking::sale::hold::{check_guest_name, check_quote};
 use crate::booking::sale::promotions;
-use crate::booking::{find_with_scope, save};
+use crate::booking::{find_with_scope, require_guest, save};
 use crate::folio::{self, Posting};
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::{Reservations, clock};
 
 pub(crate) fn add_stays(
@@ -21,7 +21,8 @@ pub(crate) fn add_stays(
 ) -> Result<Reservation, Refusal> {
     let AddStays { reservation: id, quote: added, guest_names, expect } = request;
     let mut reservation = find_with_scope(turn, id, scope::DESK_WRITE)?;
-    // A retry, because the first reply was lost. A caller who has the present version wants the same rooms once more.
+    // A retry, because the first reply was lost. A caller who sends the current version is adding the same
+    // rooms again on purpose.
     if expect != Some(reservation.version) && was_added(&reservation, &added) {
         return Ok(reservation);
     }
@@ -34,7 +35,7 @@ pub(crate) fn add_stays(
     if now > added.expires_at || added.currency != reservation.currency {
         return Err(Refusal::OfferExpired);
     }
-    let before = taken::of_reservation(&reservation);
+    let before = room_nights::of_reservation(&reservation);
     for part in added.parts() {
         check_sold(turn, None, &before.taken, part, now)?;
     }
@@ -42,11 +43,11 @@ pub(crate) fn add_stays(
     let last = reservation.last_stay_number();
     let quote = together(&reservation, added, last).map_err(Refusal::Invalid)?;
     check_stay_count(&reservation, &quote)?;
-    let after = taken::after_change(&reservation, &quote);
+    let after = room_nights::after_change(&reservation, &quote);
     let today = Posting::at(turn, &reservation, now).today;
     pick_up::check_change(turn, &reservation, &quote, (&before, &after), today)?;
     // No writes above this line, no refusals below it.
-    taken::exchange(turn, &reservation, &before, &after, now);
+    room_nights::exchange(turn, &reservation, &before, &after, now);
     pending::give_up(turn, &mut reservation, now);
     reservation.changes.number += 1;
     // The total with the new rooms is the baseline for later changes by the guest.
@@ -103,8 +104,8 @@ fn together(reservation: &Reservation, added: Quote, last: u16) -> Result<Quote,
     Ok(Quote::of_parts(parts)?.with_extras(extras))
 }
 
-/// The extras of a reservation, as those of its stays. Several items for several rooms remain the booking's, because dividing them would
-/// replace lines that may be moved or invoiced.
+/// The reservation's extras, split by stay. Multiple items shared by several rooms stay on the booking,
+/// because splitting them would replace folio lines that may have been moved or invoiced.
 fn own_extras(reservation: &Reservation) -> Vec<domain::BookedExtra> {
     let (shared, extras): (Vec<_>, Vec<_>) =
         reservation.extras.iter().cloned().partition(|one| {
@@ -113,7 +114,7 @@ fn own_extras(reservation: &Reservation) -> Vec<domain::BookedExtra> {
     [shared, Reservation { extras, ..reservation.clone() }.extras_of_stays()].concat()
 }
 
-/// Whether the latest change has added the rooms of this very offer.
+/// Whether the latest change added the rooms of this exact offer.
 fn was_added(reservation: &Reservation, added: &Quote) -> bool {
     let of = |part: &Quote| (part.expires_at, part.rate_plan, part.stay, part.rooms, part.guests);
     let latest = reservation.changes.latest.as_ref().filter(|latest| !latest.quote.combined.is_empty());

@@ -1,4 +1,5 @@
-//! A change that waits for its payment. The rooms of both stays are held for as long as a hold lasts; then the old stay stands.
+//! A change that is awaiting payment. The rooms of both the old and the new stay are held for the usual hold
+//! time. If it expires, the old stay remains.
 
 use contracts::payments::CancelPayment;
 use contracts::reservations::{ChangeStatus, PendingChange, Reservation, StayChange, TimelineEvent};
@@ -11,7 +12,7 @@ use crate::Reservations;
 use crate::booking::record;
 use crate::booking::sale::hold_limits::{self, End};
 use crate::clock::HotelClock;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::state::{SETTINGS, Timer};
 
 /// Holds a change until it is paid. The caller has taken the rooms.
@@ -24,16 +25,16 @@ pub(super) fn begin(turn: &mut Turn<'_, Reservations>, reservation: &mut Reserva
     clock.schedule(turn, expires_at, reservation.id, Timer::ExpireHold(reservation.id));
 }
 
-/// Ends the change that waits, if there is one, and releases the rooms that only the new stay needs.
+/// Ends the pending change, if any, and releases the rooms that only the new stay needs.
 pub(crate) fn end(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     let Some(change) = reservation.pending_change() else { return };
-    let old = taken::of_nights(reservation.kept_nights());
-    let both = taken::of_both(&old, &taken::after_change(reservation, &change.quote));
-    taken::exchange(turn, reservation, &both, &old, now);
+    let old = room_nights::of_nights(reservation.kept_nights());
+    let both = room_nights::of_both(&old, &room_nights::after_change(reservation, &change.quote));
+    room_nights::exchange(turn, reservation, &both, &old, now);
     give_up(turn, reservation, now);
 }
 
-/// Ends the change that waits, if there is one. The caller releases its rooms.
+/// Ends the pending change, if any. The caller releases its rooms.
 pub(super) fn give_up(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     let Some(pending) = reservation.changes.pending.take() else { return };
     if let Some(payment) = pending.change.payment {
@@ -43,7 +44,7 @@ pub(super) fn give_up(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
     record(reservation, now, TimelineEvent::ChangeEnded);
 }
 
-/// Changes the stay if this is the payment that it waits for, and returns whether it is.
+/// Applies the pending change if this is its payment, and returns whether it did.
 pub(crate) fn pay(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
@@ -57,9 +58,9 @@ pub(crate) fn pay(
     let Some(pending) = reservation.changes.pending.take_if(|pending| is_paid(&pending.change)) else {
         return false;
     };
-    let new = taken::after_change(reservation, &pending.change.quote);
-    let both = taken::of_both(&taken::of_nights(reservation.kept_nights()), &new);
-    taken::exchange(turn, reservation, &both, &new, now);
+    let new = room_nights::after_change(reservation, &pending.change.quote);
+    let both = room_nights::of_both(&room_nights::of_nights(reservation.kept_nights()), &new);
+    room_nights::exchange(turn, reservation, &both, &new, now);
     hold_limits::end(turn, reservation.id, End::Settled);
     take_effect(turn, reservation, pending.change, now);
     true

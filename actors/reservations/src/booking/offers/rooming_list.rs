@@ -2,7 +2,8 @@
 
 use contracts::reservations::{
     BlockRooms, BookForGuest, DeskPayment, DeskTerms, GetOffers, GuestDetails, InvalidField,
-    PriceRoomingList, PricedRoomingList, Quote, ROOMING_LINES_MAX, Refusal, RoomChoice, RoomingLine,
+    PriceRoomingList, PricedRoomingList, Quote, ROOMING_LINES_MAX, Refusal, RoomChoice, RoomNights,
+    RoomingLine,
 };
 use contracts::scope;
 use domain::{Date, Hotel, RoomType, StayDates};
@@ -14,7 +15,6 @@ use crate::access;
 use crate::blocks::{pick_up, queries};
 use crate::hotel::queries as hotels;
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken::Taken;
 
 pub(crate) fn price(
     view: &View<'_>,
@@ -33,7 +33,7 @@ pub(crate) fn price(
     let booked = booked.iter().map(|found| (found.guest.name.to_lowercase(), found.dates())).collect();
     let today = hotels::business_date(view, &hotel);
     let mut list =
-        List { view, caller, hotel, today, pick_up: PickUp::new(block), booked, taken: Taken::new() };
+        List { view, caller, hotel, today, pick_up: PickUp::new(block), booked, taken: RoomNights::new() };
     let booking = |line: RoomingLine| -> Result<BookForGuest, Refusal> {
         Ok(BookForGuest {
             quote: list.quote(&line)?,
@@ -62,10 +62,11 @@ struct List<'a> {
     /// The business date.
     today: Date,
     pick_up: PickUp,
-    /// The names, in lower case, and the dates of the block's reservations. A list that is sent twice must not book twice.
+    /// The lower-case guest names and dates of the block's reservations, so that a list sent twice does not
+    /// book twice.
     booked: Vec<(String, StayDates)>,
-    /// The rooms of the lines so far.
-    taken: Taken,
+    /// The rooms taken by earlier lines.
+    taken: RoomNights,
 }
 
 impl List<'_> {
@@ -89,7 +90,8 @@ impl List<'_> {
         Ok(quote)
     }
 
-    /// The first entry of the block that fits the line and has a room left, or else the first with one in general inventory.
+    /// Chooses the first block entry that fits the line and has a room left. Failing that, chooses the first
+    /// that has a room in general inventory.
     fn choose(&self, line: &RoomingLine) -> Result<RoomChoice, Refusal> {
         let mut entries: Vec<_> =
             self.pick_up.block.details.rooms.iter().filter_map(|rooms| self.entry(rooms, line)).collect();
@@ -120,7 +122,8 @@ impl List<'_> {
         Err(refusal.unwrap_or(Refusal::Invalid(InvalidField::RoomTooSmall)))
     }
 
-    /// The room of a line with the defaults of an entry of the block; `None` if the entry has no such room on its nights.
+    /// The room for a line, with defaults from a block entry. `None` if the entry does not match the line's
+    /// room type or dates.
     fn entry<'b>(
         &'b self,
         rooms: &'b BlockRooms,

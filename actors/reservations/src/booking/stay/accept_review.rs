@@ -6,8 +6,7 @@ use group::Turn;
 use protocol::{Timestamp, codec};
 
 use crate::access::require_version;
-use crate::booking::find_visible;
-use crate::booking::guest::erase::require_guest;
+use crate::booking::{find_visible, require_guest};
 use crate::state::ROOM_TYPES;
 use crate::{Reservations, access, clock, zone};
 
@@ -34,14 +33,13 @@ pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
     if !reservation.is_stay_over(today) {
         return Err(Refusal::StayNotOver { from: reservation.departure() });
     }
-    // No writes above this line, no refusals below it.
-    // Not a new version: no response shows it.
+    // No writes above this line, no refusals below it. Not a new version: no response shows the review.
     send(turn, &mut reservation, content, turn.now());
-    crate::stored::put(turn, &reservation);
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
     Ok(())
 }
 
-/// Sends a review to search, and notes it on the reservation.
+/// Sends a review to `search`, and records its hash on the reservation.
 pub(in crate::booking) fn send(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,

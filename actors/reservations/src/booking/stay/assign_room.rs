@@ -1,4 +1,5 @@
-//! Staff chooses the numbered room of a stay, for all its nights or from one of them on, or swaps the rooms of two stays.
+//! Staff assign a numbered room to a stay, for all nights or from a given night, or swap the rooms of two
+//! stays.
 
 use contracts::reservations::{
     AssignRoom, InvalidField, Nights, Refusal, Reservation, Room, Status, Stay, StayState, SwapRooms,
@@ -10,19 +11,19 @@ use group::Turn;
 
 use crate::booking::{find, find_expected, find_visible, save};
 use crate::folio::Posting;
-use crate::inventory::taken;
+use crate::inventory::room_nights;
 use crate::rooms::assignment::{stays_in, store_stay};
 use crate::state::ROOMS;
 use crate::{Reservations, access, clock, rooms};
 
 /// A stay before and after a move.
 struct Move {
-    /// As it is stored.
+    /// The stored reservation.
     reservation: Reservation,
     old: Stay,
     new: Stay,
     today: Date,
-    /// The room that guests in the house leave today.
+    /// The room that in-house guests vacate today.
     left: Option<RoomId>,
 }
 
@@ -62,16 +63,17 @@ pub(crate) fn swap_rooms(
     }
     // Blocks count the booked room types, which stay the same.
     let of_both = |one: &Reservation, other: &Reservation| {
-        taken::sum(taken::of_reservation(one).taken, &taken::of_reservation(other).taken)
+        room_nights::sum(room_nights::of_reservation(one).taken, &room_nights::of_reservation(other).taken)
     };
     let after = moved(first, &[&one]);
     let (released, wanted) = (of_both(first, second), of_both(&after, &moved(second, &[&other])));
-    taken::check(turn, &released, &wanted, one.today)?;
+    room_nights::check(turn, &released, &wanted, one.today)?;
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, first.hotel);
-    taken::replace(turn, first.hotel, &released, &wanted, now);
-    // Saving gives free rooms to waiting stays, and can move the other stays of both reservations. So the second stay has its new
-    // room meanwhile, and each reservation is read again.
+    room_nights::replace(turn, first.hotel, &released, &wanted, now);
+    // Saving assigns free rooms to unassigned stays, and can move other stays of both reservations. So the
+    // second stay is stored in its new room while the first is saved, and each reservation is then read
+    // again.
     store_stay(turn, second.id, &other.new);
     let saved = save_moves(turn, after, &[&one]);
     if let Some(after) = find(turn, second.id) {
@@ -81,7 +83,7 @@ pub(crate) fn swap_rooms(
     Ok(find(turn, first.id).unwrap_or(saved))
 }
 
-/// Checks a move, except against the inventory and the stay `partner`.
+/// Validates a move. It does not check the inventory, and ignores conflicts with the stay `partner`.
 fn plan(
     turn: &Turn<'_, Reservations>,
     request: &AssignRoom,
@@ -129,7 +131,6 @@ fn moved(before: &Reservation, moves: &[&Move]) -> Reservation {
     after
 }
 
-/// Moves stays of one reservation.
 fn move_within(
     turn: &mut Turn<'_, Reservations>,
     before: &Reservation,
@@ -140,11 +141,11 @@ fn move_within(
     if after == *before {
         return Ok(after);
     }
-    let (released, wanted) = (taken::of_reservation(before), taken::of_reservation(&after));
-    taken::check_exchange(turn, before.block, &released, &wanted, moves[0].today)?;
+    let (released, wanted) = (room_nights::of_reservation(before), room_nights::of_reservation(&after));
+    room_nights::check_exchange(turn, before.block, &released, &wanted, moves[0].today)?;
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, before.hotel);
-    taken::exchange(turn, before, &released, &wanted, now);
+    room_nights::exchange(turn, before, &released, &wanted, now);
     Ok(save_moves(turn, after, moves))
 }
 
@@ -158,8 +159,8 @@ fn save_moves(turn: &mut Turn<'_, Reservations>, mut after: Reservation, moves: 
     save(turn, after, now)
 }
 
-/// Refuses a room that is out of order, or has another stay than `own`, on a night from `from` to before `until`. A closed room
-/// only takes a stay of the portal that has closed it.
+/// Refuses a room that is out of order, or occupied by a stay other than `own`, on any night in
+/// `from..until`. A closed room accepts only a stay from the portal that closed it.
 pub(in crate::booking) fn require_free(
     turn: &Turn<'_, Reservations>,
     room: &Room,
@@ -192,7 +193,7 @@ fn require_free_except(
     first.map_or(Ok(()), |night| Err(Refusal::RoomTaken { night }))
 }
 
-/// Gives a stay a room from a night on. Without one, the room is assigned automatically again.
+/// Assigns a room to a stay from the night `from` onwards. `None` returns the stay to automatic assignment.
 pub(in crate::booking) fn put_into(stay: &mut Stay, room: Option<&Room>, from: Date) {
     stay.is_room_locked = room.is_some();
     for night in stay.nights.iter_mut().filter(|night| night.date >= from) {

@@ -9,7 +9,7 @@ use protocol::Timestamp;
 use super::arrival;
 use crate::booking::{find, has_mail_text, mail_guest};
 use crate::clock::HotelClock;
-use crate::state::Timer;
+use crate::state::{RESERVATIONS, Timer};
 use crate::{Occasion, Reservations, zone};
 
 pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
@@ -39,12 +39,12 @@ pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: Reservatio
     if is_external || !has_stayed || !has_news || reservation.invited_to_review {
         return;
     }
-    // The stay was made longer, or moved.
+    // The stay was extended or moved.
     if HotelClock::of(turn, reservation.hotel).now < due_at(turn, &reservation) {
         return schedule(turn, &reservation);
     }
-    // Not a new version: no response shows it.
+    // Not a new version: the flag appears in no response.
     reservation.invited_to_review = true;
-    crate::stored::put(turn, &reservation);
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
     mail_guest(turn, id, Occasion::ReviewInvited);
 }

@@ -6,8 +6,8 @@
 
 pub(crate) mod by_hand;
 pub(crate) mod invariants;
-pub(crate) mod moved;
 pub(crate) mod queries;
+pub(crate) mod transferred;
 
 use std::collections::BTreeMap;
 
@@ -39,7 +39,7 @@ pub(crate) struct Drawer {
 impl Drawer {
     fn of(turn: &Turn<'_, Reservations>, books: &Books) -> Self {
         turn.get(&DRAWERS, &(books.hotel, books.series)).unwrap_or_else(|| Self {
-            is_moving: books.is_restored && moved::journal_cash(turn, books) != 0,
+            is_moving: books.is_restored && transferred::journal_cash(turn, books) != 0,
             ..Self::default()
         })
     }
@@ -140,7 +140,7 @@ impl Takings {
         turn: &mut Turn<'_, Reservations>,
         books: &Books,
         origin: Origin,
-        is_moved: bool,
+        is_transferred: bool,
         by: &dyn Fn(Subject) -> Option<String>,
     ) {
         if matches!(origin, Origin::CashBook(_)) {
@@ -148,7 +148,7 @@ impl Takings {
         }
         for (subject, amount) in self.amounts.into_iter().filter(|(_, amount)| *amount != 0) {
             let drawer = Drawer::of(turn, books);
-            if is_moved {
+            if is_transferred {
                 return Drawer { is_moving: true, ..drawer }.store(turn, books);
             }
             let is_refund = match subject {

@@ -75,8 +75,8 @@ pub enum DeskPayment {
     /// Like [`Self::Deposit`], and the guest is emailed a link to pay the deposit, or the whole stay if the
     /// terms need no deposit. For an option, like [`Self::Card`].
     Link,
-    /// Like [`Self::AtHotel`], but staff have already taken the full amount due. The payment is recorded
-    /// next: see [`crate::payments::PaidAtBooking`].
+    /// Like [`Self::AtHotel`], but staff have already taken the full amount due, which is then recorded as a
+    /// payment.
     Taken { method: HotelMethod, mode: BankMode },
     /// According to the payment terms. The reservation is confirmed immediately, and its
     /// [deposit](super::Deposit) gets a due date. For an option at a hotel without an IBAN, like

@@ -179,7 +179,7 @@ pub struct CashOfPerson {
 
 /// An entry in an export.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct MovedCashEntry {
+pub struct TransferredCashEntry {
     pub entry: CashEntry,
     /// Whether it is the last entry of the cash book.
     pub is_last: bool,

@@ -5,7 +5,7 @@ use protocol::{Access, Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::Status;
-use crate::payments::{CapturedPayment, Mark, MarkKind, Payable, ReconciledUntil};
+use crate::payments::{CapturedPayment, Payable, ReconciledUntil, RecoveryRecord, RecoveryRecordKind};
 
 /// For requests that only `payments` sends.
 const BILLING: Access = Access::services(&["payments"]);
@@ -56,12 +56,12 @@ pub struct ChargePostponed {
     pub payment: PaymentId,
 }
 
-/// The bank has a mark that the reservation may be missing. If so, the reply is the event
+/// The bank has a recovery record that the reservation may be missing. If so, the reply is the event
 /// [`crate::payments::ReportFinding`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.mark.reservation.slot()), access = BILLING)]
-pub struct ReconcileMark {
-    pub mark: Mark,
+#[request(reply = (), route = Route::Slot(self.record.reservation.slot()), access = BILLING)]
+pub struct ReconcileRecoveryRecord {
+    pub record: RecoveryRecord,
 }
 
 /// Reads the state of each payment's reservation, in the order given; `None` if it does not exist. All must
@@ -76,7 +76,7 @@ pub struct GetBookingStates {
     pub payments: Vec<(ReservationId, PaymentId)>,
 }
 
-/// The details of a reservation that are compared with the saved cards and marks at the bank.
+/// The details of a reservation that are compared with the saved cards and recovery records at the bank.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookingState {
     pub status: Status,
@@ -91,11 +91,11 @@ pub struct BookingState {
 }
 
 impl BookingState {
-    /// Whether the reservation is missing the event that a mark records.
-    pub const fn lacks(&self, kind: MarkKind) -> bool {
+    /// Whether the reservation is missing the event that a recovery record describes.
+    pub const fn lacks(&self, kind: RecoveryRecordKind) -> bool {
         match kind {
-            MarkKind::Cancelled { .. } => !self.was_cancelled,
-            MarkKind::Changed { number } => !self.was_cancelled && self.change < number,
+            RecoveryRecordKind::Cancelled { .. } => !self.was_cancelled,
+            RecoveryRecordKind::Changed { number } => !self.was_cancelled && self.change < number,
         }
     }
 }

@@ -118,11 +118,12 @@ pub struct Reservation {
     /// The test bank in use when it was booked. `None` for real bookings, and for bookings from imports and
     /// portals.
     pub test_bank: Option<crate::payments::BankMode>,
-    /// The number of changes that have left a [mark](crate::payments::MarkKind::Changed) at the bank.
-    pub marked_changes: u16,
-    /// The number of a marked change that was lost in a restore or recovery; [`u16::MAX`] for a lost
+    /// The number of changes that have a [recovery record](crate::payments::RecoveryRecordKind::Changed) at
+    /// the bank.
+    pub changes_at_bank: u16,
+    /// The number of such a change that was lost in a restore or recovery; [`u16::MAX`] for a lost
     /// cancellation that could not be applied again; otherwise 0. Automatic collection is suspended while
-    /// `marked_changes` is lower.
+    /// `changes_at_bank` is lower.
     pub lost_change: u16,
     /// The limit on charges to `card`.
     pub mandate: Option<Box<Mandate>>,
@@ -151,9 +152,6 @@ pub struct Reservation {
     /// The payments by card that were started since the last success.
     #[serde(default)]
     pub card_attempts: u8,
-    /// The id of the command that made the hold. Its stored reply may refer to this record.
-    #[serde(default)]
-    pub hold_command: Option<u128>,
 }
 
 impl Reservation {
@@ -224,7 +222,7 @@ impl Reservation {
             invited_to_register: false,
             is_day_use: false,
             test_bank: None,
-            marked_changes: 0,
+            changes_at_bank: 0,
             lost_change: 0,
             mandate: None,
             company: None,
@@ -234,7 +232,6 @@ impl Reservation {
             is_discarded: false,
             portal: None,
             card_attempts: 0,
-            hold_command: None,
             return_url,
         }
     }
@@ -436,10 +433,10 @@ impl Reservation {
         if !self.is_day_use {
             return 0;
         }
-        let rests = self.folio.rests();
+        let remainders = self.folio.remainders();
         let prices =
             self.folio.standing().filter(|(_, line)| line.is_day_price() && line.payer.company().is_none());
-        prices.filter_map(|(number, _)| rests.get(&number)).sum()
+        prices.filter_map(|(number, _)| remainders.get(&number)).sum()
     }
 
     /// The refund if the guest cancels at `now`; 0 if nothing is paid or it is too late to cancel.

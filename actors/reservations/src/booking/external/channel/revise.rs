@@ -1,0 +1,272 @@
+//! Applies a portal's revision to an existing reservation.
+
+use contracts::channels::ChannelPayment;
+use contracts::reservations::{
+    CancelledBy, FeeKind, InvalidField, PortalRecord, Quote, Reservation, Source, State, Status, Stay,
+    StayChange, StayState, TimelineEvent,
+};
+use domain::BookedExtra;
+use group::Turn;
+
+use super::conversion::Part;
+use super::merge::Plan;
+use super::{Revision, base};
+use crate::Reservations;
+use crate::booking::change::{kept_nights, pending, terms};
+use crate::booking::dues::collect;
+use crate::booking::{self, external, list_for_staff};
+use crate::folio::{self, portal as money, split};
+use crate::inventory::room_nights;
+use crate::state::{BY_EXTERNAL_ID, BY_HOTEL};
+
+impl Revision<'_> {
+    pub(super) fn revise(
+        &mut self,
+        turn: &mut Turn<'_, Reservations>,
+        mut reservation: Reservation,
+        id: String,
+        part: Part,
+    ) -> Result<(), InvalidField> {
+        let (message, posting) = (&self.request.booking, self.recorder.posting);
+        if reservation.erased_at.is_some() || reservation.currency != self.recorder.hotel.currency {
+            self.outcome.is_too_late = true;
+            return Ok(());
+        }
+        if folio::is_full(&reservation) && !message.is_cancelled {
+            return Err(InvalidField::FolioFull);
+        }
+        let before = reservation.clone();
+        let mut record = base::of(&before);
+        let mut plan = self.plan(&reservation, &record, part.stays)?;
+        let changes_rooms = !(plan.quotes.is_empty() && plan.cancelled.is_empty());
+        let quote = if changes_rooms { self.quote(&mut reservation, &mut plan)? } else { None };
+        // No writes above this line, no errors below it.
+        let (name, commission) = match &before.source {
+            Source::Channel { name, commission, .. } => (name.clone(), *commission),
+            _ => {
+                record.imported_lines = Some(before.folio.lines.len() as u32);
+                (message.channel.clone(), record.imported_commission)
+            }
+        };
+        let commission = part.commission.unwrap_or(commission);
+        reservation.source = Source::Channel { name, id, revision: message.revision, commission };
+        if !turn.has(&BY_EXTERNAL_ID, &external::key(reservation.hotel, &reservation.source)) {
+            external::provisional::number(turn, &mut reservation);
+        }
+        record.owner.clone_from(&self.outcome.owner);
+        record.stays = std::mem::take(&mut plan.base);
+        if !message.is_cancelled {
+            self.merge_texts(&mut reservation, &mut record);
+            record.tourist_tax = message.tourist_tax;
+        }
+        // A cancellation that is waiting for staff or comes too late changes no amounts.
+        let is_cancelled = message.is_cancelled && record.stays.is_empty();
+        // A cancellation without a fee gives no information about the money that the portal has collected.
+        let keeps_money = part.fee.is_none() && record.payment == ChannelPayment::AtChannel;
+        if (is_cancelled && !keeps_money) || !message.is_cancelled {
+            record.payment = message.payment;
+        }
+        let stated_before = record.cancellation_fee;
+        if is_cancelled && changes_rooms {
+            record.cancellation_fee = part.fee;
+        } else if is_cancelled && part.fee.is_some() && part.fee != record.cancellation_fee {
+            if reservation.status() == Status::Cancelled {
+                record.cancellation_fee = part.fee;
+                money::replace_fee(posting, &mut reservation, &mut record);
+            } else {
+                plan.is_too_late |= part.fee != Some(0) || !record.fee_lines.is_empty();
+            }
+        } else if !message.is_cancelled && (before.status() != Status::Cancelled || quote.is_some()) {
+            record.cancellation_fee = None;
+            money::replace_fee(posting, &mut reservation, &mut record);
+        }
+        if changes_rooms {
+            self.change_rooms(turn, &mut reservation, &mut record, quote, &plan.cancelled, part.fee);
+        }
+        if !message.is_cancelled && has_dropped_rooms(&reservation, &record) {
+            // A repeated fee does not overwrite a correction by the front desk.
+            if let Some(fee) = part.fee.filter(|_| part.fee != stated_before) {
+                money::set_fee(posting, &mut reservation, &mut record, fee);
+            }
+            record.cancellation_fee = part.fee.or(stated_before);
+        }
+        money::post_collected(posting, &mut reservation, &record);
+        if reservation.folio != before.folio {
+            posting.withhold_overpayment(&mut reservation, &before.totals_by_payer());
+        }
+        for (index, name) in plan.names {
+            let stay = reservation.stays.iter_mut().find(|stay| stay.number == record.stays[index].number);
+            stay.into_iter().for_each(|stay| stay.guest_name = Some(name.clone()));
+        }
+        reservation.portal = Some(Box::new(record));
+        self.outcome.is_too_late |= plan.is_too_late;
+        let is_noted =
+            before.source == reservation.source && before.has_event(TimelineEvent::RevisionNotApplied);
+        if plan.is_too_late && (changes_rooms || !is_noted) {
+            booking::record(&mut reservation, posting.now, TimelineEvent::RevisionNotApplied);
+        } else if !(plan.is_too_late || changes_rooms || before.status() == Status::Cancelled)
+            && reservation != before
+        {
+            booking::record(&mut reservation, posting.now, TimelineEvent::Changed);
+        }
+        if reservation != before {
+            self.save(turn, reservation, before.timeline.len());
+        }
+        Ok(())
+    }
+
+    /// The quote for the rooms that remain after the plan, or `None` if none remain. Also writes the numbers
+    /// of new stays into the plan's base.
+    fn quote(&self, reservation: &mut Reservation, plan: &mut Plan) -> Result<Option<Quote>, InvalidField> {
+        let is_cancelled = reservation.status() == Status::Cancelled;
+        let mut touched = plan.cancelled.clone();
+        for (index, _) in &plan.quotes {
+            // A reinstated booking reuses its stays.
+            let is_spare = |stay: &&Stay| {
+                is_cancelled && stay.is_external && plan.base.iter().all(|base| base.number != stay.number)
+            };
+            let own = reservation
+                .stay(plan.base[*index].number)
+                .or_else(|| reservation.stays.iter().find(is_spare));
+            plan.base[*index].number = own.map_or(0, |stay| stay.number);
+            touched.push(plan.base[*index].number);
+        }
+        for number in &touched {
+            split::off(reservation, &[*number]);
+        }
+        let found = &*reservation;
+        let is_kept = |stay: &Stay| !is_cancelled && !touched.contains(&stay.number);
+        let takes_place = |stay: &Stay| is_kept(stay) && !matches!(stay.state, StayState::NoShow { .. });
+        if plan.quotes.is_empty() && !found.stays.iter().any(takes_place) {
+            return Ok(None);
+        }
+        let kept = found.parts.iter().filter(|part| found.stays_of(part).any(is_kept));
+        let mut parts: Vec<_> = kept.map(|part| kept_nights::kept(found, part)).collect();
+        let (mut next_part, mut last_stay) = (found.next_part_number(), found.last_stay_number());
+        for (index, mut quote) in plan.quotes.drain(..) {
+            if let Some(stay) = found.stay(plan.base[index].number) {
+                quote.part_number = stay.part_number;
+            } else {
+                (quote.part_number, next_part) = (next_part, next_part.wrapping_add(1));
+                last_stay = last_stay.saturating_add(1);
+                plan.base[index].number = last_stay;
+            }
+            parts.push(quote);
+        }
+        parts.sort_by_key(|part| part.part_number);
+        let (mut quote, hotel) = (Quote::of_parts(parts)?, self.recorder.hotel);
+        if !self.request.booking.is_cancelled {
+            let extras = remaining_extras(found, &quote);
+            return Ok(Some(quote.with_extras(extras)));
+        }
+        // Only rooms added by the front desk remain. Extras are adjusted as when the front desk cancels a
+        // room.
+        quote.nights_over = kept_nights::count_over(found, quote.stay, self.recorder.posting.today);
+        let mut quote = quote.with_charges_of(found, hotel);
+        quote.change_extras(&found.as_quote(), &hotel.extras, None)?;
+        Ok(Some(quote))
+    }
+
+    /// Changes a reservation to the rooms of `quote`, or cancels it if there is no quote.
+    fn change_rooms(
+        &self,
+        turn: &mut Turn<'_, Reservations>,
+        reservation: &mut Reservation,
+        record: &mut PortalRecord,
+        quote: Option<Quote>,
+        cancelled: &[u16],
+        stated_fee: Option<i64>,
+    ) {
+        let (posting, now) = (self.recorder.posting, self.recorder.posting.now);
+        pending::end(turn, reservation, now);
+        let (before, since) = (room_nights::of_reservation(reservation), reservation.folio.lines.len());
+        let cancelled: Vec<Stay> =
+            cancelled.iter().filter_map(|number| reservation.stay(*number)).cloned().collect();
+        let mut fee = 0;
+        // Replacing one room with another is a change, not a cancellation.
+        let has_fewer_rooms = quote.as_ref().is_none_or(|left| {
+            left.stays(&reservation.stays, reservation.last_stay_number()).len() < reservation.stays.len()
+        });
+        if !cancelled.is_empty() && (self.request.booking.is_cancelled || has_fewer_rooms) {
+            let released = money::released(reservation, record);
+            if released == 0 {
+                // The message may have changed who collects the price.
+                money::post_collected(posting, reservation, record);
+            }
+            let parts = cancelled.iter().filter_map(|stay| reservation.part(stay.part_number));
+            let by_policy: i64 = parts.map(|part| reservation.quote_of(part).penalty_at(now)).sum();
+            let paid = reservation.totals().fee_max - quote.as_ref().map_or(0, |left| left.total);
+            if let Some(stated) = stated_fee {
+                fee = (stated - reservation.portal_fee()).max(0);
+                record.fee_collected = record.fee_collected.max(stated);
+            } else {
+                fee = by_policy.min(paid.max(released));
+                record.fee_collected += fee.min(released);
+            }
+        }
+        if let Some(quote) = quote {
+            turn.remove(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id));
+            if reservation.status() == Status::Cancelled {
+                reservation.state = State::Confirmed;
+                booking::record(reservation, now, TimelineEvent::Confirmed);
+            }
+            if quote.changed_parts().next().is_some() {
+                booking::record(reservation, now, TimelineEvent::StayChanged);
+            }
+            let (last, cancelled_room) =
+                (reservation.last_stay_number(), cancelled.first().map(|stay| stay.number));
+            let change = StayChange {
+                penalty: fee,
+                cancelled_room,
+                ..terms::preview(reservation.booked_total(), quote)
+            };
+            posting.change(reservation, &change);
+            reservation.stays.iter_mut().for_each(|stay| stay.is_external |= stay.number > last);
+            list_for_staff(turn, reservation);
+            let new: Vec<_> = reservation.stays.iter().filter(|stay| stay.number > last).cloned().collect();
+            let mut gained = new.len().saturating_sub(cancelled.len());
+            for stay in &new {
+                if gained > 0 && money::reinstate(posting, reservation, record, stay) {
+                    gained -= 1;
+                }
+            }
+            for stay in cancelled {
+                booking::record_for(reservation, Some(stay.number), now, TimelineEvent::RoomCancelled);
+                reservation.cancelled_stays.push(stay);
+            }
+        } else {
+            reservation.state = State::Cancelled { by: Some(CancelledBy::Partner), refund: 0 };
+            posting.void_stay(reservation, FeeKind::Cancellation, fee);
+            collect::restart(turn, reservation);
+            booking::record(reservation, now, TimelineEvent::Cancelled);
+        }
+        // The fee for a dropped room remains until that room is reinstated.
+        if self.request.booking.is_cancelled || reservation.status() == Status::Cancelled {
+            record.fee_lines = money::fees_after(reservation, since);
+        }
+        room_nights::exchange(turn, reservation, &before, &room_nights::of_reservation(reservation), now);
+    }
+}
+
+/// Whether the portal has cancelled some rooms of a reservation that is still active.
+fn has_dropped_rooms(reservation: &Reservation, record: &PortalRecord) -> bool {
+    let is_dropped = |stay: &Stay| record.stays.iter().all(|base| base.number != stay.number);
+    matches!(reservation.status(), Status::Confirmed | Status::CheckedIn)
+        && reservation.cancelled_portal_stays().any(is_dropped)
+}
+
+/// The extras that lie within the dates of their rooms after a change.
+fn remaining_extras(reservation: &Reservation, quote: &Quote) -> Vec<BookedExtra> {
+    let stays = quote.stays(&reservation.stays, reservation.last_stay_number());
+    let remaining = |one: BookedExtra| {
+        let (from, until) = match one.stays.first() {
+            Some((number, _)) => {
+                let stay = stays.iter().find(|stay| stay.number == *number)?;
+                (stay.check_in(), stay.check_out())
+            }
+            None => (quote.stay.check_in(), quote.stay.check_out()),
+        };
+        one.before(until).filter(|left| left.from >= from)
+    };
+    reservation.extras.iter().flat_map(BookedExtra::each_stay).filter_map(remaining).collect()
+}

@@ -1,0 +1,73 @@
+//! Stores a reservation from another server unchanged. `transfer` has validated it.
+
+use contracts::reservations::{BookingNumber, InvalidField, TransferredReservation};
+use domain::Date;
+use group::Turn;
+
+use crate::booking::dues::collect;
+use crate::booking::register;
+use crate::booking::stay::{accept_review, invite_to_review};
+use crate::booking::{list_for_owner, list_for_staff, write_linked};
+use crate::clock::HotelClock;
+use crate::events::versions;
+use crate::hotel::limits::QUANTITY_MAX;
+use crate::inventory::room_nights::{self, Rooms};
+use crate::state::{BY_BLOCK, BY_EXTERNAL_ID, BY_NUMBER, Timer};
+use crate::{Reservations, guests, zone};
+
+/// `server_date` is the business date by the server's clock. A refusal discards the turn's writes.
+pub(crate) fn insert(
+    turn: &mut Turn<'_, Reservations>,
+    moved: TransferredReservation,
+    server_date: Date,
+) -> Result<(), InvalidField> {
+    let TransferredReservation { mut reservation, register: entries, review } = moved;
+    let (id, clock) = (reservation.id, HotelClock::of(turn, reservation.hotel));
+    let now = clock.now;
+    let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
+    for (stay, registration) in entries {
+        // A lenient check: since the registration, the party may have shrunk or the hotel may require other
+        // details.
+        register::check(&registration, QUANTITY_MAX, today)?;
+        register::entries::put(turn, &mut reservation, stay, registration);
+    }
+    if let Some((content, written_at)) = review {
+        content.check().map_err(|_| InvalidField::RecordChanged)?;
+        accept_review::send(turn, &mut reservation, content, written_at.min(now));
+    }
+    list_for_owner(turn, &reservation);
+    if let Some(expires_at) = reservation.hold_expires_at() {
+        turn.put(&BY_NUMBER, &(BookingNumber::from(id).0, id), &());
+        clock.schedule(turn, expires_at, id, Timer::ExpireOption(id));
+    } else if reservation.was_confirmed() {
+        list_for_staff(turn, &reservation);
+    }
+    if reservation.source.external_id().is_some() {
+        turn.put(&BY_EXTERNAL_ID, &super::key(reservation.hotel, &reservation.source), &id);
+    } else if reservation.was_confirmed() {
+        // Only future timers: the other server has fired the earlier ones.
+        collect::schedule(turn, &reservation, now);
+        register::schedule(turn, &reservation);
+        if invite_to_review::due_at(turn, &reservation) > now {
+            invite_to_review::schedule(turn, &reservation);
+        }
+    }
+    for at in reservation.stays.iter().filter_map(|stay| stay.state.settlement()?.refund_due_at) {
+        clock.schedule(turn, at, id, Timer::SendRefund(id));
+    }
+    if let Some(block) = reservation.block {
+        turn.put(&BY_BLOCK, &(block, id), &());
+    }
+    let rooms = room_nights::of_reservation(&reservation);
+    room_nights::exchange(turn, &reservation, &Rooms::default(), &rooms, now);
+    room_nights::mark_overbooked(turn, &rooms.taken, server_date);
+    // `save` would make the importer the author of the timeline, and would relink the guests.
+    reservation.version = 0;
+    versions::next_version(turn, &mut reservation, now);
+    collect::update_request(turn, None, &mut reservation);
+    collect::update_balance(turn, None, &reservation);
+    let mut events = Vec::new();
+    guests::import::keep_links(turn, &mut reservation, now, &mut events);
+    write_linked(turn, None, reservation, events, now, true);
+    Ok(())
+}

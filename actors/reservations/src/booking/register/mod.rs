@@ -1,0 +1,140 @@
+//! Online check-in: the guest or the front desk enters a room's occupants in the guest register. The guest is
+//! invited by email before arrival.
+
+pub(crate) mod entries;
+pub(crate) mod invariants;
+pub(crate) mod queries;
+
+use contracts::reservations::{
+    InvalidField, REGISTERED_MAX, Refusal, Register, Registration, Reservation, State, Status, StayState,
+    TextField, TimelineEvent,
+};
+use domain::{Date, ReservationId, StayMail, TimeOfDay};
+use group::Turn;
+use jiff::tz::TimeZone;
+use protocol::Timestamp;
+
+use crate::access::{self, require_version};
+use crate::booking::{find, find_visible, has_mail_text, mail_guest, record_for, require_guest, save};
+use crate::clock::HotelClock;
+use crate::state::{HOTELS, REGISTER, RESERVATIONS, Timer};
+use crate::{Occasion, Reservations, clock, zone};
+
+/// How long before arrival the invitation is sent. Guests who book later find the form on their booking's page.
+const INVITATION_DAYS: i32 = 2;
+
+pub(crate) fn register(turn: &mut Turn<'_, Reservations>, request: Register) -> Result<Reservation, Refusal> {
+    let Register { reservation: id, stay: number, mut registration, arrival, expect } = request;
+    let mut reservation = find_visible(turn, id)?;
+    require_version(reservation.version, expect)?;
+    require_guest(&reservation)?;
+    if reservation.state != State::Confirmed {
+        return Err(Refusal::WrongStatus { status: reservation.status() });
+    }
+    let stay = reservation.stay(number).ok_or(Refusal::NoSuchStay)?;
+    // After check-in only the front desk can make corrections, because it has seen the guests' documents.
+    let is_open = stay.state == StayState::Expected
+        || (entries::takes_place(&reservation, stay) && access::is_desk(turn.caller(), reservation.hotel));
+    if !is_open {
+        return Err(Refusal::WrongStayStatus { status: stay.state.status() });
+    }
+    let settings = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel.guest_register;
+    let stored = turn.get(&REGISTER, &entries::key(&reservation, stay)).map(|row| row.registration);
+    registration.unmask(stored.as_ref().map_or(&[], |stored| stored.people.as_slice()));
+    registration.limit_to(settings);
+    let now = clock::now(turn, reservation.hotel);
+    let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
+    check(&registration, stay.guests(), today).map_err(Refusal::Invalid)?;
+    if let Some((index, detail)) = registration.missing(settings, stay.check_in()).into_iter().next() {
+        return Err(Refusal::Invalid(InvalidField::RegisterLacks { person: index as u32 + 1, detail }));
+    }
+    let arrival = arrival.or(reservation.details.arrival);
+    if arrival == reservation.details.arrival && stored.as_ref() == Some(&registration) {
+        return Ok(reservation);
+    }
+    // No writes above this line, no refusals below it.
+    let speaks_for_booking = reservation.details.country.is_none() || reservation.stays[0].number == number;
+    if let Some(home) = registration.home_of(0).filter(|_| speaks_for_booking) {
+        reservation.details.country = Some(home.country.clone());
+    }
+    reservation.details.arrival = arrival;
+    entries::put(turn, &mut reservation, number, registration);
+    let own = (reservation.stays.len() > 1).then_some(number);
+    record_for(&mut reservation, own, now, TimelineEvent::Registered);
+    Ok(save(turn, reservation, now))
+}
+
+/// Validates a registration for a room with `booked` guests.
+pub(in crate::booking) fn check(
+    registration: &Registration,
+    booked: u32,
+    today: Date,
+) -> Result<(), InvalidField> {
+    let (field, max) = (TextField::Guests, booked.min(REGISTERED_MAX as u32));
+    if !(1..=max as usize).contains(&registration.people.len()) {
+        return Err(InvalidField::RegisteredGuests { max });
+    }
+    for person in &registration.people {
+        field.check(&person.given_name, 120)?;
+        field.check(&person.family_name, 120)?;
+        if !person.can_be_born_by(today) {
+            return Err(InvalidField::BirthDate);
+        }
+        person.home.as_ref().map_or(Ok(()), |home| home.check([field; 4]))?;
+        let document = person.identity_document.as_ref();
+        document.map_or(Ok(()), |document| field.check(&document.number, 40))?;
+        let mut countries = person.nationality.iter().chain(document.and_then(|own| own.country.as_ref()));
+        countries.try_for_each(|code| field.check_country(code))?;
+    }
+    Ok(())
+}
+
+/// Schedules the invitation, unless its time has passed.
+pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
+    let (clock, at) = (HotelClock::of(turn, reservation.hotel), due_at(turn, reservation));
+    if at > clock.now && is_invited(reservation) {
+        clock.schedule(turn, at, reservation.id, Timer::InviteToRegister(reservation.id));
+    }
+}
+
+pub(crate) fn invite(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+    let Some(mut reservation) = find(turn, id).filter(is_invited) else { return };
+    let (now, at) = (clock::now(turn, reservation.hotel), due_at(turn, &reservation));
+    // A stay that was moved has a new timer. After an outage, the stay may already have begun.
+    if now < at || now > at.plus_secs(i64::from(INVITATION_DAYS) * 86_400) {
+        return;
+    }
+    if reservation.unregistered_stay().is_none()
+        && !has_mail_text(turn, &reservation, StayMail::BeforeArrival)
+    {
+        return;
+    }
+    // Not a new version: the flag appears in no response.
+    reservation.invited_to_register = true;
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
+    mail_guest(turn, id, Occasion::RegistrationInvited);
+}
+
+/// Guests of other systems get no mail.
+fn is_invited(reservation: &Reservation) -> bool {
+    reservation.status() == Status::Confirmed
+        && reservation.source.external_id().is_none()
+        && !reservation.invited_to_register
+}
+
+/// Whether the reservation was made or moved too late for the pre-arrival mail.
+pub(crate) fn misses_invitation(reservation: &Reservation) -> bool {
+    is_invited(reservation)
+        && reservation.updated_at >= due_in(&zone::named(&reservation.time_zone), reservation)
+}
+
+fn due_at(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Timestamp {
+    due_in(&zone::in_turn(turn, &reservation.time_zone), reservation)
+}
+
+/// The invitation is sent at 09:00:01. The extra second separates it from the reservation's other timers,
+/// which fall on whole minutes.
+fn due_in(time_zone: &TimeZone, reservation: &Reservation) -> Timestamp {
+    let day = reservation.dates().check_in().plus_days(-INVITATION_DAYS);
+    TimeOfDay::hour(9).on(day, time_zone).plus_secs(1)
+}

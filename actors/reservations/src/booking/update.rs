@@ -1,0 +1,97 @@
+//! Updates guest details or special requests, until check-out. A new email address gets a new secret link.
+//! The old link stops working, and the old address is notified.
+
+use contracts::reservations::{
+    BookingLink, DetailsChange, InvalidField, Refusal, Reservation, Status, TimelineEvent, UpdateReservation,
+};
+use group::Turn;
+
+use super::links::replace_link;
+use super::sale::hold::check_guest_name;
+use super::{find_expected, mail_guest, record, require_guest, save};
+use crate::{Occasion, Reservations, clock};
+
+/// How often a confirmed reservation's email address can change: enough for typos, too few for sending spam.
+const EMAIL_CHANGES_MAX: u32 = 3;
+
+pub(crate) fn update(
+    turn: &mut Turn<'_, Reservations>,
+    request: UpdateReservation,
+) -> Result<Reservation, Refusal> {
+    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+    require_guest(&reservation)?;
+    let adds_address =
+        reservation.details.invoice.is_none() && matches!(request.details.invoice, Some(Some(_)));
+    let details = DetailsChange { invoice: request.details.invoice.clone(), ..DetailsChange::default() };
+    let only_address =
+        UpdateReservation { details, expect: request.expect, ..UpdateReservation::new(request.reservation) };
+    let details = DetailsChange { language: request.details.language.clone(), ..DetailsChange::default() };
+    let only_language = UpdateReservation { details, ..only_address.clone() };
+    match reservation.status() {
+        // Invoices and mails are still sent after the stay, so their language can change.
+        _ if request.details.language.is_some()
+            && reservation.was_confirmed()
+            && request == only_language => {}
+        // Adding a billing address turns a simplified invoice into a full one.
+        _ if adds_address && reservation.was_confirmed() && request == only_address => {}
+        Status::Held | Status::Confirmed | Status::CheckedIn => {}
+        status @ (Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow) => {
+            return Err(Refusal::WrongStatus { status });
+        }
+    }
+    let moves = request.guest.as_ref().is_some_and(|guest| guest.email != reservation.guest.email);
+    // Otherwise anyone with the link could lock the guest out.
+    if moves && BookingLink::of_caller(turn.caller()).is_some() {
+        return Err(Refusal::Invalid(InvalidField::EmailByLink));
+    }
+    if moves && reservation.former_emails.len() >= EMAIL_CHANGES_MAX as usize {
+        return Err(Refusal::Invalid(InvalidField::TooManyEmails { max: EMAIL_CHANGES_MAX }));
+    }
+    let details = request.details.apply(reservation.details.clone());
+    details.check().map_err(Refusal::Invalid)?;
+    let has_receipt = reservation.open_payment.is_some() || reservation.was_paid();
+    if details.invoice != reservation.details.invoice && has_receipt && !adds_address {
+        return Err(Refusal::Invalid(InvalidField::InvoiceFixed));
+    }
+    let is_stay = |number| reservation.stays.iter().any(|stay| stay.number == number);
+    for (number, name) in &request.guest_names {
+        // A client that sends back the reservation it has read includes the cancelled rooms.
+        let is_as_cancelled =
+            reservation.cancelled_stays.iter().any(|stay| stay.number == *number && stay.guest_name == *name);
+        check_guest_name(name.as_deref(), is_stay(*number) || is_as_cancelled)?;
+    }
+    // No writes above this line, no refusals below it.
+    let before = reservation.clone();
+    reservation.guest = request.guest.unwrap_or(reservation.guest);
+    reservation.requests = request.requests.unwrap_or(reservation.requests);
+    reservation.details = details;
+    for (number, name) in request.guest_names {
+        reservation
+            .stays
+            .iter_mut()
+            .filter(|stay| stay.number == number)
+            .for_each(|stay| stay.guest_name.clone_from(&name));
+    }
+    if reservation != before {
+        let now = clock::now(turn, reservation.hotel);
+        record(&mut reservation, now, TimelineEvent::Changed);
+        if moves {
+            super::dues::credit::audit_new_address(turn, &reservation);
+            replace_link(&mut reservation, now);
+            super::dues::mandate::address_changed(turn, &mut reservation);
+            (reservation.email_check.is_confirmed, reservation.email_check.code) = (false, None);
+            // An unconfirmed hold needs no notice: its confirmation, or an option's offer, goes to the new
+            // address.
+            if reservation.was_confirmed() {
+                let number = reservation.link;
+                mail_guest(turn, reservation.id, Occasion::LinkReplaced { number });
+                let index = reservation.former_emails.len() as u8;
+                mail_guest(turn, reservation.id, Occasion::EmailReplaced { index });
+                reservation.former_emails.push(before.guest.email);
+            }
+            super::sale::option::mail_offer(turn, &mut reservation, now);
+        }
+        reservation = save(turn, reservation, now);
+    }
+    Ok(reservation)
+}

@@ -1,0 +1,140 @@
+//! Derives the events of a reservation, its folio and its invoices by comparing the state before and after a
+//! change, and updates the indices by time of change. Transitions do not emit these events themselves, so
+//! they cannot forget one.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use contracts::events::Change;
+use contracts::reservations::{Invoiced, Reservation};
+use domain::InvoiceId;
+use group::{Turn, View};
+use protocol::Timestamp;
+
+use crate::state::{BY_CHANGE, FOLIO_DATES, INVOICES, INVOICES_BY_CHANGE, OPEN_INVOICES, PAID};
+use crate::{Reservations, events};
+
+/// Increments the version of a changed reservation, and sets `updated_at`. `now` is the time at the hotel.
+pub(crate) fn next_version(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+    // The clock of the group may have been set back.
+    let updated_at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
+    if reservation.was_paid() {
+        turn.remove(&PAID, &(reservation.updated_at, reservation.id));
+        turn.put(&PAID, &(updated_at, reservation.id), &());
+    }
+    reservation.version += 1;
+    reservation.updated_at = updated_at;
+}
+
+/// Publishes and indexes a new version, which the caller then stores. `before` is the stored version. To keep
+/// bookings cheap, all events go into one message with the `others`.
+pub(crate) fn publish(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &mut Reservation,
+    others: Vec<Change>,
+    now: Timestamp,
+) {
+    let mut changes = events::of_reservation(before.map(Reservation::status), after);
+    if after.was_confirmed() {
+        if let Some(before) = before.filter(|before| before.was_confirmed()) {
+            turn.remove(&BY_CHANGE, &(after.hotel, before.updated_at, after.id));
+        }
+        turn.put(&BY_CHANGE, &(after.hotel, after.updated_at, after.id), &());
+        // The lines of a reservation from another server keep their times.
+        let (known, not_before) =
+            before.map_or((0, Timestamp(i64::MIN)), |before| (before.folio.lines.len(), now));
+        changes.extend(new_lines(turn, known, after, not_before));
+        changes.extend(changed_invoices(turn, before, after));
+    }
+    changes.extend(others);
+    events::publish(turn, after.hotel, now, changes);
+}
+
+/// Timestamps and indexes the folio lines after the first `known`, and returns their events.
+fn new_lines(
+    turn: &mut Turn<'_, Reservations>,
+    known: usize,
+    reservation: &mut Reservation,
+    not_before: Timestamp,
+) -> Vec<Change> {
+    let mut dates = BTreeSet::new();
+    for line in reservation.folio.lines.iter_mut().skip(known) {
+        // Lines that split a part are created without a timestamp.
+        line.posted_at = line.posted_at.max(not_before);
+        dates.insert(line.date);
+    }
+    for date in &dates {
+        turn.put(&FOLIO_DATES, &(reservation.hotel, *date, reservation.id), &());
+    }
+    events::of_folio(reservation, known)
+}
+
+fn changed_invoices(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &mut Reservation,
+) -> Vec<Change> {
+    let mut changes = Vec::new();
+    let (was_open, open) = (before.map(open_amounts).unwrap_or_default(), open_amounts(after));
+    for index in 0..after.invoices.len() {
+        // Invoices are only appended.
+        let (old, id) =
+            (before.and_then(|before| before.invoices.get(index)), after.invoices[index].invoice.id);
+        if old == Some(&after.invoices[index]) && was_open.get(&id) == open.get(&id) {
+            continue;
+        }
+        after.invoices[index].updated_at = after.updated_at;
+        let invoiced = &after.invoices[index];
+        for document in invoiced.documents() {
+            // An imported invoice is listed on its reservation before its document is imported, and only then
+            // gets its id.
+            let Some(invoice) = turn.get(&INVOICES, &document.id) else { continue };
+            let known = old.filter(|old| old.documents().any(|known| known.id == document.id));
+            let key = |of: &Invoiced| (after.hotel, of.updated_at, invoice.content.sequence);
+            if let Some(known) = known {
+                turn.remove(&INVOICES_BY_CHANGE, &key(known));
+            }
+            turn.put(&INVOICES_BY_CHANGE, &key(invoiced), &document.id);
+            let amount = open.get(&document.id).copied().unwrap_or(0);
+            index_open_amount(turn, (after.hotel, invoice.content.sequence), document.id, amount);
+            changes.push(events::of_invoice(known.is_none(), invoice.content, invoiced, amount, after));
+        }
+    }
+    changes
+}
+
+/// Updates [`OPEN_INVOICES`] with an invoice's outstanding amount.
+pub(crate) fn index_open_amount(
+    turn: &mut Turn<'_, Reservations>,
+    key: (domain::HotelId, u64),
+    id: InvoiceId,
+    open: i64,
+) {
+    if open > 0 {
+        turn.put(&OPEN_INVOICES, &key, &id);
+    } else {
+        turn.remove(&OPEN_INVOICES, &key);
+    }
+}
+
+fn open_amounts(reservation: &Reservation) -> BTreeMap<InvoiceId, i64> {
+    reservation.open_invoices().into_iter().map(|(invoiced, open)| (invoiced.invoice.id, open)).collect()
+}
+
+/// Whether the indices reflect the latest change to a reservation, its folio and its invoices.
+pub(crate) fn are_indexed(view: &View<'_>, found: &Reservation) -> bool {
+    let open = open_amounts(found);
+    let has_documents = |invoiced: &Invoiced| {
+        let mut stored = invoiced.documents().filter_map(|document| view.get(&INVOICES, &document.id));
+        stored.all(|one| {
+            view.has(&INVOICES_BY_CHANGE, &(found.hotel, invoiced.updated_at, one.content.sequence))
+                && view.has(&OPEN_INVOICES, &(found.hotel, one.content.sequence))
+                    == open.get(&one.content.id).is_some_and(|amount| *amount > 0)
+        })
+    };
+    let dates: BTreeSet<_> = found.folio.lines.iter().map(|line| line.date).collect();
+    !found.was_confirmed()
+        || (view.has(&BY_CHANGE, &(found.hotel, found.updated_at, found.id))
+            && dates.into_iter().all(|date| view.has(&FOLIO_DATES, &(found.hotel, date, found.id)))
+            && found.invoices.iter().all(has_documents))
+}
