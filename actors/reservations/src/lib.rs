@@ -55,7 +55,6 @@ mod rooms;
 mod shards;
 mod staff_messages;
 mod state;
-mod stored;
 mod test_clock;
 mod timers;
 mod transfer;

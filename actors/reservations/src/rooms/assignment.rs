@@ -324,5 +324,5 @@ fn announce_move(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     versions::next_version(turn, &mut after, now);
     let of_stays = crate::events::stays::of_assignment(turn, &after, now);
     versions::publish(turn, Some(&before), &mut after, of_stays, now);
-    crate::stored::put(turn, &after);
+    turn.put(&RESERVATIONS, &after.id, &after);
 }

@@ -28,7 +28,8 @@ fn detach(reservation: &mut Reservation) {
     let is_confirmed = reservation.email_check.is_confirmed;
     reservation.email_check = EmailCheck { is_confirmed, ..EmailCheck::default() };
     reservation.lost_change = u16::from(reservation.changes_at_bank < reservation.lost_change);
-    (reservation.changes_at_bank, reservation.card_attempts, reservation.hold_command) = (0, 0, None);
+    reservation.changes_at_bank = 0;
+    reservation.card_attempts = 0;
     reservation.owner = Owner::Hotel(reservation.hotel);
     reservation.collection = reservation.payment_request().map(Collection::Requested);
     reservation.company_invoices.clear();
