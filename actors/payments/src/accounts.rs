@@ -61,7 +61,8 @@ pub(crate) fn of_hotel(view: &View<'_>, hotel: HotelId) -> HotelBank {
 pub(crate) fn attention(view: &View<'_>) -> Vec<String> {
     let failing = view.all(&FAILING_ACCOUNTS).take(limits::FINDINGS_NAMED_MAX);
     let lines = failing.filter_map(|(id, ())| {
-        let (why, (hotel, account)) = (view.get(&ACCOUNTS, &id)?.problem?, id);
+        let why = view.get(&ACCOUNTS, &id)?.problem?;
+        let (hotel, account) = id;
         Some(format!(
             "the Stripe account {account} of {hotel} cannot be read ({why}), so its payments and refunds may fail: have the hotel \
              enter new keys at /desk/{hotel}/stripe"
@@ -73,7 +74,9 @@ pub(crate) fn attention(view: &View<'_>) -> Vec<String> {
 /// Checks that each hotel has at most one current account, that every account has the store's mode, and that
 /// only failing accounts are listed as failing.
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
-    let (mut found, mut current, bank) = (Vec::new(), BTreeSet::new(), view.get(&BANK, &0));
+    let mut found = Vec::new();
+    let mut current = BTreeSet::new();
+    let bank = view.get(&BANK, &0);
     for ((hotel, id), account) in view.all(&ACCOUNTS) {
         if account.ended_at.is_none() && !current.insert(hotel) {
             found.push(format!("{hotel}: {id} is not its only current account"));

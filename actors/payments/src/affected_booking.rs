@@ -17,7 +17,8 @@ pub(crate) async fn booking(
     bank: Option<&Bank>,
     details: &FindingDetails,
 ) -> Result<Option<Booking>, String> {
-    let (reservation, payment) = (details.finding.reservation, details.finding.payment);
+    let reservation = details.finding.reservation;
+    let payment = details.finding.payment;
     let amount = details.captured.map_or(0, |captured| captured.amount);
     match client.call(own, GetReceiptDetails { reservation, payment, amount }).await {
         Ok(payable) => return Ok(Some(payable.into())),

@@ -59,7 +59,8 @@ impl BankEffects {
         let key_number = context.attempt / ATTEMPTS_PER_KEY;
         match effect {
             Effect::CreateIntent { payment, reservation, amount, payment_method } => {
-                let (card_use, booking) = (CardUse::Once, None);
+                let card_use = CardUse::Once;
+                let booking = None;
                 self.create(
                     context,
                     NewIntent { payment, reservation, amount, payment_method, card_use, booking },

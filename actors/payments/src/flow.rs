@@ -72,7 +72,8 @@ pub async fn retry_and_wait(
     call: &Call,
     request: RetryRefund,
 ) -> Result<(Payment, Refund), Failure<Refusal>> {
-    let (payment, id) = (request.payment, client.call(call, request).await?);
+    let payment = request.payment;
+    let id = client.call(call, request).await?;
     refund_settled(client, call, payment, id).await
 }
 

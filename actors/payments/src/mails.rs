@@ -125,7 +125,8 @@ impl Mails {
         let data = receipt::data(&record);
         let mut data = data.ok_or_else(|| MailError::Permanent(format!("{payment} is not captured")))?;
         self.add_brand(context, &record, &mut data).await?;
-        let (mut credit_note, mut attachments) = (None, Vec::new());
+        let mut credit_note = None;
+        let mut attachments = Vec::new();
         // A mismatched capture has no receipt, so its refund has no credit note.
         if record.receipt.is_some() {
             // Without a valid credit note, the refund is being retried. Another email follows when it
@@ -248,7 +249,8 @@ async fn contact(context: &EffectContext, record: &Record) -> Result<Option<Cont
             Ok(None)
         }
         Err(Failure::Refused(reservations::Refusal::NoSuchReservation)) => {
-            let (name, email) = (payable.guest_name.clone(), payable.guest_email.clone());
+            let name = payable.guest_name.clone();
+            let email = payable.guest_email.clone();
             Ok(Some(Contact { name, email, link: None, details: GuestDetails::default() }))
         }
         Err(failure) => Err(failed(failure)),

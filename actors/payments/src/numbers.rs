@@ -24,7 +24,8 @@ pub(crate) fn issue<S: Service>(
     hotel: HotelId,
     payment: PaymentId,
 ) -> Number {
-    let (last, generation) = (turn.get(last_numbers, &hotel).unwrap_or_default(), turn.generation());
+    let last = turn.get(last_numbers, &hotel).unwrap_or_default();
+    let generation = turn.generation();
     let number = last.number.next(last.generation != generation, turn.now());
     turn.put(last_numbers, &hotel, &LastNumber { number, generation });
     turn.put(documents, &(hotel, number.series, number.position), &payment);

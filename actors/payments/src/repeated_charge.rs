@@ -60,7 +60,8 @@ async fn candidates(with: &Reconciliation<'_>, record: &Record, intent: &str) ->
         let is_same = other.payment == record.id || (other.reservation == record.reservation && has_key);
         is_same && may_charge && other.snapshot.intent != intent
     };
-    let (mut found, mut after) = (Vec::new(), None::<String>);
+    let mut found = Vec::new();
+    let mut after = None::<String>;
     loop {
         let page =
             with.bank.list_charges(from, customer, after.as_deref()).await.map_err(|why| why.to_string())?;

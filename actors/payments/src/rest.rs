@@ -79,7 +79,8 @@ pub struct Api {
 pub fn api(client: Client, settings: ApiSettings) -> (Api, FindingsApi, CardFormApi, AccountApi) {
     let findings = FindingsApi { client: client.clone(), settings: settings.clone() };
     let plain = || Api { client: client.clone(), settings: settings.clone() };
-    let (card_form, account) = (CardFormApi(plain()), AccountApi(plain()));
+    let card_form = CardFormApi(plain());
+    let account = AccountApi(plain());
     (Api { client, settings }, findings, card_form, account)
 }
 
@@ -201,7 +202,8 @@ impl Api {
             payer,
         } = new.0;
         let reservation: ReservationId = api_types::id_in_body(&reservation_id, "/reservation_id")?;
-        let (unkeyed, call) = (caller.call(), caller.call().part(&reservation_id));
+        let unkeyed = caller.call();
+        let call = caller.call().part(&reservation_id);
         let method = HotelMethod::named(&payment_method);
         let mut amount = self.amount(&unkeyed, reservation, amount).await?;
         let invoice = invoice_id.map(|id| api_types::id_in_body(&id, "/invoice_id")).transpose()?;
@@ -313,8 +315,10 @@ impl Api {
             }
         }
         let call = caller.call();
-        let (amount, reason) = (new.0.amount.map(|amount| amount.amount), new.0.reason.unwrap_or_default());
-        let (is_correction, lines) = (new.0.correction, new.0.lines.unwrap_or_default());
+        let amount = new.0.amount.map(|amount| amount.amount);
+        let reason = new.0.reason.unwrap_or_default();
+        let is_correction = new.0.correction;
+        let lines = new.0.lines.unwrap_or_default();
         if is_correction && !lines.is_empty() {
             return Err(ApiError::invalid("/lines", "not together with `correction`"));
         }
@@ -406,7 +410,8 @@ impl Api {
     ) -> Result<WithETag<Payment>, ApiError> {
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment: PaymentId = api_types::id_in_path(&payment_id)?;
-        let (call, is_won) = (caller.call(), decision.0.outcome == DisputeOutcome::Won);
+        let call = caller.call();
+        let is_won = decision.0.outcome == DisputeOutcome::Won;
         // Checked first, so that nobody is asked to sign in again for a request that cannot succeed.
         if self.call(&call, GetPayment { payment }).await?.disputes.is_empty() {
             return Err(ApiError::not_found("The payment has no dispute."));
@@ -426,7 +431,8 @@ impl Api {
         /// The payment
         payment_id: Path<String>,
     ) -> Result<edge::Pdf, ApiError> {
-        let (id, call) = (api_types::id_in_path(&payment_id)?, caller.call());
+        let id = api_types::id_in_path(&payment_id)?;
+        let call = caller.call();
         let reservation = self.call(&call, GetPayment { payment: id }).await?.reservation;
         let receipt = self.call(&call, GetReceipt { payment: id }).await?;
         let bytes = self.rendered(call, reservation, pdf::RECEIPT, &receipt).await?;
@@ -469,7 +475,8 @@ impl Api {
         #[oai(validator(max_length = 32))]
         number: Path<String>,
     ) -> Result<edge::Pdf, ApiError> {
-        let (payment, call) = (api_types::id_in_path(&payment_id)?, caller.call());
+        let payment = api_types::id_in_path(&payment_id)?;
+        let call = caller.call();
         let reservation = self.call(&call, GetPayment { payment }).await?.reservation;
         let note = self.call(&call, GetCreditNote { payment, number: number.0 }).await?;
         let bytes = self.rendered(call, reservation, pdf::CREDIT_NOTE, &note).await?;

@@ -40,7 +40,8 @@ fn holds_rooms(reservation: &Reservation) -> bool {
 }
 
 pub(crate) fn cancel_test_bookings(turn: &mut Turn<'_, Reservations>, after: ReservationId) {
-    let (bank, batch) = (turn.get(&BANK, &0), turn.scan_after(&RESERVATIONS, &(), &after, BATCH));
+    let bank = turn.get(&BANK, &0);
+    let batch = turn.scan_after(&RESERVATIONS, &(), &after, BATCH);
     if let Some((last, _)) = batch.last() {
         turn.schedule(turn.now(), Timer::CancelTestBookings(*last));
     }

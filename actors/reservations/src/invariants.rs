@@ -28,9 +28,11 @@ type Rooms = BTreeMap<(RoomTypeId, Date), i64>;
 /// The violations of all invariants. Reservations are most of the state, so they are read once for all of them.
 pub fn all(view: &View<'_>) -> Vec<String> {
     let mut violations = never_more_rooms_taken_than_exist(view);
-    let (mut reserved, mut indexed) = (Rooms::new(), 0);
+    let mut reserved = Rooms::new();
+    let mut indexed = 0;
     let mut uses = BTreeMap::new();
-    let (mut of_guests, mut listed) = (0, 0);
+    let mut of_guests = 0;
+    let mut listed = 0;
     let mut accounts = crate::companies::invariants::Accounts::default();
     let mut stay_indices = StayIndices::default();
     let to_invoice = invoices::due_reservations(view);
@@ -125,7 +127,9 @@ fn never_more_rooms_taken_than_exist(view: &View<'_>) -> Vec<String> {
         };
         let today = zone::today(&zone::named(&facts.time_zone), view.now());
         for index in 0..32 {
-            let (night, taken, rooms) = (night_at(chunk, index), row.taken(index), row.rooms(index));
+            let night = night_at(chunk, index);
+            let taken = row.taken(index);
+            let rooms = row.rooms(index);
             let rooms = facts.inventory().limit(rooms);
             if night >= today && taken > rooms.saturating_add(row.overbooked(index)) {
                 violations.push(format!("{room_type} on {night}: {taken} rooms taken of {rooms}"));
@@ -139,7 +143,9 @@ fn never_more_rooms_taken_than_exist(view: &View<'_>) -> Vec<String> {
 /// has exactly the `expected` number of rows.
 fn a_room_has_one_stay_a_night(view: &View<'_>, expected: usize) -> Vec<String> {
     let rooms: BTreeMap<_, _> = view.all(&ROOMS).map(|((_, id), room)| (id, room)).collect();
-    let (mut violations, mut free_from, mut rows) = (Vec::new(), BTreeMap::new(), 0);
+    let mut violations = Vec::new();
+    let mut free_from = BTreeMap::new();
+    let mut rows = 0;
     // Rows are sorted by end date, so each stay must begin no earlier than the previous one in its room ends.
     for ((room_type, until, id, _), segment) in view.all(&SEGMENTS) {
         rows += 1;
@@ -203,7 +209,8 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
 
 /// Each counter is the sum of its counts, and every active count belongs to a hold or a pending change.
 fn counters_match_the_holds(view: &View<'_>) -> Vec<String> {
-    let (mut violations, mut sums) = (Vec::new(), BTreeMap::<u128, i64>::new());
+    let mut violations = Vec::new();
+    let mut sums = BTreeMap::<u128, i64>::new();
     for (id, counts) in view.all(&COUNTED_HOLDS) {
         let found = view.get(&RESERVATIONS, &id);
         let is_held =

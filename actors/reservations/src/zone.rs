@@ -56,7 +56,8 @@ impl CheckIn {
         let before = |hours| self.begins.plus_secs(-3600 * i64::from(hours));
         let mut steps: Vec<_> =
             cancellation.steps.iter().map(|step| (before(step.hours_before), step.penalty)).collect();
-        let (mut free_until, mut penalty) = (cancellation.free_until_hours.map(before), cancellation.penalty);
+        let mut free_until = cancellation.free_until_hours.map(before);
+        let mut penalty = cancellation.penalty;
         while penalty.is_zero() && !steps.is_empty() {
             let first = steps.remove(0);
             (free_until, penalty) = (Some(first.0), first.1);

@@ -144,9 +144,11 @@ impl Transaction<'_> {
         limit: usize,
     ) -> Result<Vec<(String, T)>, Fault> {
         let folder = self.folder(prefix);
-        let (prefix, last) = (format!("{folder}{prefix}"), last.map(|last| format!("{folder}{last}")));
+        let prefix = format!("{folder}{prefix}");
+        let last = last.map(|last| format!("{folder}{last}"));
         let end = format!("{prefix}\u{10ffff}");
-        let (first, end) = (Bound::Included(prefix.as_bytes()), Bound::Excluded(end.as_bytes()));
+        let first = Bound::Included(prefix.as_bytes());
+        let end = Bound::Excluded(end.as_bytes());
         let last = last.as_ref().map(|last| Bound::Excluded(last.as_bytes()));
         let (from, to) = if ascending { (last.unwrap_or(first), end) } else { (first, last.unwrap_or(end)) };
         let rows = self.database.state.scan(from, to, limit, !ascending)?;

@@ -16,7 +16,8 @@ impl Form {
     pub fn read(text: &str) -> Option<Self> {
         let pairs = text.split('&').filter(|pair| !pair.is_empty()).map(|pair| {
             let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
-            let (name, value) = (decode(name)?, decode(value)?);
+            let name = decode(name)?;
+            let value = decode(value)?;
             (value.len() <= VALUE_BYTES_MAX).then_some((name, value))
         });
         Some(Self { pairs: pairs.collect::<Option<_>>()? })

@@ -149,7 +149,8 @@ fn insert(
     (amount, currency): (i64, String),
     usage: Option<&str>,
 ) -> Result<ApiResponse, Fault> {
-    let (payment_method, customer) = (form.get("payment_method"), form.get("customer"));
+    let payment_method = form.get("payment_method");
+    let customer = form.get("customer");
     if let Some(refused) = saved_cards::check(tx, form, customer)? {
         return Ok(refused);
     }
@@ -341,7 +342,8 @@ fn confirm_now(
         intent.return_url = Some(url.to_owned());
     }
     intent.failure = None;
-    let (behaviour, is_away) = (method.card.behaviour, form.get("off_session") == Some("true"));
+    let behaviour = method.card.behaviour;
+    let is_away = form.get("off_session") == Some("true");
     if behaviour == Behaviour::Processes {
         intent.status = Status::Processing;
         announce(tx, intent, "processing", base)?;

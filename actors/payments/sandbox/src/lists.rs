@@ -48,7 +48,8 @@ pub(crate) fn page<T: Listed>(
     let Some(created) = Period::of(form) else {
         return Ok(invalid_param("created", "Invalid timestamp: must be an integer."));
     };
-    let (after, before) = (form.get("starting_after"), form.get("ending_before"));
+    let after = form.get("starting_after");
+    let before = form.get("ending_before");
     if after.is_some() && before.is_some() {
         return Ok(invalid_param("ending_before", "You may only specify one of these parameters."));
     }

@@ -57,7 +57,8 @@ impl Endpoint for Api {
             |name: &str| request.headers().get(name).and_then(|value| value.to_str().ok()).map(str::to_owned);
         let (key, idempotency) =
             (header("authorization").as_deref().and_then(api_key), header("idempotency-key"));
-        let (method, path) = (request.method().clone(), request.uri().path().to_owned());
+        let method = request.method().clone();
+        let path = request.uri().path().to_owned();
         let query = request.uri().query().unwrap_or_default().to_owned();
         let Ok(body) = request.take_body().into_bytes_limit(BODY_BYTES_MAX).await else {
             return Ok(respond(invalid("The request is too long.")));

@@ -31,7 +31,8 @@ const NOTICE_SECS: i64 = 180 * 24 * 3600;
 pub(super) fn set(turn: &mut T<'_>, request: SetBankAccount) -> Result<(), Refusal> {
     let SetBankAccount { hotel, keys, sealed_webhook_secret, only_earlier_payments } = request;
     require_right(turn, hotel)?;
-    let (all, now) = (of_hotel(turn, hotel), turn.now());
+    let all = of_hotel(turn, hotel);
+    let now = turn.now();
     let current = all.iter().find(|(_, account)| account.ended_at.is_none()).cloned();
     let kept = current.as_ref().map(|(_, account)| account.secrets.keys.clone());
     let keys = keys.or(kept).ok_or(Refusal::NoBankAccount)?;
@@ -192,7 +193,8 @@ pub(super) fn proceed(turn: &mut T<'_>, account: BankAccountId, run: u128, pause
 
 /// Saves an account with a new pass, replacing any running one.
 fn begin_pass(turn: &mut T<'_>, id: BankAccountId, account: Account, pause_secs: i64) {
-    let (run, until) = (turn.fresh_random(), turn.now());
+    let run = turn.fresh_random();
+    let until = turn.now();
     let pass = Pass {
         from: account.compared_until.min(until),
         until,

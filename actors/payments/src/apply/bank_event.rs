@@ -17,7 +17,8 @@ fn bank_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply {
         park(turn, event, Parked { kind, intent });
         return BankEventReply::Parked;
     };
-    let (payment, intent) = (record.id, record.intent.clone());
+    let payment = record.id;
+    let intent = record.intent.clone();
     if is_of_refund {
         let open = record
             .refunds

@@ -13,7 +13,9 @@ pub(super) fn begin(turn: &mut T<'_>, request: BeginPayment) {
     if turn.has(&PAYMENTS, &payment) {
         return;
     }
-    let (now, hotel, amount) = (turn.now(), payable.hotel, payable.amount);
+    let now = turn.now();
+    let hotel = payable.hotel;
+    let amount = payable.amount;
     // The request may predate a data loss. Giving it an earlier generation forces a search of the bank for an
     // existing charge before a new one is made.
     let generation = turn.generation().wrapping_sub(pass::is_set_back(turn).into());

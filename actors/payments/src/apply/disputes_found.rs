@@ -9,9 +9,11 @@ use crate::state::{Record, TimelineEvent};
 pub(super) fn disputes_found(turn: &mut T<'_>, mut record: Record, disputes: Vec<Dispute>) {
     // If the capture is not recorded yet, the next pass of the reconciliation reports them again.
     let Some(Money { currency, .. }) = record.captured_amount() else { return };
-    let (version, now) = (record.version, turn.now());
+    let version = record.version;
+    let now = turn.now();
     for dispute in disputes {
-        let (amount, status) = (dispute.state.amount, dispute.state.status);
+        let amount = dispute.state.amount;
+        let status = dispute.state.status;
         let index = record.disputes.iter().position(|known| known.reference == dispute.reference);
         match index {
             _ if amount.currency != currency || amount.amount <= 0 => continue,
@@ -23,7 +25,8 @@ pub(super) fn disputes_found(turn: &mut T<'_>, mut record: Record, disputes: Vec
     }
     if record.version != version {
         save(turn, &record);
-        let (id, nothing) = (RefundId(record.id.0), Money::zero(currency));
+        let id = RefundId(record.id.0);
+        let nothing = Money::zero(currency);
         turn.emit(record.reservation.0, refund::changed(&record, id, nothing, RefundStatus::Pending));
     }
 }

@@ -108,7 +108,8 @@ pub(super) fn enter_saved_card(turn: &mut T<'_>, request: EnterSavedCard) {
 }
 
 pub(super) fn write_indices(turn: &mut T<'_>, record: &Record) {
-    let (id, at) = (record.id, record.created_at);
+    let id = record.id;
+    let at = record.created_at;
     turn.put(&OF_RESERVATION, &(record.reservation, id), &());
     turn.put(&BY_TIME, &(ALL, at, id), &());
     turn.put(&BY_OWNER, &(record.owner.clone(), at, id), &());

@@ -15,7 +15,8 @@ pub(super) fn fail(turn: &mut T<'_>, mut record: Record, code: &str) {
     record.redirect_url = None;
     record.failure = Some(Failure { code: code.to_owned() });
     record.record(turn.now(), TimelineEvent::Failed { code: code.to_owned() });
-    let (reservation, payment) = (record.reservation, record.id);
+    let reservation = record.reservation;
+    let payment = record.id;
     if turn.get(&OPEN, &reservation) == Some(payment) {
         turn.remove(&OPEN, &reservation);
     }

@@ -190,7 +190,9 @@ fn put(
     hotel: Option<HotelId>,
     kind: FindingKind,
 ) {
-    let (found_at, mut guest_affected, mut mailed_at) = (turn.now(), kind.affects_guest(), None);
+    let found_at = turn.now();
+    let mut guest_affected = kind.affects_guest();
+    let mut mailed_at = None;
     if let Some(before) = turn.get(&FINDINGS, &payment) {
         turn.remove(&FINDINGS_BY_TIME, &(before.found_at, payment));
         turn.remove(&OPEN_FINDINGS, &(before.found_at, payment));
@@ -201,7 +203,9 @@ fn put(
         // An earlier email told the guest that the booking stands, so a lost booking needs a new one.
         mailed_at = before.mailed_at.filter(|_| kind != FindingKind::BookingLost);
     }
-    let (outcome, ended_at, note) = (None, None, None);
+    let outcome = None;
+    let ended_at = None;
+    let note = None;
     let finding = Finding {
         payment,
         reservation,

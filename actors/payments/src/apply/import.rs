@@ -17,7 +17,8 @@ const CAPTURED_MAX: i64 = 1_000_000_000_000_000;
 
 pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
     let ImportPayment { payment, reservation, paid_at, refunded, refunded_at, owed, settled, .. } = request;
-    let (captured, now) = (request.payable.amount.amount, turn.now());
+    let captured = request.payable.amount.amount;
+    let now = turn.now();
     let is_valid = (1..=CAPTURED_MAX).contains(&captured)
         && settled.are_within(refunded.min(captured))
         && refunded - settled.total() <= captured
@@ -25,7 +26,8 @@ pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
     if !is_valid || turn.has(&PAYMENTS, &payment) {
         return;
     }
-    let (owner, paid_at) = (request.payable.hotel.to_string(), paid_at.min(now));
+    let owner = request.payable.hotel.to_string();
+    let paid_at = paid_at.min(now);
     let (disputes, imported_disputes) = disputes_of(request.disputes, request.payable.amount, now);
     let mut record = Record {
         payment_method: request.method.map(|method| method.as_str().to_owned()).unwrap_or_default(),

@@ -164,7 +164,8 @@ fn action_required(turn: &mut T<'_>, mut record: Record, url: String) {
 /// Tells `reservations` that the bank has accepted the card, so that it extends the hold. This happens once
 /// per payment.
 fn accepted(turn: &mut T<'_>, record: &Record) {
-    let (reservation, payment) = (record.reservation, record.id);
+    let reservation = record.reservation;
+    let payment = record.id;
     if record.stage == Stage::Confirming && record.cancelling.is_none() {
         turn.emit(reservation.0, PaymentAccepted { reservation, payment });
     }

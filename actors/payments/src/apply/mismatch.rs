@@ -10,7 +10,9 @@ use crate::state::{OPEN, Record, Stage, TimelineEvent};
 
 /// `record` has an amount, is open or has failed, and its intent succeeded.
 pub(super) fn refund_all(turn: &mut T<'_>, mut record: Record, expected: Money, intent: &IntentSnapshot) {
-    let (reservation, payment, now) = (record.reservation, record.id, turn.now());
+    let reservation = record.reservation;
+    let payment = record.id;
+    let now = turn.now();
     let currency = intent.currency.parse().unwrap_or(expected.currency);
     // The reported amount may not be valid in its currency. The refund is of the whole charge in any case.
     let captured = [intent.received, intent.amount].into_iter().find(|amount| *amount > 0);

@@ -26,7 +26,8 @@ pub(super) fn start_reconciliation(turn: &mut T<'_>) {
 
 /// Records the effect's progress, or that no pass was due, and schedules the next effect.
 pub(super) fn pass_advanced(turn: &mut T<'_>, request: PassAdvanced) {
-    let (PassAdvanced { pass, pause_secs, end }, now) = (request, turn.now());
+    let PassAdvanced { pass, pause_secs, end } = request;
+    let now = turn.now();
     let before = turn.get(&RECONCILIATION, &0).map(|progress| progress.health).unwrap_or_default();
     let health = match end {
         None => before,

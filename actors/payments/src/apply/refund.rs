@@ -78,7 +78,8 @@ pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result
     if let Some(paid) = record.captured_amount()
         && minor % paid.currency.rounding_increment() != 0
     {
-        let (increment, currency) = (paid.currency.rounding_increment(), paid.currency);
+        let increment = paid.currency.rounding_increment();
+        let currency = paid.currency;
         return Err(Refusal::Invalid(InvalidField::AmountIncrement { currency, increment }));
     }
     check_count(&record)?;
@@ -137,7 +138,8 @@ pub(super) fn check_note(note: &str) -> Result<(), Refusal> {
 pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(), Refusal> {
     let SettleRefund { payment, refund, note, method, expect } = request;
     let mut record = find_for_staff(turn, payment, expect)?;
-    let (left, failed) = (record.left(), find_refund(&record, refund)?);
+    let left = record.left();
+    let failed = find_refund(&record, refund)?;
     check_note(&note)?;
     // A retry, because the first reply was lost.
     if failed.settled_otherwise.as_ref() == Some(&note) {
@@ -154,7 +156,8 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
     }
     let Some(currency) = record.currency() else { return Err(Refusal::NotRefundable) };
     // No writes above this line, no refusals below it.
-    let (now, amount) = (turn.now(), Money::new(minor, currency));
+    let now = turn.now();
+    let amount = Money::new(minor, currency);
     let method = method.or(record.hotel_method()).unwrap_or(HotelMethod::BankTransfer);
     if let Some(row) = record.refunds.iter_mut().find(|row| row.id == refund) {
         row.status = RefundStatus::Succeeded;

@@ -12,7 +12,8 @@ use crate::{Effect, Timer};
 const DAY_SECS: i64 = 24 * 3600;
 
 pub(super) fn refund_reported(turn: &mut T<'_>, mut record: Record, id: RefundId, status: RefundStatus) {
-    let (payment, now) = (record.id, turn.now());
+    let payment = record.id;
+    let now = turn.now();
     let Some(currency) = record.currency() else { return };
     let Some(refund) = record.refunds.iter_mut().find(|refund| refund.id == id) else { return };
     let amount = Money::new(refund.amount, currency);

@@ -15,7 +15,8 @@ pub(super) fn refunds_found(
     mut refunds: Vec<FoundRefund>,
     instead_of: Option<RefundId>,
 ) {
-    let (payment, now) = (record.id, turn.now());
+    let payment = record.id;
+    let now = turn.now();
     // If the capture was lost as well, the next pass restores the intent first.
     let Some(Money { currency, .. }) = record.captured_amount() else { return };
     let is_new = |found: &FoundRefund| !record.refunds.iter().any(|row| row.id == found.refund);

@@ -32,7 +32,8 @@ pub(super) fn set_up(turn: &mut T<'_>, mut record: Record) {
 
 /// Abandons a charge that might duplicate a lost one. `reservations` requests it again if it is still due.
 pub(super) fn postpone(turn: &mut T<'_>, record: Record) {
-    let (reservation, payment) = (record.reservation, record.id);
+    let reservation = record.reservation;
+    let payment = record.id;
     // Sent first, so that the failure event finds no charge in progress.
     turn.emit(reservation.0, ChargePostponed { reservation, payment });
     fail::fail(turn, record, "charge_postponed");
@@ -49,7 +50,8 @@ pub(super) fn charge(
     key: u32,
     is_late: bool,
 ) -> Option<Record> {
-    let (reservation, payment) = (new.reservation, new.id);
+    let reservation = new.reservation;
+    let payment = new.id;
     let saved = turn.get(&PAYMENTS, &card).filter(|saved| saved.reservation == reservation);
     if is_late
         || pass::is_set_back(turn)

@@ -10,7 +10,9 @@ use crate::{Effect, numbers};
 
 /// `record` has its amount. It is open, or has failed although its intent succeeded later.
 pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
-    let (reservation, payment, now) = (record.reservation, record.id, turn.now());
+    let reservation = record.reservation;
+    let payment = record.id;
+    let now = turn.now();
     issue_receipt(turn, &mut record, amount);
     if turn.get(&OPEN, &reservation).is_none_or(|open| open == payment) {
         turn.remove(&OPEN, &reservation);
@@ -41,7 +43,8 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
 /// Records a payment's success and queues the receipt email. The caller saves the record.
 pub(super) fn issue_receipt(turn: &mut T<'_>, record: &mut Record, amount: Money) {
     let Some(hotel) = record.hotel() else { return };
-    let (payment, now) = (record.id, turn.now());
+    let payment = record.id;
+    let now = turn.now();
     let number = numbers::issue(turn, (&RECEIPTS, &LAST_RECEIPT), hotel, payment);
     record.stage = Stage::Succeeded;
     record.redirect_url = None;

@@ -83,7 +83,8 @@ impl Bank {
         let sealed_secret_key = sealed.ok_or(Refusal::NoBank)?;
         let is_live =
             is_live_key(secret_key, &["sk_", "rk_"]).ok_or(Refusal::Invalid(InvalidField::SecretKey))?;
-        let (bank, server_is_live) = (self.with_key(secret_key), mode == BankMode::Live);
+        let bank = self.with_key(secret_key);
+        let server_is_live = mode == BankMode::Live;
         if is_live != server_is_live || bank.mode() != mode {
             return Err(Refusal::Invalid(InvalidField::KeyMode { server_is_live }));
         }

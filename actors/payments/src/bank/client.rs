@@ -94,7 +94,10 @@ impl Bank {
     /// Creates a client with another transport.
     pub fn with_transport(settings: BankSettings, transport: Arc<dyn Transport>) -> Self {
         let (installation, lists_all, signals) = Default::default();
-        let (guests, account_seal, own_account, trace) = (None, None, None, None);
+        let guests = None;
+        let account_seal = None;
+        let own_account = None;
+        let trace = None;
         Self {
             transport,
             settings,
@@ -153,8 +156,8 @@ impl Bank {
     }
 
     pub(super) fn request(&self, is_post: bool, path: &str, form: Form) -> BankRequest {
-        let (api_key, trace) =
-            (Some(self.settings.secret_key.clone()), self.trace.as_ref().map(TraceContext::child));
+        let api_key = Some(self.settings.secret_key.clone());
+        let trace = self.trace.as_ref().map(TraceContext::child);
         BankRequest { is_post, path: path.to_owned(), form, api_key, idempotency_key: None, trace }
     }
 
@@ -162,7 +165,8 @@ impl Bank {
         if self.mode() == BankMode::None {
             return Err(BankError::refused("bank_refused"));
         }
-        let (begun, kind) = (Instant::now(), kind_of(&request));
+        let begun = Instant::now();
+        let kind = kind_of(&request);
         let span = request.trace.as_ref().and_then(|trace| OpenSpan::begin(trace, SpanKind::Client));
         let response = self.transport.send(request).await;
         let has_response = response.is_ok();

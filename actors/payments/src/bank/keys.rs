@@ -83,7 +83,8 @@ impl Bank {
         let method = self.request(true, "/v1/payment_methods", vec![("type", "card".to_owned())]);
         let (status, answer) = self.answer_to(BankRequest { api_key: Some(key), ..method }).await?;
         if status == 401 && matches!(self.answer_to(token).await?.0, 401 | 404) {
-            let (key, permission) = (Some("publishable_key"), "write Tokens");
+            let key = Some("publishable_key");
+            let permission = "write Tokens";
             return Err(KeyRejection::Refused { key, permission, status, message: answer });
         }
         Ok(())

@@ -218,7 +218,8 @@ impl Intent {
 
     fn method(&self) -> Option<String> {
         let PaymentMethod { card } = PaymentMethod::deserialize(self.payment_method.as_ref()?).ok()?;
-        let (brand, last4) = (card.brand?, card.last4?);
+        let brand = card.brand?;
+        let last4 = card.last4?;
         let digits = last4.len() == 4 && last4.bytes().all(|byte| byte.is_ascii_digit());
         digits.then(|| format!("{} •••• {last4}", brand_name(&brand)))
     }

@@ -57,7 +57,7 @@ fn parse(customer: &Customer) -> Option<RecoveryRecord> {
         Some(fee) => RecoveryRecordKind::Cancelled { fee: fee.parse::<u64>().ok()?.try_into().ok()? },
         None => RecoveryRecordKind::Changed { number: metadata.get("change")?.parse().ok()? },
     };
-    let (reservation, payment) =
-        (metadata.get("reservation")?.parse().ok()?, metadata.get("payment")?.parse().ok()?);
+    let reservation = metadata.get("reservation")?.parse().ok()?;
+    let payment = metadata.get("payment")?.parse().ok()?;
     Some(RecoveryRecord { reservation, payment, kind })
 }

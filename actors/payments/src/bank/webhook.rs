@@ -114,7 +114,8 @@ pub fn read_event(body: &[u8]) -> Option<BankEvent> {
     let intent = intent.or_else(|| text(&object["payment_intent"]));
     let intent = intent.or_else(|| text(&object["payment_intent"]["id"]));
     let payment = object["metadata"]["payment"].as_str().and_then(|id| id.parse().ok());
-    let (id, kind) = (raw.id, raw.kind);
+    let id = raw.id;
+    let kind = raw.kind;
     let is_of_refund = kind.contains("refund");
     (id.len() <= 255 && kind.len() <= 255).then_some(BankEvent {
         event: id,

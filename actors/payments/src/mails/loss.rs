@@ -63,7 +63,8 @@ impl Mails {
         });
         let details = GuestDetails { language: booking.guest_language, ..GuestDetails::default() };
         let contact = Contact { name: booking.guest_name, email: booking.guest_email, link: None, details };
-        let (locale, hotel) = (contact.locale(), booking.hotel_name.as_str());
+        let locale = contact.locale();
+        let hotel = booking.hotel_name.as_str();
         let parts = self.templates.of_mail(locale, &data);
         let message = Message {
             subject: marked(locale, text!(locale, "loss-title", hotel = hotel), &data),

@@ -81,7 +81,8 @@ impl AccountApi {
         hotel_id: Path<String>,
         update: Unchecked<Creation<StripeAccountUpdate>>,
     ) -> Result<Json<StripeAccounts>, ApiError> {
-        let (update, call) = (api_types::read::<StripeAccountUpdate>(&update)?, caller.call());
+        let update = api_types::read::<StripeAccountUpdate>(&update)?;
+        let call = caller.call();
         let hotel = self.existing(&call, &hotel_id).await?;
         let bank = self.0.settings.bank.as_ref().ok_or_else(|| failed(Failure::Refused(Refusal::NoBank)))?;
         stripe_account::set(&self.0.client, &call, bank, hotel, update).await.map_err(failed)?;

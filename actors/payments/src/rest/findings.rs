@@ -155,7 +155,8 @@ impl FindingsApi {
         let filters = ("listFindings", open, affected, updated_since);
         let cursors = self.settings.cursors.of(&caller);
         let after: Option<PaymentCursor> = cursors.decode(&filters, cursor.0)?;
-        let (call, missing) = (&caller.call(), &group::Missing::default());
+        let call = &caller.call();
+        let missing = &group::Missing::default();
         let read = |after: Option<PaymentCursor>| async move {
             let request = ListFindings { open, after, limit: PAGE_MAX };
             let pages = use_cases::hotels::list_for_staff(
@@ -180,7 +181,8 @@ impl FindingsApi {
         };
         let (found, next) = edge::read_matching(limit.0.get(), after, position, matches, read).await?;
         let next_cursor = next.map(|next| cursors.encode(&filters, &next));
-        let (mut items, deadline) = (Vec::new(), Instant::now() + FETCH_MAX);
+        let mut items = Vec::new();
+        let deadline = Instant::now() + FETCH_MAX;
         for some in found.chunks(FETCHES_MAX) {
             let reads: Vec<_> =
                 some.iter().map(|finding| self.read(call, finding.payment, deadline)).collect();
@@ -213,7 +215,8 @@ impl FindingsApi {
         /// The payment of the finding
         payment_id: Path<String>,
     ) -> Result<Json<Finding>, ApiError> {
-        let (payment, call) = (api_types::id_in_path(&payment_id)?, caller.call());
+        let payment = api_types::id_in_path(&payment_id)?;
+        let call = caller.call();
         let details = self.client.call(&call, GetFinding { payment }).await.map_err(failed)?;
         let booking = self.booking(&details, Instant::now() + FETCH_MAX).await?;
         if booking.as_ref().is_none_or(|booking| booking.guest_email.is_empty()) {

@@ -124,9 +124,12 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<BlockResponse>>, ApiError> {
-        let (hotel, limit) = (api_types::id_in_path(&hotel_id)?, limit.0.get());
-        let (from, to) = (from.0.map(api_types::contract_date), to.0.map(api_types::contract_date));
-        let (cursors, list) = (self.0.cursors.of(&caller), ("listBlocks", hotel, from, to));
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let limit = limit.0.get();
+        let from = from.0.map(api_types::contract_date);
+        let to = to.0.map(api_types::contract_date);
+        let cursors = self.0.cursors.of(&caller);
+        let list = ("listBlocks", hotel, from, to);
         let after = cursors.decode(&list, cursor.0)?;
         let request = ListBlocks { hotel, from, to, after, is_reversed: false, limit: limit as u32 + 1 };
         let mut blocks = self.0.call(&caller.call(), request).await?;
@@ -167,7 +170,8 @@ impl Api {
         block_id: Path<String>,
         change: Unchecked<Update<BlockDetails>, true>,
     ) -> Result<WithETag<BlockResponse>, ApiError> {
-        let (expected, call) = (expected_version(if_match.0.as_ref())?, caller.call());
+        let expected = expected_version(if_match.0.as_ref())?;
+        let call = caller.call();
         for _ in 0..CHANGE_ATTEMPTS {
             let Block { id, hotel, version, mut details, .. } =
                 self.0.call(&call, named(&hotel_id, &block_id)?).await?;
@@ -232,8 +236,10 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        let (GetBlock { hotel, block }, call) = (named(&hotel_id, &block_id)?, caller.call());
-        let (cursors, list) = (self.0.cursors.of(&caller), ("listBlockReservations", hotel, block));
+        let GetBlock { hotel, block } = named(&hotel_id, &block_id)?;
+        let call = caller.call();
+        let cursors = self.0.cursors.of(&caller);
+        let list = ("listBlockReservations", hotel, block);
         let after: Option<ReservationId> = cursors.decode(&list, cursor.0)?;
         let request = ListBlockReservations { hotel, block, after, limit: limit.0.get() as u32 };
         let page = self.0.call(&call, request).await?;
@@ -264,7 +270,8 @@ impl Api {
         dry_run: Parameter<bool>,
         file: Json<RoomingListFile>,
     ) -> Result<Json<RoomingListResult>, ApiError> {
-        let (GetBlock { hotel, block }, call) = (named(&hotel_id, &block_id)?, caller.call());
+        let GetBlock { hotel, block } = named(&hotel_id, &block_id)?;
+        let call = caller.call();
         let hotel = self.0.call(&call, GetHotel { hotel }).await?;
         let list = RoomingList { hotel: &hotel, block, text: &file.0.csv, locale: language::Locale::DEFAULT };
         let outcome =
@@ -286,7 +293,8 @@ impl Api {
     }
 
     fn response(&self, block: Block) -> BlockResponse {
-        let (rooms, remaining) = (block.rooms(), block.remaining());
+        let rooms = block.rooms();
+        let remaining = block.remaining();
         let night = |place: (domain::RoomTypeId, domain::Date)| {
             let of = |counts: &RoomNights| counts.get(&place).copied().unwrap_or(0);
             BlockNight {

@@ -191,8 +191,10 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<CashEntry>>, ApiError> {
-        let (hotel, wanted) = (id_in_path(&hotel_id)?, day.0.map(contract_date));
-        let (cursors, list) = (self.0.cursors.of(&caller), ("listCashEntries", hotel, wanted));
+        let hotel = id_in_path(&hotel_id)?;
+        let wanted = day.0.map(contract_date);
+        let cursors = self.0.cursors.of(&caller);
+        let list = ("listCashEntries", hotel, wanted);
         // The cursor has the date, because the day can end between two pages.
         let position: Option<(domain::Date, u32)> = cursors.decode(&list, cursor.0)?;
         let (date, after) = position.map_or((wanted, 0), |(date, number)| (Some(date), number));
@@ -217,7 +219,8 @@ impl Api {
         hotel_id: Path<String>,
         new: Json<CashEntryCreate>,
     ) -> Result<CreatedUnversioned<CashEntry>, ApiError> {
-        let (hotel, CashEntryCreate { kind, amount, reason }) = (id_in_path(&hotel_id)?, new.0);
+        let hotel = id_in_path(&hotel_id)?;
+        let CashEntryCreate { kind, amount, reason } = new.0;
         let reason = line(reason, "/reason")?;
         let amount = amount.amount_in(self.0.hotel(&caller.call(), hotel).await?.currency, "/amount")?;
         let request = RecordCash { hotel, kind: kind.into(), amount, reason };
@@ -242,7 +245,8 @@ impl Api {
         /// The `number` of the entry
         entry_number: Path<u32>,
     ) -> Result<Json<CashEntry>, ApiError> {
-        let (hotel, number) = (id_in_path(&hotel_id)?, entry_number.0);
+        let hotel = id_in_path(&hotel_id)?;
+        let number = entry_number.0;
         let request = GetCashDay { hotel, date: None, after: number, limit: 0 };
         let day = self.0.call(&caller.call(), request).await?.date;
         let request = GetCashDay { hotel, date: Some(day), after: number.saturating_sub(1), limit: 1 };

@@ -226,7 +226,8 @@ impl Api {
         from: edge::Date,
         to: edge::Date,
     ) -> Result<Comparison, ApiError> {
-        let (hotel, call) = (api_types::id_in_path(property)?, caller.call());
+        let hotel = api_types::id_in_path(property)?;
+        let call = caller.call();
         let nights = Nights { from: api_types::contract_date(from), to: api_types::contract_date(to) };
         self.0.call(&call, GetReport { hotel, nights }).await
     }

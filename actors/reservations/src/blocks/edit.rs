@@ -42,7 +42,8 @@ pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Resul
     if let Some(same) = before.as_ref().filter(|before| before.details == details) {
         return Ok(same.clone());
     }
-    let (now, time_zone) = (clock::now(turn, hotel.id), zone::in_turn(turn, &hotel.time_zone));
+    let now = clock::now(turn, hotel.id);
+    let time_zone = zone::in_turn(turn, &hotel.time_zone);
     let is_new_cut_off = old.is_none_or(|old| old.cut_off != details.cut_off);
     if details.cut_off > dates.check_out()
         || (is_new_cut_off && details.cut_off < hotel.times.business_date(&time_zone, now))
@@ -153,7 +154,8 @@ pub(crate) fn schedule_all(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to
 
 fn schedule(turn: &mut Turn<'_, Reservations>, block: &Block) {
     // The id only distinguishes timers with the same time.
-    let (clock, key) = (HotelClock::of(turn, block.hotel), ReservationId(block.id.0));
+    let clock = HotelClock::of(turn, block.hotel);
+    let key = ReservationId(block.id.0);
     clock.schedule(turn, block.cut_off_at, key, Timer::CutOffBlock(block.id));
 }
 
@@ -173,7 +175,8 @@ fn new_block(
     details: BlockDetails,
     now: Timestamp,
 ) -> Block {
-    let (random, mut code) = (turn.fresh_random(), BLOCK_CODE_PREFIX.to_owned());
+    let random = turn.fresh_random();
+    let mut code = BLOCK_CODE_PREFIX.to_owned();
     code.extend((0..CODE_CHARS).map(|place| char::from(ALPHABET[(random >> (5 * place)) as usize % 32])));
     Block {
         id: BlockId(turn.fresh_id(hotel.id.slot())),
@@ -257,7 +260,8 @@ fn keep_pick_up(hotel: &Hotel, before: &Block, after: &Block) -> Result<(), Refu
     {
         return Err(Refusal::Invalid(InvalidField::BlockHasPickUps));
     }
-    let (old, new) = (before.rooms(), after.rooms());
+    let old = before.rooms();
+    let new = after.rooms();
     for (place, picked_up) in &before.picked_up {
         // Rooms that were picked up beyond the block came from general inventory.
         let picked_up = old.get(place).copied().unwrap_or(0).min(*picked_up);
@@ -290,7 +294,9 @@ fn save(
     now: Timestamp,
 ) -> Block {
     block.updated_at = now;
-    let (hotel, id, dates) = (block.hotel, block.id, block.dates());
+    let hotel = block.hotel;
+    let id = block.id;
+    let dates = block.dates();
     match before {
         Some(before) => turn.remove(&BLOCKS_BY_END, &(hotel, before.dates().check_out(), id)),
         None => turn.put(&BLOCK_CODES, &(hotel, block.code.clone()), &id),

@@ -9,7 +9,8 @@ use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, BY_BLOCK};
 
 /// A block's pick-up equals the rooms of its reservations, and the indices have each block once.
 pub(crate) fn all(view: &View<'_>) -> Vec<String> {
-    let (mut violations, mut blocks) = (Vec::new(), 0);
+    let mut violations = Vec::new();
+    let mut blocks = 0;
     for (id, block) in view.all(&BLOCKS) {
         blocks += 1;
         let pick_ups = live_pick_ups(view, id);

@@ -44,8 +44,9 @@ pub(crate) fn check_hold(
     }
     let block = block_of(turn, hold).ok_or(Refusal::NoSuchBlock)?;
     require_open(&block, access::is_desk(turn.caller(), hold.hotel))?;
-    let (none, wanted, first) =
-        (Rooms::default(), room_nights::of_reservation(hold), hold.dates().check_in());
+    let none = Rooms::default();
+    let wanted = room_nights::of_reservation(hold);
+    let first = hold.dates().check_in();
     if !is_overridden {
         check_beyond(turn, hold, &none, &wanted, first)?;
     }

@@ -42,7 +42,8 @@ pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListBlocks) ->
 
 fn listed(view: &View<'_>, request: &ListBlocks) -> Vec<Block> {
     let ListBlocks { hotel, from, to, after, is_reversed, limit } = *request;
-    let (from, to) = (from.unwrap_or(Date(0)), to.unwrap_or(Date(i32::MAX)));
+    let from = from.unwrap_or(Date(0));
+    let to = to.unwrap_or(Date(i32::MAX));
     // A block that ends after this date cannot have begun by `to`.
     let last_end = Date(to.0.saturating_add(StayDates::NIGHTS_MAX));
     let (end, id) = match (after, is_reversed) {
@@ -50,7 +51,8 @@ fn listed(view: &View<'_>, request: &ListBlocks) -> Vec<Block> {
         (None, true) => (last_end, BlockId(u128::MAX)),
         (after, false) => after.unwrap_or((from, BlockId(0))).max((from, BlockId(u128::MAX))),
     };
-    let (prefix, start) = ((hotel,), (hotel, end, id));
+    let prefix = (hotel,);
+    let start = (hotel, end, id);
     view.scan_after(&BLOCKS_BY_END, &prefix, &start, is_reversed)
         .through(&(hotel, if is_reversed { Date(from.0.saturating_add(1)) } else { last_end }))
         .filter(|(_, check_in)| *check_in <= to)
@@ -81,8 +83,10 @@ pub(crate) fn list_reservations(
 ) -> Result<ReservationPage, Refusal> {
     let ListBlockReservations { hotel, block, after, limit } = *request;
     get(view, caller, &GetBlock { hotel, block })?;
-    let (prefix, start) = ((block,), (block, after.unwrap_or(ReservationId(0))));
-    let (mut page, mut last) = (ReservationPage { items: Vec::new(), scanned_to: None }, None);
+    let prefix = (block,);
+    let start = (block, after.unwrap_or(ReservationId(0)));
+    let mut page = ReservationPage { items: Vec::new(), scanned_to: None };
+    let mut last = None;
     for (scanned, ((_, id), ())) in view.scan_after(&BY_BLOCK, &prefix, &start, false).enumerate() {
         if scanned == SCANNED_MAX || page.items.len() == limit.clamp(1, BLOCK_PAGE_MAX) as usize {
             page.scanned_to = last;
@@ -108,7 +112,9 @@ pub(crate) fn invitation(view: &View<'_>, request: &GetBlockInvitation) -> Resul
         .ok_or(Refusal::Invalid(InvalidField::UnknownPromoCode))?;
     pick_up::require_open(&block, false)?;
     let hotel = hotels::hotel(view, block.hotel)?.hotel;
-    let (today, remaining, dates) = (hotels::business_date(view, &hotel), block.remaining(), block.dates());
+    let today = hotels::business_date(view, &hotel);
+    let remaining = block.remaining();
+    let dates = block.dates();
     let left = |rooms: &BlockRooms| {
         let stay = StayDates::new(rooms.check_in.max(today), rooms.check_out).ok()?;
         let room_type = hotel.room_types.iter().find(|room_type| room_type.id == rooms.room_type)?;

@@ -53,7 +53,8 @@ pub(crate) fn carry_out(
     set_state(turn, &mut reservation, State::Cancelled { by: Some(by), refund: 0 });
     record(&mut reservation, now, TimelineEvent::Cancelled);
     if was_confirmed {
-        let (posting, since) = (Posting::at(turn, &reservation, now), reservation.folio.lines.len());
+        let posting = Posting::at(turn, &reservation, now);
+        let since = reservation.folio.lines.len();
         posting.void_stay(&mut reservation, FeeKind::Cancellation, penalty);
         portal::cancelled_here(posting, &mut reservation, penalty, since);
         let refund = refund_overpayment(turn, &mut reservation);
@@ -62,7 +63,8 @@ pub(crate) fn carry_out(
         mail(turn, reservation.id, Occasion::Cancelled);
         collect::collect(turn, &mut reservation, now);
     } else if reservation.option_until.is_some() && by != CancelledBy::Hotel {
-        let (id, occasion) = (reservation.id, Occasion::Cancelled);
+        let id = reservation.id;
+        let occasion = Occasion::Cancelled;
         turn.effect(id.0, &Effect::Mail { reservation: id, occasion, to: Recipient::Hotel });
     }
     save(turn, reservation, now)

@@ -151,7 +151,8 @@ fn discounts_take_back_the_taxes_of_their_charges(found: &Reservation) -> bool {
                 && rest.all(|(part, _)| part.amount < 0 && part.taxes.is_empty())
         }
     };
-    let (remainders, mut taxes) = (folio.remainders(), BTreeMap::<(u32, usize), (i64, i64)>::new());
+    let remainders = folio.remainders();
+    let mut taxes = BTreeMap::<(u32, usize), (i64, i64)>::new();
     for reduction in folio.standing().flat_map(|(_, line)| &line.reduces) {
         let Some(reduced) = folio.line(reduction.line).filter(|_| remainders.contains_key(&reduction.line))
         else {

@@ -22,7 +22,8 @@ pub(crate) fn merge_guests(
     if duplicate.id == kept.id {
         return Ok(kept);
     }
-    let (old, new) = (duplicate.id, kept.id);
+    let old = duplicate.id;
+    let new = kept.id;
     let moved = turn.scan(&GUEST_RESERVATIONS, &(old,), MERGED_MAX + 1);
     if moved.len() > MERGED_MAX || kept.merged.len() + duplicate.merged.len() >= MERGED_MAX {
         return Err(Refusal::TooManyToMerge { max: MERGED_MAX as u32 });

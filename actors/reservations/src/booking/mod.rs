@@ -267,7 +267,8 @@ fn list_for_staff(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) 
 
 /// Adds a new reservation to its owner's indices.
 fn list_for_owner(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
-    let (owner, rank) = (short_hash(&reservation.owner.subject()), rank(reservation.created_at));
+    let owner = short_hash(&reservation.owner.subject());
+    let rank = rank(reservation.created_at);
     turn.put(&BY_OWNER, &(owner, rank, reservation.id), &());
     if let Some(reference) = &reservation.reference {
         turn.put(&BY_REFERENCE, &(owner, short_hash(reference), rank, reservation.id), &());
@@ -290,7 +291,8 @@ fn extend_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
     *expires_at =
         expires_at.plus_secs(turn.get(&SETTINGS, &0).unwrap_or_default().hold_extension_secs.into());
     *extended = true;
-    let (expires_at, clock) = (*expires_at, HotelClock::of(turn, reservation.hotel));
+    let expires_at = *expires_at;
+    let clock = HotelClock::of(turn, reservation.hotel);
     record(reservation, clock.now, TimelineEvent::HoldExtended);
     clock.schedule(turn, expires_at, reservation.id, Timer::ExpireHold(reservation.id));
 }

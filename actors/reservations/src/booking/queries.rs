@@ -107,7 +107,8 @@ pub(crate) fn preview_price(
     if let Some(quote) = &request.quote {
         super::sale::hold::check_quote(quote, quote.stay.length())?;
     }
-    let (hotel, now) = (hotel(view, found.hotel)?.hotel, clock::now_in(view, found.hotel));
+    let hotel = hotel(view, found.hotel)?.hotel;
+    let now = clock::now_in(view, found.hotel);
     let today = hotel.times.business_date(&crate::zone::named(&hotel.time_zone), now);
     let found = split::for_change(found, request.stay)?;
     let quote = super::change::price::quote(&found, &hotel, request, (now, today))?;
@@ -122,7 +123,8 @@ pub(crate) fn preview_cancel_room(
 ) -> Result<StayChange, Refusal> {
     let found = visible(view, caller, request.reservation)?;
     crate::access::require_version(found.version, request.expect)?;
-    let (hotel, now) = (hotel(view, found.hotel)?.hotel, clock::now_in(view, found.hotel));
+    let hotel = hotel(view, found.hotel)?.hotel;
+    let now = clock::now_in(view, found.hotel);
     let today = hotel.times.business_date(&crate::zone::named(&hotel.time_zone), now);
     let found = split::for_change(found, Some(request.stay))?;
     super::change::cancel_room::terms(

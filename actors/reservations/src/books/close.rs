@@ -27,7 +27,8 @@ pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> usize {
     if !turn.has(&BOOKS, &hotel) {
         return 0;
     }
-    let (mut books, now) = (Books::current(turn, hotel), HotelClock::of(turn, hotel).now);
+    let mut books = Books::current(turn, hotel);
+    let now = HotelClock::of(turn, hotel).now;
     // A later timer has replaced this one.
     if books.wakes_at > now {
         return 0;
@@ -47,7 +48,8 @@ fn seal(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
     let hotel = hotel_of(turn, books.hotel);
     let rooms: Vec<Room> =
         turn.scan(&ROOMS, &(hotel.id,), NUMBERED_ROOMS_MAX).into_iter().map(|row| row.1).collect();
-    let (mut done, mut closed) = (0, Vec::new());
+    let mut done = 0;
+    let mut closed = Vec::new();
     while books.has_work() && done < ROWS_MAX {
         let Sealing { date, last, .. } = books.sealing;
         let after =

@@ -12,7 +12,8 @@ use crate::state::ROOMS;
 
 /// One for each date, with the statistics of imports. Each [`Measure::PickUp`] in them counts.
 pub(crate) fn of_period(view: &View<'_>, hotel: &Hotel, period: Nights) -> Vec<(Date, Figures)> {
-    let (books, recent) = (Books::in_view(view, hotel), first_pick_up_day(clock::now_in(view, hotel.id)));
+    let books = Books::in_view(view, hotel);
+    let recent = first_pick_up_day(clock::now_in(view, hotel.id));
     let mut days = Vec::new();
     for date in period.each() {
         let key = books.day_key(date);

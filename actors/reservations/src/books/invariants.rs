@@ -29,7 +29,8 @@ impl Check {
         let Some(books) = self.books.get(&found.hotel) else {
             return (!found.folio.lines.is_empty()).then(|| format!("{}: its hotel has no books", found.id));
         };
-        let (mut dated, mut sum) = (Dated::new(), 0u64);
+        let mut dated = Dated::new();
+        let mut sum = 0u64;
         reservation::add(&mut dated, books, found, 1);
         for (date, figures) in dated {
             sum = sum.wrapping_add(fingerprint(date.max(books.open_day), &figures));
@@ -59,9 +60,11 @@ impl Check {
 
     /// Each entry balances. A closed day has its hash. The figures of each day and the balances of each month are the sums of the rows.
     fn of_books(&mut self, view: &View<'_>, books: &Books) -> Vec<String> {
-        let (mut violations, prefix) = (Vec::new(), (books.hotel, books.series));
+        let mut violations = Vec::new();
+        let prefix = (books.hotel, books.series);
         let mut rows = view.scan(&JOURNAL, &prefix).peekable();
-        let (mut sealing, mut balances) = (Sealing::after(books.first_day, [0; 32]), Figures::default());
+        let mut sealing = Sealing::after(books.first_day, [0; 32]);
+        let mut balances = Figures::default();
         let mut unsealed: BTreeMap<Date, Figures> = BTreeMap::new();
         for date in (books.first_day.0..books.sealing.date.0).map(Date) {
             let mut sums = Figures::default();
@@ -79,7 +82,8 @@ impl Check {
                 violations.push(format!("{date} was changed after it was closed"));
                 sealing.hash = day.seal.hash;
             }
-            let (next, month) = (date.plus_days(1), books.day_key(first_of_month(date)));
+            let next = date.plus_days(1);
+            let month = books.day_key(first_of_month(date));
             let is_stored =
                 next == first_of_month(next) || (next == books.sealing.date && books.sealing.last.is_none());
             if is_stored && view.get(&BALANCES, &month).as_ref() != Some(&balances) {
@@ -119,8 +123,8 @@ impl Check {
     fn add_row(&mut self, books: &Books, date: Date, row: &JournalRow, sums: &mut Figures) -> Option<String> {
         sums.add_all(row.posted().by_account());
         if let Origin::Reservation(id) = row.origin {
-            let (rest, due) =
-                (self.unentered.entry((books.hotel, id)).or_default(), date.max(books.open_day));
+            let rest = self.unentered.entry((books.hotel, id)).or_default();
+            let due = date.max(books.open_day);
             *rest = rest
                 .wrapping_sub(fingerprint(due, &row.figures))
                 .wrapping_sub(fingerprint(due, &row.opening));

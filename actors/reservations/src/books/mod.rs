@@ -61,7 +61,8 @@ pub(crate) fn update(
     if after.folio.lines.is_empty() && after.payments.is_empty() {
         return;
     }
-    let (mut books, mut difference) = (Books::current(turn, after.hotel), Dated::new());
+    let mut books = Books::current(turn, after.hotel);
+    let mut difference = Dated::new();
     for (found, sign) in before.map(|before| (before, -1)).into_iter().chain([(after, 1)]) {
         reservation::add(&mut difference, &books, found, sign);
     }
@@ -78,7 +79,8 @@ pub(crate) fn update(
 impl Books {
     /// The books as they are now: of the present bank, and with the right day open. A hotel's first posting opens them.
     pub fn current(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> Self {
-        let (stored, bank) = (turn.get(&BOOKS, &hotel), turn.get(&BANK, &0));
+        let stored = turn.get(&BOOKS, &hotel);
+        let bank = turn.get(&BANK, &0);
         let now = HotelClock::of(turn, hotel).now;
         let mut books = match stored {
             Some(books) if books.bank == bank && now < books.closes_at => return books,
@@ -124,7 +126,8 @@ impl Books {
 
     /// Opens the hotel's business date, unless a later day is open already, and sets the timer for its end. The caller stores the books.
     pub fn follow_clock(&mut self, turn: &mut Turn<'_, Reservations>, hotel: &Hotel) {
-        let (zone, now) = (zone::in_turn(turn, &hotel.time_zone), HotelClock::of(turn, hotel.id).now);
+        let zone = zone::in_turn(turn, &hotel.time_zone);
+        let now = HotelClock::of(turn, hotel.id).now;
         let day = self.restoring.unwrap_or(self.open_day).max(hotel.times.business_date(&zone, now));
         if self.restoring.is_none() {
             self.open_day = day;
@@ -291,9 +294,10 @@ impl Books {
         if !self.includes(entry.currency, entry.test_bank) {
             return;
         }
-        let (mut figures, kind) = (Figures::default(), PaymentKind::AtHotel(method));
-        let (company, money) =
-            (LedgerAccount::Company(entry.company), LedgerAccount::of_method(Some(method)));
+        let mut figures = Figures::default();
+        let kind = PaymentKind::AtHotel(method);
+        let company = LedgerAccount::Company(entry.company);
+        let money = LedgerAccount::of_method(Some(method));
         figures.transfer(Subject::CompanyPayment, company, money, entry.amount);
         // A reversal corrects a mistake, so it is no refund.
         if matches!(entry.kind(), EntryKind::Refund | EntryKind::RefundReversal) {

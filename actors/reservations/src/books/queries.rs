@@ -69,7 +69,8 @@ pub(crate) fn get_journal(
         };
         start = start.max(before);
     }
-    let (prefix, limit) = ((books.hotel, books.series), (request.limit as usize).clamp(1, JOURNAL_PAGE_MAX));
+    let prefix = (books.hotel, books.series);
+    let limit = (request.limit as usize).clamp(1, JOURNAL_PAGE_MAX);
     let rows = view.scan_after(&JOURNAL, &prefix, &start, false).through(&books.day_key(last));
     let entries = rows.flat_map(|(key, row)| row.entries(key.2));
     let mut items: Vec<_> =
@@ -99,15 +100,17 @@ pub(crate) fn get_balances(
 ) -> Result<Balances, Refusal> {
     let books = books(view, caller, request.hotel)?;
     let limit = (request.limit as usize).clamp(1, LEDGER_PAGE_MAX);
-    let (mut accounts, mut ledger, mut next) = (Vec::new(), Vec::<(ReservationId, Vec<_>)>::new(), None);
+    let mut accounts = Vec::new();
+    let mut ledger = Vec::<(ReservationId, Vec<_>)>::new();
+    let mut next = None;
     for (measure, amount) in balances_after(view, &books, request.date.min(books.open_day)).0 {
         match measure {
             Measure::Account(account, rate) => accounts.push(JournalPosting { account, rate, amount }),
             Measure::Ledger(id, account, rate)
                 if Some(&account) == request.ledger.as_ref() && Some(id) > request.after =>
             {
-                let (posting, last) =
-                    (JournalPosting { account, rate, amount }, ledger.last().map(|row| row.0));
+                let posting = JournalPosting { account, rate, amount };
+                let last = ledger.last().map(|row| row.0);
                 match ledger.len() {
                     rows if last == Some(id) => ledger[rows - 1].1.push(posting),
                     rows if rows < limit => ledger.push((id, vec![posting])),
@@ -136,8 +139,9 @@ pub(super) fn balances_after(view: &View<'_>, books: &Books, date: Date) -> Figu
     let end = date.plus_days(1).min(unsealed);
     let from = if end == unsealed && books.sealing.last.is_none() { end } else { first_of_month(end) };
     let stored = view.get(&BALANCES, &books.day_key(first_of_month(from.plus_days(-1))));
-    let (mut balances, prefix, start) =
-        (stored.unwrap_or_default(), (books.hotel, books.series), books.before_day(from));
+    let mut balances = stored.unwrap_or_default();
+    let prefix = (books.hotel, books.series);
+    let start = books.before_day(from);
     for (_, row) in view.scan_after(&JOURNAL, &prefix, &start, false).through(&books.day_key(date)) {
         add_to_balances(&mut balances, &row);
     }

@@ -100,7 +100,8 @@ impl Derivation<'_> {
     /// A charge, or the part of a discount for one.
     fn charge(&mut self, line: &FolioLine, reduction: Option<&Reduction>) {
         let posting = |account, rate| Measure::Posting(Subject::Charges, account, rate);
-        let (date, payer) = (line.date, line.payer.company());
+        let date = line.date;
+        let payer = line.payer.company();
         self.add(
             date,
             posting(payer.map_or(LedgerAccount::Guests, LedgerAccount::Company), None),
@@ -149,7 +150,8 @@ impl Derivation<'_> {
     }
 
     fn night(&mut self, line: &FolioLine, guests: i64) {
-        let (date, rooms) = (line.date, if line.reverses.is_some() { -1 } else { 1 });
+        let date = line.date;
+        let rooms = if line.reverses.is_some() { -1 } else { 1 };
         let country = Breakdown::Country(self.reservation.details.country.clone());
         for group in self.groups(line) {
             self.add(date, Measure::RoomsWithoutPrice(group.clone()), i64::from(line.amount == 0) * rooms);
@@ -172,7 +174,8 @@ impl Derivation<'_> {
 
     /// A payment, a refund or a chargeback.
     fn money(&mut self, number: u32, line: &FolioLine) {
-        let (date, amount) = (line.date, line.amount);
+        let date = line.date;
+        let amount = line.amount;
         let method = |id| self.reservation.payments.iter().find(|payment| payment.id == id)?.method;
         let kind = |id| method(id).map_or(PaymentKind::Online, PaymentKind::AtHotel);
         let (subject, account, measure, id) = match line.item {
@@ -231,12 +234,13 @@ impl Derivation<'_> {
 
     /// The movements of a payment that have no line on the folio.
     fn payment(&mut self, payment: &ReceivedPayment) {
-        let (id, money) = (payment.id, LedgerAccount::of_method(payment.method));
+        let id = payment.id;
+        let money = LedgerAccount::of_method(payment.method);
         let kind = payment.method.map_or(PaymentKind::Online, PaymentKind::AtHotel);
         // Each refund is first credited to the account of its payment.
         for method in HotelMethod::ALL {
-            let (amount, paid_from) =
-                (payment.refunds.settled.of(method), LedgerAccount::of_method(Some(method)));
+            let amount = payment.refunds.settled.of(method);
+            let paid_from = LedgerAccount::of_method(Some(method));
             self.transfer(AT_ONCE, Subject::Refund(id), money.clone(), paid_from, amount);
             self.add(AT_ONCE, Measure::Refunded(kind), -amount);
             self.add(AT_ONCE, Measure::Refunded(PaymentKind::AtHotel(method)), amount);
@@ -267,7 +271,8 @@ impl Derivation<'_> {
 
     /// That of a portal is due on the day of arrival, and that of an agent after the departure.
     fn commission(&mut self) {
-        let (reservation, status) = (self.reservation, self.reservation.status());
+        let reservation = self.reservation;
+        let status = self.reservation.status();
         let mut due = Vec::new();
         let commission = match reservation.source {
             Source::Channel { commission, .. } => commission,

@@ -25,7 +25,8 @@ pub(crate) fn add(
     check(turn, hotel, &details, None)?;
     check_count(turn, hotel)?;
     // No writes above this line, no refusals below it.
-    let (id, now) = (CompanyId(turn.fresh_id(hotel.slot())), clock::now(turn, hotel));
+    let id = CompanyId(turn.fresh_id(hotel.slot()));
+    let now = clock::now(turn, hotel);
     Ok(write(turn, Company { id, hotel, version: 1, details, created_at: now, updated_at: now }))
 }
 

@@ -13,7 +13,8 @@ type Key = (CompanyId, Date, ReservationId);
 
 /// Updates [`BY_COMPANY`] and [`UNINVOICED`] when a reservation is written.
 pub(crate) fn update(turn: &mut Turn<'_, Reservations>, before: Option<&Reservation>, after: &Reservation) {
-    let (old, new) = (before.and_then(booked), booked(after));
+    let old = before.and_then(booked);
+    let new = booked(after);
     if old != new {
         if let Some((key, _)) = old {
             turn.remove(&BY_COMPANY, &key);
@@ -22,7 +23,8 @@ pub(crate) fn update(turn: &mut Turn<'_, Reservations>, before: Option<&Reservat
             turn.put(&BY_COMPANY, &key, &check_in);
         }
     }
-    let (old, new) = (before.map(uninvoiced).unwrap_or_default(), uninvoiced(after));
+    let old = before.map(uninvoiced).unwrap_or_default();
+    let new = uninvoiced(after);
     if old != new {
         for (key, _) in &old {
             turn.remove(&UNINVOICED, key);

@@ -25,7 +25,8 @@ pub(crate) struct Accounts {
 impl Accounts {
     /// A reservation is in the indexes of its companies, and none of its charges is on two valid invoices.
     pub fn add(&mut self, view: &View<'_>, reservation: &Reservation) {
-        let (booked, uninvoiced) = (index::booked(reservation), index::uninvoiced(reservation));
+        let booked = index::booked(reservation);
+        let uninvoiced = index::uninvoiced(reservation);
         self.booked += usize::from(booked.is_some());
         self.uninvoiced += uninvoiced.len();
         let is_indexed = booked.is_none_or(|(key, check_in)| view.get(&BY_COMPANY, &key) == Some(check_in))
@@ -50,7 +51,10 @@ impl Accounts {
     /// Each account is numbered without gaps, adds up to its open items, and has the same invoices as its
     /// reservations.
     pub fn violations(mut self, view: &View<'_>) -> Vec<String> {
-        let (mut codes, mut open, mut payments, mut documents) = (0, 0, 0, 0);
+        let mut codes = 0;
+        let mut open = 0;
+        let mut payments = 0;
+        let mut documents = 0;
         for ((hotel, id), company) in view.all(&COMPANIES) {
             if let Some(code) = company.details.code {
                 codes += 1;

@@ -36,7 +36,8 @@ pub(crate) struct Ledger {
 
 impl Ledger {
     pub fn of(turn: &Turn<'_, Reservations>, hotel: &Hotel, company: CompanyId) -> Self {
-        let (now, time_zone) = (clock::now(turn, hotel.id), zone::in_turn(turn, &hotel.time_zone));
+        let now = clock::now(turn, hotel.id);
+        let time_zone = zone::in_turn(turn, &hotel.time_zone);
         Self {
             hotel: hotel.id,
             company,
@@ -165,7 +166,8 @@ impl Ledger {
     /// Writes an entry with its indexes, and publishes it.
     pub fn store(self, turn: &mut Turn<'_, Reservations>, entry: &mut AccountEntry) {
         let Self { hotel, company, .. } = self;
-        let (key, open_key) = ((company, entry.number), (hotel, company, entry.number));
+        let key = (company, entry.number);
+        let open_key = (hotel, company, entry.number);
         let changed_at = turn.get(&ACCOUNT_ENTRIES, &key).map(|before| before.updated_at);
         entry.updated_at = self.now;
         turn.put(&ACCOUNT_ENTRIES, &key, &*entry);

@@ -71,13 +71,16 @@ pub(crate) fn get_account(
     request: &GetAccount,
 ) -> Result<Account, Refusal> {
     let hotel = hotel_of(view, caller, request.hotel, request.company)?;
-    let (today, bank) = (today(view, &hotel), view.get(&BANK, &0));
-    let (mut ages, mut open_items) = (Ages::default(), open_items(view, hotel.id, request.company));
+    let today = today(view, &hotel);
+    let bank = view.get(&BANK, &0);
+    let mut ages = Ages::default();
+    let mut open_items = open_items(view, hotel.id, request.company);
     for entry in &open_items {
         ages.count(entry, today);
     }
     open_items.truncate(STATEMENT_ROWS_MAX);
-    let (mut uninvoiced, mut uninvoiced_total) = (Vec::new(), 0);
+    let mut uninvoiced = Vec::new();
+    let mut uninvoiced_total = 0;
     for ((_, first, reservation), row) in view.scan(&UNINVOICED, &(request.company,)) {
         if row.currency == hotel.currency && counts(row.test_bank, bank) {
             uninvoiced_total += row.amount;
@@ -95,8 +98,10 @@ pub(crate) fn get_receivables(
 ) -> Result<Receivables, Refusal> {
     access::require(caller, request.hotel, scope::INVOICES_READ)?;
     let hotel = hotel::queries::hotel(view, request.hotel)?.hotel;
-    let (today, bank) = (today(view, &hotel), view.get(&BANK, &0));
-    let (mut total, mut ages) = (Ages::default(), BTreeMap::<CompanyId, Ages>::new());
+    let today = today(view, &hotel);
+    let bank = view.get(&BANK, &0);
+    let mut total = Ages::default();
+    let mut ages = BTreeMap::<CompanyId, Ages>::new();
     for ((_, company, number), test_bank) in view.scan(&OPEN_ITEMS, &(hotel.id,)) {
         if let Some(entry) =
             view.get(&ACCOUNT_ENTRIES, &(company, number)).filter(|_| counts(test_bank, bank))
@@ -113,7 +118,8 @@ pub(crate) fn get_receivables(
 
 /// The open items of an account, the oldest first.
 pub(super) fn open_items(view: &View<'_>, hotel: HotelId, company: CompanyId) -> Vec<AccountEntry> {
-    let (prefix, bank) = ((hotel, company), view.get(&BANK, &0));
+    let prefix = (hotel, company);
+    let bank = view.get(&BANK, &0);
     let rows = view.scan(&OPEN_ITEMS, &prefix).filter(|(_, test_bank)| counts(*test_bank, bank));
     rows.filter_map(|((.., number), _)| view.get(&ACCOUNT_ENTRIES, &(company, number))).collect()
 }

@@ -27,7 +27,8 @@ pub(crate) fn get_statement(
     let GetStatement { hotel, company, period } = *request;
     let hotel = hotel_of(view, caller, hotel, company)?;
     check_bounds(period)?;
-    let (prefix, bank) = ((company,), view.get(&BANK, &0));
+    let prefix = (company,);
+    let bank = view.get(&BANK, &0);
     let mut opening_balance: i64 = open_items(view, hotel.id, company).iter().map(AccountEntry::open).sum();
     let mut entries = Vec::new();
     for (_, entry) in
@@ -55,8 +56,9 @@ pub(crate) fn get_commission(
     let hotel = hotel_of(view, caller, hotel, company)?;
     check_bounds(period)?;
     let over = Nights { to: period.to.min(business_date(view, &hotel).plus_days(-1)), ..period };
-    let (prefix, after, bank) =
-        ((company,), (company, over.from, ReservationId(u128::MAX)), view.get(&BANK, &0));
+    let prefix = (company,);
+    let after = (company, over.from, ReservationId(u128::MAX));
+    let bank = view.get(&BANK, &0);
     let last = over.to.plus_days(StayDates::NIGHTS_MAX);
     let rows = view.scan_after(&BY_COMPANY, &prefix, &after, false);
     let mut bookings = Vec::new();
@@ -82,8 +84,10 @@ fn commission(reservation: &Reservation, nights: Nights) -> Option<BookingCommis
     let room_nights = kept.count() as u32;
     let expected = reservation.stays.iter().filter(|stay| stay.state.status() == StayStatus::Expected);
     let expected: Vec<_> = expected.map(|stay| stay.number).collect();
-    let (folio, stay) = (&reservation.folio, (reservation.dates().check_in(), reservation.last_day()));
-    let (mut earlier, mut room_revenue) = (0, 0);
+    let folio = &reservation.folio;
+    let stay = (reservation.dates().check_in(), reservation.last_day());
+    let mut earlier = 0;
+    let mut room_revenue = 0;
     let charges = folio.lines.iter().filter(|line| line.item.is_charge());
     for (part, reduction) in charges.flat_map(|line| folio.parts_of(line)) {
         // A discount counts on the night that it reduces, however late it was granted.

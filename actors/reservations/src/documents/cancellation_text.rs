@@ -52,8 +52,10 @@ fn other_fees(locale: Locale, reservation: &Reservation) -> Option<String> {
 /// The combined cancellation policy of all rooms, starting with the fee that applies at `now`.
 fn terms(locale: Locale, reservation: &Reservation, hotel: &Hotel, now: Timestamp) -> String {
     let quote = reservation.standing_quote();
-    let (last, fee_now) = (quote.policy.guest_until, quote.penalty_at(now));
-    let (amount, instant) = (|minor| amount(locale, reservation, minor), |at| instant(locale, at, hotel));
+    let last = quote.policy.guest_until;
+    let fee_now = quote.penalty_at(now);
+    let amount = |minor| amount(locale, reservation, minor);
+    let instant = |at| instant(locale, at, hotel);
     let steps = quote.fee_steps().into_iter().filter(|step| step.amount > fee_now);
     let mut steps = steps.filter_map(|step| Some((step.after.filter(|after| *after < last)?, step.amount)));
     let mut sentences = if fee_now > 0 {

@@ -30,7 +30,8 @@ impl Dues {
                 dues
             };
         }
-        let (due, overdue) = (reservation.totals().due_for_stay, reservation.overdue_at(now));
+        let due = reservation.totals().due_for_stay;
+        let overdue = reservation.overdue_at(now);
         let is_delayed = has_ended(reservation)
             || reservation.open_payment.is_some()
             || reservation.pending_change().is_some();
@@ -68,8 +69,9 @@ impl Dues {
 
     /// The amounts that will be due once an option is accepted. `owed` is the payment that accepts it.
     fn of_option(option: &Reservation, now: Timestamp) -> Self {
-        let (owed, deposit, scheduled) =
-            (option.due_now(), option.deposit_due(), option.scheduled_charges(now));
+        let owed = option.due_now();
+        let deposit = option.deposit_due();
+        let scheduled = option.scheduled_charges(now);
         let rest = option.booked_total()
             - owed
             - deposit
@@ -80,7 +82,8 @@ impl Dues {
 
     /// The rows between the total and the amount that is paid at the hotel, each with `label` and `text`. There are none if nothing is due.
     pub fn rows(&self, locale: Locale, reservation: &Reservation) -> Vec<Value> {
-        let (totals, folio) = (reservation.booker_totals(), &reservation.folio);
+        let totals = reservation.booker_totals();
+        let folio = &reservation.folio;
         let is_option = reservation.open_option().is_some();
         if !(reservation.was_confirmed() || is_option) || has_ended(reservation) || totals.due_for_stay == 0 {
             return Vec::new();
@@ -111,8 +114,8 @@ impl Dues {
         }
         for charge in &self.scheduled {
             let day = crate::zone::today(&crate::zone::named(&reservation.time_zone), charge.at);
-            let (amount, date) =
-                (amount(charge.amount), language::date(locale, day.civil(), language::DateStyle::Short));
+            let amount = amount(charge.amount);
+            let date = language::date(locale, day.civil(), language::DateStyle::Short);
             rows.push(match card {
                 Some(card) => (
                     text!(locale, "card-charge"),

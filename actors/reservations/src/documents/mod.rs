@@ -116,14 +116,17 @@ pub(crate) fn data_for(
     link: &str,
     now: Timestamp,
 ) -> Value {
-    let (details, locale) = (&reservation.details, reader.locale);
+    let details = &reservation.details;
+    let locale = reader.locale;
     let language = locale.language.code();
     let mut quote = reservation.price();
     if let Some(hotel) = reader.translations {
         quote = quote.translated(hotel, language);
     }
-    let (quote, dues) = (&quote, Dues::of(reservation, now));
-    let (stay, currency) = (quote.stay, quote.currency.code());
+    let quote = &quote;
+    let dues = Dues::of(reservation, now);
+    let stay = quote.stay;
+    let currency = quote.currency.code();
     // After a room move, each night's line names its rooms.
     let has_moved = stay.nights().any(|night| reservation.other_rooms_on(night).is_some());
     let line = |(night, amount): (domain::Date, i64)| {
@@ -137,7 +140,8 @@ pub(crate) fn data_for(
     let periods: Vec<_> = nights
         .chunk_by(|((one, _), line), ((next, _), other)| one.plus_days(1) == *next && line["room"] == other["room"])
         .map(|run| {
-            let (first, last) = (run[0].1, run[run.len() - 1].1);
+            let first = run[0].1;
+            let last = run[run.len() - 1].1;
             let amount: i64 = run.iter().map(|((_, amount), _)| amount).sum();
             json!({"date": first["date"], "last": last["date"], "nights": run.len(), "room": first["room"], "amount": amount})
         })

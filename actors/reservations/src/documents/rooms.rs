@@ -46,7 +46,8 @@ pub(crate) fn list(reader: Reader<'_>, reservation: &Reservation) -> Vec<Room> {
 
 /// A room without its price.
 pub(crate) fn room(reader: Reader<'_>, reservation: &Reservation, stay: &Stay) -> Room {
-    let (locale, dates) = (reader.locale, reservation.dates());
+    let locale = reader.locale;
+    let dates = reservation.dates();
     let name = |name: &str| {
         reader.translations.map_or(name, |hotel| hotel.translate(locale.language.code(), name)).to_owned()
     };

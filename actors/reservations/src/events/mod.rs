@@ -121,6 +121,7 @@ pub(crate) fn of_room(kind: EventType, room: &Room) -> Change {
 pub(crate) fn of_hotel(row: &HotelRow) -> Change {
     let kind = if row.version == 1 { EventType::HotelCreated } else { EventType::HotelUpdated };
     let HotelRow { version, hotel, .. } = row;
-    let (reference, active) = (hotel.reference.clone(), hotel.active);
+    let reference = hotel.reference.clone();
+    let active = hotel.active;
     Change { kind, object: EventObject::Hotel { hotel: hotel.id, version: *version, reference, active } }
 }

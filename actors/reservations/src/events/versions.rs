@@ -75,11 +75,12 @@ fn changed_invoices(
     after: &mut Reservation,
 ) -> Vec<Change> {
     let mut changes = Vec::new();
-    let (was_open, open) = (before.map(open_amounts).unwrap_or_default(), open_amounts(after));
+    let was_open = before.map(open_amounts).unwrap_or_default();
+    let open = open_amounts(after);
     for index in 0..after.invoices.len() {
         // Invoices are only appended.
-        let (old, id) =
-            (before.and_then(|before| before.invoices.get(index)), after.invoices[index].invoice.id);
+        let old = before.and_then(|before| before.invoices.get(index));
+        let id = after.invoices[index].invoice.id;
         if old == Some(&after.invoices[index]) && was_open.get(&id) == open.get(&id) {
             continue;
         }

@@ -32,8 +32,8 @@ pub(crate) fn report(turn: &mut Turn<'_, Reservations>, request: ReportFeed) {
         turn.put(&ROOMS, &(hotel, room.id), &room);
     }
     let nights = turn.get(&FEEDS, &(hotel, id)).map(|known| known.nights).unwrap_or_default();
-    let (before, mut feed) =
-        (nights.closed.clone(), FeedState { id, room: room.id, channel, stale_at, nights });
+    let before = nights.closed.clone();
+    let mut feed = FeedState { id, room: room.id, channel, stale_at, nights };
     match reading {
         Some(reading) => judge(turn, &room, &mut feed.nights, reading, at),
         None => feed.nights.read_at = None,
@@ -62,7 +62,8 @@ pub(crate) fn forget(turn: &mut Turn<'_, Reservations>, request: &ForgetFeed) {
 
 fn moment(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Option<Moment> {
     let hotel = turn.get(&HOTELS, &hotel)?.hotel;
-    let (zone, now) = (zone::in_turn(turn, &hotel.time_zone), clock::now(turn, hotel.id));
+    let zone = zone::in_turn(turn, &hotel.time_zone);
+    let now = clock::now(turn, hotel.id);
     let date = zone::today(&zone, now);
     let next_night = date.plus_days((now >= hotel.times.check_in.on(date, &zone)).into());
     Some(Moment { now, today: hotel.times.business_date(&zone, now), next_night })

@@ -46,7 +46,8 @@ pub(crate) fn list_busy_periods(
         |room: &Room| service.links.verify(&key_parts(room).each_ref().map(String::as_str), &request.key);
     let room = view.get(&ROOMS, &(request.hotel, request.room)).filter(has_key).ok_or(Refusal::NoSuchRoom)?;
     let hotel = hotel(view, room.hotel)?.hotel;
-    let (nights, feeds) = (horizon(business_date(view, &hotel)), closures::feeds_in_view(view, &room));
+    let nights = horizon(business_date(view, &hotel));
+    let feeds = closures::feeds_in_view(view, &room);
     // A portal whose feed was removed may still sell the room, so it is served like any other reader.
     let reader = feeds.iter().find(|feed| Some(feed.id) == request.feed);
     let closed = match reader {
@@ -55,7 +56,8 @@ pub(crate) fn list_busy_periods(
             all.union(&feed.nights.closed.without(&feed.nights.doubtful))
         }),
     };
-    let (mut periods, stays) = (Vec::new(), stays_on(view, &room, &NightSet::of(vec![nights])));
+    let mut periods = Vec::new();
+    let stays = stays_on(view, &room, &NightSet::of(vec![nights]));
     let mut add = |busy: NightSet, reservation| {
         let period = |one: &Nights| BusyPeriod { from: one.from, until: one.to.plus_days(1), reservation };
         periods.extend(busy.periods().iter().map(period));

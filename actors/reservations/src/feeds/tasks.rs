@@ -20,7 +20,8 @@ use crate::{Reservations, access};
 
 /// A hotel's feed tasks. `rooms` are its rooms that have feeds.
 pub(crate) fn of_hotel(view: &View<'_>, hotel: &Hotel, rooms: &[Room], today: Date) -> Vec<FeedTask> {
-    let (mut tasks, coming) = (Vec::new(), horizon(today));
+    let mut tasks = Vec::new();
+    let coming = horizon(today);
     for room_type in hotel.room_types.iter().filter(|one| rooms.iter().any(|room| room.room_type == one.id)) {
         let calendar = Calendar::of_view(view, room_type.id, coming.from, coming.to);
         let is_short = |&night: &Date| {
@@ -29,7 +30,8 @@ pub(crate) fn of_hotel(view: &View<'_>, hotel: &Hotel, rooms: &[Room], today: Da
         };
         let short: NightSet = coming.each().filter(is_short).collect();
         for room in rooms.iter().filter(|room| room.room_type == room_type.id) {
-            let (feeds, short) = (closures::feeds_in_view(view, room), short.intersection(&room.closed));
+            let feeds = closures::feeds_in_view(view, room);
+            let short = short.intersection(&room.closed);
             for feed in &feeds {
                 let contested = short.union(&closed_twice(feed, &feeds).intersection(&room.closed));
                 tasks.extend(of_feed(view, room, feed, &contested, coming));

@@ -32,7 +32,8 @@ pub(crate) fn difference(found: Option<&Reservation>, payment: &CapturedPayment)
         return Some(Difference::CancelAgain);
     }
     // A refund that waits for a dispute is ordered again when the reservation learns of the decision.
-    let (before, now) = (known.refunds.disputes, payment.refunds.disputes);
+    let before = known.refunds.disputes;
+    let now = payment.refunds.disputes;
     let waits = before.blocks_refunds || now.blocks_refunds || now.lost < before.lost;
     if !waits && payment.captured.amount - payment.left() < known.promised {
         return Some(Difference::RefundDue(known.promised));

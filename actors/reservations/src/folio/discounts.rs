@@ -82,7 +82,8 @@ impl Posting {
             return;
         }
         let reduces = Remainders::of(reservation).spread(amount, rank);
-        let (folio, unlinked) = (&mut reservation.folio, amount - sum(&reduces));
+        let folio = &mut reservation.folio;
+        let unlinked = amount - sum(&reduces);
         let stays: BTreeSet<_> =
             reduces.iter().map(|one| folio.line(one.line).and_then(|line| line.stay)).collect();
         let stay =
@@ -101,7 +102,9 @@ impl Posting {
         payer: Payer,
         named: &[(i64, Vec<u32>)],
     ) {
-        let (since, mut earlier, mut spread) = (reservation.folio.lines.len(), amount, amount);
+        let since = reservation.folio.lines.len();
+        let mut earlier = amount;
+        let mut spread = amount;
         for (refunded, lines) in named.iter().rev() {
             let part = earlier.min(*refunded).max(0);
             earlier -= part;

@@ -35,7 +35,8 @@ impl Posting {
     /// Posts the charges of an extra that is no part of the reservation's total.
     pub fn incidental(self, reservation: &mut Reservation, booked: &BookedExtra, stay: Option<u16>) {
         let item = FolioItem::Incidental { name: booked.extra.name.clone(), quantity: booked.quantity };
-        let (amount, tax) = (booked.total(reservation.currency), booked.tax(reservation.currency));
+        let amount = booked.total(reservation.currency);
+        let tax = booked.tax(reservation.currency);
         let revenue_kind = (booked.extra.id.0 != 0).then(|| RevenueKind::Extra(booked.extra.name.clone()));
         let line = FolioLine { stay, revenue_kind, ..self.line(item, amount, tax.into_iter().collect()) };
         post(&mut reservation.folio, Some(line).filter(|_| amount != 0));
@@ -43,7 +44,8 @@ impl Posting {
 
     /// The lines for the extras as they were booked.
     fn extra_lines(self, reservation: &Reservation) -> Vec<FolioLine> {
-        let (mut lines, currency) = (Vec::new(), reservation.currency);
+        let mut lines = Vec::new();
+        let currency = reservation.currency;
         for booked in reservation.extras.iter().flat_map(BookedExtra::each_stay) {
             for (date, amount, tax) in booked.each_charge(currency) {
                 let item = FolioItem::Extra { name: booked.extra.name.clone(), quantity: booked.quantity };

@@ -17,7 +17,8 @@ impl Posting {
         let is_given_up =
             |line: &&FolioLine| line.reverses.is_some() && matches!(line.item, FolioItem::RoomNight { .. });
         let given_up: Folio = reservation.folio.lines[since..].iter().filter(is_given_up).cloned().collect();
-        let (mut taxes, mut whole) = (given_up.taxes(|_| true), -given_up.sum(|_| true));
+        let mut taxes = given_up.taxes(|_| true);
+        let mut whole = -given_up.sum(|_| true);
         for tax in tourist_taxes_with_vat(&taxes, reservation.currency) {
             whole += tax.amount;
             tax.add_to(&mut taxes, -1);

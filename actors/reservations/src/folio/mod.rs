@@ -167,7 +167,8 @@ impl Posting {
 
     /// Gives a reservation the new stay, and its folio the difference.
     pub fn change(self, reservation: &mut Reservation, change: &StayChange) {
-        let (before, since) = (reservation.as_quote(), reservation.folio.lines.len());
+        let before = reservation.as_quote();
+        let since = reservation.folio.lines.len();
         reservation.accept(&change.quote);
         let parts = change.quote.parts();
         let stays: Vec<_> = reservation.stays.iter().map(|stay| stay.number).collect();
@@ -196,8 +197,8 @@ impl Posting {
         }
         self.extras(reservation);
         self.fee(reservation, change.fee_kind(), change.penalty, since);
-        let (price, saved) =
-            (before.fee_base(), before.fee_base() - change.quote.fee_base() - change.penalty);
+        let price = before.fee_base();
+        let saved = before.fee_base() - change.quote.fee_base() - change.penalty;
         self.refit(reservation, since, Cause::Change { saved, price });
     }
 
@@ -231,7 +232,8 @@ impl Posting {
         let departures: BTreeMap<_, _> =
             shortened.map(|stay: &Stay| (Some(stay.number), stay.departure())).collect();
         let folio = &mut reservation.folio;
-        let (whole, since) = (folio.nights_from(Date(i32::MIN)), folio.lines.len());
+        let whole = folio.nights_from(Date(i32::MIN));
+        let since = folio.lines.len();
         self.reverse(folio, |_, line| {
             line.item.is_of_night() && departures.get(&line.stay).is_some_and(|from| line.date >= *from)
         });
@@ -244,7 +246,8 @@ impl Posting {
     /// Returns some stays, whose states are those from before again, to the charges that they had before a settlement. So it does with
     /// the charges of the whole booking that the settlement has changed. Payments, refunds, incidentals and moves stay.
     pub fn restore(self, reservation: &mut Reservation, stays: &[u16], settlement: Settlement) {
-        let (folio, length) = (&mut reservation.folio, settlement.lines_before);
+        let folio = &mut reservation.folio;
+        let length = settlement.lines_before;
         let last = if stays.len() == reservation.stays.len() { u32::MAX } else { settlement.lines_after };
         let since = folio.lines.len();
         let is_later = |number: u32, line: &FolioLine| {

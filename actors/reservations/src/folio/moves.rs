@@ -21,7 +21,8 @@ impl Posting {
     pub fn move_lines(self, reservation: &mut Reservation, payer_of: &dyn Fn(u32, &FolioLine) -> Payer) {
         let mut new = Vec::new();
         for (number, line) in reservation.movable_lines() {
-            let (payer, moved_from) = (payer_of(number, line), line.moved_from.or(Some(number)));
+            let payer = payer_of(number, line);
+            let moved_from = line.moved_from.or(Some(number));
             if payer != line.payer && line.reduces.is_empty() {
                 new.push(FolioLine { moved_from, ..self.reversal(number, line) });
                 // The copy keeps its author and its reference, so that a till can still reverse it.
@@ -31,7 +32,8 @@ impl Posting {
         if new.is_empty() {
             return;
         }
-        let (before, since) = (reservation.totals_by_payer(), reservation.folio.lines.len());
+        let before = reservation.totals_by_payer();
+        let since = reservation.folio.lines.len();
         reservation.folio.lines.extend(new);
         self.refit(reservation, since, Cause::Correction);
         // Moving a line needs no right to refund.

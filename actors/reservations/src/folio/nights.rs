@@ -15,7 +15,8 @@ impl Posting {
     /// Makes the folio's nights of a part those of its stays. The `fixed` nights keep their lines, and so do others that stay the same
     /// for all its rooms.
     pub fn nights(self, reservation: &mut Reservation, part: &BookedPart, fixed: &[Date]) {
-        let (quote, currency) = (reservation.quote_of(part), reservation.currency);
+        let quote = reservation.quote_of(part);
+        let currency = reservation.currency;
         let stays: Vec<Stay> = reservation.stays_of(part).cloned().collect();
         let (stays, numbers): (Vec<_>, Vec<_>) = stays.iter().map(|stay| (stay, stay.number)).unzip();
         let folio = &mut reservation.folio;
@@ -147,7 +148,8 @@ fn move_vat(lines: &mut [FolioLine], tax: &TaxAmount, vat: &TaxAmount, currency:
     let amount_of = |line: &FolioLine, wanted: &TaxAmount| {
         line.taxes.iter().find(|own| own.is_same_tax(wanted)).map(|own| own.amount)
     };
-    let (mut pairs, mut weights) = (Vec::new(), Vec::new());
+    let mut pairs = Vec::new();
+    let mut weights = Vec::new();
     for (own, line) in lines.iter().enumerate() {
         let is_its =
             |room: &FolioLine| room.date == line.date && is_room(room) && amount_of(room, vat).is_some();

@@ -28,7 +28,8 @@ pub(crate) fn released(reservation: &Reservation, record: &PortalRecord) -> i64 
 
 /// Posts the amount that the portal has collected. An import's payment stays in the opening balance, and counts towards it.
 pub(crate) fn post_collected(posting: Posting, reservation: &mut Reservation, record: &PortalRecord) {
-    let (item, imported_lines) = (FolioItem::PaidElsewhere, record.imported_lines.unwrap_or(0));
+    let item = FolioItem::PaidElsewhere;
+    let imported_lines = record.imported_lines.unwrap_or(0);
     let of_import = reservation.folio.lines.iter().take(imported_lines as usize);
     let imported = -of_import.filter(|line| line.item == item).map(|line| line.amount).sum::<i64>();
     let collected = match record.payment {
@@ -134,7 +135,8 @@ fn charge_later(posting: Posting, reservation: &mut Reservation, stays: &[u16], 
     };
     let given_up = reservation.folio.lines.iter().filter(is_given_up);
     let nights: BTreeMap<_, _> = given_up.map(|line| ((line.stay, line.date), line.clone())).collect();
-    let (count, is_cancelled) = (nights.len(), reservation.status() == Status::Cancelled);
+    let count = nights.len();
+    let is_cancelled = reservation.status() == Status::Cancelled;
     let kind = if is_cancelled { FeeKind::Cancellation } else { FeeKind::RoomCancellation };
     // It was cancelled before its first message, and so never had nights.
     if is_cancelled && count == 0 {

@@ -42,8 +42,8 @@ fn subject(
 ) -> Result<Payable, NotPayable> {
     let totals = payer.map_or_else(|| reservation.totals(), |payer| reservation.totals_of(payer));
     // Only the booker is asked to pay before the bill is due at the hotel.
-    let (currency, is_early) =
-        (reservation.currency, !at_hotel && payer.unwrap_or_default() == Payer::Booker);
+    let currency = reservation.currency;
+    let is_early = !at_hotel && payer.unwrap_or_default() == Payer::Booker;
     if let Some(change) = change_to_pay(reservation, at_hotel, payer) {
         let due = Money::new(change.payable, currency);
         let is_whole = amount.is_none_or(|amount| amount == due);
@@ -59,7 +59,8 @@ fn subject(
         // The desk cannot save a card.
         let due =
             Some(reservation.due_in_advance()).filter(|due| *due > 0 || !at_hotel).unwrap_or(totals.due);
-        let (due, total) = (Money::new(due, currency), reservation.total());
+        let due = Money::new(due, currency);
+        let total = reservation.total();
         let amount = amount.unwrap_or(due);
         if amount != due && amount != total {
             return Err(NotPayable::WrongAmount { due, in_full: true });
@@ -80,7 +81,8 @@ fn subject(
             _ => NotPayable::NotHeld,
         });
     }
-    let (due, in_full) = (Money::new(all, currency), reservation.payments.len() >= PARTS_MAX);
+    let due = Money::new(all, currency);
+    let in_full = reservation.payments.len() >= PARTS_MAX;
     let amount = amount.unwrap_or(due);
     let is_part = amount.currency == currency
         && (1..all).contains(&amount.amount)

@@ -134,7 +134,8 @@ impl Posting {
 
     /// The reversals of a discount's lines, and a new line for each payer.
     fn replace(self, folio: &Folio, first: u32, draft: Draft<'_>) -> Vec<FolioLine> {
-        let (replaces, old) = (Some(first), draft.line);
+        let replaces = Some(first);
+        let old = draft.line;
         let reversal =
             |number: &u32| Some(FolioLine { replaces, ..self.reversal(*number, folio.line(*number)?) });
         let mut lines: Vec<_> = draft.standing.iter().filter_map(reversal).collect();
@@ -154,7 +155,8 @@ impl Posting {
 impl<'a> Charges<'a> {
     /// Enters a share of a standing discount in its draft.
     fn carry(&mut self, draft: &mut Draft<'a>, reduction: &Reduction) {
-        let (folio, discount) = (self.folio, draft.line);
+        let folio = self.folio;
+        let discount = draft.line;
         let Some(reduced) = folio.line(reduction.line) else { return };
         let kept = if self.remainders.by_number.contains_key(&reduction.line) {
             Some((discount.payer, reduction.clone()))
@@ -176,10 +178,11 @@ impl<'a> Charges<'a> {
 
     /// The share of a reversed line, as far as its successor can take it. On an equal line it has the same taxes.
     fn follow(&mut self, discount: &FolioLine, old: &Reduction) -> Option<(Payer, Reduction)> {
-        let (folio, currency, is_waiver) =
-            (self.folio, self.remainders.currency, discount.discount.is_waiver());
-        let (reduced, rest) =
-            (folio.line(old.line)?, self.remainders.by_number.get_mut(self.successors.get(&old.line)?)?);
+        let folio = self.folio;
+        let currency = self.remainders.currency;
+        let is_waiver = discount.discount.is_waiver();
+        let reduced = folio.line(old.line)?;
+        let rest = self.remainders.by_number.get_mut(self.successors.get(&old.line)?)?;
         let is_equal = (reduced.amount, &reduced.taxes) == (rest.line.amount, &rest.line.taxes);
         let reduction = if is_equal && -old.amount < rest.amount && -old.persons <= rest.persons {
             rest.apply(old.clone(), is_waiver)
@@ -194,8 +197,8 @@ impl<'a> Charges<'a> {
     /// Sets the amounts that lapse with a cheaper stay. Money that was given back counts as a part of the saving. A discount that staff
     /// has posted shrinks in proportion.
     fn shrink(&mut self, drafts: &mut Drafts<'a>, saved: i64, price: i64) {
-        let (saved, increment) =
-            ((saved - self.pass_to_fees(drafts)).max(0), self.remainders.currency.rounding_increment());
+        let saved = (saved - self.pass_to_fees(drafts)).max(0);
+        let increment = self.remainders.currency.rounding_increment();
         let (goodwill, posted): (Vec<_>, Vec<_>) = drafts.values_mut().partition(|draft| draft.is_goodwill());
         let pools: Vec<i64> = posted.iter().map(|draft| draft.pool()).collect();
         let share = allocate(pools.iter().sum(), &[saved, (price - saved).max(0)], increment)[0].min(saved);
@@ -211,8 +214,9 @@ impl<'a> Charges<'a> {
 
     /// By the same rules, discounts that name nights which were given up pass to the fee for these. Returns the amount that lapses.
     fn pass_to_fees(&mut self, drafts: &mut Drafts<'a>) -> i64 {
-        let (folio, since, increment) =
-            (self.folio, self.since, self.remainders.currency.rounding_increment());
+        let folio = self.folio;
+        let since = self.since;
+        let increment = self.remainders.currency.rounding_increment();
         let is_new_fee = |number: u32, line: &FolioLine| {
             (number as usize > since && matches!(line.item, FolioItem::Fee(_))).then_some(0_u8)
         };
@@ -220,9 +224,11 @@ impl<'a> Charges<'a> {
             is_night(line) && line.reverses.is_some_and(|number| !self.successors.contains_key(&number))
         };
         let given_up: i64 = folio.lines[since..].iter().filter(is_given_up).map(|line| -line.amount).sum();
-        let (fees, mut lapsed) = (self.remainders.left(&is_new_fee).min(given_up), 0_i64);
+        let fees = self.remainders.left(&is_new_fee).min(given_up);
+        let mut lapsed = 0_i64;
         for draft in drafts.values_mut().filter(|draft| draft.of_lost_nights > 0) {
-            let (lost, payer) = (draft.of_lost_nights, draft.line.payer);
+            let lost = draft.of_lost_nights;
+            let payer = draft.line.payer;
             let lapsing = if draft.is_goodwill() {
                 lost.min(given_up - fees - lapsed).max(0)
             } else {
@@ -266,7 +272,9 @@ impl<'a> Charges<'a> {
         if (draft.unplaced, draft.lapsing) == (0, 0) {
             return;
         }
-        let (placed, payer, since) = (draft.placed(), draft.line.payer, self.since);
+        let placed = draft.placed();
+        let payer = draft.line.payer;
+        let since = self.since;
         let is_price = |line: &FolioLine| line.item.is_charge() && !line.item.is_due_at_hotel();
         // The rounding difference of a tax can be negative.
         let others = self.folio.standing().filter(|(_, line)| is_price(line) && !line.is_reducing());
@@ -331,7 +339,8 @@ fn subject(line: &FolioLine) -> Option<(Option<u16>, &str, Date)> {
 /// A charge is succeeded by its copy for another payer, or by a later line with its subject. If the postings after the first `since`
 /// lines have moved a stay, its new dates succeed those that it has given up, in their order.
 fn successors(folio: &Folio, since: usize) -> BTreeMap<u32, u32> {
-    let (mut copies, mut by_subject) = (BTreeMap::new(), BTreeMap::new());
+    let mut copies = BTreeMap::new();
+    let mut by_subject = BTreeMap::new();
     let mut added: BTreeMap<_, VecDeque<u32>> = BTreeMap::new();
     let replaced: BTreeSet<_> =
         folio.lines[since..].iter().filter(|line| line.reverses.is_some()).filter_map(subject).collect();
@@ -350,7 +359,8 @@ fn successors(folio: &Folio, since: usize) -> BTreeMap<u32, u32> {
         folio.lines.iter().enumerate().filter_map(|(index, line)| Some((index, line.reverses?)))
     {
         let Some(line) = folio.line(number).filter(|line| line.is_reducible()) else { continue };
-        let (own, copy) = (subject(line), copies.get(&first_number(number, line)).copied());
+        let own = subject(line);
+        let copy = copies.get(&first_number(number, line)).copied();
         let same = copy.or_else(|| by_subject.get(&own?).copied().filter(|later| *later > number));
         let successor = same.or_else(|| {
             let (stay, name, _) = own.filter(|_| index >= since)?;

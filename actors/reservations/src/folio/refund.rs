@@ -30,7 +30,9 @@ fn refund_payer(
     let stay_amount = amount - tax_left;
     let has_ended = matches!(reservation.status(), Status::Cancelled | Status::NoShow);
     let reason = if has_ended { RefundReason::Cancelled } else { RefundReason::Changed };
-    let (id, currency, mut stay_left) = (reservation.id, reservation.currency, stay_amount);
+    let id = reservation.id;
+    let currency = reservation.currency;
+    let mut stay_left = stay_amount;
     let accepted = reservation.payments.iter_mut().rev().filter(|payment| payment.is_accepted);
     let mut payments: Vec<_> = accepted.filter(|payment| payment.payer == payer).collect();
     let mut parts = Vec::new();
@@ -84,7 +86,8 @@ pub(crate) fn reject(
     id: PaymentId,
     amount: Money,
 ) {
-    let (captured, refunds) = (amount.amount, RefundSums::default());
+    let captured = amount.amount;
+    let refunds = RefundSums::default();
     reservation.payments.push(ReceivedPayment {
         id,
         is_accepted: false,
@@ -133,7 +136,8 @@ impl Posting {
             return;
         }
         self.take_back_overpaid_shares(reservation);
-        let (payer, corrected) = (before.payer, (sums.corrections - before.refunds.corrections).max(0));
+        let payer = before.payer;
+        let corrected = (sums.corrections - before.refunds.corrections).max(0);
         let owed = reservation.totals_of(payer).overpaid;
         self.take_back_shares(reservation, id, corrected);
         let payment = &mut reservation.payments[index];

@@ -80,11 +80,13 @@ impl<'a> Remainder<'a> {
 
     /// Takes off the tourist taxes of up to so many persons, with the VAT that this line has on them.
     pub fn waive(&mut self, persons: i64, currency: Currency) -> Option<Reduction> {
-        let (persons, own) = (persons.min(self.persons), &self.line.taxes);
+        let persons = persons.min(self.persons);
+        let own = &self.line.taxes;
         if persons <= 0 {
             return None;
         }
-        let (mut taxes, mut sum) = (vec![(0_i64, 0_i64); own.len()], 0_i64);
+        let mut taxes = vec![(0_i64, 0_i64); own.len()];
+        let mut sum = 0_i64;
         // The line of a tax has no VAT but that on the tax.
         let is_tax = matches!(self.line.item, FolioItem::Tax { .. });
         for (index, tax) in own.iter().enumerate().filter(|(_, tax)| is_tax || tax.is_tourist_tax()) {

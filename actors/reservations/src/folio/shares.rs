@@ -78,8 +78,8 @@ fn divide(
     let mut lines: Vec<_> =
         prices.map(|(stay, amount)| FolioLine { stay, amount, taxes: Vec::new(), ..line.clone() }).collect();
     for tax in &line.taxes {
-        let (weights, increment) =
-            (weights(tax), if tax.included { 1 } else { currency.rounding_increment() });
+        let weights = weights(tax);
+        let increment = if tax.included { 1 } else { currency.rounding_increment() };
         let shares =
             allocate(tax.amount, &weights, increment).into_iter().zip(allocate(tax.base, &weights, 1));
         for (own, (amount, base)) in lines.iter_mut().zip(shares) {

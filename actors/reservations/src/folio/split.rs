@@ -49,8 +49,8 @@ fn split(reservation: &mut Reservation, index: usize, stays: &[u16]) {
         Posting::on(opened.updated_at, opened.dates().check_in()).open(&mut opened);
         opened.folio.nights_of(stays)
     };
-    let (taxes, taxes_at_hotel) =
-        (lines.taxes(FolioItem::is_in_room_price), lines.taxes(FolioItem::is_tax_at_hotel));
+    let taxes = lines.taxes(FolioItem::is_in_room_price);
+    let taxes_at_hotel = lines.taxes(FolioItem::is_tax_at_hotel);
     let rest = &mut reservation.parts[index];
     for (sums, taken) in [(&mut rest.taxes, &taxes), (&mut rest.taxes_at_hotel, &taxes_at_hotel)] {
         taken.iter().for_each(|tax| tax.clone().add_to(sums, -1));

@@ -97,7 +97,8 @@ fn check_name(details: &ContactDetails) -> Result<(), Refusal> {
 }
 
 fn save(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> GuestRecord {
-    let (now, mut events) = (clock::now(turn, record.hotel), Vec::new());
+    let now = clock::now(turn, record.hotel);
+    let mut events = Vec::new();
     let record = put(turn, GuestRecord { is_edited: true, ..record }, now, &mut events);
     if !events.is_empty() {
         events::publish(turn, record.hotel, now, events);

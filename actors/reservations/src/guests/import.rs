@@ -13,11 +13,13 @@ use crate::{Reservations, clock, events};
 
 /// Adds a record whose id is new.
 pub(crate) fn insert(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> Result<(), InvalidField> {
-    let (hotel, mut ids) = (record.hotel, BTreeSet::from([record.id]));
+    let hotel = record.hotel;
+    let mut ids = BTreeSet::from([record.id]);
     if !record.merged.iter().all(|id| ids.insert(*id) && find(turn, hotel, *id).is_none()) {
         return Err(InvalidField::RecordConflict);
     }
-    let (now, mut events) = (clock::now(turn, hotel), Vec::new());
+    let now = clock::now(turn, hotel);
+    let mut events = Vec::new();
     put(turn, GuestRecord { version: 0, ..record }, now, &mut events);
     events::publish(turn, hotel, now, events);
     Ok(())

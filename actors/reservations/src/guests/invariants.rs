@@ -18,7 +18,9 @@ pub(crate) fn a_reservation_has_its_guests(view: &View<'_>, found: &Reservation)
 
 /// The indices match the records exactly. `linked` is the expected number of rows for all reservations.
 pub(crate) fn records_are_indexed(view: &View<'_>, linked: usize) -> Vec<String> {
-    let (mut violations, mut with_terms, mut merged) = (Vec::new(), 0, 0);
+    let mut violations = Vec::new();
+    let mut with_terms = 0;
+    let mut merged = 0;
     for ((hotel, id), record) in view.all(&GUESTS) {
         let own = search_terms::of_record(&record);
         with_terms += own.len();

@@ -34,14 +34,16 @@ pub(crate) fn update(
     if !after.was_confirmed() {
         return;
     }
-    let (before, is_erased) = (before.filter(|before| before.was_confirmed()), after.erased_at.is_some());
+    let before = before.filter(|before| before.was_confirmed());
+    let is_erased = after.erased_at.is_some();
     if after.is_discarded {
         after.detach_guests();
     } else if !is_erased {
         after.guest_id = has_guest(after).then(|| link_booker(turn, before, after, now, events));
         link_rooms(turn, before, after, now, events);
     }
-    let (old, new) = (before.map(rows).unwrap_or_default(), rows(after));
+    let old = before.map(rows).unwrap_or_default();
+    let new = rows(after);
     old.difference(&new).for_each(|key| turn.remove(&GUEST_RESERVATIONS, key));
     new.difference(&old).for_each(|key| turn.put(&GUEST_RESERVATIONS, key, &()));
     for (guest, ..) in old.iter().filter(|(guest, ..)| new.iter().all(|(kept, ..)| kept != guest)) {
@@ -94,7 +96,8 @@ fn link_booker(
     now: Timestamp,
     events: &mut Vec<Change>,
 ) -> GuestId {
-    let (hotel, details) = (after.hotel, details_of(after));
+    let hotel = after.hotel;
+    let details = details_of(after);
     // `None` on confirmation, and if staff have chosen another record.
     let linked = before.filter(|before| before.guest_id.is_some() && before.guest_id == after.guest_id);
     if let Some(id) = after.guest_id
@@ -129,7 +132,9 @@ fn after_change(
     old: &Guest,
     after: &Reservation,
 ) -> Option<GuestRecord> {
-    let (hotel, id, new) = (after.hotel, record.id, &after.guest);
+    let hotel = after.hotel;
+    let id = record.id;
+    let new = &after.guest;
     record.aliases.retain(|alias| alias.reservation != Some(after.id));
     let is_same_guest = old == new || old.has_email_of(new) || record.matches(new);
     let other = || matching(turn, hotel, new, Some(id));

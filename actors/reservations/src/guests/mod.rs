@@ -70,7 +70,8 @@ pub(crate) fn put(
     now: Timestamp,
     events: &mut Vec<Change>,
 ) -> GuestRecord {
-    let (hotel, id) = (record.hotel, record.id);
+    let hotel = record.hotel;
+    let id = record.id;
     let before = turn.get(&GUESTS, &(hotel, id));
     if before.as_ref() == Some(&record) {
         return record;
@@ -83,8 +84,8 @@ pub(crate) fn put(
         let kind = if before.is_some() { EventType::GuestUpdated } else { EventType::GuestCreated };
         events.push(event(kind, &record, None));
     }
-    let (old, new) =
-        (before.as_ref().map(search_terms::of_record).unwrap_or_default(), search_terms::of_record(&record));
+    let old = before.as_ref().map(search_terms::of_record).unwrap_or_default();
+    let new = search_terms::of_record(&record);
     for (kind, text) in old.difference(&new) {
         turn.remove(&GUEST_TERMS, &(hotel, *kind, text.clone(), id));
     }
@@ -103,7 +104,8 @@ pub(crate) fn put(
 /// Removes a record and its index rows. `stored` must be the stored version. The caller detaches its
 /// reservations.
 pub(crate) fn unlist(turn: &mut Turn<'_, Reservations>, stored: &GuestRecord) {
-    let (hotel, id) = (stored.hotel, stored.id);
+    let hotel = stored.hotel;
+    let id = stored.id;
     for (kind, text) in search_terms::of_record(stored) {
         turn.remove(&GUEST_TERMS, &(hotel, kind, text, id));
     }
@@ -121,6 +123,8 @@ fn delete(turn: &mut Turn<'_, Reservations>, stored: &GuestRecord, events: &mut 
 }
 
 pub(crate) fn event(kind: EventType, record: &GuestRecord, merged_into: Option<GuestId>) -> Change {
-    let (guest, hotel, version) = (record.id, record.hotel, record.version);
+    let guest = record.id;
+    let hotel = record.hotel;
+    let version = record.version;
     Change { kind, object: EventObject::Guest { guest, hotel, version, merged_into } }
 }

@@ -289,9 +289,11 @@ fn check_inventory(
     let today = zone::today(&zone::in_turn(turn, &hotel.time_zone), turn.now());
     for ((_, chunk), row) in rows_from(turn, room_type.id, today) {
         for index in 0..32 {
-            let (night, taken) = (night_at(chunk, index), row.taken(index));
+            let night = night_at(chunk, index);
+            let taken = row.taken(index);
             if night >= today && row.rooms(index).is_none() && taken > room_type.inventory().limit(None) {
-                let (room_type, rooms) = (room_type.name.clone(), room_type.rooms);
+                let rooms = room_type.rooms;
+                let room_type = room_type.name.clone();
                 return Err(Refusal::InventoryBelowTaken { room_type, night, taken, rooms });
             }
         }

@@ -59,7 +59,8 @@ pub(crate) fn horizon_changed(turn: &mut Turn<'_, Reservations>) {
 /// timer fires by the next midnight.
 fn refresh(turn: &mut Turn<'_, Reservations>, hotel: HotelId, watch: AriWatch) {
     let Some(row) = turn.get(&HOTELS, &hotel) else { return };
-    let (zone, now) = (zone::in_turn(turn, &row.hotel.time_zone), clock::now(turn, hotel));
+    let zone = zone::in_turn(turn, &row.hotel.time_zone);
+    let now = clock::now(turn, hotel);
     let today = zone::today(&zone, now);
     if watch.today != Some(today) {
         turn.emit(hotel.0, AriChanged { hotel, room_type: None, nights: None });

@@ -55,7 +55,8 @@ impl Calendar {
         to: Date,
         get: impl Fn(&(RoomTypeId, i32)) -> Option<Chunk>,
     ) -> Self {
-        let (first, last) = (place(from).0, place(to).0);
+        let first = place(from).0;
+        let last = place(to).0;
         let chunks =
             (first..=last).map(|chunk| (get(&(room_type, chunk)).unwrap_or_default(), false)).collect();
         Self { room_type, first, chunks }
@@ -125,8 +126,10 @@ impl Calendar {
         if let Some(night) = stay.nights().find(|night| self.restrictions(plan, *night).closed) {
             return Err(Refusal::StopSell { night });
         }
-        let (day, last) = (stay.check_in(), stay.check_out());
-        let (arrival, departure) = (self.restrictions(plan, day), self.restrictions(plan, last));
+        let day = stay.check_in();
+        let last = stay.check_out();
+        let arrival = self.restrictions(plan, day);
+        let departure = self.restrictions(plan, last);
         let restriction = match DayRestrictions::obstacles(stay, arrival, departure).next() {
             None => return Ok(()),
             Some(Obstacle::Arrival | Obstacle::Window) => Restriction::ClosedToArrival { day },

@@ -24,7 +24,8 @@ pub(super) fn replaced(calendar: &Calendar, edits: &[&CalendarEdit]) -> Vec<Cale
     let mut nights: BTreeMap<Date, CalendarChange> = BTreeMap::new();
     for (night, change) in edits.iter().flat_map(|edit| edit.each_night().map(|night| (night, &edit.change)))
     {
-        let ((row, index), old) = (calendar.at(night), nights.entry(night).or_default());
+        let (row, index) = calendar.at(night);
+        let old = nights.entry(night).or_default();
         old.rooms = old.rooms.or(change.rooms.map(|_| row.rooms(index)));
         old.stop_sell = old.stop_sell.or(change.stop_sell.map(|_| row.stop_sell(index)));
         old.min_stay = old.min_stay.or(change.min_stay.map(|_| row.min_stay(index)));

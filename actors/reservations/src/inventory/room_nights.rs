@@ -189,7 +189,8 @@ pub(crate) fn write(
         let runs = nights.chunk_by(|one, next| one.0.plus_days(1) == next.0 && one.1 == next.1);
         // Outages and closures can be longer than a stay.
         let runs = runs.flat_map(|run| run.chunks(StayDates::NIGHTS_MAX as usize)).filter_map(|run| {
-            let ((from, more), (to, _)) = (run.first()?, run.last()?);
+            let (from, more) = run.first()?;
+            let (to, _) = run.last()?;
             Some((StayDates::new(*from, to.plus_days(1)).ok()?, *more))
         });
         let runs: Vec<_> = runs.collect();

@@ -46,7 +46,8 @@ pub(super) fn apply(
         check_bounds(edit.nights)?;
         by_type.entry(edit.room_type).or_default().push(edit);
     }
-    let (mut changed, mut replaced) = (Vec::new(), Vec::new());
+    let mut changed = Vec::new();
+    let mut replaced = Vec::new();
     for (id, edits) in by_type {
         let room_type =
             hotel.room_types.iter().find(|known| known.id == id).ok_or(Refusal::NoSuchRoomType)?;

@@ -53,8 +53,8 @@ pub(crate) fn invoice_company(
         charges(turn, ledger, request);
     draft.fit(hotel.currency);
     let lines::Draft { lines, vat } = draft;
-    let (first, last) =
-        (lines.iter().map(|line| line.dates.0).min(), lines.iter().map(|line| line.dates.1).max());
+    let first = lines.iter().map(|line| line.dates.0).min();
+    let last = lines.iter().map(|line| line.dates.1).max();
     let stay = first.zip(last).ok_or(Refusal::NothingToInvoice)?;
     if total < 0 {
         return Err(CompanyRefusal::OnlyReversals.into());
@@ -224,7 +224,9 @@ fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompa
             .collect()
         }
     };
-    let (mut all, mut written, mut printed) = (Charges::default(), 0, 0);
+    let mut all = Charges::default();
+    let mut written = 0;
+    let mut printed = 0;
     for reservation in ids.into_iter().filter_map(|id| find(turn, id)) {
         let own = reservation.lines_on_account().into_iter();
         let (numbers, charges): (Vec<u32>, Vec<&FolioLine>) = own

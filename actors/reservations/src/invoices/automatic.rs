@@ -25,7 +25,8 @@ pub(crate) fn issue_due(turn: &mut Turn<'_, Reservations>, id: HotelId) -> usize
         turn.scan(&INVOICES_DUE, &(id,), 1).pop().map(|(key, ())| key).filter(|key| key.1 < open_day)
     };
     let Some(hotel) = next(turn).and_then(|_| turn.get(&HOTELS, &id)).map(|row| row.hotel) else { return 0 };
-    let (letterhead, mut done) = (letterhead(turn, &hotel), 0);
+    let letterhead = letterhead(turn, &hotel);
+    let mut done = 0;
     while let Some(key) = next(turn) {
         if done >= ROOMS_MAX {
             let clock = HotelClock::of(turn, id);

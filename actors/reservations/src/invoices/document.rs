@@ -46,7 +46,8 @@ pub(crate) fn title(content: &InvoiceContent) -> String {
 /// The data for the template.
 fn data(document: &InvoiceDocument) -> Value {
     let invoice @ Invoice { content, recipient, .. } = &document.status.invoice;
-    let (seller, buyer) = (&content.seller, buyer(invoice));
+    let seller = &content.seller;
+    let buyer = buyer(invoice);
     let address = |address: &PostalAddress| json!({ "street": address.street, "town": address.town(), "country": address.country });
     let line = |Described { line, text, .. }: Described<'_>| {
         json!({
@@ -164,7 +165,8 @@ pub struct Described<'a> {
 /// An invoice's lines with their texts. On a company's invoice, each names its guests, booking number and
 /// reference.
 pub fn described(invoice: &Invoice) -> Vec<Described<'_>> {
-    let (content, locale) = (&invoice.content, guest_texts::locale(&invoice.content.language));
+    let content = &invoice.content;
+    let locale = guest_texts::locale(&invoice.content.language);
     let mut bookings = content
         .bookings
         .iter()
@@ -172,7 +174,8 @@ pub fn described(invoice: &Invoice) -> Vec<Described<'_>> {
         .flat_map(|booking| std::iter::repeat_n(booking, booking.1.lines as usize));
     let mut all = Vec::new();
     for line in &content.lines {
-        let (booking, mut parts) = (bookings.next(), Vec::new());
+        let booking = bookings.next();
+        let mut parts = Vec::new();
         if let Some((index, booking)) = booking {
             let guests = invoice.recipient.as_ref().and_then(|recipient| recipient.guests.get(index));
             parts.extend(guests.map(|guests| guests.names.join(", ")));

@@ -27,7 +27,8 @@ pub(crate) fn import_invoices(
     let (mut new, mut letterheads, mut reservations) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
     let mut ids = BTreeSet::new();
     for (index, InvoiceOriginal { invoice, letterhead }) in (0..).zip(originals) {
-        let (content, refuse) = (&invoice.content, |why| Err(Refusal::InvalidItem { index, why }));
+        let content = &invoice.content;
+        let refuse = |why| Err(Refusal::InvalidItem { index, why });
         letterheads.extend(letterhead.map(|text| (chain::letterhead_hash(&text), text)));
         let known = turn.get(&INVOICES, &content.id);
         if known.as_ref().is_some_and(|known| known.hash == invoice.hash) {
@@ -92,7 +93,8 @@ fn is_within_limits(content: &InvoiceContent) -> bool {
 
 /// Links a document to its reservation. The imported reservation already lists its invoices by number.
 fn mark(reservation: &mut Reservation, invoice: &Invoice) -> Result<(), InvalidField> {
-    let (content, count) = (&invoice.content, reservation.invoices.len());
+    let content = &invoice.content;
+    let count = reservation.invoices.len();
     let number = content.cancels.as_ref().map_or(&content.number, |cancelled| &cancelled.number);
     let marked = reservation.invoices.iter_mut().find(|one| one.is_imported && one.invoice.number == *number);
     match (marked, &content.cancels) {

@@ -22,7 +22,8 @@ pub(crate) fn insert(
     moved: TransferredEntry,
 ) -> Result<(), InvalidField> {
     let TransferredEntry { mut entry, business_date, folio_lines } = moved;
-    let (company, number) = (entry.company, entry.number);
+    let company = entry.company;
+    let number = entry.number;
     let (last, date) = turn.get(&LAST_ACCOUNT_ENTRY, &company).unwrap_or((0, entry.date));
     if number != last + 1 || entry.date < date {
         return Err(RecordOutOfOrder);
@@ -59,7 +60,8 @@ pub(crate) fn insert(
     for Allocation { entry: earlier, amount, .. } in allocations.into_iter().filter(|one| one.entry < number)
     {
         let mut other = turn.get(&ACCOUNT_ENTRIES, &(company, earlier)).ok_or(RecordChanged)?;
-        let (own_open, other_open) = (entry.open(), other.open());
+        let own_open = entry.open();
+        let other_open = other.open();
         require(own_open.signum() == -other_open.signum() && other.currency == entry.currency)?;
         require((1..=own_open.abs().min(other_open.abs())).contains(&amount))?;
         let invoice = entry.document().or(other.document()).cloned();

@@ -13,7 +13,8 @@ use crate::state::{
 
 /// Each hotel's documents are unchanged, and form one chain without a gap in a series.
 pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {
-    let (mut violations, mut ends) = (Vec::new(), BTreeMap::<HotelId, LastInvoice>::new());
+    let mut violations = Vec::new();
+    let mut ends = BTreeMap::<HotelId, LastInvoice>::new();
     for ((hotel, sequence), id) in view.all(&INVOICE_SEQUENCE) {
         let Some(invoice) = view.get(&INVOICES, &id) else {
             violations.push(format!("{hotel}: invoice {id} is missing"));

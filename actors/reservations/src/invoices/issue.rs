@@ -47,7 +47,8 @@ pub(super) fn write_invoice(
     form: InvoiceForm,
 ) -> Result<Invoice, Refusal> {
     let (numbers, charges) = charges(reservation, payer, request.lines.as_deref())?;
-    let (total, currency) = (charges.iter().map(|charge| charge.amount).sum(), reservation.currency);
+    let total = charges.iter().map(|charge| charge.amount).sum();
+    let currency = reservation.currency;
     let mut draft = lines::of_charges(reservation, &charges);
     if total < 0 || draft.lines.is_empty() {
         return Err(Refusal::NothingToInvoice);

@@ -23,7 +23,8 @@ type Excess = BTreeMap<usize, i128>;
 /// The invoice lines for some of a folio's charges. Identical charges share a line. Service charges come
 /// next, and taxes last.
 pub(super) fn of_charges(reservation: &Reservation, charges: &[&FolioLine]) -> Draft {
-    let (mut draft, mut excess) = (Draft::default(), Excess::new());
+    let mut draft = Draft::default();
+    let mut excess = Excess::new();
     let departure = reservation.last_day();
     for &charge in charges {
         for (part, reduction) in reservation.folio.parts_of(charge) {
@@ -83,7 +84,8 @@ impl Draft {
         let mut carried = 0;
         for sum in &mut sums {
             sum.net += self.vat.iter().find(|vat| vat.rate == sum.rate).map_or(0, |vat| vat.net);
-            let (exact, rate) = (sum.net + sum.amount + carried, sum.rate.map_or(0, Percent::millionths));
+            let exact = sum.net + sum.amount + carried;
+            let rate = sum.rate.map_or(0, Percent::millionths);
             let gross = round(exact.into(), 1, currency);
             let amount =
                 gross.signum() * round(i128::from(gross.abs()) * rate, Percent::WHOLE + rate, currency);
@@ -111,10 +113,12 @@ impl Draft {
     /// Adds a charge, or a discount's share for one charge. `whole` is its invoice line without an amount.
     fn add_charge(&mut self, charge: &FolioLine, whole: &InvoiceLine, is_waiver: bool, excess: &mut Excess) {
         // The charge's totals by VAT rate, and the rate, amount and line index of each part of its revenue.
-        let (mut sums, mut parts) = (Vec::<VatAmount>::new(), Vec::new());
+        let mut sums = Vec::<VatAmount>::new();
+        let mut parts = Vec::new();
         for revenue in charge.revenue().into_iter().filter(|one| one.kind != RevenueKind::ServiceCharges) {
             let is_meals = revenue.kind == RevenueKind::Meals && charge.item.is_of_night();
-            let (net, rate) = (revenue.net, revenue.vat);
+            let net = revenue.net;
+            let rate = revenue.vat;
             sum_at(&mut sums, rate, "").net += net;
             if let Some(index) = self.add(InvoiceLine { is_meals, net, rate, ..whole.clone() }) {
                 parts.push((rate, net.abs(), index));

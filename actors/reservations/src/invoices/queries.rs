@@ -92,7 +92,8 @@ pub(crate) fn list_of_hotel(
     let page = |ids: &mut dyn Iterator<Item = InvoiceId>| -> Vec<InvoiceStatus> {
         ids.filter_map(read).take(limit).collect()
     };
-    let (prefix, sequence) = ((hotel,), before.unwrap_or(u64::MAX));
+    let prefix = (hotel,);
+    let sequence = before.unwrap_or(u64::MAX);
     Ok(if let Some(since) = filter.updated_since {
         let start = (hotel, before_updated_at.unwrap_or(Timestamp(i64::MAX)), sequence);
         let rows = view.scan_after(&INVOICES_BY_CHANGE, &prefix, &start, true);

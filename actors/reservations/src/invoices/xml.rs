@@ -24,8 +24,8 @@ const VAT_SCHEMES: &str = "AT:9914 BE:9925 BG:9926 CH:9927 CY:9928 CZ:9929 DE:99
 /// The XML file.
 pub fn of(invoice: &Invoice) -> String {
     let content = &invoice.content;
-    let (locale, booking) =
-        (guest_texts::locale(&content.language), content.subject.reservation().map(BookingNumber::from));
+    let locale = guest_texts::locale(&content.language);
+    let booking = content.subject.reservation().map(BookingNumber::from);
     let guest = booking
         .and(invoice.recipient.as_ref())
         .map(|to| text!(locale, "line", label = text!(locale, "guest"), value = &to.guest_name));
@@ -114,11 +114,13 @@ fn line(number: u32, line: &InvoiceLine, text: &str, currency: Currency) -> Stri
 
 /// The seller and the buyer.
 fn agreement(invoice: &Invoice) -> String {
-    let (seller, buyer) = (&invoice.content.seller, buyer(invoice));
+    let seller = &invoice.content.seller;
+    let buyer = buyer(invoice);
     let registration = |scheme: &str, id: &str| {
         node("SpecifiedTaxRegistration", [with("ID", &format!(r#" schemeID="{scheme}""#), id)])
     };
-    let (seller_vat, buyer_vat) = (vat_id(&seller.vat_id), buyer.vat_id.as_deref().and_then(vat_id));
+    let seller_vat = vat_id(&seller.vat_id);
+    let buyer_vat = buyer.vat_id.as_deref().and_then(vat_id);
     let legal_name = seller.invoicing.legal_name.as_ref();
     let routing = buyer_address(&buyer).filter(|_| is_xrechnung(invoice));
     let seller = [
@@ -192,7 +194,8 @@ fn buyer_address(buyer: &Buyer) -> Option<String> {
 /// An invoice has one means of payment (CII-SR-467): a transfer for an open amount, or else that of its largest payment. The codes are
 /// those of UNTDID 4461.
 fn payment_means(invoice: &Invoice, locale: Locale) -> String {
-    let (content, terms) = (&invoice.content, &invoice.content.seller.invoicing);
+    let content = &invoice.content;
+    let terms = &invoice.content.seller.invoicing;
     let transfer = PaymentKind::AtHotel(HotelMethod::BankTransfer);
     let asks_for_transfer = content.cancels.is_none() && content.paid < content.total && terms.iban.is_some();
     let largest = content.payments.iter().max_by_key(|one| one.amount).map(|one| one.method);
@@ -228,7 +231,8 @@ fn settlement(content: &InvoiceContent, means: &str) -> String {
     let money = |name: &str, minor: i64| leaf(name, &amount(minor, currency));
     let breakdown = content.vat.iter().map(|vat| {
         let reason = vat.rate.map_or_else(|| vat_text(content, vat), |_| String::new());
-        let (amount, base) = (money("CalculatedAmount", vat.amount), money("BasisAmount", vat.net));
+        let amount = money("CalculatedAmount", vat.amount);
+        let base = money("BasisAmount", vat.net);
         let exemption = leaf("ExemptionReason", &reason);
         node(
             "ApplicableTradeTax",

@@ -38,7 +38,8 @@ pub(super) fn of<'a>(occasion: Occasion, reservation: &Reservation, hotel: &'a H
 /// The subject of a mail about a stay. `invites` is set if the mail asks the guest to check in online or to
 /// write a review.
 pub(super) fn subject(locale: Locale, hotel: &Hotel, mail: StayMail, invites: bool) -> String {
-    let (name, has_text) = (&hotel.name, hotel.mail_text(mail, locale.tag()).is_some());
+    let name = &hotel.name;
+    let has_text = hotel.mail_text(mail, locale.tag()).is_some();
     match mail {
         StayMail::Confirmation => text!(locale, "confirmed-title", hotel = name),
         StayMail::BeforeArrival if invites && !has_text => text!(locale, "register-title", hotel = name),
@@ -64,7 +65,8 @@ pub fn preview_mail(
         StayMail::BeforeArrival => ("register.txt", true),
         StayMail::AfterDeparture => ("review.txt", invites_to_review),
     };
-    let (locale, own_text) = (guest_texts::locale(language), lines(hotel.mail_text(mail, language)));
+    let locale = guest_texts::locale(language);
+    let own_text = lines(hotel.mail_text(mail, language));
     if !invites && own_text.is_empty() {
         return None;
     }

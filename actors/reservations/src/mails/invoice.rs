@@ -30,7 +30,9 @@ pub(crate) struct InvoiceMail {
 impl InvoiceMail {
     pub fn read(view: &View<'_>, id: InvoiceId) -> Option<Self> {
         let invoice = view.get(&INVOICES, &id)?;
-        let (hotel, subject, form) = (invoice.content.hotel, invoice.content.subject, invoice.content.form);
+        let hotel = invoice.content.hotel;
+        let subject = invoice.content.subject;
+        let form = invoice.content.form;
         let is_credit_note = invoice.content.cancels.is_some();
         let reservation = subject.reservation().and_then(|id| view.get(&RESERVATIONS, &id));
         let document = queries::document(view, invoice, reservation.as_ref());
@@ -91,7 +93,8 @@ impl Mails {
                 }
                 failure => MailError::Transient(failure.to_string()),
             })?;
-        let (invoice, content) = (&document.status.invoice, &document.status.invoice.content);
+        let invoice = &document.status.invoice;
+        let content = &document.status.invoice.content;
         let locale = guest_texts::locale(&content.language);
         let heading = format!("{} {} · {}", title(content), content.number, hotel.name);
         let subject =

@@ -179,7 +179,8 @@ impl Mails {
         data["invites"] = invites.into();
         let parts = self.templates.of_mail(locale, &data);
         let render = |name: &str| parts.render(name).map_err(|error| MailError::Permanent(error.to_string()));
-        let (text, html) = (render(form.text)?, form.html.map(render).transpose()?.unwrap_or_default());
+        let text = render(form.text)?;
+        let html = form.html.map(render).transpose()?.unwrap_or_default();
         let (attachments, reply_to) = match to {
             Recipient::Guest => {
                 (self.attachments(context, reservation, hotel, occasion, &data).await?, hotel_address(hotel))

@@ -126,7 +126,8 @@ pub(super) fn subject(
     to: Recipient,
     invites: bool,
 ) -> String {
-    let (stay, name) = (reservation.dates(), &hotel.name);
+    let stay = reservation.dates();
+    let name = &hotel.name;
     let for_hotel = |key: &str| {
         let [from, until] = [stay.check_in(), stay.check_out()]
             .map(|day| language::date(locale, day.civil(), DateStyle::Short));

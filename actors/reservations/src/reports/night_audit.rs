@@ -40,7 +40,8 @@ pub(crate) fn get_day(view: &View<'_>, caller: &Principal, request: &GetDay) -> 
             lists.push((list, reader.list(request.date, list)));
         }
     }
-    let (audit, mut task_stays) = (audit(view, &hotel, &mut reader), Vec::new());
+    let audit = audit(view, &hotel, &mut reader);
+    let mut task_stays = Vec::new();
     let kinds =
         audit.tasks.chunk_by(|one, next| one.0 == next.0).filter(|tasks| request.tasks.contains(&tasks[0].0));
     for &(task, id, stay) in kinds.flat_map(|tasks| tasks.iter().take(TASKS_LISTED_MAX)) {
@@ -70,7 +71,8 @@ fn tasks_of_stays(
             day_list::ids(view, hotel, today, list).into_iter().map(|(id, stay)| (task, id, Some(stay))),
         );
     }
-    let (prefix, soon) = ((hotel.id,), today..=today.plus_days(1));
+    let prefix = (hotel.id,);
+    let soon = today..=today.plus_days(1);
     let numbered: BTreeSet<_> = view.scan(&ROOMS, &prefix).map(|(_, room)| room.room_type).collect();
     let lacks_room = |night: &Night| {
         night.room.is_none() && soon.contains(&night.date) && numbered.contains(&night.occupied_type())
@@ -90,7 +92,8 @@ fn tasks_of_stays(
 }
 
 fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit {
-    let (today, prefix) = (business_date(view, hotel), (hotel.id,));
+    let today = business_date(view, hotel);
+    let prefix = (hotel.id,);
     let mut tasks = tasks_of_stays(view, hotel, today, reader);
     for (task, index) in
         [(AuditTask::PaymentRequested, &PAYMENT_REQUESTED), (AuditTask::OpenBalance, &OPEN_BALANCES)]
@@ -104,7 +107,8 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
     let unpaid = deadlines::overdue_deposits(view, hotel.id, today);
     tasks.extend(unpaid.into_iter().map(|id| (AuditTask::OverdueDeposit, id, None)));
     let nights = Nights { from: today, to: today.plus_days(CALENDAR_NIGHTS_MAX) };
-    let (mut overbookings, fed) = (Vec::new(), crate::feeds::rooms_with_feeds(view, hotel.id));
+    let mut overbookings = Vec::new();
+    let fed = crate::feeds::rooms_with_feeds(view, hotel.id);
     for room_type in &hotel.room_types {
         let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
         let of_night = |night| Overbooking {

@@ -10,7 +10,8 @@ use contracts::reservations::{
 use domain::{Date, Percent, TaxKey, TaxKind};
 
 pub(super) fn report(days: Vec<(Date, Figures)>) -> Report {
-    let (mut sums, mut performances) = (Sums::default(), Vec::with_capacity(days.len()));
+    let mut sums = Sums::default();
+    let mut performances = Vec::with_capacity(days.len());
     for (date, figures) in days {
         let mut day = Performance::default();
         for (measure, amount) in figures.0 {
@@ -130,7 +131,8 @@ impl Sums {
     }
 
     fn finish(self) -> Report {
-        let (mut taxes, mut tourist_taxes) = (Vec::new(), Vec::new());
+        let mut taxes = Vec::new();
+        let mut tourist_taxes = Vec::new();
         for (key, tax) in &self.taxes {
             if key.kind == TaxKind::Tourist {
                 tourist_taxes.push(TouristTaxFigures {

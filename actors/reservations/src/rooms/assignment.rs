@@ -32,11 +32,13 @@ pub(crate) fn write(
     mut after: Reservation,
     today: impl FnOnce(&Turn<'_, Reservations>, &Reservation) -> Date,
 ) -> Reservation {
-    let (hotel, id) = (after.hotel, after.id);
-    let (old, mut new) =
-        (before.map(segments::of_reservation).unwrap_or_default(), segments::of_reservation(&after));
+    let hotel = after.hotel;
+    let id = after.id;
+    let old = before.map(segments::of_reservation).unwrap_or_default();
+    let mut new = segments::of_reservation(&after);
     let has_rooms = !(old.is_empty() && new.is_empty()) && turn.has(&CHART_REVISIONS, &hotel);
-    let (is_changed, mut changed) = (old != new, Vec::new());
+    let is_changed = old != new;
+    let mut changed = Vec::new();
     if is_changed {
         segments::remove(turn, &old);
         if has_rooms {
@@ -320,7 +322,8 @@ fn fill_closed(
 
 fn announce_move(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(before) = turn.get(&RESERVATIONS, &id) else { return };
-    let (mut after, now) = (before.clone(), clock::now(turn, before.hotel));
+    let mut after = before.clone();
+    let now = clock::now(turn, before.hotel);
     versions::next_version(turn, &mut after, now);
     let of_stays = crate::events::stays::of_assignment(turn, &after, now);
     versions::publish(turn, Some(&before), &mut after, of_stays, now);

@@ -98,7 +98,8 @@ impl Board {
 
     /// The lanes after moving each obstacle in `target` to a room that is free on its first night.
     fn cleared(&self, target: usize, block: Block) -> Option<Vec<Lane>> {
-        let (mut lanes, mut moves) = (std::borrow::Cow::Borrowed(&self.lanes), 0);
+        let mut lanes = std::borrow::Cow::Borrowed(&self.lanes);
+        let mut moves = 0;
         loop {
             let night = lanes[target].next_taken(block.from);
             if night >= block.until {
@@ -113,7 +114,8 @@ impl Board {
                 return None;
             }
             let lanes = lanes.to_mut();
-            let (out, back) = (lanes[target].take(night, until), lanes[other].take(night, until));
+            let out = lanes[target].take(night, until);
+            let back = lanes[other].take(night, until);
             out.into_iter().for_each(|block| lanes[other].insert(block));
             back.into_iter().for_each(|block| lanes[target].insert(block));
         }

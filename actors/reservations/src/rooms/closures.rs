@@ -60,7 +60,8 @@ pub(crate) fn recount(
     let is_affected = |room: &Room| !(room.feeds.is_empty() && room.closed.is_empty());
     let Some(mut room) = turn.get(&ROOMS, &(hotel, room)).filter(is_affected) else { return };
     let part = |all: &NightSet| nights.map_or_else(|| all.clone(), |nights| nights.intersection(all));
-    let (before, mut after) = (part(&room.closed), part(&of_feeds(&feeds_in_turn(turn, &room))));
+    let before = part(&room.closed);
+    let mut after = part(&of_feeds(&feeds_in_turn(turn, &room)));
     if let Some(span) = after.span() {
         after = after.without(&occupied_within(turn, &room, span));
     }
@@ -97,7 +98,8 @@ pub(super) fn is_same_booking(
 
 /// Whether the closure took a room that was already held or sold.
 pub(super) fn has_displaced(turn: &Turn<'_, Reservations>, room: &Room, row: &Row) -> bool {
-    let (nights, own) = (segments::nights(row), room_nights::inventory(turn, room.room_type));
+    let nights = segments::nights(row);
+    let own = room_nights::inventory(turn, room.room_type);
     let calendar = Calendar::of_turn(turn, room.room_type, nights.from, nights.to);
     nights.each().filter(|night| room.closed.contains(*night)).any(|night| {
         let (chunk, index) = calendar.at(night);

@@ -33,7 +33,8 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddRooms) -> Resul
     // No writes above this line, no refusals below it.
     let mut added = Vec::new();
     for (number, room_type) in rooms {
-        let (id, condition_set) = (RoomId(turn.fresh_id(hotel.slot())), condition_set.clone());
+        let id = RoomId(turn.fresh_id(hotel.slot()));
+        let condition_set = condition_set.clone();
         let room = Room {
             id,
             hotel,
@@ -61,10 +62,11 @@ pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateRoom) -> 
     let UpdateRoom { hotel, room, expect, number, room_type } = request;
     let mut room = find(turn, hotel, room, scope::HOTEL_WRITE)?;
     require_version(room.version, expect)?;
-    let (number, room_type) =
-        (number.unwrap_or_else(|| room.number.clone()), room_type.unwrap_or(room.room_type));
+    let number = number.unwrap_or_else(|| room.number.clone());
+    let room_type = room_type.unwrap_or(room.room_type);
     check(turn, hotel, &number, room_type, &mut numbers(turn, hotel, Some(room.id)))?;
-    let (today, former_type) = (signature(turn, hotel)?.date, room.room_type);
+    let today = signature(turn, hotel)?.date;
+    let former_type = room.room_type;
     let stays = if room_type == former_type { None } else { Some(future_stays(turn, &room, today)?) };
     // No writes above this line, no refusals below it.
     if let Some(stays) = &stays {

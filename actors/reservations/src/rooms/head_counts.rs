@@ -43,7 +43,8 @@ fn of_reservation(
     date: Date,
     reads_names: bool,
 ) -> Vec<HeadCount> {
-    let (mut stays, mut counts) = (Vec::new(), Vec::new());
+    let mut stays = Vec::new();
+    let mut counts = Vec::new();
     for (stay, status) in found.all_stays().filter(|(stay, _)| numbers.contains(&stay.number)) {
         let night = stay.night_around(date);
         let room_type = hotel.room_types.iter().find(|one| one.id == night.occupied_type());
@@ -75,7 +76,8 @@ fn of_reservation(
         one.extra.per.is_nightly() && !one.is_compulsory() && (one.from..one.end()).contains(&date)
     };
     for booked in found.extras.iter().filter(is_chosen) {
-        let (name, mut left) = (&booked.extra.name, booked.quantity);
+        let name = &booked.extra.name;
+        let mut left = booked.quantity;
         for (index, (stay, count)) in stays.iter().zip(&mut counts).enumerate() {
             // Items added later are a separate entry with the same name.
             let known = count.extras.iter().position(|(other, _)| other == name);

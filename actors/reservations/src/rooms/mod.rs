@@ -41,9 +41,11 @@ fn save(turn: &mut Turn<'_, Reservations>, room: &Room) {
 
 /// Writes rooms of a hotel with the time of their change, and publishes their events in one message.
 fn save_all(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rooms: &[Room]) {
-    let (now, mut events) = (clock::now(turn, hotel), Vec::new());
+    let now = clock::now(turn, hotel);
+    let mut events = Vec::new();
     for room in rooms {
-        let (key, room) = ((hotel, room.id), Room { updated_at: now, ..room.clone() });
+        let key = (hotel, room.id);
+        let room = Room { updated_at: now, ..room.clone() };
         let kind = if turn.has(&ROOMS, &key) { EventType::RoomUpdated } else { EventType::RoomCreated };
         events.push(events::of_room(kind, &room));
         turn.put(&ROOMS, &key, &room);

@@ -23,7 +23,8 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Resu
     let mut room = find(turn, hotel, room, scope::DESK_WRITE)?;
     require_version(room.version, expect)?;
     let signature = signature(turn, hotel)?;
-    let (now, today) = (signature.at, signature.date);
+    let now = signature.at;
+    let today = signature.date;
     check_bounds(nights)?;
     check_reason(&reason)?;
     // A retry, because the first reply was lost.
@@ -40,8 +41,8 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Resu
     if is_full && room.outages[0].nights.to >= today {
         return Err(Refusal::Invalid(InvalidField::TooManyOutages { max: OUTAGES_MAX as u32 }));
     }
-    let (stays, rooms) =
-        (stays_in(turn, &room, nights.from, nights.to.plus_days(1)), taken_by(&room, nights));
+    let stays = stays_in(turn, &room, nights.from, nights.to.plus_days(1));
+    let rooms = taken_by(&room, nights);
     require_movable(&stays, nights.from)?;
     let closed = room.closed.within(nights);
     room_nights::check(turn, &closures::taken_by(&room, &closed), &rooms, today)?;

@@ -96,7 +96,8 @@ pub(crate) fn rows<'a>(
 }
 
 fn statuses(view: &View<'_>, hotel: &Hotel) -> Vec<RoomStatus> {
-    let (today, prefix) = (business_date(view, hotel), (hotel.id,));
+    let today = business_date(view, hotel);
+    let prefix = (hotel.id,);
     let vacant = |room: Room| RoomStatus {
         condition: room.condition,
         is_occupied: false,
@@ -113,14 +114,13 @@ fn statuses(view: &View<'_>, hotel: &Hotel) -> Vec<RoomStatus> {
     }
     // The index is sorted by end date, so stopping at the last departure avoids reading the next two months'
     // bookings.
-    let (from, last) = (today.plus_days(-PAST_DAYS), stay_index::last_departure(view, hotel.id, today));
+    let from = today.plus_days(-PAST_DAYS);
+    let last = stay_index::last_departure(view, hotel.id, today);
     let rows = hotel.room_types.iter().flat_map(|room_type| segments::ending(view, room_type.id, from, last));
     for ((_, until, ..), segment) in rows.filter(|(_, segment)| segment.from <= today) {
         let Some(status) = segment.room.and_then(|room| rooms.get_mut(&room)) else { continue };
-        let (is_in_house, has_slept) = (
-            segment.status == StayStatus::InHouse,
-            segment.status != StayStatus::Expected && segment.from < today,
-        );
+        let is_in_house = segment.status == StayStatus::InHouse;
+        let has_slept = segment.status != StayStatus::Expected && segment.from < today;
         if has_slept && until.min(today) > status.room.condition_set.date {
             status.condition = Condition::Dirty;
         }

@@ -21,10 +21,13 @@ pub(crate) fn of_reservation(reservation: &Reservation) -> Vec<Row> {
 pub(super) fn of_stays(reservation: &Reservation) -> Vec<Row> {
     let mut rows = Vec::new();
     for stay in &reservation.stays {
-        let (nights, status, departure) = (stay.kept_nights(), stay.state.status(), stay.departure());
+        let nights = stay.kept_nights();
+        let status = stay.state.status();
+        let departure = stay.departure();
         let place = |night: &Night| (night.occupied_type(), night.room);
         for run in nights.chunk_by(|one, next| place(one) == place(next)) {
-            let (first, until) = (run[0], run[0].date.plus_days(run.len() as i32));
+            let first = run[0];
+            let until = run[0].date.plus_days(run.len() as i32);
             let segment = Segment {
                 from: first.date,
                 room: first.room,
@@ -76,7 +79,8 @@ pub(crate) fn in_turn(
     from: Date,
     until: Date,
 ) -> Vec<Row> {
-    let (mut rows, mut after) = (Vec::new(), before_first(room_type, from));
+    let mut rows = Vec::new();
+    let mut after = before_first(room_type, from);
     loop {
         let page = turn.scan_after(&SEGMENTS, &(room_type,), &after, PAGE);
         let last =
@@ -96,7 +100,8 @@ pub(crate) fn in_view(view: &View<'_>, room_type: RoomTypeId, from: Date, until:
 
 /// The rows of a room type that end after `from`, and on `last` at the latest.
 pub(super) fn ending(view: &View<'_>, room_type: RoomTypeId, from: Date, last: Date) -> Vec<Row> {
-    let (prefix, after) = ((room_type,), before_first(room_type, from));
+    let prefix = (room_type,);
+    let after = before_first(room_type, from);
     view.scan_after(&SEGMENTS, &prefix, &after, false).through(&(room_type, last)).collect()
 }
 

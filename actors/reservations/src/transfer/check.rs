@@ -110,7 +110,8 @@ fn has_structure(found: &Reservation) -> bool {
     let stays = || found.stays.iter().chain(&found.cancelled_stays);
     let dates = || found.stays.iter().flat_map(|stay| &stay.nights).map(|night| night.date);
     let span = dates().min().zip(dates().max());
-    let (mut numbers, mut parts) = (BTreeSet::new(), BTreeSet::new());
+    let mut numbers = BTreeSet::new();
+    let mut parts = BTreeSet::new();
     let has_state = match found.state {
         State::Held { .. } => found.option_until.is_some() && !found.was_confirmed(),
         State::Confirmed => found.was_confirmed(),
@@ -159,7 +160,8 @@ fn is_stay(stay: &Stay, lines: usize) -> bool {
 }
 
 fn has_terms(part: &BookedPart) -> bool {
-    let (policy, discounts) = (&part.policy, part.policy.discounts.as_ref());
+    let policy = &part.policy;
+    let discounts = part.policy.discounts.as_ref();
     let mut fees = policy.steps.iter().map(|(_, fee)| *fee).chain([policy.penalty]);
     let steps = policy.steps.iter().map(|(after, _)| *after);
     let mut times = steps.chain(policy.free_until).chain(part.payment.charge_at).chain([policy.guest_until]);
@@ -260,7 +262,8 @@ fn has_amounts(found: &Reservation) -> bool {
 }
 
 fn has_folio(found: &Reservation) -> bool {
-    let (folio, mut invoiced_lines) = (&found.folio, BTreeSet::new());
+    let folio = &found.folio;
+    let mut invoiced_lines = BTreeSet::new();
     let is_invoice = |invoiced: &Invoiced| {
         invoiced.documents().all(|document| is_line(&document.number) && is_date(document.issued_on))
             && invoiced.mailed_at.into_iter().chain(invoiced.credit_note_mailed_at).all(is_time)

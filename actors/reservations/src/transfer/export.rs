@@ -47,8 +47,8 @@ pub(crate) fn list(
     if page.next.is_some() {
         return Ok(page);
     }
-    let (limit, start) =
-        (limit - page.items.len(), request.after.filter(|after| !journal::export::has(*after)));
+    let limit = limit - page.items.len();
+    let start = request.after.filter(|after| !journal::export::has(*after));
     let mut positions = Vec::new();
     for list in start.map_or(OF_COMPANIES, |after| after.0)..=OF_CASH {
         let after = start.filter(|after| after.0 == list).unwrap_or((list, Date(i32::MIN), 0, 0));
@@ -123,12 +123,14 @@ fn positions_after(
                 .collect()
         }
         OF_ENTRIES => {
-            let (mut found, before) = (Vec::new(), (hotel, CompanyId(id.saturating_sub(1))));
+            let mut found = Vec::new();
+            let before = (hotel, CompanyId(id.saturating_sub(1)));
             for ((_, company), _) in view.scan_after(&COMPANIES, &own, &before, false) {
                 if found.len() == limit {
                     break;
                 }
-                let (account, after) = ((company,), (company, if company.0 == id { number } else { 0 }));
+                let account = (company,);
+                let after = (company, if company.0 == id { number } else { 0 });
                 let rows = view.scan_after(&ACCOUNT_ENTRIES, &account, &after, false);
                 let rows = rows.take(limit - found.len());
                 found.extend(rows.map(|((_, number), _)| (list, date, company.0, number)));

@@ -61,7 +61,8 @@ pub(crate) fn import_records(
 /// The other hotels in the same slot. Company accounts and guests' reservations are keyed by id alone, so a
 /// hotel that imported the id of a neighbour's record could read them.
 fn neighbours(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Vec<HotelId> {
-    let (mut found, mut after) = (Vec::new(), HotelId(hotel.slot().prefix(0)));
+    let mut found = Vec::new();
+    let mut after = HotelId(hotel.slot().prefix(0));
     while let Some((next, _)) = turn.scan_after(&HOTELS, &(), &after, 1).pop()
         && next.slot() == hotel.slot()
     {
@@ -126,7 +127,8 @@ impl Importer {
         turn: &mut Turn<'_, Reservations>,
         mut moved: TransferredReservation,
     ) -> Result<bool, InvalidField> {
-        let (new, hotel) = (&mut moved.reservation, self.hotel.id);
+        let new = &mut moved.reservation;
+        let hotel = self.hotel.id;
         self.require_own(new.hotel, new.id.slot())?;
         if let Some(known) = turn.get(&RESERVATIONS, &new.id) {
             return require(known.hotel == hotel, RecordConflict).map(|()| false);

@@ -12,8 +12,10 @@ use crate::folio::receipt;
 /// A payment as exported. A refund in progress counts as completed. Any other outstanding refund becomes due
 /// at the hotel, unless a dispute blocks it: that one is ordered again when the dispute is decided.
 pub(super) fn exported(payment: ReceivedPayment) -> ReceivedPayment {
-    let (given_back, refunded) = (payment.given_back(), payment.refunds.sent());
-    let (settled, disputes) = (payment.refunds.settled, payment.refunds.disputes);
+    let given_back = payment.given_back();
+    let refunded = payment.refunds.sent();
+    let settled = payment.refunds.settled;
+    let disputes = payment.refunds.disputes;
     let owed =
         if disputes.blocks_refunds { payment.refunds.failed } else { given_back - refunded - disputes.lost };
     let refunds =

@@ -57,7 +57,9 @@ impl Api {
         /// The day at whose end the balances are taken; by default the open day so far
         date: Parameter<Option<edge::Date>>,
     ) -> Result<Json<TrialBalance>, ApiError> {
-        let (hotel, date, call) = (api_types::id_in_path(&hotel_id)?, day(date.0), caller.call());
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let date = day(date.0);
+        let call = caller.call();
         let request = GetBalances { hotel, date, ledger: None, after: None, limit: 1 };
         let Balances { books, accounts, .. } = self.0.call(&call, request).await?;
         let settings = self.0.hotel(&call, hotel).await?.accounting;
@@ -89,8 +91,11 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<LedgerBalance>>, ApiError> {
-        let (hotel, date, call) = (api_types::id_in_path(&hotel_id)?, day(date.0), caller.call());
-        let (name, limit) = (ledger.0.as_str(), limit.0.get());
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let date = day(date.0);
+        let call = caller.call();
+        let name = ledger.0.as_str();
+        let limit = limit.0.get();
         let ledger = match name {
             "deposits" => Some(LedgerAccount::Deposits),
             "guests" => Some(LedgerAccount::Guests),
@@ -102,7 +107,8 @@ impl Api {
             }
         };
         // A position is the last reservation of a page, or else its last account.
-        let (cursors, list) = (self.0.cursors.of(&caller), ("listLedgerBalances", hotel, name, date));
+        let cursors = self.0.cursors.of(&caller);
+        let list = ("listLedgerBalances", hotel, name, date);
         let position = cursors.decode::<(Option<ReservationId>, Option<LedgerAccount>)>(&list, cursor.0)?;
         let (after, after_account) = position.unwrap_or_default();
         let request = GetBalances { hotel, date, ledger: ledger.clone(), after, limit: limit as u32 };

@@ -62,7 +62,8 @@ impl IntoResponse for Archive {
 
 impl ApiResponse for Archive {
     fn meta() -> MetaResponses {
-        let (mut meta, schema) = (Pdf::meta(), MetaSchema::new_with_format("string", "binary"));
+        let mut meta = Pdf::meta();
+        let schema = MetaSchema::new_with_format("string", "binary");
         meta.responses[0].content = vec![media_type("application/zip", "The archive.", schema)];
         meta
     }

@@ -109,7 +109,8 @@ impl Api {
         limit: Parameter<Option<u32>>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<JsonOrFile<Page<JournalEntry>>, ApiError> {
-        let (wanted, call) = (wanted(&hotel_id, from.0, to.0, accept_language.0.as_deref())?, caller.call());
+        let wanted = wanted(&hotel_id, from.0, to.0, accept_language.0.as_deref())?;
+        let call = caller.call();
         if let Some(format) = format.0 {
             if preview.0 {
                 return Err(ApiError::unprocessable("/preview", "files have only closed days"));
@@ -118,8 +119,10 @@ impl Api {
             return file.map(JsonOrFile::File).map_err(api_error);
         }
         let Wanted { hotel, days, .. } = wanted;
-        let (cursors, list) = (self.0.cursors.of(&caller), ("listJournalEntries", hotel, days, preview.0));
-        let (after, limit) = (cursors.decode(&list, cursor.0)?, limit.0.unwrap_or(PAGE_ENTRIES));
+        let cursors = self.0.cursors.of(&caller);
+        let list = ("listJournalEntries", hotel, days, preview.0);
+        let after = cursors.decode(&list, cursor.0)?;
+        let limit = limit.0.unwrap_or(PAGE_ENTRIES);
         let page =
             self.0.call(&call, GetJournal { hotel, days, with_open_day: preview.0, after, limit }).await?;
         let settings = self.0.hotel(&call, hotel).await?.accounting;
@@ -149,7 +152,8 @@ impl Api {
         /// The last of the closed days; by default the last that is closed
         to: Parameter<Option<edge::Date>>,
     ) -> Result<Json<Books>, ApiError> {
-        let (hotel, call) = (api_types::id_in_path(&hotel_id)?, caller.call());
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let call = caller.call();
         let from = from.0.map(api_types::contract_date);
         let to = match to.0 {
             Some(to) => api_types::contract_date(to),
@@ -198,7 +202,8 @@ impl Api {
         accept_language: Header<Option<String>>,
     ) -> Result<Archive, ApiError> {
         let wanted = wanted(&hotel_id, from.0, to.0, accept_language.0.as_deref())?;
-        let (client, call) = (&self.0.client, caller.call());
+        let client = &self.0.client;
+        let call = caller.call();
         let invoices = InvoiceWriter { client: client.clone(), credentials: Arc::clone(&self.0.credentials) };
         let archive = books::archive(client, &call, wanted, Arc::new(invoices), !without_pdfs.0).await;
         archive.map(Archive).map_err(api_error)

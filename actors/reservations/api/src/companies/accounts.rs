@@ -116,7 +116,8 @@ impl Api {
                 return Err(ApiError::unprocessable("/method", "a company pays the property directly"));
             }
         };
-        let (reference, invoices) = (line(reference, "/reference")?, invoices(invoice_ids)?);
+        let reference = line(reference, "/reference")?;
+        let invoices = invoices(invoice_ids)?;
         let amount = amount.amount_in(self.0.hotel(&caller.call(), hotel).await?.currency, "/amount")?;
         let amount = if pay_out { -amount } else { amount };
         let request = RecordCompanyPayment { hotel, company, amount, method, reference, invoices };

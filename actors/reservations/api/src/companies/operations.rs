@@ -119,10 +119,13 @@ impl Api {
         company_id: Path<String>,
         change: Unchecked<Update<CompanyBody>, true>,
     ) -> Result<WithETag<Schema<CompanyBody>>, ApiError> {
-        let (hotel, company, call) = (id_in_path(&hotel_id)?, id_in_path(&company_id)?, caller.call());
+        let hotel = id_in_path(&hotel_id)?;
+        let company = id_in_path(&company_id)?;
+        let call = caller.call();
         let expect = expected_version(if_match.0.as_ref())?;
         let found = self.0.call(&call, GetCompany { hotel, company }).await?;
-        let (mut details, mut faults) = (found.details, Faults::default());
+        let mut details = found.details;
+        let mut faults = Faults::default();
         input::patch(&mut details, &change.0, &mut faults);
         let details = faults.or(details).map_err(api_types::invalid)?;
         let request = UpdateCompany { hotel, company, details, expect: expect.or(Some(found.version)) };
@@ -147,7 +150,8 @@ impl Api {
         reservation_id: Path<String>,
         new: Unchecked<Creation<ReservationCompanyCreate>>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let (reservation, expect) = (id_in_path(&reservation_id)?, expected_version(if_match.0.as_ref())?);
+        let reservation = id_in_path(&reservation_id)?;
+        let expect = expected_version(if_match.0.as_ref())?;
         let ReservationCompanyCreate { company_id, pays } =
             input::read(&new.0).map_err(api_types::invalid)?;
         let request = SetCompany { reservation, company: Some(company_id), pays, expect };
@@ -171,7 +175,8 @@ impl Api {
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (reservation, expect) = (id_in_path(&reservation_id)?, expected_version(if_match.0.as_ref())?);
+        let reservation = id_in_path(&reservation_id)?;
+        let expect = expected_version(if_match.0.as_ref())?;
         self.0.call(&caller.call(), SetCompany { reservation, company: None, pays: None, expect }).await?;
         Ok(NoContent)
     }

@@ -31,13 +31,15 @@ pub(super) async fn list(
     if matches!(filter.status, Some(Status::Held | Status::Expired)) {
         return Err(ApiError::invalid("/status", "only reservations that were confirmed are listed"));
     }
-    let (call, empty) = (caller.call(), || Csv { name: String::new(), bytes: String::new().into() });
+    let call = caller.call();
+    let empty = || Csv { name: String::new(), bytes: String::new().into() };
     if matches!(JsonOrCsv::negotiate(request, || (), empty), JsonOrCsv::Csv(_)) {
         let file = spreadsheets::bookings::csv(&shared.client, &call, hotel, &filter, None).await;
         let (name, text) = file.map_err(|failure| edge::api_error(failure, problem))?;
         return Ok(JsonOrCsv::Csv(Csv { name, bytes: text.into() }));
     }
-    let (cursors, list) = (shared.cursors.of(caller), ("listPropertyReservations", hotel, filter.clone()));
+    let cursors = shared.cursors.of(caller);
+    let list = ("listPropertyReservations", hotel, filter.clone());
     let after = cursors.decode::<Position>(&list, cursor)?;
     let page =
         shared.call(&call, ListHotelReservations { hotel, filter, after, limit: limit.get() as u32 }).await?;

@@ -282,7 +282,8 @@ impl Api {
         ids: Ids<'_>,
         if_match: Option<&IfMatch>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let ((reservation, stay, expect), call) = (read(ids, if_match)?, caller.call());
+        let (reservation, stay, expect) = read(ids, if_match)?;
+        let call = caller.call();
         let found = self.0.call(&call, GetReservation { reservation }).await?;
         let rooms = self.0.call(&call, ListRooms { hotel: found.hotel }).await?;
         let warnings = match stay {
@@ -311,7 +312,8 @@ impl Api {
         dry_run: bool,
         terms: Option<ReservationCheckOut>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let ((reservation, stay, expect), call) = (read(ids, if_match)?, caller.call());
+        let (reservation, stay, expect) = read(ids, if_match)?;
+        let call = caller.call();
         let ReservationCheckOut { penalty, keep_price } = terms.unwrap_or_default();
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
         let check_out = CheckOut { reservation, stay, penalty, keep_price, expect };

@@ -100,8 +100,8 @@ impl Api {
         (limit, cursor): (Limit, Option<Cursor>),
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         let hotel = api_types::id_in_path::<domain::HotelId>(hotel_id)?;
-        let (filters, cursors) =
-            (("listDeadlines", hotel, deadline, only_overdue), self.0.cursors.of(caller));
+        let filters = ("listDeadlines", hotel, deadline, only_overdue);
+        let cursors = self.0.cursors.of(caller);
         let after = cursors.decode::<Position>(&filters, cursor)?;
         let limit = u32::try_from(limit.get()).unwrap_or(20);
         let request = ListDeadlines { hotel, deadline, only_overdue, after, limit };

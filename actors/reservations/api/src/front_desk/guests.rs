@@ -81,8 +81,10 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<GuestItem>>, ApiError> {
-        let (hotel, text) = (id_in_path::<HotelId>(&hotel_id)?, q.0.unwrap_or_default());
-        let (cursors, list) = (self.0.cursors.of(&caller), ("listGuests", hotel, text.clone()));
+        let hotel = id_in_path::<HotelId>(&hotel_id)?;
+        let text = q.0.unwrap_or_default();
+        let cursors = self.0.cursors.of(&caller);
+        let list = ("listGuests", hotel, text.clone());
         let after = cursors.decode::<GuestPosition>(&list, cursor.0)?;
         let request =
             ListGuests { hotel, text, after, limit: limit.0.get() as u32, with_reservations: false };
@@ -139,10 +141,13 @@ impl Api {
         guest_id: Path<String>,
         change: Unchecked<Update<GuestBody>, true>,
     ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
-        let (hotel, guest, call) = (id_in_path(&hotel_id)?, id_in_path(&guest_id)?, caller.call());
+        let hotel = id_in_path(&hotel_id)?;
+        let guest = id_in_path(&guest_id)?;
+        let call = caller.call();
         let expect = expected_version(if_match.0.as_ref())?;
         let found = self.0.call(&call, GetGuest { hotel, guest }).await?;
-        let (mut details, mut faults) = (found.details, Faults::default());
+        let mut details = found.details;
+        let mut faults = Faults::default();
         input::patch(&mut details, &change.0, &mut faults);
         let details = faults.or(details).map_err(api_types::invalid)?;
         let request = UpdateGuest { hotel, guest, details, expect: expect.or(Some(found.version)) };
@@ -167,8 +172,11 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        let (hotel, guest, call) = (id_in_path(&hotel_id)?, id_in_path::<GuestId>(&guest_id)?, caller.call());
-        let (cursors, list) = (self.0.cursors.of(&caller), ("listGuestReservations", guest));
+        let hotel = id_in_path(&hotel_id)?;
+        let guest = id_in_path::<GuestId>(&guest_id)?;
+        let call = caller.call();
+        let cursors = self.0.cursors.of(&caller);
+        let list = ("listGuestReservations", guest);
         let after = cursors.decode::<Position>(&list, cursor.0)?;
         let request = ListGuestReservations { hotel, guest, after, limit: limit.0.get() as u32 };
         let page = self.0.call(&call, request).await?;

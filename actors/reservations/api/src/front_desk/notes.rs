@@ -83,7 +83,8 @@ impl Api {
         self.0.call(&caller.call(), AddNote { reservation, text: text.clone(), expect }).await?;
         let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
         let Note { at, by, .. } = notes.into_iter().rfind(|note| note.text == text).ok_or_else(removed)?;
-        let (id, reservation_id) = (at.millis().to_string(), reservation.to_string());
+        let id = at.millis().to_string();
+        let reservation_id = reservation.to_string();
         let location = format!("/v1/reservations/{reservation_id}/notes/{id}");
         Ok(CreatedUnversioned {
             location,
@@ -135,7 +136,8 @@ impl Api {
         new: Json<NoteCreate>,
     ) -> Result<CreatedUnversioned<GuestNote>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let (hotel, guest) = (id_in_path(&hotel_id)?, id_in_path(&guest_id)?);
+        let hotel = id_in_path(&hotel_id)?;
+        let guest = id_in_path(&guest_id)?;
         let text = prose(Some(new.0.text), "/text")?.unwrap_or_default();
         let record =
             self.0.call(&caller.call(), AddGuestNote { hotel, guest, text: text.clone(), expect }).await?;
@@ -165,7 +167,8 @@ impl Api {
         note_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let (hotel, guest) = (id_in_path(&hotel_id)?, id_in_path(&guest_id)?);
+        let hotel = id_in_path(&hotel_id)?;
+        let guest = id_in_path(&guest_id)?;
         let number = note_id.parse().map_err(|_| Problem::new(&problem_types::NOT_FOUND))?;
         self.0.call(&caller.call(), RemoveGuestNote { hotel, guest, number, expect }).await?;
         Ok(NoContent)

@@ -70,7 +70,8 @@ impl Api {
         /// The stay
         stay_id: Path<String>,
     ) -> Result<WithETag<Schema<Registration>>, ApiError> {
-        let (reservation, stay) = (api_types::id_in_path(&reservation_id)?, stay_number(&stay_id)?);
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let stay = stay_number(&stay_id)?;
         let call = caller.call();
         let found = self.0.call(&call, GetReservation { reservation }).await?;
         self.stored(&call, &found, stay).await
@@ -96,10 +97,11 @@ impl Api {
         form: Unchecked<Schema<Registration>>,
     ) -> Result<WithETag<Schema<Registration>>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let (reservation, stay) = (api_types::id_in_path(&reservation_id)?, stay_number(&stay_id)?);
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let stay = stay_number(&stay_id)?;
         let registration = input::read::<Registration>(&form.0).map_err(api_types::invalid)?;
-        let (call, request) =
-            (caller.call(), Register { reservation, stay, registration, arrival: None, expect });
+        let call = caller.call();
+        let request = Register { reservation, stay, registration, arrival: None, expect };
         let saved = self.0.call(&call, request).await?;
         self.stored(&call, &saved, stay).await
     }
@@ -123,7 +125,8 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<JsonOrCsv<Page<Entry>>, ApiError> {
-        let (call, hotel) = (caller.call(), api_types::id_in_path(&hotel_id)?);
+        let call = caller.call();
+        let hotel = api_types::id_in_path(&hotel_id)?;
         let arrivals = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let empty = || Csv { name: String::new(), bytes: String::new().into() };
         let wants_csv = matches!(JsonOrCsv::negotiate(request, || (), empty), JsonOrCsv::Csv(_));
@@ -132,7 +135,8 @@ impl Api {
             let (name, text) = file.map_err(|failure| edge::api_error(failure, problem))?;
             return Ok(JsonOrCsv::Csv(Csv { name, bytes: text.into() }));
         }
-        let (cursors, list) = (self.0.cursors.of(&caller), ("listRegister", hotel, arrivals));
+        let cursors = self.0.cursors.of(&caller);
+        let list = ("listRegister", hotel, arrivals);
         let after = cursors.decode(&list, cursor.0)?;
         let request = ListRegister { hotel, arrivals, after, limit: limit.0.get() as u32 + 1 };
         let found = self.0.call(&call, request).await?;

@@ -203,7 +203,8 @@ impl Api {
         };
         let call = caller.call();
         let booked = self.0.call(&call, request).await?;
-        let (location, version) = (format!("/v1/reservations/{}", booked.id), booked.version.into());
+        let location = format!("/v1/reservations/{}", booked.id);
+        let version = booked.version.into();
         Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
     }
 
@@ -272,7 +273,8 @@ impl Api {
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<HistoryEntry>>, ApiError> {
-        let (reservation, call) = (api_types::id_in_path(&reservation_id)?, caller.call());
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let call = caller.call();
         let notes = self.0.call(&call, ListNotes { reservation }).await?;
         let found = self.0.call(&call, GetReservation { reservation }).await?;
         let key = |entry: &HistoryEntry| (entry.at.0, entry.what.clone());

@@ -206,7 +206,8 @@ impl Api {
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        let (hotel, call) = (api_types::id_in_path::<HotelId>(&hotel_id)?, caller.call());
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
+        let call = caller.call();
         let found = self.0.call(&call, ListPaymentRequests { hotel }).await?;
         let found = found.items.into_iter().map(|(_, found)| found).collect();
         let page = paging.page(&self.0.cursors, limit.0, found, |found: &Reservation| found.id)?;

@@ -34,9 +34,10 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<FolioLine>>, ApiError> {
-        let (hotel, filter) =
-            (api_types::id_in_path(&hotel_id)?, books_filter(from.0, to.0, updated_since.0)?);
-        let (cursors, list) = (self.0.cursors.of(&caller), ("listFolioLines", hotel, filter));
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let filter = books_filter(from.0, to.0, updated_since.0)?;
+        let cursors = self.0.cursors.of(&caller);
+        let list = ("listFolioLines", hotel, filter);
         let after = cursors.decode(&list, cursor.0)?;
         let request = ListFolioLines { hotel, filter, after, limit: limit.0.get() as u32 };
         let found = self.0.call(&caller.call(), request).await?;
@@ -51,7 +52,8 @@ pub(super) fn books_filter(
     to: Option<edge::Date>,
     updated_since: Option<edge::Instant>,
 ) -> Result<BooksFilter, ApiError> {
-    let (from, to) = (from.map(api_types::contract_date), to.map(api_types::contract_date));
+    let from = from.map(api_types::contract_date);
+    let to = to.map(api_types::contract_date);
     if from.zip(to).is_some_and(|(from, to)| to < from) {
         return Err(ApiError::invalid("/to", "must not be before `from`"));
     }

@@ -241,8 +241,8 @@ impl Api {
         new: Json<InvoiceCreate>,
     ) -> Result<Created<Invoice>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let (reservation, InvoiceCreate { buyer, payer, lines, paid, payment_days, language }) =
-            (api_types::id_in_path(&reservation_id)?, new.0);
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let InvoiceCreate { buyer, payer, lines, paid, payment_days, language } = new.0;
         let buyer = buyer.into_contract()?;
         let reservations::Reservation { hotel, currency, .. } =
             self.0.call(&caller.call(), GetReservation { reservation }).await?;
@@ -310,9 +310,11 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Invoice>>, ApiError> {
-        let (hotel, only_open) = (api_types::id_in_path(&hotel_id)?, only_open.0);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let only_open = only_open.0;
         let filter = books_filter(from.0, to.0, updated_since.0)?;
-        let (cursors, list) = (self.0.cursors.of(&caller), ("listInvoices", hotel, only_open, filter));
+        let cursors = self.0.cursors.of(&caller);
+        let list = ("listInvoices", hotel, only_open, filter);
         let (before, before_updated_at) = cursors.decode::<(u64, Timestamp)>(&list, cursor.0)?.unzip();
         let request = ListInvoices {
             hotel,

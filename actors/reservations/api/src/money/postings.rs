@@ -172,9 +172,10 @@ impl Api {
         reservation_id: Path<String>,
         new: Json<FolioLineCreate>,
     ) -> Result<Created<FolioLine>, ApiError> {
-        let (reservation, mut new) = (api_types::id_in_path(&reservation_id)?, new.0);
-        let (reference, expect) =
-            (line(new.reference.take(), "/reference")?, expected_version(if_match.0.as_ref())?);
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let mut new = new.0;
+        let reference = line(new.reference.take(), "/reference")?;
+        let expect = expected_version(if_match.0.as_ref())?;
         let stay = new.stay_id.take().map(|id| stays::number(&id, "/stay_id")).transpose()?;
         let payer = new.payer.take().map(Payer::into_contract).transpose()?;
         let request = PostLine { reservation, stay, line: new.into_contract()?, reference, expect, payer };
@@ -230,8 +231,8 @@ impl Api {
         reservation_id: Path<String>,
         moved: Json<FolioLinesMove>,
     ) -> Result<WithETag<Folio>, ApiError> {
-        let (reservation, FolioLinesMove { lines, payer }) =
-            (api_types::id_in_path(&reservation_id)?, moved.0);
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let FolioLinesMove { lines, payer } = moved.0;
         let expect = expected_version(if_match.0.as_ref())?;
         let request = MoveLines { reservation, lines, payer: payer.into_contract()?, expect };
         let changed = self.0.call(&caller.call(), request).await?;
@@ -255,7 +256,8 @@ impl Api {
         reservation_id: Path<String>,
         new: Json<FolioRoutingCreate>,
     ) -> Result<WithETag<Folio>, ApiError> {
-        let (reservation, new) = (api_types::id_in_path(&reservation_id)?, new.0);
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let new = new.0;
         let expect = expected_version(if_match.0.as_ref())?;
         let routing = Routing {
             rooms: new.room_charges.into_paid_by("/room_charges")?,

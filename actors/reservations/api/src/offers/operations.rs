@@ -108,7 +108,8 @@ impl Api {
             company: company_id.0.map(|id| api_types::id_in_body(&id, "/company_id")).transpose()?,
             ..unnamed.with_party(guests, rooms.0, children)
         };
-        let (Shared { client, attempts, offers: seal, .. }, address) = (&self.0, ClientAddress::of(http));
+        let Shared { client, attempts, offers: seal, .. } = &self.0;
+        let address = ClientAddress::of(http);
         let found = visitor::promo_codes::offers(client, &caller.call(), attempts, address, request).await?;
         let found = found.map_err(|failure| edge::api_error(failure, problem))?;
         let items = found.offers.iter().map(|offer| OfferItem::seal(offer, seal, change_of)).collect();

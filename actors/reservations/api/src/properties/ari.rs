@@ -112,7 +112,8 @@ impl Api {
             }))
             .into());
         }
-        let (ids, mut room_types) = (on_sale().map(|room_type| room_type.id).collect::<Vec<_>>(), Vec::new());
+        let ids = on_sale().map(|room_type| room_type.id).collect::<Vec<_>>();
+        let mut room_types = Vec::new();
         for room_type in ids {
             let ari = self.0.call(&caller.call(), GetAri { hotel: hotel.id, room_type, nights }).await?;
             room_types.push((room_type, ari));
@@ -140,7 +141,8 @@ impl ApiResponse for StreamedAri {
 impl IntoResponse for StreamedAri {
     fn into_response(self) -> Response {
         let Self { currency, room_types } = self;
-        let (mut rules, mut plans) = (Vec::new(), Vec::new());
+        let mut rules = Vec::new();
+        let mut plans = Vec::new();
         for (room, (room_type, ari)) in room_types.iter().enumerate() {
             for (index, plan) in ari.plans.iter().enumerate() {
                 plans.push((room, index));

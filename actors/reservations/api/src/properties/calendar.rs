@@ -214,7 +214,8 @@ impl Api {
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<Json<Page<RoomTypeCalendar>>, ApiError> {
-        let (call, mut items) = (caller.call(), Vec::new());
+        let call = caller.call();
+        let mut items = Vec::new();
         let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let blocked = self.0.call(&call, GetBlockedRooms { hotel: hotel.id, nights }).await?;

@@ -260,11 +260,13 @@ impl<'a> Entries<'a> {
         &self,
         mut edit: impl FnMut(&mut Vec<T>, &mut Faults) -> Result<usize, ApiError> + Send,
     ) -> Result<ManagedHotel, ApiError> {
-        let (call, mut entry) = (self.caller.call(), String::new());
+        let call = self.caller.call();
+        let mut entry = String::new();
         let changed = hotels::change(&self.shared.client, &call, (self.hotel, self.expect), |found| {
             self.require(scope::HOTEL_WRITE)?;
             let mut input = HotelInput::of(&found.hotel);
-            let (room_type, mut faults) = (self.room_type_in(&input)?, Faults::default());
+            let room_type = self.room_type_in(&input)?;
+            let mut faults = Faults::default();
             let at = edit(T::list(&mut input, room_type), &mut faults)?;
             let parent = self.room_type.map(|_| format!("/room_types/{room_type}")).unwrap_or_default();
             entry = format!("{parent}/{}/{at}", T::MEMBER);

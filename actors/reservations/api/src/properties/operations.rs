@@ -95,7 +95,8 @@ impl Api {
         let after = cursors.decode::<HotelId>(&operation, cursor.0)?;
         // With a filter, larger pages need fewer calls. One more hotel shows whether there is a next page.
         let size = 1 + if updated_since.is_some() { usize::from(Limit::MAX) } else { limit.0.get() };
-        let (call, missing) = (&caller.call(), &group::Missing::default());
+        let call = &caller.call();
+        let missing = &group::Missing::default();
         let read = |after: Option<HotelId>| async move {
             let request = ListManagedHotels { after, limit: u32::try_from(size).unwrap_or(101) };
             let pages = self.0.list_for_staff(call, request).await?;
@@ -160,7 +161,8 @@ impl Api {
         change: Unchecked<Update<HotelInput>, true>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let (hotel, call) = (api_types::id_in_path(&hotel_id)?, caller.call());
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let call = caller.call();
         let changed = hotels::change(&self.0.client, &call, (hotel, expect), |found| {
             let mut edit = Edit::from(HotelInput::of(&found.hotel));
             input::patch(&mut edit.input, &change.0, &mut edit.faults);
@@ -197,7 +199,8 @@ impl Api {
         new: Unchecked<Creation<RoomTypeInput>>,
     ) -> Result<Created<Schema<RoomTypeInput>>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let (found, mut faults) = (self.read(&caller.call(), &hotel_id).await?, Faults::default());
+        let found = self.read(&caller.call(), &hotel_id).await?;
+        let mut faults = Faults::default();
         let new = faults.at("room_types/0", |faults| RoomTypeInput::read(&new.0, faults));
         let call = caller.call();
         let added = hotels::add_room_type(&self.0.client, &call, &found, (new, faults), expect).await;

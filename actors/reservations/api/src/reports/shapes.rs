@@ -232,7 +232,8 @@ struct ReportCountry {
 
 impl ReportPeriod {
     fn new(report: &Report, currency: Currency) -> Self {
-        let (money, sums) = (|amount| Balance::new(amount, currency), Performance::sum(&report.days));
+        let money = |amount| Balance::new(amount, currency);
+        let sums = Performance::sum(&report.days);
         let room_type = |GroupFigures { name, sums }: &GroupFigures| ReportRoomType {
             room_type_name: name.clone(),
             rooms_available: sums.rooms_available,

@@ -192,9 +192,11 @@ impl Api {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let ReservationStaysCreate { offer, stays } = new.0;
         let (quote, guest_names) = self.0.open_offers(offer, stays)?;
-        let (call, expect) = (caller.call(), expected_version(if_match.0.as_ref())?);
+        let call = caller.call();
+        let expect = expected_version(if_match.0.as_ref())?;
         let added = self.0.call(&call, AddStays { reservation, quote, guest_names, expect }).await?;
-        let (location, version) = (format!("/v1/reservations/{reservation}"), added.version.into());
+        let location = format!("/v1/reservations/{reservation}");
+        let version = added.version.into();
         Ok(Created::new(location, version, self.0.response(&call, added).await))
     }
 
@@ -225,7 +227,8 @@ impl Api {
         let stay = stay_id.parse().map_err(|_| problem(reservations::Refusal::NoSuchStay))?;
         let StayCancel { penalty } = cancellation.0.unwrap_or_default();
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
-        let (call, expect) = (caller.call(), expected_version(if_match.0.as_ref())?);
+        let call = caller.call();
+        let expect = expected_version(if_match.0.as_ref())?;
         let cancel = CancelRoom { reservation, expect, stay, penalty };
         if dry_run.0 {
             let change = self.0.call(&call, PreviewCancelRoom { cancel }).await?;

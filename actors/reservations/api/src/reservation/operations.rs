@@ -155,7 +155,8 @@ impl Api {
                 return Err(Box::pin(self.hold_error(&caller.call(), &quote, failure)).await);
             }
         };
-        let (location, version) = (format!("/v1/reservations/{}", held.id), held.version.into());
+        let location = format!("/v1/reservations/{}", held.id);
+        let version = held.version.into();
         Ok(Created::new(location, version, self.0.response(&caller.call(), held).await))
     }
 
@@ -473,7 +474,8 @@ impl Api {
         if unavailable {
             return problem.with("alternatives", &alternatives).into();
         }
-        let (room_type, plan) = (quote.room_type.to_string(), quote.rate_plan.to_string());
+        let room_type = quote.room_type.to_string();
+        let plan = quote.rate_plan.to_string();
         let is_same = |offer: &&super::response::OfferItem| {
             (&offer.room_type_id, &offer.rate_plan_id, offer.parts.is_none())
                 == (&room_type, &plan, quote.combined.is_empty())
@@ -505,7 +507,8 @@ fn merged(guest: Guest, change: GuestUpdate) -> Result<Guest, ApiError> {
         MaybeUndefined::Null => None,
         MaybeUndefined::Value(phone) => Some(phone),
     };
-    let (name, email) = (change.name.unwrap_or(guest.name), change.email.unwrap_or(guest.email));
+    let name = change.name.unwrap_or(guest.name);
+    let email = change.email.unwrap_or(guest.email);
     let guest = api_types::Guest { name, email, phone, language: None }.checked("/guest")?;
     Ok(Guest { name: guest.name, email: guest.email, phone: guest.phone })
 }

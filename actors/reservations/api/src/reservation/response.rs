@@ -309,16 +309,20 @@ impl ReservationResponse {
             reservations::Status::Confirmed => reservation.penalty_at(now),
             _ => 0,
         };
-        let (totals, penalty, refund) = (reservation.totals(), reservation.penalty(), reservation.refund());
+        let totals = reservation.totals();
+        let penalty = reservation.penalty();
+        let refund = reservation.refund();
         let payment_id = reservation.open_payment.or(reservation.first_payment()).map(|id| id.to_string());
-        let (change, quote) = (reservation.change().cloned().map(Into::into), reservation.price());
+        let change = reservation.change().cloned().map(Into::into);
+        let quote = reservation.price();
         let departed_on = reservation.departed_on().map(api_types::date);
         // The terms are those of all nights that were booked.
         let cancellation =
             if reservation.is_shortened() { (&reservation.standing_quote()).into() } else { (&quote).into() };
         let dates = reservation.dates();
         let hold_expires_at = reservation.hold_expires_at().map(Into::into);
-        let (status, cancelled_by) = (reservation.status(), reservation.cancelled_by().map(Into::into));
+        let status = reservation.status();
+        let cancelled_by = reservation.cancelled_by().map(Into::into);
         let stays = stays(&reservation);
         let refund_total = reservation.refunds().map(|refund| refund.amount).sum();
         let nightly = nightly(&quote, |date| Some(reservation.nights_on(date).next()?.room_type));

@@ -193,7 +193,8 @@ impl Shared {
             (None, None) => return Err(ApiError::invalid("/offer", "required without `stays`")),
             (Some(_), Some(_)) => return Err(ApiError::invalid("/stays", "not together with `offer`")),
         };
-        let (mut quotes, mut names) = (Vec::new(), Vec::new());
+        let mut quotes = Vec::new();
+        let mut names = Vec::new();
         for (nth, stay) in stays.into_iter().enumerate() {
             let quote = open(&stay.offer, &format!("/stays/{nth}/offer"))?;
             names.push(line(stay.guest_name, &format!("/stays/{nth}/guest_name"))?);

@@ -32,7 +32,8 @@ pub struct CancellationStep {
 
 impl From<&Quote> for CancellationTerms {
     fn from(quote: &Quote) -> Self {
-        let (fees, money) = (quote.fee_steps(), |amount| Money::new(amount, quote.currency));
+        let fees = quote.fee_steps();
+        let money = |amount| Money::new(amount, quote.currency);
         let later = fees.iter().skip(1).filter_map(|fee| {
             Some(CancellationStep { begins_at: fee.after?.into(), penalty: money(fee.amount) })
         });
@@ -134,7 +135,8 @@ pub struct UnpaidDeposit {
 
 impl UnpaidDeposit {
     fn of(reservation: &Reservation) -> Option<Self> {
-        let (due_on, account) = (reservation.deposit_due_on()?, reservation.transfer_account());
+        let due_on = reservation.deposit_due_on()?;
+        let account = reservation.transfer_account();
         Some(Self {
             amount: Money::new(reservation.deposit_due(), reservation.currency),
             due_on: api_types::date(due_on),

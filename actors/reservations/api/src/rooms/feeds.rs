@@ -32,7 +32,8 @@ pub(super) struct Closure {
 
 impl From<reservations::Closure> for Closure {
     fn from(reservations::Closure { room, feed, channel, nights }: reservations::Closure) -> Self {
-        let (from, to) = (api_types::date(nights.from), api_types::date(nights.to));
+        let from = api_types::date(nights.from);
+        let to = api_types::date(nights.to);
         Self { room_id: room.to_string(), feed_id: feed.to_string(), channel, from, to }
     }
 }
@@ -135,10 +136,12 @@ impl Api {
         feed_id: Path<String>,
         new: Unchecked<Creation<ClosureStay>>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
-        let (hotel, feed) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&feed_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let feed = api_types::id_in_path(&feed_id)?;
         let stay = api_types::read(&new)?;
         let booked = self.0.call(&caller.call(), BookClosure { hotel, feed, stay }).await?;
-        let (location, version) = (format!("/v1/reservations/{}", booked.id), booked.version.into());
+        let location = format!("/v1/reservations/{}", booked.id);
+        let version = booked.version.into();
         Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
     }
 
@@ -159,7 +162,8 @@ impl Api {
         /// The feed
         feed_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, feed) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&feed_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let feed = api_types::id_in_path(&feed_id)?;
         self.0.call(&caller.call(), DismissFeedTasks { hotel, feed }).await?;
         Ok(NoContent)
     }
@@ -180,7 +184,8 @@ impl Api {
         /// The room
         room_id: Path<String>,
     ) -> Result<Json<RoomCalendarLink>, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let room = api_types::id_in_path(&room_id)?;
         let path = self.0.call(&caller.call(), GetFeedKey { hotel, room }).await?.path;
         Ok(Json(RoomCalendarLink { url: format!("{}{path}", self.0.links.root()) }))
     }
@@ -201,7 +206,8 @@ impl Api {
         /// The room
         room_id: Path<String>,
     ) -> Result<Json<RoomCalendarLink>, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let room = api_types::id_in_path(&room_id)?;
         self.0.call(&caller.call(), ReplaceFeedKey { hotel, room }).await?;
         self.link(caller, hotel_id, room_id).await
     }
@@ -229,7 +235,8 @@ impl Api {
         #[oai(validator(max_length = 64))]
         feed_id: Parameter<Option<String>>,
     ) -> Result<edge::Calendar, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let room = api_types::id_in_path(&room_id)?;
         let feed = feed_id.0.as_deref().map(api_types::id_in_path).transpose()?;
         let BusyPeriods { periods, publication } =
             self.0.call(&caller.call(), ListBusyPeriods { hotel, room, key: key.0, feed }).await?;

@@ -149,7 +149,8 @@ impl Api {
         /// The room
         room_id: Path<String>,
     ) -> Result<WithETag<Room>, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let room = api_types::id_in_path(&room_id)?;
         self.read(&caller, hotel, room).await
     }
 
@@ -167,10 +168,12 @@ impl Api {
         room_id: Path<String>,
         change: Unchecked<Update<RoomInput>, true>,
     ) -> Result<WithETag<Room>, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
-        let (new, expect) = (api_types::changes(&change)?, expected_version(if_match.0.as_ref())?);
-        let (number, room_type) =
-            (change.sent("number", new.number), change.sent("room_type_id", new.room_type));
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let room = api_types::id_in_path(&room_id)?;
+        let new = api_types::changes(&change)?;
+        let expect = expected_version(if_match.0.as_ref())?;
+        let number = change.sent("number", new.number);
+        let room_type = change.sent("room_type_id", new.room_type);
         self.0.call(&caller.call(), UpdateRoom { hotel, room, expect, number, room_type }).await?;
         self.read(&caller, hotel, room).await
     }
@@ -189,7 +192,8 @@ impl Api {
         room_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let room = api_types::id_in_path(&room_id)?;
         self.0.call(&caller.call(), RemoveRoom { hotel, room, expect }).await?;
         Ok(NoContent)
     }
@@ -213,7 +217,8 @@ impl Api {
         change: Json<RoomConditionUpdate>,
     ) -> Result<WithETag<Room>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let room = api_types::id_in_path(&room_id)?;
         let condition = change.0.condition.0;
         self.0.call(&caller.call(), SetCondition { hotel, room, condition, expect }).await?;
         self.read(&caller, hotel, room).await
@@ -240,7 +245,8 @@ impl Api {
         new: Unchecked<Creation<OutageInput>>,
     ) -> Result<Created<Room>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let room = api_types::id_in_path(&room_id)?;
         let OutageInput { from, to, reason } = api_types::read(&new)?;
         let nights = Nights { from, to };
         self.0.call(&caller.call(), AddOutage { hotel, room, nights, reason, expect }).await?;
@@ -269,7 +275,8 @@ impl Api {
         first_night: Path<edge::Date>,
     ) -> Result<WithETag<Room>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let room = api_types::id_in_path(&room_id)?;
         let from = api_types::contract_date(first_night.0);
         self.0.call(&caller.call(), EndOutage { hotel, room, from, expect }).await?;
         self.read(&caller, hotel, room).await

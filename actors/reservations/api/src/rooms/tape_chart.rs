@@ -130,11 +130,10 @@ impl Api {
         stay_id: Path<String>,
         new: Json<RoomAssignment>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let (reservation, stay) = (api_types::id_in_path(&reservation_id)?, api_types::id_in_path(&stay_id)?);
-        let (room, from) = (
-            Some(api_types::id_in_body(&new.0.room_id, "/room_id")?),
-            new.0.from.map(api_types::contract_date),
-        );
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let stay = api_types::id_in_path(&stay_id)?;
+        let room = Some(api_types::id_in_body(&new.0.room_id, "/room_id")?);
+        let from = new.0.from.map(api_types::contract_date);
         let expect = expected_version(if_match.0.as_ref())?;
         let found = self.0.call(&caller.call(), AssignRoom { reservation, expect, stay, room, from }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
@@ -157,7 +156,8 @@ impl Api {
         /// The stay
         stay_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let (reservation, stay) = (api_types::id_in_path(&reservation_id)?, api_types::id_in_path(&stay_id)?);
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let stay = api_types::id_in_path(&stay_id)?;
         let expect = expected_version(if_match.0.as_ref())?;
         let found = self
             .0

@@ -262,8 +262,9 @@ impl Api {
         external_id: Path<String>,
         delivered: Json<ChannelReservation>,
     ) -> Result<Delivered, ApiError> {
-        let (named, call, client) =
-            (named(&hotel_id, channel.0, external_id.0)?, caller.call(), &self.0.client);
+        let named = named(&hotel_id, channel.0, external_id.0)?;
+        let call = caller.call();
+        let client = &self.0.client;
         let GetChannelReservation { hotel, channel, id } = named.clone();
         let booking = delivered.0.into_contract(channel.clone(), id.clone())?;
         let expect = expected_version(if_match.0.as_ref())?;
@@ -276,7 +277,8 @@ impl Api {
             .call(&call, AwaitBooking { hotel, channel, id, waits: true })
             .await
             .map_err(inbox_error)?;
-        let (outcome, is_new) = (&message.outcome, delivery == Delivery::Stored);
+        let outcome = &message.outcome;
+        let is_new = delivery == Delivery::Stored;
         if outcome.owner.as_ref().is_some_and(|owner| !message.origin.may_revise(owner)) {
             return Err(
                 problem(Refusal::MissingScope { scope: contracts::scope::DESK_WRITE.to_owned() }).into()
@@ -317,7 +319,8 @@ impl Api {
         #[oai(validator(min_length = 1, max_length = 100))]
         external_id: Path<String>,
     ) -> Result<Delivered, ApiError> {
-        let (named, call) = (named(&hotel_id, channel.0, external_id.0)?, caller.call());
+        let named = named(&hotel_id, channel.0, external_id.0)?;
+        let call = caller.call();
         if let Some(found) = self.find(&call, named.clone()).await? {
             return Ok(self.applied(&call, found, Vec::new()).await);
         }

@@ -139,7 +139,8 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationRecord>>, ApiError> {
-        let (call, cursors) = (caller.call(), self.0.cursors.of(&caller));
+        let call = caller.call();
+        let cursors = self.0.cursors.of(&caller);
         let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
         if cursor.0.is_none() {
             self.0.call(&call, BeginExport { hotel: hotel.id }).await?;
@@ -157,7 +158,8 @@ impl Api {
         };
         let (found, next) = merge_pages(vec![self.0.call(&call, request).await?], limit.0.get());
         let rooms = self.0.call(&call, ListRooms { hotel: hotel.id }).await?;
-        let (mut items, mut companies) = (Vec::new(), Vec::new());
+        let mut items = Vec::new();
+        let mut companies = Vec::new();
         if found.iter().any(|found| found.company.is_some()) {
             companies = self.0.call(&call, ListCompanies { hotel: hotel.id }).await?;
         }
@@ -186,8 +188,10 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<OriginalRecord>>, ApiError> {
-        let (hotel, cursors) = (api_types::id_in_path(&hotel_id)?, self.0.cursors.of(&caller));
-        let (call, list) = (caller.call(), ("exportRecords", hotel));
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let cursors = self.0.cursors.of(&caller);
+        let call = caller.call();
+        let list = ("exportRecords", hotel);
         if cursor.0.is_none() {
             self.0.call(&call, BeginExport { hotel }).await?;
         }
@@ -251,11 +255,13 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<InvoiceRecord>>, ApiError> {
-        let (hotel, cursors) = (api_types::id_in_path(&hotel_id)?, self.0.cursors.of(&caller));
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let cursors = self.0.cursors.of(&caller);
         if cursor.0.is_none() {
             self.0.call(&caller.call(), BeginExport { hotel }).await?;
         }
-        let (list, wanted) = (("exportInvoices", hotel), limit.0.get() as u32 + 1);
+        let list = ("exportInvoices", hotel);
+        let wanted = limit.0.get() as u32 + 1;
         let request = ListInvoices {
             hotel,
             before: cursors.decode(&list, cursor.0)?,
@@ -267,7 +273,8 @@ impl Api {
         let found = self.0.call(&caller.call(), request).await?;
         let Page { items: found, next_cursor, .. } =
             cursors.page(found, limit.0, &list, |status| status.invoice.content.sequence);
-        let (mut items, mut before) = (Vec::new(), None);
+        let mut items = Vec::new();
+        let mut before = None;
         for InvoiceStatus { invoice, .. } in found.into_iter().rev() {
             let mut letterhead = None;
             if before.replace(invoice.content.letterhead) != before {

@@ -163,7 +163,8 @@ impl Api {
         dry_run: Parameter<bool>,
         file: Json<ReservationImport>,
     ) -> Result<Json<ReservationImportResult>, ApiError> {
-        let (call, locale) = (caller.call(), Locale::DEFAULT);
+        let call = caller.call();
+        let locale = Locale::DEFAULT;
         let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
         let mode = if dry_run.0 { Mode::DryRun } else { Mode::Import };
         if !dry_run.0 {

@@ -157,8 +157,8 @@ fn confirm_paid(
 /// the stay met them when it was held. Check-in must not be before the business date.
 fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) -> bool {
     let now = clock::now(turn, reservation.hotel);
-    let (today, rooms) =
-        (Posting::at(turn, reservation, now).today, room_nights::of_nights(reservation.kept_nights()));
+    let today = Posting::at(turn, reservation, now).today;
+    let rooms = room_nights::of_nights(reservation.kept_nights());
     let is_free = reservation.dates().check_in() >= today
         && room_nights::check_exchange(turn, reservation.block, &Rooms::default(), &rooms, today).is_ok();
     if is_free {
@@ -170,7 +170,8 @@ fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation
 /// A refund was started, succeeded or failed.
 pub(crate) fn refund_changed(turn: &mut Turn<'_, Reservations>, request: RefundChanged) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
-    let (now, before) = (clock::now(turn, reservation.hotel), reservation.clone());
+    let now = clock::now(turn, reservation.hotel);
+    let before = reservation.clone();
     super::dispute::follow(turn, &mut reservation, request.payment, request.sums, now);
     let named = [(request.amount.amount, request.lines)];
     Posting::at(turn, &reservation, now).refunds(&mut reservation, request.payment, request.sums, &named);

@@ -167,7 +167,8 @@ fn report(
 }
 
 pub(crate) fn reconcile_payment(turn: &mut Turn<'_, Reservations>, request: ReconcilePayment) {
-    let (key, payment) = (request.payment.reservation.0, request.payment.payment);
+    let key = request.payment.reservation.0;
+    let payment = request.payment.payment;
     match resolve(turn, &request.payment) {
         Some(outcome) => turn.emit(key, PaymentReconciled { payment, outcome }),
         None => turn.emit(key, PaymentUnmatched { payment }),
@@ -196,7 +197,8 @@ pub(crate) fn mark_reconciled(turn: &mut Turn<'_, Reservations>, request: MarkRe
 /// `None` if the payment matches nothing that is due. The guest may hold a confirmation, so only staff can
 /// refund it.
 fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Option<FindingOutcome> {
-    let (id, captured) = (payment.reservation, payment.captured);
+    let id = payment.reservation;
+    let captured = payment.captured;
     let found = find(turn, id);
     let Some(difference) = difference(found.as_ref(), payment) else { return Some(FindingOutcome::Agreed) };
     let mut reservation = found?;
@@ -260,7 +262,8 @@ fn cancel_by_refund(
             None,
         );
     }
-    let (by, refund) = (reservation.cancelled_by(), payment.captured.amount - payment.left());
+    let by = reservation.cancelled_by();
+    let refund = payment.captured.amount - payment.left();
     for known in &mut reservation.payments {
         known.for_due_at_hotel = 0;
         if known.id == payment.payment {

@@ -55,7 +55,8 @@ fn start(
         turn.emit(reservation.id.0, CheckOpenPayment { payment, reservation: reservation.id });
         return PaymentOpening::Refused(payments::Refusal::PaymentOpen(payment));
     }
-    let (is_card, limit) = (matches!(tender, Tender::Card { .. }), StartPayment::ATTEMPTS_MAX);
+    let is_card = matches!(tender, Tender::Card { .. });
+    let limit = StartPayment::ATTEMPTS_MAX;
     if is_card && reservation.card_attempts >= limit {
         return PaymentOpening::Refused(payments::Refusal::TooManyAttempts { limit: limit.into() });
     }

@@ -39,15 +39,16 @@ pub(crate) fn cancel_room(
     // If the whole payment is refunded, the remaining rooms are unpaid, and the limits on unpaid bookings
     // apply.
     if !caller.is_staff && change.refund > 0 && change.refund == reservation.paid() {
-        let (mut changed, posting) = (reservation.clone(), Posting::at(turn, &reservation, now));
+        let mut changed = reservation.clone();
+        let posting = Posting::at(turn, &reservation, now);
         posting.change(&mut changed, &change);
         if unpaid::exceeded(turn, &changed, posting.today).is_some() {
             return Err(Refusal::TooManyUnpaidRooms);
         }
     }
     // No writes above this line, no refusals below it.
-    let (before, after) =
-        (room_nights::of_reservation(&reservation), room_nights::after_change(&reservation, &change.quote));
+    let before = room_nights::of_reservation(&reservation);
+    let after = room_nights::after_change(&reservation, &change.quote);
     room_nights::exchange(turn, &reservation, &before, &after, now);
     if reservation.status() == Status::Held {
         change.status = ChangeStatus::Done;
@@ -75,7 +76,8 @@ pub(crate) fn terms(
     let stay =
         reservation.stays.iter().find(|stay| stay.number == request.stay).ok_or(Refusal::NoSuchStay)?;
     let by = cancelled_by(caller, reservation, request.penalty)?;
-    let (old, status) = (reservation.as_quote(), reservation.status());
+    let old = reservation.as_quote();
+    let status = reservation.status();
     let (rooms, others): (Vec<_>, Vec<_>) = reservation
         .parts
         .iter()
@@ -128,7 +130,8 @@ pub(crate) fn terms(
     let mut change = StayChange { cancelled_room: Some(request.stay), ..change };
     // Money that the portal collected for this room is not applied to other rooms.
     if reservation.folio.paid_elsewhere() > 0 {
-        let (mut changed, posting) = (reservation.clone(), Posting::on(now, today));
+        let mut changed = reservation.clone();
+        let posting = Posting::on(now, today);
         changed.cancelled_stays.push(stay.clone());
         posting.change(&mut changed, &change);
         folio::portal::cancelled_here(posting, &mut changed, change.penalty, reservation.folio.lines.len());

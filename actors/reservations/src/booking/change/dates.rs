@@ -64,7 +64,8 @@ pub(crate) fn open_for(
     today: Date,
     by_guest: bool,
 ) {
-    let (old, in_house) = (reservation.dates(), reservation.status() == Status::CheckedIn);
+    let old = reservation.dates();
+    let in_house = reservation.status() == Status::CheckedIn;
     for night in stay.nights() {
         // Past nights keep their rooms, so a stop-sell does not affect them.
         if night < today {
@@ -104,7 +105,8 @@ fn open_rate_plans(
     today: Date,
     by_guest: bool,
 ) {
-    let (old, in_house) = (reservation.dates(), reservation.status() == Status::CheckedIn);
+    let old = reservation.dates();
+    let in_house = reservation.status() == Status::CheckedIn;
     let is_same_arrival = stay.check_in() == old.check_in();
     for day in stay.nights().chain([stay.check_out()]) {
         let (chunk, index) = calendar.at_mut(day);

@@ -178,7 +178,8 @@ fn check_sold(
         return Err(Refusal::Inactive);
     }
     let horizon_days = turn.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
-    let (stay, time_zone) = (quote.stay, zone::in_turn(turn, &facts.time_zone));
+    let stay = quote.stay;
+    let time_zone = zone::in_turn(turn, &facts.time_zone);
     let is_staff = access::is_desk(turn.caller(), quote.hotel);
     let today = facts.times.business_date(&time_zone, now);
     let window = BookingWindow::new(&time_zone, facts.times, now, horizon_days, is_staff);
@@ -223,7 +224,8 @@ fn take_effect(
         |reservation: &Reservation| (reservation.hotel, reservation.dates().check_in(), reservation.id);
     turn.remove(&BY_HOTEL, &place(reservation));
     let ends_earlier = change.quote.stay.check_out() < reservation.dates().check_out();
-    let (posting, since) = (Posting::at(turn, reservation, now), reservation.folio.lines.len());
+    let posting = Posting::at(turn, reservation, now);
+    let since = reservation.folio.lines.len();
     posting.change(reservation, &change);
     if change.cancelled_room.is_some() {
         crate::folio::portal::cancelled_here(posting, reservation, change.penalty, since);
@@ -243,8 +245,10 @@ fn take_effect(
     } else {
         TimelineEvent::StayChanged
     };
-    let (has_fee, stay) = (change.penalty > 0, change.cancelled_room.or(change.quote.changed_room));
-    let (status, due_at_hotel) = (ChangeStatus::Done, reservation.totals().due_for_stay);
+    let has_fee = change.penalty > 0;
+    let stay = change.cancelled_room.or(change.quote.changed_room);
+    let status = ChangeStatus::Done;
+    let due_at_hotel = reservation.totals().due_for_stay;
     reservation.changes.latest =
         Some(Box::new(StayChange { status, expires_at: None, refund, due_at_hotel, ..change }));
     super::record_for(reservation, stay, now, event);

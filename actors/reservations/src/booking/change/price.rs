@@ -22,10 +22,12 @@ pub(crate) fn quote(
     if quote.changed_room != stay || quote.currency != hotel.currency {
         return Err(Refusal::OfferExpired);
     }
-    let (extras, increment) = (quote.extras.clone(), quote.currency.rounding_increment());
+    let extras = quote.extras.clone();
+    let increment = quote.currency.rounding_increment();
     let mut quote = quote.with_extras(Vec::new());
     let only = stay.and_then(|number| reservation.stay(number)).map(|stay| stay.part_number);
-    let (mut open, mut charged) = (Vec::new(), 0);
+    let mut open = Vec::new();
+    let mut charged = 0;
     for part in quote.parts_mut() {
         let booked = reservation.part(part.part_number).ok_or(Refusal::OfferExpired)?;
         if reservation.has_ended(booked) || only.is_some_and(|only| only != booked.number) {
@@ -69,7 +71,8 @@ fn price_of_first(booked: &Reservation, nights: u8) -> i64 {
 
 /// The price of each part's remaining nights. `charged` is the price of the past nights.
 fn shares(parts: &[&Quote], price: AgreedPrice, charged: i64, increment: i64) -> Option<Vec<i64>> {
-    let (mut nights, mut prices) = (Vec::<i64>::new(), Vec::<i64>::new());
+    let mut nights = Vec::<i64>::new();
+    let mut prices = Vec::<i64>::new();
     for part in parts {
         let open = &part.nightly[usize::from(part.nights_over)..];
         nights.push(open.len() as i64 * i64::from(part.rooms));
@@ -88,13 +91,15 @@ fn shares(parts: &[&Quote], price: AgreedPrice, charged: i64, increment: i64) ->
 /// Prices identical rooms so that their remaining nights cost `share`, including taxes. `None` if `share`
 /// does not cover the per-person taxes.
 fn priced(part: &Quote, booked: &Reservation, hotel: &Hotel, (past, share): (i64, i64)) -> Option<Quote> {
-    let (increment, total) = (part.currency.rounding_increment(), past + share);
+    let increment = part.currency.rounding_increment();
+    let total = past + share;
     let equal = vec![1; part.nightly.len() - usize::from(part.nights_over)];
     let at = |steps: i64| {
         kept_nights::with_prices(part, &allocate(steps * increment, &equal, increment), booked, hotel)
     };
     // Binary search for the highest room price that, with taxes added, does not exceed the total.
-    let (mut low, mut high) = (0, share / increment);
+    let mut low = 0;
+    let mut high = share / increment;
     if at(high).total <= total {
         low = high;
     }

@@ -182,12 +182,14 @@ fn guests_fee(
     if now > until {
         return Err(Refusal::TooLateToChange { until });
     }
-    let (mut fee, mut least) = (0, 0);
+    let mut fee = 0;
+    let mut least = 0;
     for (old, new) in old.parts().iter().zip(new.parts()).filter(|(_, new)| !new.is_kept) {
         if !old.policy.is_free_at(now) && !contains(old.stay, new.stay) && !contains(new.stay, old.stay) {
             return Err(Refusal::DatesAreFixed);
         }
-        let (of_policy, lost) = (fees::of_policy(old, new, now), fees::discount_lost(old, new));
+        let of_policy = fees::of_policy(old, new, now);
+        let lost = fees::discount_lost(old, new);
         (fee, least) = (fee + of_policy.max(lost), least + lost);
     }
     let agreed = reservation.changes.agreed_total.unwrap_or(old.total);
@@ -251,7 +253,8 @@ pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool
     if is_held && booked.option_until.is_none() {
         return;
     }
-    let (old, is_same_plan) = (&booked.parts[0], quote.rate_plan == booked.rate_plan());
+    let old = &booked.parts[0];
+    let is_same_plan = quote.rate_plan == booked.rate_plan();
     if is_same_plan && booked.has_own_policy {
         quote.policy = moved(&old.policy, &quote.policy);
     }

@@ -53,7 +53,8 @@ pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
         turn.remove(&POSTPONED, &id);
     }
     let Some(before) = find(turn, id) else { return };
-    let (mut reservation, now) = (before.clone(), clock::now(turn, before.hotel));
+    let mut reservation = before.clone();
+    let now = clock::now(turn, before.hotel);
     collect(turn, &mut reservation, now);
     if reservation != before {
         save(turn, reservation, now);
@@ -163,7 +164,8 @@ pub(crate) fn wait(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
 fn charge(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, amount: i64, now: Timestamp) {
     let Some(card) = reservation.card.as_ref().map(|card| card.payment) else { return };
     let key = reservation.payments.iter().filter(|received| received.method.is_none()).count() as u32;
-    let (tender, payer) = (Tender::SavedCard { card, key }, Some(Payer::Booker));
+    let tender = Tender::SavedCard { card, key };
+    let payer = Some(Payer::Booker);
     let money = Money::new(amount, reservation.currency);
     let Ok(payable) = open::payable(turn, reservation, Some(money), payer, &tender) else {
         return request(turn, reservation, amount, RequestReason::ChargeFailed, now);
@@ -329,7 +331,8 @@ pub(crate) fn waive_fees(
 ) -> Result<Reservation, Refusal> {
     let mut reservation = find_with_scope(turn, command.reservation, scope::REFUNDS_WRITE)?;
     require_version(reservation.version, command.expect)?;
-    let (fees, now) = (reservation.unpaid_fees(), clock::now(turn, reservation.hotel));
+    let fees = reservation.unpaid_fees();
+    let now = clock::now(turn, reservation.hotel);
     // A retry, because the first reply was lost.
     if fees == 0 {
         return Ok(reservation);

@@ -26,7 +26,8 @@ pub(crate) fn set_company(
         Reservation { company: request.company, commission: Percent::default(), ..before.clone() };
     let mut wanted = Routing::default();
     if let Some(id) = request.company {
-        let (found, is_new) = (turn.get(&COMPANIES, &(before.hotel, id)), before.company != request.company);
+        let found = turn.get(&COMPANIES, &(before.hotel, id));
+        let is_new = before.company != request.company;
         let company =
             if is_new { companies::bookable(found)? } else { found.ok_or(CompanyRefusal::Unknown)? };
         after.commission = if is_new { company.details.commission_percent } else { before.commission };

@@ -66,7 +66,8 @@ fn payer_of_lines(
     request: &PostLine,
     numbers: &BTreeSet<u32>,
 ) -> Result<Option<Payer>, InvalidField> {
-    let (remainders, mut payer) = (reservation.folio.remainders(), request.payer);
+    let remainders = reservation.folio.remainders();
+    let mut payer = request.payer;
     for &number in numbers {
         let found = reservation.folio.line(number).filter(|line| {
             remainders.contains_key(&number)

@@ -12,7 +12,8 @@ use crate::state::HOTELS;
 
 /// The guest agrees to the reservation as it is now.
 pub(in crate::booking) fn agree(reservation: &mut Reservation) {
-    let (total, former) = (reservation.booked_total(), reservation.mandate.take().unwrap_or_default());
+    let total = reservation.booked_total();
+    let former = reservation.mandate.take().unwrap_or_default();
     let unpaid = if reservation.was_confirmed() {
         reservation.due_without_incidentals()
     } else {

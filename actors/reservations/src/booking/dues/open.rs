@@ -36,7 +36,8 @@ pub(in crate::booking) fn open(
     tender: Tender,
     now: Timestamp,
 ) -> PaymentId {
-    let (id, payment) = (reservation.id, PaymentId(turn.fresh_id(reservation.id.slot())));
+    let id = reservation.id;
+    let payment = PaymentId(turn.fresh_id(reservation.id.slot()));
     reservation.open_payment = Some(payment);
     if receipt::change_to_pay(reservation, is_at_hotel(&tender), payer).is_some()
         && let Some(pending) = &mut reservation.changes.pending

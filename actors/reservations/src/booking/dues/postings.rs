@@ -44,7 +44,8 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
     } else {
         require_chargeable(turn, &reservation, stay)?;
     }
-    let (currency, since) = (reservation.currency, reservation.folio.lines.len());
+    let currency = reservation.currency;
+    let since = reservation.folio.lines.len();
     let check_amount = |amount: i64, max| {
         let increment = currency.rounding_increment();
         let is_valid = (1..=max).contains(&amount) && amount % increment == 0;
@@ -61,7 +62,8 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
                     chars_max: DESCRIPTION_CHARS_MAX as u32,
                 }));
             }
-            let (amount, tax) = (check_amount(amount, AMOUNT_MAX)?, included_tax(&hotel, tax));
+            let amount = check_amount(amount, AMOUNT_MAX)?;
+            let tax = included_tax(&hotel, tax);
             let extra = Article { id: ExtraId(0), name: description, amount, tax }.into();
             posting.incidental(&mut reservation, &once(extra, 1, posting.today), stay);
         }
@@ -103,7 +105,8 @@ fn set_portal_fee(
     fee: i64,
     posting: Posting,
 ) -> Result<PostedLine, Refusal> {
-    let (before, has_rooms) = (reservation.clone(), reservation.cancelled_portal_stays().next().is_some());
+    let before = reservation.clone();
+    let has_rooms = reservation.cancelled_portal_stays().next().is_some();
     let own = reservation.portal.take().filter(|_| has_rooms);
     let mut own = own.ok_or(Refusal::WrongStatus { status: before.status() })?;
     portal::set_fee(posting, &mut reservation, &mut own, fee);
@@ -123,7 +126,8 @@ pub(crate) fn reverse_line(
 ) -> Result<PostedLine, Refusal> {
     let mut reservation = find(turn, request.reservation, request.expect)?;
     let posting = open(turn, &reservation)?;
-    let (folio, since) = (&reservation.folio, reservation.folio.lines.len());
+    let folio = &reservation.folio;
+    let since = reservation.folio.lines.len();
     let reversed = folio.latest_copy(request.line);
     let line = folio.line(reversed).ok_or(Refusal::NoSuchLine)?;
     // A till corrects its own charges only.
@@ -197,8 +201,8 @@ fn require_chargeable(
     reservation: &Reservation,
     stay: Option<u16>,
 ) -> Result<(), Refusal> {
-    let (status, own) =
-        (reservation.status(), stay.and_then(|stay| reservation.stay(stay)).map(|stay| stay.state.status()));
+    let status = reservation.status();
+    let own = stay.and_then(|stay| reservation.stay(stay)).map(|stay| stay.state.status());
     let takes_place = status != Status::Held && status.takes_rooms() && own != Some(StayStatus::NoShow);
     if is_in_house(reservation, stay) || (takes_place && access::is_desk(turn.caller(), reservation.hotel)) {
         return Ok(());

@@ -44,7 +44,8 @@ pub(crate) fn record_all(
     request: RecordReservations,
 ) -> Result<Vec<Recorded>, Refusal> {
     let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
-    let (zone, now) = (zone::in_turn(turn, &hotel.time_zone), clock::now(turn, hotel.id));
+    let zone = zone::in_turn(turn, &hotel.time_zone);
+    let now = clock::now(turn, hotel.id);
     let mut quotes = Vec::new();
     for (index, external) in (0..).zip(&request.reservations) {
         let quote = quote::checked(external, &hotel, &zone, zone::today(&zone, now));
@@ -163,7 +164,8 @@ struct Recorder<'a> {
 
 impl<'a> Recorder<'a> {
     fn new(turn: &Turn<'_, Reservations>, hotel: &'a Hotel) -> Self {
-        let (zone, now) = (zone::in_turn(turn, &hotel.time_zone), clock::now(turn, hotel.id));
+        let zone = zone::in_turn(turn, &hotel.time_zone);
+        let now = clock::now(turn, hotel.id);
         let posting =
             Posting { now, today: hotel.times.business_date(&zone, now), vat_on_fees: hotel.vat_on_fees };
         Self { hotel, rooms: Vec::new(), posting, server_date: hotel.times.business_date(&zone, turn.now()) }
@@ -233,9 +235,10 @@ impl<'a> Recorder<'a> {
         external: &ExternalReservation,
         priced: &Priced,
     ) -> Reservation {
-        let (dates, details) = (priced.quote.stay, &external.details);
-        let (now, booked_at) =
-            (self.posting.now, details.booked_at.map_or(self.posting.now, |at| at.min(self.posting.now)));
+        let dates = priced.quote.stay;
+        let details = &external.details;
+        let now = self.posting.now;
+        let booked_at = details.booked_at.map_or(self.posting.now, |at| at.min(self.posting.now));
         let hold = Hold {
             quote: priced.quote.clone(),
             guest: external.guest.clone(),
@@ -279,7 +282,8 @@ impl<'a> Recorder<'a> {
         list_for_staff(turn, &reservation);
         // A past stay is posted on its check-out date, so that it appears in the reports for that period.
         let posting = Posting { today: self.posting.today.min(dates.check_out()), ..self.posting };
-        let (mut paid, fee) = (external.paid, if details.charges.is_none() { external.paid } else { 0 });
+        let mut paid = external.paid;
+        let fee = if details.charges.is_none() { external.paid } else { 0 };
         match external.status {
             ExternalStatus::Confirmed => posting.open(&mut reservation),
             ExternalStatus::CheckedIn => {

@@ -88,8 +88,8 @@ pub(super) fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Re
     let plan = plan.ok_or(InvalidField::UnknownRatePlan)?;
     check_bounds(Nights { from: stay.dates.check_in(), to: stay.dates.check_in() })
         .map_err(|_| InvalidField::NightOutOfRange)?;
-    let (guests, mut children) =
-        (stay.adults.saturating_add(stay.children.len() as u32), stay.children.clone());
+    let guests = stay.adults.saturating_add(stay.children.len() as u32);
+    let mut children = stay.children.clone();
     children.sort_unstable();
     // Children can have a room of their own, so the check assumes one more adult.
     check_party(guests, 1).and_then(|()| check_children(guests.saturating_add(1), &children))?;

@@ -22,7 +22,8 @@ pub(crate) fn insert(
     server_date: Date,
 ) -> Result<(), InvalidField> {
     let TransferredReservation { mut reservation, register: entries, review } = moved;
-    let (id, clock) = (reservation.id, HotelClock::of(turn, reservation.hotel));
+    let id = reservation.id;
+    let clock = HotelClock::of(turn, reservation.hotel);
     let now = clock.now;
     let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
     for (stay, registration) in entries {

@@ -36,8 +36,8 @@ pub(crate) fn list_stays(
     request: &ListStays,
 ) -> Result<FoundStays, Refusal> {
     let ListStays { status, date, .. } = *request;
-    let (is_desk, is_in_house) =
-        (staff_may(caller, request.hotel, scope::RESERVATIONS_READ), status == StayStatus::InHouse);
+    let is_desk = staff_may(caller, request.hotel, scope::RESERVATIONS_READ);
+    let is_in_house = status == StayStatus::InHouse;
     // A till may not read dates, so it may not filter by them either.
     let is_for_till = !is_desk && is_in_house && date.is_none();
     access::require(
@@ -46,7 +46,8 @@ pub(crate) fn list_stays(
         if is_for_till { scope::FOLIO_WRITE } else { scope::RESERVATIONS_READ },
     )?;
     let hotel = hotel(view, request.hotel)?.hotel;
-    let (today, prefix) = (business_date(view, &hotel), (hotel.id,));
+    let today = business_date(view, &hotel);
+    let prefix = (hotel.id,);
     let day = date.unwrap_or(today);
     let is_wanted = |number: &str| {
         request.room_number.as_deref().is_some_and(|wanted| wanted.trim().eq_ignore_ascii_case(number))
@@ -133,8 +134,10 @@ impl<'a> Reader<'a> {
 /// maximum length of a stay.
 pub(crate) fn ids(view: &View<'_>, hotel: &Hotel, date: Date, list: DayList) -> Vec<StayId> {
     use StayStatus::{Departed, Expected, InHouse};
-    let (earliest, latest) = (date.plus_days(-StayDates::NIGHTS_MAX), date.plus_days(StayDates::NIGHTS_MAX));
-    let (before, after) = (date.plus_days(-1), date.plus_days(1));
+    let earliest = date.plus_days(-StayDates::NIGHTS_MAX);
+    let latest = date.plus_days(StayDates::NIGHTS_MAX);
+    let before = date.plus_days(-1);
+    let after = date.plus_days(1);
     let read = |ranges: Vec<(StayStatus, std::ops::RangeInclusive<Date>)>,
                 is_listed: &dyn Fn(StayRow) -> bool| {
         let rows = ranges.into_iter().flat_map(|(status, dates)| with_status(view, hotel.id, status, dates));
@@ -159,7 +162,8 @@ pub(crate) fn ids(view: &View<'_>, hotel: &Hotel, date: Date, list: DayList) -> 
         DayList::Overdue => read(vec![(Expected, earliest..=before)], &|_| true),
         DayList::OverdueDepartures => read(vec![(InHouse, Date(i32::MIN)..=before)], &|_| true),
         DayList::NoShows => {
-            let (zone, prefix) = (zone::named(&hotel.time_zone), (hotel.id,));
+            let zone = zone::named(&hotel.time_zone);
+            let prefix = (hotel.id,);
             let [from, until] = [date, after].map(|day| hotel.times.day_end.on(day, &zone));
             let first = (hotel.id, from, ReservationId(0), 0);
             let rows = view.scan_after(&NO_SHOWS, &prefix, &first, false);
@@ -175,6 +179,7 @@ const fn id_of(&((.., id, stay), _): &Row) -> StayId {
 /// Between midnight and the end of the business day, both the business date and the calendar date count as
 /// today.
 fn is_today(view: &View<'_>, hotel: &Hotel, date: Date) -> bool {
-    let (zone, now) = (zone::named(&hotel.time_zone), clock::now_in(view, hotel.id));
+    let zone = zone::named(&hotel.time_zone);
+    let now = clock::now_in(view, hotel.id);
     date == hotel.times.business_date(&zone, now) || date == zone::today(&zone, now)
 }

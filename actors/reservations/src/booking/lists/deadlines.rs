@@ -22,7 +22,8 @@ pub(crate) fn list(
 ) -> Result<ReservationPage, Refusal> {
     access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
     let today = business_date(view, &hotel(view, request.hotel)?.hotel);
-    let (prefix, limit) = ((request.hotel, request.deadline as u8), request.limit.clamp(1, 100) as usize);
+    let prefix = (request.hotel, request.deadline as u8);
+    let limit = request.limit.clamp(1, 100) as usize;
     let (date, id) =
         request.after.map_or((Date(i32::MIN), ReservationId(0)), |at| (check_in_of(at), at.reservation));
     let after = (prefix.0, prefix.1, date, id);
@@ -56,7 +57,8 @@ pub(in crate::booking) fn update(
     before: Option<&Reservation>,
     after: &Reservation,
 ) {
-    let (old, new) = (before.and_then(key), key(after));
+    let old = before.and_then(key);
+    let new = key(after);
     if old != new {
         old.iter().for_each(|key| turn.remove(&DEADLINES, key));
         new.iter().for_each(|key| turn.put(&DEADLINES, key, &()));

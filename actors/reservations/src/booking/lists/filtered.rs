@@ -29,7 +29,8 @@ pub(crate) fn list(
     caller: &Principal,
     request: &ListHotelReservations,
 ) -> Result<ReservationPage, Refusal> {
-    let (own, filter) = (request.hotel, &request.filter);
+    let own = request.hotel;
+    let filter = &request.filter;
     access::require(caller, own, scope::RESERVATIONS_READ)?;
     let zone = zone::named(&hotel(view, own)?.hotel.time_zone);
     let (order, days_before) = match filter.date_type {
@@ -55,9 +56,11 @@ pub(crate) fn list(
             && (filter.company.is_none() || filter.company == row.company)
             && (filter.block.is_none() || filter.block == row.block)
     };
-    let (prefix, limit) = ((own, order), request.limit.clamp(1, LISTED_MAX) as usize);
+    let prefix = (own, order);
+    let limit = request.limit.clamp(1, LISTED_MAX) as usize;
     let rows = view.scan_after(&BOOKING_LIST, &prefix, &after, false).until(&(own, order, end));
-    let (mut items, mut last) = (Vec::new(), None);
+    let mut items = Vec::new();
+    let mut last = None;
     for (scanned, ((_, _, rank, id), row)) in rows.enumerate() {
         let is_match = matches(rank, &row);
         if scanned == SCANNED_MAX || (is_match && items.len() == limit) {
@@ -102,7 +105,8 @@ pub(in crate::booking) fn update_index(
     before: Option<&Reservation>,
     after: &Reservation,
 ) {
-    let (old, new) = (before.map(rows).unwrap_or_default(), rows(after));
+    let old = before.map(rows).unwrap_or_default();
+    let new = rows(after);
     if old != new {
         old.iter().for_each(|(key, _)| turn.remove(&BOOKING_LIST, key));
         new.iter().for_each(|(key, row)| turn.put(&BOOKING_LIST, key, row));

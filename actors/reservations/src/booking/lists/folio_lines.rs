@@ -49,7 +49,9 @@ fn page(
     request: &ListFolioLines,
     is_wanted: impl Fn(i64, &Reservation, u32, &FolioLine) -> bool,
 ) -> FolioLinePage {
-    let (limit, mut items, mut last) = (request.limit.clamp(1, 100) as usize, Vec::new(), None);
+    let limit = request.limit.clamp(1, 100) as usize;
+    let mut items = Vec::new();
+    let mut last = None;
     for (scanned, (rank, reservation)) in rows.enumerate() {
         if scanned == SCANNED_MAX {
             return FolioLinePage { items, next: last };
@@ -61,7 +63,8 @@ fn page(
                 if items.len() == limit {
                     return FolioLinePage { items, next: last };
                 }
-                let (currency, invoice) = (found.currency, found.invoice_of_line(number));
+                let currency = found.currency;
+                let invoice = found.invoice_of_line(number);
                 items.push(ListedLine { reservation, number, line: line.clone(), currency, invoice });
             }
             last = position;

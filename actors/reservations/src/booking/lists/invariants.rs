@@ -13,7 +13,8 @@ pub(crate) struct StayIndices([usize; 3]);
 impl StayIndices {
     /// Reports a reservation's missing rows. `occupied` has its keys in [`OCCUPIED_ROOMS`].
     pub fn add(&mut self, view: &View<'_>, found: &Reservation, occupied: &[OccupiedKey]) -> Option<String> {
-        let (stays, no_shows) = (stay_index::of_reservation(found), stay_index::no_shows(found));
+        let stays = stay_index::of_reservation(found);
+        let no_shows = stay_index::no_shows(found);
         for (sum, rows) in self.0.iter_mut().zip([stays.len(), no_shows.len(), occupied.len()]) {
             *sum += rows;
         }

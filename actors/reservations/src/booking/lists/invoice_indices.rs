@@ -13,8 +13,10 @@ pub(in crate::booking) fn update(
     before: Option<&Reservation>,
     after: &Reservation,
 ) {
-    let (hotel, id) = (after.hotel, after.id);
-    let (old, new) = (before.and_then(Reservation::next_invoice_day), after.next_invoice_day());
+    let hotel = after.hotel;
+    let id = after.id;
+    let old = before.and_then(Reservation::next_invoice_day);
+    let new = after.next_invoice_day();
     if old != new {
         // Closed days get no new rows, so a late charge is invoiced at the end of the open day.
         let open_day = Books::current(turn, hotel).open_day;

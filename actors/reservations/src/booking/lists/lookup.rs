@@ -46,7 +46,8 @@ pub(crate) fn list_guests(
     caller: &Principal,
     request: &ListGuests,
 ) -> Result<GuestPage, Refusal> {
-    let (own, text) = (request.hotel, request.text.trim());
+    let own = request.hotel;
+    let text = request.text.trim();
     access::require(caller, own, scope::RESERVATIONS_READ)?;
     let today = business_date(view, &hotel(view, own)?.hotel);
     let at = request.after.as_ref().filter(|at| at.kind == NAMED);
@@ -91,7 +92,8 @@ fn search(
     named: &BTreeSet<GuestId>,
     start: &str,
 ) -> (Vec<GuestRecord>, Option<GuestPosition>) {
-    let (own, limit) = (request.hotel, request.limit.clamp(1, 100) as usize);
+    let own = request.hotel;
+    let limit = request.limit.clamp(1, 100) as usize;
     let compared = if words.len() > 1 { WORDS_MAX } else { 0 };
     let of_words: Vec<Vec<Row>> =
         words.iter().take(compared).map(|word| word.rows(view, own, None).take(ROWS_MAX).collect()).collect();
@@ -116,13 +118,17 @@ fn search(
                 .find(|term| words[lead].matches(term))
                 .is_some_and(|first| first.0 == row.1 && first.1 == row.2)
     };
-    let (mut items, mut reads, mut last, mut is_cut) = (Vec::new(), 0, None, false);
+    let mut items = Vec::new();
+    let mut reads = 0;
+    let mut last = None;
+    let mut is_cut = false;
     for (scanned, row) in rows.into_iter().chain(indexed).enumerate() {
         if scanned == ROWS_MAX {
             is_cut = true;
             break;
         }
-        let (is_named, guest) = (row.1 == NAMED, row.3);
+        let is_named = row.1 == NAMED;
+        let guest = row.3;
         if is_named || (!named.contains(&guest) && required.iter().all(|guests| guests.contains(&guest))) {
             let found =
                 view.get(&GUESTS, &(own, guest)).filter(|record| is_named || is_listed_at(record, &row));
@@ -247,7 +253,8 @@ fn in_room(view: &View<'_>, own: HotelId, text: &str, today: Date) -> Vec<(Reser
     if text.chars().count() > ROOM_NUMBER_CHARS_MAX {
         return Vec::new();
     }
-    let (prefix, number) = ((own,), lower_case(text));
+    let prefix = (own,);
+    let number = lower_case(text);
     let found =
         view.scan(&ROOMS, &prefix).map(|(_, room)| room).find(|room| lower_case(&room.number) == number);
     let Some(room) = found else { return Vec::new() };

@@ -48,7 +48,8 @@ pub(crate) fn list(
 
 /// A guest's next few reservations that are in house or expected.
 pub(super) fn current(view: &View<'_>, guest: GuestId, today: Date) -> Vec<Reservation> {
-    let (prefix, start) = ((guest,), (guest, today, ReservationId(0)));
+    let prefix = (guest,);
+    let start = (guest, today, ReservationId(0));
     let read = |is_past: bool, count: usize| {
         let rows = view.scan_after(&GUEST_RESERVATIONS, &prefix, &start, is_past).take(count);
         rows.filter_map(|((.., id), ())| reservation(view, id)).collect::<Vec<_>>()

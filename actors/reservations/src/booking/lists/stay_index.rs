@@ -19,7 +19,8 @@ pub(crate) const ANY_DATE: RangeInclusive<Date> = Date(i32::MIN)..=Date(i32::MAX
 /// The rows of a reservation. A hold has none.
 pub(super) fn of_reservation(found: &Reservation) -> Vec<Row> {
     let row = |(stay, status): (&Stay, StayStatus)| {
-        let (check_in, last_day) = (stay.check_in(), found.last_day_of(stay));
+        let check_in = stay.check_in();
+        let last_day = found.last_day_of(stay);
         let date =
             if matches!(status, StayStatus::InHouse | StayStatus::Departed) { last_day } else { check_in };
         ((found.hotel, status as u8, date, found.id, stay.number), StayRow { status, check_in, last_day })
@@ -42,10 +43,12 @@ pub(in crate::booking) fn update(
     before: Option<&Reservation>,
     after: &Reservation,
 ) {
-    let (old, new) = (before.map(of_reservation).unwrap_or_default(), of_reservation(after));
+    let old = before.map(of_reservation).unwrap_or_default();
+    let new = of_reservation(after);
     old.iter().filter(|row| !new.contains(row)).for_each(|(key, _)| turn.remove(&STAYS, key));
     new.iter().filter(|row| !old.contains(row)).for_each(|(key, row)| turn.put(&STAYS, key, row));
-    let (old, new) = (before.map(no_shows).unwrap_or_default(), no_shows(after));
+    let old = before.map(no_shows).unwrap_or_default();
+    let new = no_shows(after);
     old.iter().filter(|key| !new.contains(key)).for_each(|key| turn.remove(&NO_SHOWS, key));
     new.iter().filter(|key| !old.contains(key)).for_each(|key| turn.put(&NO_SHOWS, key, &()));
 }
@@ -57,7 +60,8 @@ pub(crate) fn with_status(
     status: StayStatus,
     dates: RangeInclusive<Date>,
 ) -> Vec<Row> {
-    let (prefix, first) = ((hotel, status as u8), (hotel, status as u8, *dates.start(), ReservationId(0), 0));
+    let prefix = (hotel, status as u8);
+    let first = (hotel, status as u8, *dates.start(), ReservationId(0), 0);
     let rows = view.scan_after(&STAYS, &prefix, &first, false);
     rows.through(&(hotel, status as u8, *dates.end())).collect()
 }
@@ -66,7 +70,8 @@ pub(crate) fn with_status(
 /// day use occupies its room for one night.
 pub(crate) fn last_departure(view: &View<'_>, hotel: HotelId, date: Date) -> Date {
     use StayStatus::{Departed, Expected, InHouse};
-    let (earliest, latest) = (date.plus_days(-StayDates::NIGHTS_MAX), date.plus_days(StayDates::NIGHTS_MAX));
+    let earliest = date.plus_days(-StayDates::NIGHTS_MAX);
+    let latest = date.plus_days(StayDates::NIGHTS_MAX);
     let ranges = [(Expected, earliest..=date), (InHouse, date..=latest), (Departed, date..=latest)];
     let rows = ranges.into_iter().flat_map(|(status, dates)| with_status(view, hotel, status, dates));
     let begun = rows.filter(|(_, row)| row.check_in <= date);

@@ -22,7 +22,8 @@ pub(crate) fn get_ari(view: &View<'_>, caller: &Principal, request: &GetAri) -> 
     let hotel = crate::hotel::queries::hotel(view, hotel)?.hotel.public();
     let room_type =
         hotel.room_types.iter().find(|known| known.id == room_type).ok_or(Refusal::NoSuchRoomType)?;
-    let (now, time_zone) = (clock::now_in(view, hotel.id), zone::named(&hotel.time_zone));
+    let now = clock::now_in(view, hotel.id);
+    let time_zone = zone::named(&hotel.time_zone);
     let horizon_days = view.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
     let window = BookingWindow::new(&time_zone, hotel.times, now, horizon_days, false);
     let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);

@@ -66,7 +66,8 @@ impl PickUp {
             None => request.promo_code.as_deref().and_then(|code| queries::by_code(view, hotel.id, code)),
         };
         let Some(block) = block else { return Ok(None) };
-        let (is_staff, is_by_code) = (access::is_desk(caller, hotel.id), request.block.is_none());
+        let is_staff = access::is_desk(caller, hotel.id);
+        let is_by_code = request.block.is_none();
         pick_up::require_open(&block, is_staff)?;
         if block.currency != hotel.currency {
             return Err(Refusal::Inactive);

@@ -91,7 +91,8 @@ pub(super) fn after_change(
 /// The discount record of the `booked` rooms before a change. It is created by the first change after a fee
 /// applies.
 pub(super) fn before_change(booked: &Reservation, has_fee: bool) -> Option<BookedDiscounts> {
-    let (stay, part) = (booked.dates(), &booked.parts[0]);
+    let stay = booked.dates();
+    let part = &booked.parts[0];
     let first =
         || BookedDiscounts { stay, promo_code: part.promo_code.clone(), kept: Some(stay), unearned: None };
     part.policy.discounts.clone().or_else(|| has_fee.then(first))

@@ -35,7 +35,8 @@ pub(crate) fn get_offers(
     if !hotel.active {
         return Err(Refusal::Inactive);
     }
-    let (now, time_zone) = (clock::now_in(view, hotel.id), zone::named(&hotel.time_zone));
+    let now = clock::now_in(view, hotel.id);
+    let time_zone = zone::named(&hotel.time_zone);
     let horizon_days = view.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
     let window =
         BookingWindow::new(&time_zone, hotel.times, now, horizon_days, access::is_desk(caller, hotel.id));

@@ -50,8 +50,10 @@ impl StayToPrice<'_> {
         let booked = self.continued.iter().flat_map(|stay| &stay.nights);
         let mut given_up: i64 =
             booked.filter(|night: &&Night| !dates.contains(&night.date)).map(|night| night.price).sum();
-        let (mut rooms, mut savings) = (vec![Vec::new(); self.parties.len()], 0i64);
-        let (mut can_have_code, mut unearned) = (false, 0i64);
+        let mut rooms = vec![Vec::new(); self.parties.len()];
+        let mut savings = 0i64;
+        let mut can_have_code = false;
+        let mut unearned = 0i64;
         for night in self.stay.nights() {
             let agreed = |stay: &Stay| stay.agreed_price(night, (rates.room_type.id, plan.id));
             let is_free = self.continued.iter().all(|stay| agreed(stay).is_none_or(|price| price == 0));
@@ -66,8 +68,8 @@ impl StayToPrice<'_> {
                     match self.continued.get(index).and_then(|stay| Some((stay, agreed(stay)?))) {
                         Some((stay, agreed)) => {
                             let [old, new] = self.agreed;
-                            let (after, earned) =
-                                (price(party, new.on(night))?, price(party, new.earned_on(night))?);
+                            let after = price(party, new.on(night))?;
+                            let earned = price(party, new.earned_on(night))?;
                             let (nights, promotion) = old.on(night);
                             let booked = RoomUse { party: &stay.party(), nights, promotion };
                             let before = fixed.or_else(|| rates.price(plan, night, booked)).unwrap_or(after);

@@ -72,7 +72,8 @@ struct List<'a> {
 impl List<'_> {
     fn quote(&mut self, line: &RoomingLine) -> Result<Quote, Refusal> {
         let choice = self.choose(line)?;
-        let (name, stay) = (line.guest.name.to_lowercase(), choice.stay);
+        let name = line.guest.name.to_lowercase();
+        let stay = choice.stay;
         let overlaps =
             |other: &StayDates| other.check_in() < stay.check_out() && stay.check_in() < other.check_out();
         if self.booked.iter().any(|(other, dates)| *other == name && overlaps(dates)) {
@@ -106,7 +107,8 @@ impl List<'_> {
         });
         let mut refusal = None;
         for (rooms, room_type, choice) in entries {
-            let (from, to) = (choice.stay.check_in(), choice.stay.check_out());
+            let from = choice.stay.check_in();
+            let to = choice.stay.check_out();
             let calendar = Calendar::of_view(self.view, room_type.id, from, to);
             let is_short = |night: &Date| {
                 self.pick_up.free(&calendar, *night, room_type.inventory(), 0) <= self.taken_on(rooms, *night)

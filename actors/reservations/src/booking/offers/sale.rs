@@ -230,7 +230,8 @@ impl<'a> Sale<'a> {
         let price = pricing::price_stay(nights, 1, meals, &hotel.taxes, hotel.currency);
         let [online, taxes_at_hotel] = [TaxDue::Online, TaxDue::AtHotel]
             .map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
-        let (has_bank, days_ahead) = (self.shop.has_bank, self.stay.check_in().0 - self.shop.window.today.0);
+        let has_bank = self.shop.has_bank;
+        let days_ahead = self.stay.check_in().0 - self.shop.window.today.0;
         let booking = deposit::Booking { hotel, has_bank, check_in: self.check_in, days_ahead, now };
         Some(Quote {
             hotel: hotel.id,

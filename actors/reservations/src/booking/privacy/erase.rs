@@ -125,7 +125,8 @@ pub(super) fn past_retention(
 
 pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGuest) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
-    let (id, hotel) = (reservation.id, reservation.hotel);
+    let id = reservation.id;
+    let hotel = reservation.hotel;
     let now = clock::now(turn, hotel);
     let extent = match request.cause {
         ErasureCause::Retention(retention) => past_retention(&reservation, retention, now),
@@ -175,7 +176,9 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
 
 /// Erases the guest of some rooms, with their charge descriptions, messages, register entries and receipts.
 fn erase_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, guest: GuestId) {
-    let (id, hotel, rooms) = (reservation.id, reservation.hotel, rooms_of(reservation, guest));
+    let id = reservation.id;
+    let hotel = reservation.hotel;
+    let rooms = rooms_of(reservation, guest);
     register::entries::erase(turn, reservation, Some(rooms.as_slice()));
     let stays = reservation.stays.iter_mut().chain(&mut reservation.cancelled_stays);
     for stay in stays.filter(|stay| rooms.contains(&stay.number)) {
@@ -264,8 +267,9 @@ fn anonymise_documents(turn: &mut Turn<'_, Reservations>, invoiced: &mut Invoice
 /// Transfers a reservation from an account or browser session to its hotel, because the owner's id would
 /// identify the guest. The reference is removed from the index for every kind of owner.
 fn disown(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
-    let (old, rank, id) =
-        (short_hash(&reservation.owner.subject()), rank(reservation.created_at), reservation.id);
+    let old = short_hash(&reservation.owner.subject());
+    let rank = rank(reservation.created_at);
+    let id = reservation.id;
     if let Some(reference) = &reservation.reference {
         turn.remove(&BY_REFERENCE, &(old, short_hash(reference), rank, id));
     }

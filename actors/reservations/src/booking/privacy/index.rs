@@ -17,10 +17,12 @@ pub(in crate::booking) fn update(
     before: Option<&Reservation>,
     after: &Reservation,
 ) {
-    let (old, new) = (before.map(person_rows).unwrap_or_default(), person_rows(after));
+    let old = before.map(person_rows).unwrap_or_default();
+    let new = person_rows(after);
     old.difference(&new).for_each(|key| turn.remove(&BY_PERSON, key));
     new.difference(&old).for_each(|key| turn.put(&BY_PERSON, key, &()));
-    let (old, new) = (before.and_then(retention_row), retention_row(after));
+    let old = before.and_then(retention_row);
+    let new = retention_row(after);
     if old != new {
         old.iter().for_each(|key| turn.remove(&RETENTION, key));
         new.iter().for_each(|key| turn.put(&RETENTION, key, &after.hotel));
@@ -57,7 +59,8 @@ pub(crate) struct Check {
 
 impl Check {
     pub fn add(&mut self, view: &View<'_>, found: &Reservation) -> Option<String> {
-        let (people, row) = (person_rows(found), retention_row(found));
+        let people = person_rows(found);
+        let row = retention_row(found);
         self.people += people.len();
         self.periods += usize::from(row.is_some());
         if !people.iter().all(|key| view.has(&BY_PERSON, key))
@@ -76,9 +79,11 @@ impl Check {
 
     /// Reports missing rows of guest records, and surplus rows. Call it after adding all reservations.
     pub fn finish(mut self, view: &View<'_>) -> Vec<String> {
-        let (mut violations, mut of_guests) = (Vec::new(), 0);
+        let mut violations = Vec::new();
+        let mut of_guests = 0;
         for ((_, id), record) in view.all(&GUESTS) {
-            let (people, row) = (guests::erase::person_rows(&record), guests::erase::retention_row(&record));
+            let people = guests::erase::person_rows(&record);
+            let row = guests::erase::retention_row(&record);
             of_guests += people.len();
             self.periods += usize::from(row.is_some());
             if !people.iter().all(|key| view.has(&GUESTS_BY_PERSON, key))

@@ -131,15 +131,18 @@ pub(crate) fn list_past_retention(view: &View<'_>, request: &ListPastRetention) 
     let today = period::day(clock::plus_millis(view.now(), ahead));
     let mut rows: Vec<(RetentionPosition, HotelId)> = Vec::new();
     for kind in request.after.map_or(period::STAY, |after| after.0)..=period::GUEST {
-        let (prefix, first) = ((kind,), (kind, Date(i32::MIN), 0));
-        let (after, room) = (request.after.map_or(first, |after| after.max(first)), PAGE - rows.len());
+        let prefix = (kind,);
+        let first = (kind, Date(i32::MIN), 0);
+        let after = request.after.map_or(first, |after| after.max(first));
+        let room = PAGE - rows.len();
         let all = view.scan_after(&RETENTION, &prefix, &after, false);
         rows.extend(all.take_while(|(key, _)| may_be_over(*key, retention, today)).take(room));
     }
     let mut past =
         PastRetention { next: rows.get(PAGE - 1).map(|(key, _)| *key), ..PastRetention::default() };
     for ((kind, _, id), hotel) in rows {
-        let (now, guest) = (clock::now_in(view, hotel), GuestId(id));
+        let now = clock::now_in(view, hotel);
+        let guest = GuestId(id);
         if kind != period::GUEST {
             let found = view.get(&RESERVATIONS, &ReservationId(id));
             let found = found.filter(|found| past_retention(found, retention, now).is_some());

@@ -32,7 +32,8 @@ pub(in crate::booking) fn put(
     registration: Registration,
 ) {
     let Some(stay) = reservation.stay(number).filter(|stay| takes_place(reservation, stay)) else { return };
-    let (hotel, people) = (reservation.hotel, registration.people.len() as u32);
+    let hotel = reservation.hotel;
+    let people = registration.people.len() as u32;
     let row = RegisterRow { check_out: reservation.last_day_of(stay), registration };
     turn.put(&REGISTER, &key(reservation, stay), &row);
     set_count(reservation, number, people);

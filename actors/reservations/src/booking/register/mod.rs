@@ -70,7 +70,8 @@ pub(in crate::booking) fn check(
     booked: u32,
     today: Date,
 ) -> Result<(), InvalidField> {
-    let (field, max) = (TextField::Guests, booked.min(REGISTERED_MAX as u32));
+    let field = TextField::Guests;
+    let max = booked.min(REGISTERED_MAX as u32);
     if !(1..=max as usize).contains(&registration.people.len()) {
         return Err(InvalidField::RegisteredGuests { max });
     }
@@ -91,7 +92,8 @@ pub(in crate::booking) fn check(
 
 /// Schedules the invitation, unless its time has passed.
 pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
-    let (clock, at) = (HotelClock::of(turn, reservation.hotel), due_at(turn, reservation));
+    let clock = HotelClock::of(turn, reservation.hotel);
+    let at = due_at(turn, reservation);
     if at > clock.now && is_invited(reservation) {
         clock.schedule(turn, at, reservation.id, Timer::InviteToRegister(reservation.id));
     }
@@ -99,7 +101,8 @@ pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservat
 
 pub(crate) fn invite(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id).filter(is_invited) else { return };
-    let (now, at) = (clock::now(turn, reservation.hotel), due_at(turn, &reservation));
+    let now = clock::now(turn, reservation.hotel);
+    let at = due_at(turn, &reservation);
     // A stay that was moved has a new timer. After an outage, the stay may already have begun.
     if now < at || now > at.plus_secs(i64::from(INVITATION_DAYS) * 86_400) {
         return;

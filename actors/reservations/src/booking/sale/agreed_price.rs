@@ -52,7 +52,8 @@ pub(in crate::booking) fn set_total(
     weights: &[i64],
     hotel: &Hotel,
 ) -> Result<(), InvalidField> {
-    let (currency, increment) = (quote.currency, quote.currency.rounding_increment());
+    let currency = quote.currency;
+    let increment = quote.currency.rounding_increment();
     quote.taxes.retain(|tax| tax.rate.is_none());
     let fixed = quote.taxes.iter().map(|tax| tax.amount).fold(0, i64::saturating_add);
     if !(0..=AMOUNT_MAX).contains(&total) || total % increment != 0 || (1..fixed).contains(&total) {
@@ -72,7 +73,8 @@ pub(in crate::booking) fn set_total(
         price_stay(quote.stay.nights().zip(nightly), 1, quote.meals(), &hotel.taxes, currency)
     };
     // Binary search for the highest room price that, with taxes added, does not exceed the total.
-    let (mut low, mut high) = (0, rest / increment);
+    let mut low = 0;
+    let mut high = rest / increment;
     if hotel.night_taxes().all(|tax| tax.included) {
         low = high;
     }

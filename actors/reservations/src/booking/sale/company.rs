@@ -30,8 +30,8 @@ impl Agreement {
         if quote.routing != quote.routing.company_pays().routing(company) {
             return Err(Refusal::Invalid(InvalidField::OfferPrices));
         }
-        let (found, is_staff) =
-            (turn.get(&COMPANIES, &(quote.hotel, company)), access::is_desk(turn.caller(), quote.hotel));
+        let found = turn.get(&COMPANIES, &(quote.hotel, company));
+        let is_staff = access::is_desk(turn.caller(), quote.hotel);
         // A block's organiser has agreed to its pick-ups, so the company need not be bookable.
         let Company { details, .. } = match found {
             Some(found) if quote.block.is_some() => found,

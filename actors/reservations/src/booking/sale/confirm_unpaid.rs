@@ -30,7 +30,8 @@ pub(crate) fn confirm_hold(
         Status::Confirmed => return Ok(before),
         status => return Err(Refusal::WrongStatus { status }),
     }
-    let (mut reservation, now) = (before.clone(), clock::now(turn, before.hotel));
+    let mut reservation = before.clone();
+    let now = clock::now(turn, before.hotel);
     let check = &mut reservation.email_check;
     let is_right = request.code.is_some() && request.code == check.code && !check.is_used_up();
     // The caller compared the account's address before this turn. If the link is still the first one, the
@@ -76,7 +77,8 @@ fn defer_deposit(
 pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) {
     let CardSaved { reservation: id, card, ends_payment } = request;
     let Some(before) = find(turn, id) else { return };
-    let (mut reservation, now) = (before.clone(), clock::now(turn, before.hotel));
+    let mut reservation = before.clone();
+    let now = clock::now(turn, before.hotel);
     reservation.open_payment.take_if(|open| ends_payment && *open == card.payment);
     // An expired hold accepts the card if a deposit follows, because that payment may take its rooms again.
     let is_wanted =

@@ -23,7 +23,8 @@ impl Booking<'_> {
     /// The payment schedule for these terms. Without a bank, cards cannot be used: a deposit is due by
     /// transfer, full prepayment is too if the hotel has an IBAN, and everything else is paid at the hotel.
     pub fn schedule(self, terms: PaymentTerms) -> PaymentSchedule {
-        let (hotel, schedule) = (self.hotel, self.check_in.payment(terms, self.now));
+        let hotel = self.hotel;
+        let schedule = self.check_in.payment(terms, self.now);
         let has_account = hotel.invoicing.iban.is_some();
         let days = if self.has_bank {
             let is_offered = has_account && matches!(schedule.due, PaymentDue::Now | PaymentDue::Deposit);

@@ -21,7 +21,8 @@ pub(super) fn choose(
     terms: &DeskTerms,
 ) -> Result<Quote, Refusal> {
     hold::check_quote(&quote, 0)?;
-    let (time_zone, now) = (zone::in_turn(turn, &quote.time_zone), clock::now(turn, quote.hotel));
+    let time_zone = zone::in_turn(turn, &quote.time_zone);
+    let now = clock::now(turn, quote.hotel);
     let today = zone::today(&time_zone, now);
     check(payment, terms, today, quote.stay.check_in()).map_err(Refusal::Invalid)?;
     if terms.cancellation_policy.is_some() || terms.payment_terms.is_some() {

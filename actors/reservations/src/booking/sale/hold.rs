@@ -70,7 +70,8 @@ pub(crate) fn hold_for(
         if !(facts.sells(part.rate_plan) || (facts.active && quote.block.is_some())) {
             return Err(Refusal::Inactive);
         }
-        let (stay, zone) = (part.stay, zone::in_turn(turn, &facts.time_zone));
+        let stay = part.stay;
+        let zone = zone::in_turn(turn, &facts.time_zone);
         BookingWindow::new(&zone, facts.times, now, settings.horizon_days, is_staff).check(stay)?;
         if quote.block.is_some() {
             continue;

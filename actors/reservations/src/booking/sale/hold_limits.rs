@@ -48,12 +48,14 @@ pub(in crate::booking) fn check(
     address: Option<VisitorAddress>,
     replaced: Option<(ReservationId, End)>,
 ) -> Result<Vec<HoldCount>, Refusal> {
-    let (caller, now) = (turn.caller(), turn.now());
+    let caller = turn.caller();
+    let now = turn.now();
     // Staff are exempt: they could close the hotel's nights anyway.
     if access::is_desk(caller, quote.hotel) {
         return Ok(Vec::new());
     }
-    let (owner, settings) = (caller.effective_subject(), turn.get(&SETTINGS, &0).unwrap_or_default());
+    let owner = caller.effective_subject();
+    let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
     let freed: Vec<HoldCount> = replaced.map_or_else(Vec::new, |(id, how)| {
         turn.get(&COUNTED_HOLDS, &id).into_iter().flatten().filter(|count| how.frees(count)).collect()
     });
@@ -115,7 +117,8 @@ pub(in crate::booking) fn begin(
 
 /// Ends the counts of a reservation's hold or pending change, if it has any.
 pub(in crate::booking) fn end(turn: &mut Turn<'_, Reservations>, id: ReservationId, how: End) {
-    let (now, mut remains_until) = (turn.now(), None);
+    let now = turn.now();
+    let mut remains_until = None;
     retain(turn, id, |count| {
         let remains = !how.frees(count) && count.until > now;
         if remains && !count.has_ended {

@@ -30,7 +30,8 @@ pub(in crate::booking) fn count(
     before: Option<&Reservation>,
     after: &Reservation,
 ) {
-    let (old, new) = (before.map(used_by).unwrap_or_default(), used_by(after));
+    let old = before.map(used_by).unwrap_or_default();
+    let new = used_by(after);
     for code in old.symmetric_difference(&new) {
         let key = (after.hotel, (*code).to_owned());
         let more = if new.contains(code) { 1 } else { -1 };

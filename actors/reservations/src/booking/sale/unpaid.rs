@@ -126,7 +126,8 @@ fn rooms_by_night(reservation: &Reservation, paid: i64) -> BTreeMap<Date, u32> {
 /// The reservation's key and row in [`UNPAID`], if it has [`unpaid_stays`].
 fn row(reservation: &Reservation, paid: i64) -> Option<((HotelId, Date, ReservationId), UnpaidRow)> {
     let stays = || unpaid_stays(reservation, paid);
-    let (check_in, check_out) = (stays().map(Stay::check_in).min()?, stays().map(Stay::check_out).max()?);
+    let check_in = stays().map(Stay::check_in).min()?;
+    let check_out = stays().map(Stay::check_out).max()?;
     // Use the original address, which is the verified one.
     let email = reservation.former_emails.first().unwrap_or(&reservation.guest.email);
     let mailbox = (!email.is_empty()).then(|| short_hash(&mailbox(email)));

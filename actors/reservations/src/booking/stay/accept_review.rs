@@ -47,7 +47,9 @@ pub(in crate::booking) fn send(
     at: Timestamp,
 ) {
     reservation.review = Some(hash(&content));
-    let (id, hotel, stayed_until) = (reservation.id, reservation.hotel, reservation.departure());
+    let id = reservation.id;
+    let hotel = reservation.hotel;
+    let stayed_until = reservation.departure();
     turn.emit(id.0, AddReview { reservation: id, hotel, stayed_until, content, at });
 }
 

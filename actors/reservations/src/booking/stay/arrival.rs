@@ -50,12 +50,14 @@ pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
     // No writes above this line, no refusals below it.
     end_pending_change(turn, &mut reservation, now);
     split::before_ending(&mut reservation, &stays);
-    let (before, departure) = (room_nights::of_reservation(&reservation), reservation.departure());
+    let before = room_nights::of_reservation(&reservation);
+    let departure = reservation.departure();
     let is_chosen = |stay: &Stay| stays.contains(&stay.number);
     let parts = reservation.parts.iter().filter(|part| reservation.stays_of(part).any(is_chosen));
     let fee =
         parts.map(|part| reservation.quote_of(part).penalty_at(now)).sum::<i64>().min(reservation.fee_max());
-    let (final_at, lines_before) = (times.end_of_day(&zone, now), reservation.folio.lines.len());
+    let final_at = times.end_of_day(&zone, now);
+    let lines_before = reservation.folio.lines.len();
     each(&mut reservation, &stays)
         .for_each(|stay| stay.state = StayState::NoShow { final_at, settlement: Settlement::default() });
     room_nights::exchange(turn, &reservation, &before, &room_nights::of_reservation(&reservation), now);

@@ -43,8 +43,10 @@ pub(crate) fn swap_rooms(
         let request = AssignRoom { reservation, expect, stay, room: Some(room), from };
         plan(turn, &request, Some((partner.reservation, partner.stay)))
     };
-    let (one, other) = (side(request.one, request.other)?, side(request.other, request.one)?);
-    let (first, second) = (&one.reservation, &other.reservation);
+    let one = side(request.one, request.other)?;
+    let other = side(request.other, request.one)?;
+    let first = &one.reservation;
+    let second = &other.reservation;
     if first.hotel != second.hotel || (first.id, one.new.number) == (second.id, other.new.number) {
         return Err(Refusal::NoSuchStay);
     }
@@ -66,7 +68,8 @@ pub(crate) fn swap_rooms(
         room_nights::sum(room_nights::of_reservation(one).taken, &room_nights::of_reservation(other).taken)
     };
     let after = moved(first, &[&one]);
-    let (released, wanted) = (of_both(first, second), of_both(&after, &moved(second, &[&other])));
+    let released = of_both(first, second);
+    let wanted = of_both(&after, &moved(second, &[&other]));
     room_nights::check(turn, &released, &wanted, one.today)?;
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, first.hotel);
@@ -91,7 +94,9 @@ fn plan(
 ) -> Result<Move, Refusal> {
     access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel, scope::DESK_WRITE)?;
     let before = find_expected(turn, request.reservation, request.expect)?;
-    let (id, hotel, status) = (before.id, before.hotel, before.status());
+    let id = before.id;
+    let hotel = before.hotel;
+    let status = before.status();
     if !matches!(status, Status::Confirmed | Status::CheckedIn) {
         return Err(Refusal::WrongStatus { status });
     }
@@ -104,7 +109,8 @@ fn plan(
     let today = Posting::at(turn, &before, now).today;
     let room =
         request.room.map(|room| turn.get(&ROOMS, &(hotel, room)).ok_or(Refusal::NoSuchRoom)).transpose()?;
-    let (first_open, until) = (stay.check_in().max(today), stay.check_out());
+    let first_open = stay.check_in().max(today);
+    let until = stay.check_out();
     let from = request.from.unwrap_or(first_open);
     if !(first_open..until).contains(&from) {
         return Err(Refusal::Invalid(InvalidField::FirstNight));
@@ -141,7 +147,8 @@ fn move_within(
     if after == *before {
         return Ok(after);
     }
-    let (released, wanted) = (room_nights::of_reservation(before), room_nights::of_reservation(&after));
+    let released = room_nights::of_reservation(before);
+    let wanted = room_nights::of_reservation(&after);
     room_nights::check_exchange(turn, before.block, &released, &wanted, moves[0].today)?;
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, before.hotel);

@@ -54,7 +54,8 @@ pub(super) fn choose(
     if reservation.state != State::Confirmed {
         return Err(wrong_status);
     }
-    let (mut chosen, mut refusal) = (Vec::new(), None);
+    let mut chosen = Vec::new();
+    let mut refusal = None;
     for stay in reservation.stays.iter().filter(|stay| named.is_none_or(|named| named == stay.number)) {
         match check(stay) {
             Some(Ok(())) => chosen.push(stay.number),

@@ -26,7 +26,8 @@ pub(crate) fn check_out(
     request: &CheckOut,
 ) -> Result<Reservation, Refusal> {
     let (found, hours) = find_for_desk(turn, request.reservation, request.expect)?;
-    let (before, departure) = (room_nights::of_nights(found.kept_nights()), found.departure());
+    let before = room_nights::of_nights(found.kept_nights());
+    let departure = found.departure();
     let reservation = checked_out(found, request, &hours)?;
     // No writes above this line, no refusals below it.
     room_nights::exchange(
@@ -134,7 +135,7 @@ fn fee_of_policy(reservation: &Reservation, stays: &[u16], departure: Date, now:
     if reservation.owes_fees_in_full() {
         return fee;
     }
-    let (given_up, totals) =
-        (reservation.folio.nights_of(stays).nights_from(departure), reservation.totals());
+    let given_up = reservation.folio.nights_of(stays).nights_from(departure);
+    let totals = reservation.totals();
     fee.min(totals.fee_max).min((given_up - totals.due_for_stay).max(0))
 }

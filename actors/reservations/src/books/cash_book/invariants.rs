@@ -19,7 +19,8 @@ fn violated(view: &View<'_>, books: &Books) -> Option<String> {
     // Restored books get their cash book last.
     let stored =
         view.get(&DRAWERS, &prefix).unwrap_or(Drawer { is_moving: books.is_restored, ..Drawer::default() });
-    let (mut drawer, mut days) = (Drawer { is_moving: stored.is_moving, ..Drawer::default() }, Vec::new());
+    let mut drawer = Drawer { is_moving: stored.is_moving, ..Drawer::default() };
+    let mut days = Vec::new();
     for (_, entry) in view.scan(&CASH_ENTRIES, &prefix) {
         let other = |number| view.get(&CASH_ENTRIES, &books.cash_key(number));
         let is_marked = |number| other(number).is_some_and(|one| one.reversed_by == Some(entry.number));

@@ -50,7 +50,8 @@ impl Drawer {
 
     /// The next entry, by nobody.
     fn next(self, turn: &Turn<'_, Reservations>, books: &Books, kind: CashKind, amount: i64) -> CashEntry {
-        let (at, mut today) = (clock::now(turn, books.hotel), books.open_day);
+        let at = clock::now(turn, books.hotel);
+        let mut today = books.open_day;
         // On the day of an import, the open day is still that of the export.
         if books.is_restored {
             let hotel = hotel_of(turn, books.hotel);

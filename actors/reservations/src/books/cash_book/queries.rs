@@ -35,7 +35,9 @@ pub(crate) fn get_day(view: &View<'_>, caller: &Principal, request: &GetCashDay)
     let first = view.scan_after(&CASH_DAYS, &prefix, &books.day_key(date.plus_days(-1)), false).next();
     let before = books.cash_key(first.map_or(drawer.last, |(_, number)| number - 1));
     let opening = view.get(&CASH_ENTRIES, &before).map_or(0, |entry| entry.balance);
-    let (mut closing, mut people, mut entries) = (opening, BTreeMap::new(), Vec::new());
+    let mut closing = opening;
+    let mut people = BTreeMap::new();
+    let mut entries = Vec::new();
     let limit = (request.limit as usize).min(CASH_PAGE_MAX);
     let later = view.scan_after(&CASH_ENTRIES, &prefix, &before, false);
     for (_, entry) in later.take_while(|(_, entry)| entry.date == date) {

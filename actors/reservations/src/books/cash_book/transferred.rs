@@ -76,7 +76,8 @@ pub(crate) fn finish(turn: &mut Turn<'_, Reservations>, books: &mut Books) {
         return;
     }
     Drawer { is_moving: false, ..drawer }.store(turn, books);
-    let (mut figures, missing) = (Figures::default(), drawer.balance.wrapping_sub(journal_cash(turn, books)));
+    let mut figures = Figures::default();
+    let missing = drawer.balance.wrapping_sub(journal_cash(turn, books));
     figures.transfer(Subject::Opening, LedgerAccount::Cash, LedgerAccount::Opening, missing);
     let dated = Dated::from([(books.open_day, figures)]);
     books.enter(turn, Origin::CashBook(0), dated, Entering::Opening);

@@ -31,7 +31,8 @@ pub(crate) fn page(
     mut after: Option<RecordPosition>,
     limit: usize,
 ) -> RecordPage {
-    let (mut items, mut sums) = (Vec::new(), 0);
+    let mut items = Vec::new();
+    let mut sums = 0;
     let is_used = |books: &Books| books.has_rows || books.first_day < books.sealing.date;
     let Some(books) = view.get(&BOOKS, &hotel).filter(is_used) else {
         return RecordPage { items, next: None };
@@ -70,7 +71,8 @@ fn next(
     };
     match list {
         OF_PAST_DAYS => {
-            let (prefix, start) = ((books.hotel, books.series), books.day_key(date));
+            let prefix = (books.hotel, books.series);
+            let start = books.day_key(date);
             let found = view.scan_after(&PAST_DAYS, &prefix, &start, false).next();
             match found {
                 Some(((_, _, date), figures)) => {

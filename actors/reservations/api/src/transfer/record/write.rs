@@ -24,7 +24,8 @@ impl ReservationRecord {
         review: Option<Review>,
         register: &[RegisterEntry],
     ) -> Self {
-        let (guest, details) = (&found.guest, &found.details);
+        let guest = &found.guest;
+        let details = &found.details;
         let filled = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         let reference = found
             .source
@@ -161,7 +162,8 @@ fn charge(line: &FolioLine) -> Option<RecordCharge> {
         amount: tax.amount,
         included: tax.included,
     };
-    let (date, taxes) = (api_types::date(line.date), line.taxes.iter().map(tax).collect());
+    let date = api_types::date(line.date);
+    let taxes = line.taxes.iter().map(tax).collect();
     let reference = line.reference.as_ref().map(|reference| reference.text.clone());
     Some(RecordCharge { date, kind, description, quantity, amount: line.amount, taxes, reference })
 }

@@ -141,7 +141,8 @@ impl Revision<'_> {
             self.report(Problem::UnmappedRoom { room: stay.room.clone() });
         }
         let night = |date: Date| date.0.abs_diff(stay.check_in.0) as usize;
-        let (total, equal) = (self.convert(stay.total), vec![1; night(stay.check_out)]);
+        let total = self.convert(stay.total);
+        let equal = vec![1; night(stay.check_out)];
         let is_by_night = stay.nights.len() == equal.len()
             && stay.nights.iter().all(|price| (0..=AMOUNT_MAX).contains(price));
         let (weights, price) =
@@ -151,7 +152,8 @@ impl Revision<'_> {
         children.sort_unstable();
         let begin = |period: i32| start.plus_days(period * StayDates::NIGHTS_MAX);
         for (period, stays) in (0..).zip(periods) {
-            let (from, to) = (stay.check_in.max(begin(period)), stay.check_out.min(begin(period + 1)));
+            let from = stay.check_in.max(begin(period));
+            let to = stay.check_out.min(begin(period + 1));
             let Ok(dates) = StayDates::new(from, to) else { continue };
             stays.push(IncomingStay {
                 stay: PortalStay {
@@ -176,7 +178,8 @@ impl Revision<'_> {
 
     /// Converts an amount to the hotel's currency. `None` until staff have set an exchange rate.
     fn convert(&mut self, money: Money) -> Option<i64> {
-        let (from, to) = (money.currency, self.recorder.hotel.currency);
+        let from = money.currency;
+        let to = self.recorder.hotel.currency;
         let fits = |rate: &&ExchangeRate| (rate.from.currency, rate.to.currency) == (from, to);
         let (times, per) = match self.request.decisions.rates.iter().find(fits) {
             _ if from == to || money.amount <= 0 => (1, 1),
@@ -191,7 +194,8 @@ impl Revision<'_> {
 
     /// Quotes a room, and sets its `prices`.
     pub(super) fn price(&self, stay: &mut PortalStay) -> Result<Quote, InvalidField> {
-        let (hotel, mut room) = (self.recorder.hotel, external(stay, None));
+        let hotel = self.recorder.hotel;
+        let mut room = external(stay, None);
         let guests = stay.adults.saturating_add(stay.children.len() as u32);
         let people = Occupancy { nights: stay.dates.length(), guests, children: &stay.children };
         let taxes = due(&hotel.tourist_taxes, TaxDue::Online, people, hotel.currency);

@@ -24,7 +24,9 @@ pub(crate) fn complete(
     row: &ExternalReservation,
 ) -> RecordOutcome {
     let Some(stay) = found.stays.iter().find(|stay| stay.is_external) else { return RecordOutcome::Differs };
-    let (id, desk, mut record) = (found.id, base::stay(&found, stay), base::of(&found));
+    let id = found.id;
+    let desk = base::stay(&found, stay);
+    let mut record = base::of(&found);
     let request = ApplyChannelBooking {
         hotel: hotel.id,
         message: ChannelMessageId(0),
@@ -51,7 +53,8 @@ pub(crate) fn complete(
         return RecordOutcome::Differs;
     };
     // The desk may have recorded the same payment.
-    let (paid, posting) = ((row.paid - found.paid()).min(found.due_from_guest()), revision.recorder.posting);
+    let paid = (row.paid - found.paid()).min(found.due_from_guest());
+    let posting = revision.recorder.posting;
     if let Some(record) = found.portal.as_mut().filter(|_| paid > 0) {
         posting.paid_elsewhere(&mut found.folio, paid);
         record.imported_lines = Some(found.folio.lines.len() as u32);

@@ -30,7 +30,8 @@ pub(super) struct Plan {
 
 impl Revision<'_> {
     pub(super) fn merge_texts(&mut self, reservation: &mut Reservation, record: &mut PortalRecord) {
-        let (booking, side) = (&self.request.booking, self.request.decisions.side);
+        let booking = &self.request.booking;
+        let side = self.request.decisions.side;
         let fields = [
             (GuestField::Name, Some(&booking.guest.name)),
             (GuestField::Email, Some(&booking.guest.email)),
@@ -69,7 +70,8 @@ impl Revision<'_> {
         record: &PortalRecord,
         wanted: Vec<IncomingStay>,
     ) -> Result<Plan, InvalidField> {
-        let (mut plan, is_cancellation) = (Plan::default(), wanted.is_empty());
+        let mut plan = Plan::default();
+        let is_cancellation = wanted.is_empty();
         let mut stays = record.stays.iter().filter_map(|base| present(reservation, base));
         // Once any stay has begun, no room is cancelled, so there is nothing for staff to decide.
         if is_cancellation && stays.any(|stay| stay.state != StayState::Expected) {
@@ -117,7 +119,8 @@ impl Revision<'_> {
         base: Option<&PortalStay>,
         mut wanted: IncomingStay,
     ) -> Result<(), InvalidField> {
-        let (status, index) = (reservation.status(), plan.base.len());
+        let status = reservation.status();
+        let index = plan.base.len();
         let stay = base.and_then(|base| present(reservation, base));
         let desk = stay.map(|stay| base::stay(reservation, stay));
         if let Some(base) = base {
@@ -200,7 +203,8 @@ impl Revision<'_> {
 
     /// The side that staff have chosen. If they have not chosen yet, reports the clash.
     fn clash(&mut self, desk: Option<&PortalStay>, portal: Option<&PortalStay>) -> Option<Side> {
-        let (side, currency) = (self.request.decisions.side, self.recorder.hotel.currency);
+        let side = self.request.decisions.side;
+        let currency = self.recorder.hotel.currency;
         let summary = |stay: &PortalStay| StaySummary {
             room_type: stay.room_type,
             dates: stay.dates,

@@ -162,7 +162,8 @@ impl Revision<'_> {
         if is_blank(&guest.name) {
             guest.name.clone_from(&booking.id);
         }
-        let (name, commission) = (booking.channel.clone(), part.commission.unwrap_or(0));
+        let name = booking.channel.clone();
+        let commission = part.commission.unwrap_or(0);
         let external = ExternalReservation {
             source: Source::Channel { name, id, revision: booking.revision, commission },
             status: if booking.is_cancelled { ExternalStatus::Cancelled } else { ExternalStatus::Confirmed },

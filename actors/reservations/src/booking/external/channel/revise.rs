@@ -27,7 +27,8 @@ impl Revision<'_> {
         id: String,
         part: Part,
     ) -> Result<(), InvalidField> {
-        let (message, posting) = (&self.request.booking, self.recorder.posting);
+        let message = &self.request.booking;
+        let posting = self.recorder.posting;
         if reservation.erased_at.is_some() || reservation.currency != self.recorder.hotel.currency {
             self.outcome.is_too_late = true;
             return Ok(());
@@ -142,7 +143,8 @@ impl Revision<'_> {
         }
         let kept = found.parts.iter().filter(|part| found.stays_of(part).any(is_kept));
         let mut parts: Vec<_> = kept.map(|part| kept_nights::kept(found, part)).collect();
-        let (mut next_part, mut last_stay) = (found.next_part_number(), found.last_stay_number());
+        let mut next_part = found.next_part_number();
+        let mut last_stay = found.last_stay_number();
         for (index, mut quote) in plan.quotes.drain(..) {
             if let Some(stay) = found.stay(plan.base[index].number) {
                 quote.part_number = stay.part_number;
@@ -154,7 +156,8 @@ impl Revision<'_> {
             parts.push(quote);
         }
         parts.sort_by_key(|part| part.part_number);
-        let (mut quote, hotel) = (Quote::of_parts(parts)?, self.recorder.hotel);
+        let mut quote = Quote::of_parts(parts)?;
+        let hotel = self.recorder.hotel;
         if !self.request.booking.is_cancelled {
             let extras = remaining_extras(found, &quote);
             return Ok(Some(quote.with_extras(extras)));
@@ -177,9 +180,11 @@ impl Revision<'_> {
         cancelled: &[u16],
         stated_fee: Option<i64>,
     ) {
-        let (posting, now) = (self.recorder.posting, self.recorder.posting.now);
+        let posting = self.recorder.posting;
+        let now = self.recorder.posting.now;
         pending::end(turn, reservation, now);
-        let (before, since) = (room_nights::of_reservation(reservation), reservation.folio.lines.len());
+        let before = room_nights::of_reservation(reservation);
+        let since = reservation.folio.lines.len();
         let cancelled: Vec<Stay> =
             cancelled.iter().filter_map(|number| reservation.stay(*number)).cloned().collect();
         let mut fee = 0;
@@ -213,8 +218,8 @@ impl Revision<'_> {
             if quote.changed_parts().next().is_some() {
                 booking::record(reservation, now, TimelineEvent::StayChanged);
             }
-            let (last, cancelled_room) =
-                (reservation.last_stay_number(), cancelled.first().map(|stay| stay.number));
+            let last = reservation.last_stay_number();
+            let cancelled_room = cancelled.first().map(|stay| stay.number);
             let change = StayChange {
                 penalty: fee,
                 cancelled_room,
