@@ -68,7 +68,8 @@ async fn act(
 ) -> Result<Response, PageError> {
     let Pressed { stay, back, action, fee } = Form::<Pressed>::of_button(&context, fields)?;
     let opened = Opened::of(&mut context).await?;
-    let (Opened { desk, reservation: found }, booking) = (&opened, opened.href());
+    let Opened { desk, reservation: found } = &opened;
+    let booking = opened.href();
     let own = stay.map(|stay| format!("stay={stay}")).unwrap_or_default();
     if wanted == Some(DeskAction::CheckOut) && fee.is_none() && departure::is_early(&context, found, stay) {
         return Ok(context.redirect(&format!("{booking}/departure?{own}")));
@@ -88,7 +89,9 @@ async fn act(
             return Ok(context.redirect_with(&opened.tab_href(payer), "heed", why));
         }
     }
-    let (call, reservation, expect) = (&desk.call, found.id, None);
+    let call = &desk.call;
+    let reservation = found.id;
+    let expect = None;
     let result = match wanted {
         Some(DeskAction::CheckIn) => context.attempt(call, CheckIn { reservation, stay, expect }).await?,
         Some(DeskAction::NoShow) => context.attempt(call, NoShow { reservation, stay, expect }).await?,
@@ -145,8 +148,8 @@ pub(super) fn due<'a>(
 ) -> Vec<&'a Stay> {
     let zone = &desk.hotel.time_zone;
     // After midnight, the date is ahead of the business date.
-    let (date, time) =
-        (format::today_in(context.hotel_now, zone), format::local_time(context.hotel_now, zone));
+    let date = format::today_in(context.hotel_now, zone);
+    let time = format::local_time(context.hotel_now, zone);
     let is_due = |stay: &&Stay| match (action, stay.state) {
         _ if reservation.state != State::Confirmed || named.is_some_and(|named| named != stay.number) => {
             false

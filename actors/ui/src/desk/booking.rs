@@ -133,14 +133,17 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 }
 
 fn head(context: &PageContext, opened: &Opened) -> Head {
-    let (Opened { desk, reservation }, locale) = (opened, context.locale);
-    let (status, check_in) = (reservation.status(), reservation.dates().check_in());
+    let Opened { desk, reservation } = opened;
+    let locale = context.locale;
+    let status = reservation.status();
+    let check_in = reservation.dates().check_in();
     let (label, balance) = match (reservation.due_from_guest(), reservation.owed_to_guest()) {
         (0, 0) => ("desk-balance", 0),
         (0, owed) => ("desk-owed-to-guest", owed),
         (due, _) => ("desk-balance-due", due),
     };
-    let (from, to) = (format::day(locale, check_in), format::day(locale, reservation.departure()));
+    let from = format::day(locale, check_in);
+    let to = format::day(locale, reservation.departure());
     let dates = if reservation.is_day_use {
         text!(locale, "desk-day-use-date", arrive = from)
     } else {
@@ -167,7 +170,8 @@ fn head(context: &PageContext, opened: &Opened) -> Head {
 }
 
 fn details<'a>(context: &PageContext, Opened { desk, reservation }: &'a Opened) -> Details<'a> {
-    let (locale, details) = (context.locale, &reservation.details);
+    let locale = context.locale;
+    let details = &reservation.details;
     let hotel = HotelView {
         locale,
         profile: desk.hotel.clone(),

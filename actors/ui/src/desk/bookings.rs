@@ -36,7 +36,8 @@ template!(BookingsPage, "desk/bookings.html");
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let (hotel, locale) = (desk.hotel.id, context.locale);
+    let hotel = desk.hotel.id;
+    let locale = context.locale;
     let coming = BookingFilter { from: Some(desk.today), ..BookingFilter::default() };
     let mut form: Form<BookingFilter> = Form::showing(&context, coming.clone());
     let filter = if FILTERS.iter().any(|name| fields.has(name)) { form.read(&fields) } else { Some(coming) };

@@ -45,10 +45,12 @@ struct BreakfastRow<'a> {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::ROOMS_WRITE).await?;
-    let (date, locale) = (fields.one::<Date, Date>("date").unwrap_or(desk.today), context.locale);
+    let date = fields.one::<Date, Date>("date").unwrap_or(desk.today);
+    let locale = context.locale;
     let request = ListHeadCounts { hotel: desk.hotel.id, night: date.plus_days(-1) };
     let (rooms, counts) = futures::join!(desk.rooms(&context), context.find(&desk.call, request));
-    let (rooms, mut counts) = (rooms?, counts?);
+    let rooms = rooms?;
+    let mut counts = counts?;
     let places: BTreeMap<_, _> = rooms.iter().enumerate().map(|(at, status)| (status.room.id, at)).collect();
     let place = |count: &HeadCount| count.room.and_then(|room| places.get(&room).copied());
     counts.sort_by_key(|count| place(count).unwrap_or(usize::MAX));

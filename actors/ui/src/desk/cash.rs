@@ -84,7 +84,8 @@ struct EntryRow {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::BILLING_WRITE).await?;
-    let (hotel, locale) = (desk.hotel.id, context.locale);
+    let hotel = desk.hotel.id;
+    let locale = context.locale;
     let mut form = Form::<NewEntry>::new(&context);
     let kinds =
         CashKind::BY_HAND.into_iter().filter(|kind| desk.hotel.takes_cash() || *kind != CashKind::CashIn);

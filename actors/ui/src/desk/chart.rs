@@ -119,8 +119,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let days = days.filter(|days| WIDTHS.contains(days)).unwrap_or(WIDTHS[1]);
     let is_near = |from: &Date| from.0.abs_diff(desk.today.0) < 20 * 366;
     let from = fields.one::<Date, Date>("from").filter(is_near).unwrap_or(desk.today.plus_days(-1));
-    let (nights, hotel, client) =
-        (Nights { from, to: from.plus_days(days - 1) }, desk.hotel.id, context.client());
+    let nights = Nights { from, to: from.plus_days(days - 1) };
+    let hotel = desk.hotel.id;
+    let client = context.client();
     let calendars = desk
         .hotel
         .room_types
@@ -222,7 +223,8 @@ fn block_lane<'a>(block: &'a Block, room_type: &RoomType, nights: Nights) -> Opt
     let remaining = block.remaining();
     let left: Vec<_> =
         nights.each().map(|night| remaining.get(&(room_type.id, night)).copied().unwrap_or(0)).collect();
-    let (name, is_tentative) = (block.details.name.as_str(), block.details.status == BlockStatus::Tentative);
+    let name = block.details.name.as_str();
+    let is_tentative = block.details.status == BlockStatus::Tentative;
     left.iter().any(|rooms| *rooms > 0).then(|| BlockLane {
         id: block.id.to_string(),
         name,
@@ -307,11 +309,14 @@ fn out_of_order(context: &PageContext, outage: &Outage) -> Cell {
 /// Places cells, which do not overlap, on the nights of the chart.
 fn lane(mut cells: Vec<(Nights, Cell)>, chart: Nights) -> Lane {
     cells.sort_by_key(|(nights, _)| nights.from);
-    let (width, mut end) = (chart.to.0 - chart.from.0 + 1, 0);
+    let width = chart.to.0 - chart.from.0 + 1;
+    let mut end = 0;
     let place = |(nights, cell)| {
         let Nights { from, to } = nights;
-        let (first, until) = (from.0 - chart.from.0, to.0 - chart.from.0 + 1);
-        let (start, gap) = (first.max(end), (first - end).max(0));
+        let first = from.0 - chart.from.0;
+        let until = to.0 - chart.from.0 + 1;
+        let start = first.max(end);
+        let gap = (first - end).max(0);
         end = until.min(width);
         Cell { gap, span: end - start, nights: (first, until), ..cell }
     };
@@ -322,7 +327,8 @@ fn lane(mut cells: Vec<(Nights, Cell)>, chart: Nights) -> Lane {
 /// The number by which an open chart notices that it is out of date.
 #[handler]
 pub(super) async fn revision(mut context: PageContext) -> Result<Response, PageError> {
-    let (hotel, call) = (context.param("hotel")?, staff(&mut context).await?);
+    let hotel = context.param("hotel")?;
+    let call = staff(&mut context).await?;
     let revision = context.find(&call, GetChartRevision { hotel }).await?;
     Ok(context.with_session(download::content("text/plain", "no-store", revision.to_string())))
 }

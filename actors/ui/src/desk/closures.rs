@@ -49,7 +49,8 @@ pub(super) struct MissingDetails {
 
 pub(super) fn missing(reservation: &Reservation) -> Option<MissingDetails> {
     let name = reservation.guest.name == reservation.source.name();
-    let (party, price) = (reservation.guests() == 1, reservation.nights().all(|night| night.price == 0));
+    let party = reservation.guests() == 1;
+    let price = reservation.nights().all(|night| night.price == 0);
     (reservation.source.is_provisional() && (name || price)).then_some(MissingDetails { name, party, price })
 }
 
@@ -93,7 +94,8 @@ pub(super) async fn tasks(
 fn task_text(context: &PageContext, task: &FeedTask) -> String {
     let periods: Vec<_> =
         task.nights.periods().iter().map(|nights| words::nights(context, *nights)).collect();
-    let (locale, nights) = (context.locale, periods.join("; "));
+    let locale = context.locale;
+    let nights = periods.join("; ");
     match task.kind {
         FeedTaskKind::Stale => text!(locale, "desk-feed-stale"),
         FeedTaskKind::UnreadableEvents => text!(locale, "desk-feed-unreadable"),

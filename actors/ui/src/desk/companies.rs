@@ -59,14 +59,17 @@ struct CompanyRow {
 #[handler]
 pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::INVOICES_READ).await?;
-    let (hotel, locale) = (desk.hotel.id, context.locale);
+    let hotel = desk.hotel.id;
+    let locale = context.locale;
     let mut form = Form::<Search>::new(&context);
     let search = form.read(&fields).ok_or(PageError::BadRequest)?;
     let (all, open) = futures::join!(
         context.find(&desk.call, ListCompanies { hotel }),
         context.find(&desk.call, GetReceivables { hotel }),
     );
-    let (all, open, wanted) = (all?, open?, gazetteer::normalize(&search.name));
+    let all = all?;
+    let open = open?;
+    let wanted = gazetteer::normalize(&search.name);
     let row = |Company { id, details, .. }: &Company| {
         let ages = open.companies.iter().find(|(company, _)| company.id == *id).map(|(_, ages)| *ages);
         CompanyRow {
@@ -103,8 +106,8 @@ template!(ReceivablesPage, "desk/companies/receivables.html");
 #[handler]
 pub(super) async fn receivables(mut context: PageContext) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::INVOICES_READ).await?;
-    let (open, locale) =
-        (context.find(&desk.call, GetReceivables { hotel: desk.hotel.id }).await?, context.locale);
+    let open = context.find(&desk.call, GetReceivables { hotel: desk.hotel.id }).await?;
+    let locale = context.locale;
     let row = |(company, own): &(Company, Ages)| {
         (href(&desk, company.id), company.details.name.clone(), ages(locale, *own, open.currency))
     };
@@ -143,7 +146,8 @@ async fn save(
     fields: &Fields,
     stored: Option<Company>,
 ) -> Result<Response, PageError> {
-    let (hotel, locale) = (desk.hotel.id, context.locale);
+    let hotel = desk.hotel.id;
+    let locale = context.locale;
     // The form of the booking that a new company is for.
     let booking = context.query().one::<ReservationId, ReservationId>("booking");
     let booking = booking.map(|id| desk.href(&format!("/bookings/{id}/company")));

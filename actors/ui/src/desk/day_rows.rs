@@ -93,7 +93,8 @@ impl Lists<'_> {
     ) -> StayList {
         let tasks = || day.audit.tasks.iter().filter(|(task, ..)| *task == kind);
         let stays = day.task_stays.iter().filter(|(task, _)| *task == kind).map(|(_, stay)| stay);
-        let (count, locale) = (tasks().count(), self.context.locale);
+        let count = tasks().count();
+        let locale = self.context.locale;
         StayList {
             id,
             title: text!(locale, title),
@@ -133,7 +134,8 @@ impl Lists<'_> {
 
     /// A list of overdue deposits has the deposit and its date in place of `due` and the stay's end, and one of disputes their state.
     fn with_booking(&self, row: StayRow, stay: &ListedStay, due: i64, task: Option<AuditTask>) -> StayRow {
-        let (locale, booking) = (self.context.locale, &stay.booking);
+        let locale = self.context.locale;
+        let booking = &stay.booking;
         let row = self.with_action(row, stay, task);
         let (due, until) = match booking.deposit.filter(|_| task == Some(AuditTask::OverdueDeposit)) {
             Some((sum, date)) => {
@@ -143,7 +145,8 @@ impl Lists<'_> {
         };
         let dispute = booking.dispute.filter(|_| task == Some(AuditTask::Dispute));
         let until = dispute.map_or(until, |state| {
-            let (sum, zone) = (format::money(locale, state.amount), &self.desk.hotel.time_zone);
+            let sum = format::money(locale, state.amount);
+            let zone = &self.desk.hotel.time_zone;
             format!("{sum} · {}", super::disputes::describe(self.context, state, zone))
         });
         StayRow {
@@ -159,7 +162,8 @@ impl Lists<'_> {
 
     /// Replaces the buttons of a row by the action of its task, or by the payment that comes before a check-out.
     fn with_action(&self, row: StayRow, stay: &ListedStay, task: Option<AuditTask>) -> StayRow {
-        let (locale, booking) = (self.context.locale, &stay.booking);
+        let locale = self.context.locale;
+        let booking = &stay.booking;
         let in_panel = |anchor: &str, key: &str| RowLink {
             href: format!("{}{anchor}", row.href),
             label: text!(locale, key),
@@ -172,8 +176,8 @@ impl Lists<'_> {
             None if all_leave && booking.due > 0 => in_panel("#bill", "desk-task-pay-and-check-out"),
             None | Some(AuditTask::OverdueArrival | AuditTask::OverdueDeparture) => return row,
             Some(AuditTask::OutdatedInvoice) => {
-                let (href, label) =
-                    (format!("{}/correction", row.href), text!(locale, "desk-correct-invoice"));
+                let href = format!("{}/correction", row.href);
+                let label = text!(locale, "desk-correct-invoice");
                 let button =
                     RowButton { href, label, kind: "", action: "", stay: None, who: row.name.clone() };
                 return StayRow { buttons: vec![button], word: String::new(), ..row };
@@ -199,8 +203,10 @@ impl Lists<'_> {
 
     /// The row above several rooms. Its buttons act on all rooms of the booking that they can.
     fn booking(&self, own: &[&ListedStay], lists_rooms: bool) -> StayRow {
-        let (locale, first) = (self.context.locale, own[0]);
-        let (href, name) = (self.href(first), &guest_texts::guest_name(locale, &first.booking.guest_name));
+        let locale = self.context.locale;
+        let first = own[0];
+        let href = self.href(first);
+        let name = &guest_texts::guest_name(locale, &first.booking.guest_name);
         let for_all = |action: DeskAction| {
             let due: Vec<_> = own.iter().filter(|stay| self.next(stay).contains(&action)).collect();
             let wanted =
@@ -228,8 +234,11 @@ impl Lists<'_> {
     }
 
     fn room(&self, stay: &ListedStay) -> StayRow {
-        let (locale, today, occupant) = (self.context.locale, self.desk.today, &stay.occupant);
-        let (href, number) = (self.href(stay), Some(occupant.stay).filter(|_| stay.booking.stays > 1));
+        let locale = self.context.locale;
+        let today = self.desk.today;
+        let occupant = &stay.occupant;
+        let href = self.href(stay);
+        let number = Some(occupant.stay).filter(|_| stay.booking.stays > 1);
         let who = match occupant.room_number.as_deref().filter(|_| number.is_some()) {
             Some(door) => text!(locale, "desk-room-number", number = door),
             None => occupant.guest_name.clone(),
@@ -301,12 +310,14 @@ impl Lists<'_> {
             DeskAction::CheckOut => ("desk-check-out", ""),
             DeskAction::NoShow => ("desk-no-show", "quiet"),
         };
-        let (href, label) = (format!("{href}/{}", actions::name(action)), text!(self.context.locale, key));
+        let href = format!("{href}/{}", actions::name(action));
+        let label = text!(self.context.locale, key);
         RowButton { href, label, kind, action: "", stay, who: who.to_owned() }
     }
 
     fn until(&self, stay: &ListedStay) -> String {
-        let (locale, nights) = (self.context.locale, stay.last_day.0.abs_diff(stay.check_in.0));
+        let locale = self.context.locale;
+        let nights = stay.last_day.0.abs_diff(stay.check_in.0);
         let last_day = format::day_month(locale, stay.last_day);
         if stay.booking.is_day_use {
             return text!(locale, "desk-day-use-date", arrive = last_day);

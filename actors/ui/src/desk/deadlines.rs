@@ -60,10 +60,13 @@ async fn show(mut context: PageContext, fields: &Fields, deadline: Deadline) -> 
     let request =
         ListDeadlines { hotel: desk.hotel.id, deadline, only_overdue: false, after, limit: ROWS_MAX };
     let found = context.find(&desk.call, request).await?;
-    let (locale, lists_options) = (context.locale, deadline == Deadline::OfOption);
+    let locale = context.locale;
+    let lists_options = deadline == Deadline::OfOption;
     let row = |(_, one): &(Position, Reservation)| {
-        let (date, stay) = (one.deadline(deadline)?, one.dates());
-        let (from, to) = (format::day(locale, stay.check_in()), format::day(locale, stay.check_out()));
+        let date = one.deadline(deadline)?;
+        let stay = one.dates();
+        let from = format::day(locale, stay.check_in());
+        let to = format::day(locale, stay.check_out());
         let amount = if lists_options { one.booked_total() } else { one.deposit_due() };
         Some(DeadlineRow {
             href: desk.href(&format!("/bookings/{}", one.id)),

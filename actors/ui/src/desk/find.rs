@@ -39,7 +39,8 @@ template!(FindPage, "desk/find.html");
 pub(super) async fn find(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
     let Search { q, after } = Form::<Search>::new(&context).read(&fields).ok_or(PageError::BadRequest)?;
-    let (hotel, locale) = (desk.hotel.id, context.locale);
+    let hotel = desk.hotel.id;
+    let locale = context.locale;
     // An id opens the booking, also one that was never confirmed.
     if let Ok(reservation) = q.to_lowercase().parse::<ReservationId>()
         && let Ok(found) = context.attempt(&desk.call, GetReservation { reservation }).await?
@@ -47,7 +48,8 @@ pub(super) async fn find(mut context: PageContext, fields: Fields) -> Result<Res
     {
         return Ok(context.redirect(&desk.href(&format!("/bookings/{reservation}"))));
     }
-    let (after, with_reservations) = (position(&after), !q.is_empty());
+    let after = position(&after);
+    let with_reservations = !q.is_empty();
     let request = ListGuests { hotel, text: q.clone(), after, limit: FOUND_MAX, with_reservations };
     let found = context.find(&desk.call, request).await?;
     let number = q.parse::<BookingNumber>().ok();

@@ -26,7 +26,8 @@ pub(super) struct ShownFinding {
 }
 
 pub(super) fn view(context: &PageContext, desk: &Desk, details: &FindingDetails) -> ShownFinding {
-    let (locale, finding) = (context.locale, &details.finding);
+    let locale = context.locale;
+    let finding = &details.finding;
     let is_lost = finding.kind == FindingKind::BookingLost;
     let key = match finding.kind {
         FindingKind::PaymentMissing | FindingKind::PaymentLost | FindingKind::ReservationDiffers => {

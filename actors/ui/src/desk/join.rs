@@ -38,7 +38,8 @@ pub(super) async fn page(mut context: PageContext, mut fields: Fields) -> Result
     // Mails have more languages than the desk.
     let language = context.locale.tag().to_owned();
     context.locale = context.locale.among(&DESK_LANGUAGES);
-    let (locale, ours) = (context.locale, context.as_ui().await?);
+    let locale = context.locale;
+    let ours = context.as_ui().await?;
     let token = &fields.one::<Text<1, 500>, String>("token").unwrap_or_default();
     let Some(link) = open_invitation(&context.site.dependencies.account_links, token) else {
         return invalid(&mut context);
@@ -48,7 +49,8 @@ pub(super) async fn page(mut context: PageContext, mut fields: Fields) -> Result
     else {
         return invalid(&mut context);
     };
-    let (mut form, desk) = (Form::<NewAccount>::new(&context), format!("/desk/{}", link.hotel));
+    let mut form = Form::<NewAccount>::new(&context);
+    let desk = format!("/desk/{}", link.hotel);
     // Of two fields with one name the first is read, so the password is checked against the invited address.
     fields.0.insert(0, ("email".to_owned(), email.clone()));
     if has_account && context.is_posted() {
@@ -73,7 +75,9 @@ pub(super) async fn page(mut context: PageContext, mut fields: Fields) -> Result
         Ok(hotel) => text!(locale, "desk-join-title", hotel = &hotel.name),
         Err(_) => text!(locale, "desk-invitation"),
     };
-    let (form, role, password_min) = (form.view(), label(locale, role), PASSWORD_CHARS_MIN);
+    let form = form.view();
+    let role = label(locale, role);
+    let password_min = PASSWORD_CHARS_MIN;
     let invitation = Some(ShownInvitation { form, token, email: &email, role, has_account, password_min });
     context.show_form(&title, &JoinPage { desk: None, invitation })
 }

@@ -252,7 +252,9 @@ async fn book(
     quote: Quote,
     override_reason: Option<String>,
 ) -> Result<Option<Response>, PageError> {
-    let (booking, locale, mode) = (form.value.clone(), context.locale, context.site.dependencies.bank.mode);
+    let booking = form.value.clone();
+    let locale = context.locale;
+    let mode = context.site.dependencies.bank.mode;
     let payment = match booking.payment {
         Payment::Deposit => DeskPayment::Deposit,
         Payment::Later => DeskPayment::AtHotel,

@@ -45,7 +45,8 @@ struct HotelMonth {
 }
 
 pub(super) async fn of_hotels(context: &PageContext, call: &Call, hotels: &[Hotel]) -> Vec<HotelOverview> {
-    let (user, mut rows) = (principal(call), Vec::new());
+    let user = principal(call);
+    let mut rows = Vec::new();
     for some in hotels.chunks(READS_MAX) {
         let mut reads = Vec::new();
         for hotel in some {
@@ -59,7 +60,9 @@ pub(super) async fn of_hotels(context: &PageContext, call: &Call, hotels: &[Hote
 
 async fn of_hotel(context: &PageContext, call: &Call, hotel: &Hotel, role: HotelRole) -> HotelOverview {
     let today = format::business_date(hotel, hotel_time::at(context, hotel.id).await);
-    let (mut work, mut month, mut is_incomplete) = (None, None, false);
+    let mut work = None;
+    let mut month = None;
+    let mut is_incomplete = false;
     if role.may(scope::DESK_WRITE) {
         let request =
             GetDay { hotel: hotel.id, date: today, lists: vec![DayList::Arrivals], tasks: Vec::new() };
@@ -80,12 +83,14 @@ async fn of_hotel(context: &PageContext, call: &Call, hotel: &Hotel, role: Hotel
         month = month_of(context, call, hotel, today).await;
         is_incomplete |= month.is_none();
     }
-    let (name, city) = (hotel.name.clone(), hotel.city.clone());
+    let name = hotel.name.clone();
+    let city = hotel.city.clone();
     HotelOverview { id: hotel.id.to_string(), name, city, work, month, is_incomplete }
 }
 
 async fn month_of(context: &PageContext, call: &Call, hotel: &Hotel, today: Date) -> Option<HotelMonth> {
-    let (locale, civil) = (context.locale, today.civil());
+    let locale = context.locale;
+    let civil = today.civil();
     let nights = Nights { from: civil.first_of_month().into(), to: civil.last_of_month().into() };
     let days = context.client().call(call, GetReport { hotel: hotel.id, nights }).await.ok()?.period.days;
     let percent =

@@ -82,12 +82,16 @@ struct PhotoEntry {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::HOTEL_WRITE).await?;
-    let (hotel, mut form) = (desk.hotel.id, Form::new(&context));
+    let hotel = desk.hotel.id;
+    let mut form = Form::new(&context);
     if let Some(PhotoChange { photo, alt_text, subject, position, action }) =
         form.submitted(&context, &fields)?
     {
-        let (client, call, expect) = (context.client(), form.keyed(&context, &desk.call), form.opened_with());
-        let (alt_text, subject) = (Some(alt_text), Some(subject.get()));
+        let client = context.client();
+        let call = form.keyed(&context, &desk.call);
+        let expect = form.opened_with();
+        let alt_text = Some(alt_text);
+        let subject = Some(subject.get());
         let changed = match action {
             Some(Action::Remove) => client.call(&call, RemovePhoto { hotel, photo, expect: None }).await,
             None => {
@@ -136,10 +140,13 @@ async fn page(
         let mut form = own.unwrap_or_else(|| Form::showing(context, stored));
         form.set_version(photo.version);
         form.offer("/subject", subjects.clone());
-        let (id, is_main, form) = (photo.id.to_string(), main == Some(photo), form.view_for(photo.id));
+        let id = photo.id.to_string();
+        let is_main = main == Some(photo);
+        let form = form.view_for(photo.id);
         Some(PhotoEntry { id, width: photo.width(), height: photo.height, position, is_main, form })
     });
-    let (photos, has_links) = (photos.collect(), !desk.hotel.photos.is_empty());
+    let photos = photos.collect();
+    let has_links = !desk.hotel.photos.is_empty();
     upload.offer("/subject", subjects);
     let page = PhotosPage { upload: upload.view(), refused, photos, max: PHOTOS_MAX, has_links };
     desk.show(context, Section::Hotel, &text!(context.locale, "desk-photos"), &page)
@@ -151,7 +158,9 @@ pub(super) async fn add(mut context: PageContext, parts: Multipart) -> Result<Re
     // Before the body is read.
     let mut desk = Desk::of(&mut context, scope::HOTEL_WRITE).await?;
     let (fields, files) = download::uploads(parts).await?;
-    let (locale, count, mut form) = (context.locale, files.len(), Form::<Subject>::new(&context));
+    let locale = context.locale;
+    let count = files.len();
+    let mut form = Form::<Subject>::new(&context);
     let subject = form.submitted(&context, &fields)?.ok_or(PageError::BadRequest)?.get();
     let mut refused = Vec::from_iter(files.is_empty().then(|| text!(locale, "desk-file-required")));
     for (name, file) in files {

@@ -74,8 +74,11 @@ struct KeptData {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::PRIVACY_WRITE).await?;
-    let (data, locale, mut form) = (context.personal_data(), context.locale, Form::new(&context));
-    let (mut found, mut kept) = (None, Vec::new());
+    let data = context.personal_data();
+    let locale = context.locale;
+    let mut form = Form::new(&context);
+    let mut found = None;
+    let mut kept = Vec::new();
     if let Some(PrivacyRequest { email, guest_id, action, confirmed }) = form.submitted(&context, &fields)? {
         // An empty address is refused beside its field.
         let person = guest_id.map_or_else(|| Person::Address(email.unwrap_or_default()), Person::Guest);

@@ -116,7 +116,9 @@ struct RatePreview {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::RATES_WRITE).await?;
-    let (hotel, client, locale) = (desk.hotel.id, context.client().clone(), context.locale);
+    let hotel = desk.hotel.id;
+    let client = context.client().clone();
+    let locale = context.locale;
     let Selection { from, room } = Form::new(&context).read(&fields).unwrap_or_default();
     let from = from.unwrap_or(desk.today);
     let on_sale: Vec<_> = desk.hotel.room_types.iter().filter(|room| room.active).collect();
@@ -141,8 +143,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let nights = Nights { from, to: from.plus_days(NIGHTS - 1) };
     let read =
         on_sale.iter().map(|room| client.call(&desk.call, GetCalendar { hotel, room_type: room.id, nights }));
-    let (mut rooms, in_blocks) =
-        (Vec::new(), client.call(&desk.call, GetBlockedRooms { hotel, nights }).await?);
+    let mut rooms = Vec::new();
+    let in_blocks = client.call(&desk.call, GetBlockedRooms { hotel, nights }).await?;
     for (one, calendar) in on_sale.iter().zip(join_all(read).await) {
         let edited = room.is_some_and(|room| room.id == one.id);
         let has_blocks = in_blocks.keys().any(|(room_type, _)| *room_type == one.id);
@@ -187,7 +189,8 @@ async fn plan(
     edit: Option<&Edit>,
 ) -> Result<Option<(RatePreview, Vec<CalendarEdit>)>, PageError> {
     let Some(edit) = edit else { return Ok(None) };
-    let (mut preview, mut edits) = (RatePreview::default(), Vec::new());
+    let mut preview = RatePreview::default();
+    let mut edits = Vec::new();
     for room in desk.hotel.room_types.iter().filter(|room| edit.concerns(room)) {
         let request = GetCalendar { hotel: desk.hotel.id, room_type: room.id, nights: edit.nights };
         let calendar = context.client().call(&desk.call, request).await;

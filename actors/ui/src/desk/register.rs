@@ -57,12 +57,15 @@ struct ListedEntry {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let (hotel, settings, locale) = (desk.hotel.id, desk.hotel.guest_register, context.locale);
+    let hotel = desk.hotel.id;
+    let settings = desk.hotel.guest_register;
+    let locale = context.locale;
     let month =
         Period { from: desk.today.civil().first_of_month().into(), to: desk.today, ..Period::blank() };
     let mut form = Form::showing(&context, month.clone());
     let period = if fields.has("from") { form.read(&fields) } else { Some(month) };
-    let (mut entries, mut query) = (Vec::new(), String::new());
+    let mut entries = Vec::new();
+    let mut query = String::new();
     if let Some(Period { from, to, after, reservation, stay, csv }) = period {
         let arrivals = Nights { from, to };
         query = format!("?from={from}&to={to}");

@@ -96,17 +96,20 @@ struct ChartBar {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::REPORTS_READ).await?;
-    let (periods, locale) = (periods(desk.today), context.locale);
+    let periods = periods(desk.today);
+    let locale = context.locale;
     let month = Period { from: periods[0].1.from, to: periods[0].1.to, file: None };
     let mut form = Form::showing(&context, month.clone());
     let period = if fields.has("from") { form.read(&fields) } else { Some(month) };
-    let (mut shown_nights, mut shown) = (None, None);
+    let mut shown_nights = None;
+    let mut shown = None;
     if let Some(Period { from, to, file }) = period {
         let nights = Nights { from, to };
         let found = context.client().call(&desk.call, GetReport { hotel: desk.hotel.id, nights }).await;
         if let Some(comparison) = form.outcome(found)? {
             let word = |english: &str| spreadsheets::file_word(locale, english);
-            let (name, file) = (format!("{}-{from}-{to}", word("report")), file.unwrap_or_default());
+            let name = format!("{}-{from}-{to}", word("report"));
+            let file = file.unwrap_or_default();
             if let Some(subject) = Subject::ALL.into_iter().find(|subject| subject.as_str() == file) {
                 let bytes = report::csv(Some(locale), &comparison, subject).into();
                 let csv = Csv { name: format!("{name}-{}.csv", word(&file)), bytes };
@@ -199,7 +202,8 @@ fn chart(
     exact: &dyn Fn(i64) -> String,
     whole: &dyn Fn(i64) -> String,
 ) -> Chart {
-    let ((width, height, left), by_month) = (PLOT, report::is_by_month(&comparison.period.days));
+    let (width, height, left) = PLOT;
+    let by_month = report::is_by_month(&comparison.period.days);
     let [now, before] =
         [&comparison.period, &comparison.last_year].map(|one| report::steps(&one.days, by_month));
     let highest = now.iter().chain(&before).map(|(_, sum)| of(*sum)).fold(1_000, i64::max);
@@ -210,7 +214,8 @@ fn chart(
     let y = |value: i64| (height - height * value.max(0) as f64 / top as f64).round();
     let label: fn(Locale, Date) -> String = if by_month { format::month } else { format::day_month };
     let bar = |(index, &(date, sum)): (usize, &ReportDay)| {
-        let (x, value) = (left + step * index as f64, of(sum));
+        let x = left + step * index as f64;
+        let value = of(sum);
         ChartBar {
             x: (x + step * 0.12).round(),
             y: y(value),

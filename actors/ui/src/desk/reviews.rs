@@ -105,7 +105,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 #[handler]
 pub(super) async fn pending(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let call = staff(&mut context).await?;
-    let (mut form, empty) = (Form::new(&context), Form::new(&context));
+    let mut form = Form::new(&context);
+    let empty = Form::new(&context);
     if let Some(Decision { review, publish, reason }) = form.submitted(&context, &fields)? {
         let done = if publish { "desk-review-published" } else { "desk-review-rejected" };
         let request = ModerateReview { review, rejected_because: reason.filter(|_| !publish) };

@@ -50,7 +50,9 @@ struct Door {
 pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let needed = if context.is_posted() { scope::HOTEL_WRITE } else { scope::DESK_WRITE };
     let desk = Desk::of(&mut context, needed).await?;
-    let (locale, mut form, empty) = (context.locale, Form::<NewRooms>::new(&context), Form::new(&context));
+    let locale = context.locale;
+    let mut form = Form::<NewRooms>::new(&context);
+    let empty = Form::new(&context);
     if let Some(new) = form.submitted(&context, &fields)? {
         let rooms = numbers(&new.numbers).into_iter().map(|number| (number, new.room_type)).collect();
         let call = form.keyed(&context, &desk.call);
@@ -69,10 +71,8 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
     };
     let groups = desk.hotel.room_types.iter().filter_map(|one| {
         let rooms: Vec<_> = all.iter().filter(|status| status.room.room_type == one.id).map(door).collect();
-        let (id, form) = (
-            one.id.to_string(),
-            if form.value.room_type == one.id { &form } else { &empty }.view_for(one.id),
-        );
+        let id = one.id.to_string();
+        let form = if form.value.room_type == one.id { &form } else { &empty }.view_for(one.id);
         (one.active || !rooms.is_empty()).then_some(RoomGroup {
             id,
             name: &one.name,
@@ -119,7 +119,10 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let room = context.param("room").ok();
     let found = desk.rooms(&context).await?.into_iter().find(|status| room == Some(status.room.id));
     let stored = found.ok_or(PageError::NotFound)?.room;
-    let (hotel, room, client, locale) = (desk.hotel.id, stored.id, context.client().clone(), context.locale);
+    let hotel = desk.hotel.id;
+    let room = stored.id;
+    let client = context.client().clone();
+    let locale = context.locale;
     let href = desk.href(&format!("/rooms/{room}"));
     let mut outage =
         Form::showing(&context, OutageInput { from: desk.today, to: desk.today, reason: String::new() });
@@ -152,7 +155,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
                 .then(|| ("desk-room-out-of-order", href.clone()));
         }
     } else if let Some(RoomInput { number, room_type }) = details.submitted(&context, &fields)? {
-        let (call, expect) = (details.keyed(&context, &desk.call), details.opened_with());
+        let call = details.keyed(&context, &desk.call);
+        let expect = details.opened_with();
         let (result, success) = if fields.has("remove") {
             (
                 client.call(&call, RemoveRoom { hotel, room, expect: None }).await,

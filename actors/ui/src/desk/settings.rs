@@ -40,7 +40,9 @@ struct Settings {
 
 impl Settings {
     fn editor(&self) -> Editor<'_> {
-        let (context, call, input) = (&self.context, &self.desk.call, HotelInput::of(&self.stored.hotel));
+        let context = &self.context;
+        let call = &self.desk.call;
+        let input = HotelInput::of(&self.stored.hotel);
         Editor { context, call, fields: &self.fields, stored: Some(&self.stored), input }
     }
 
@@ -69,7 +71,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let stored = ManagedHotel { hotel: desk.hotel.clone(), version: desk.version, updated_at: context.now };
     let [subject, entry] = ["subject", "entry"].map(|name| context.param::<String>(name).ok());
     let mut settings = Settings { context, desk, stored, fields };
-    let (hotel, locale) = (&settings.stored.hotel, settings.context.locale);
+    let hotel = &settings.stored.hotel;
+    let locale = settings.context.locale;
     let sold = hotel.room_types.iter().filter(|one| one.active);
     let room_types = sold.map(|one| (one.name.clone(), one.id.to_string())).collect();
     let room_type = hotel.room_types.iter().find(|one| Some(one.id.to_string()) == entry);
@@ -122,11 +125,12 @@ template!(WebsitePage, "desk/website.html");
 
 /// The colour, the logo, and the link and the widget for the hotel's other sites. The logo is uploaded like a photo.
 async fn website(settings: Settings) -> Result<Response, PageError> {
-    let (context, hotel) = (&settings.context, settings.stored.hotel.clone());
+    let context = &settings.context;
+    let hotel = settings.stored.hotel.clone();
     let photos = context.client().call(&settings.desk.call, ListPhotos { hotel: hotel.id }).await?;
     let logo = photos.iter().find(|photo| photo.subject == PhotoSubject::Logo);
-    let (logo, path) =
-        (logo.map(|logo| (logo.id.to_string(), logo.path(logo.width()))), format!("/hotels/{}", hotel.id));
+    let logo = logo.map(|logo| (logo.id.to_string(), logo.path(logo.width())));
+    let path = format!("/hotels/{}", hotel.id);
     let url = format!("{}{path}", context.site.dependencies.public_url);
     let value = Website {
         has_colour: hotel.colour.is_some(),
@@ -176,7 +180,8 @@ template!(TranslationsPage, "desk/translations.html");
 
 /// The hotel's texts in the language `to`.
 async fn translations(settings: Settings) -> Result<Response, PageError> {
-    let (hotel, all) = (&settings.stored.hotel, language::Language::ALL);
+    let hotel = &settings.stored.hotel;
+    let all = language::Language::ALL;
     let codes = || all.into_iter().map(language::Language::code);
     let other = codes().find(|code| Some(*code) != hotel.language.as_deref());
     let asked = settings.fields.one::<domain::input::Language, String>("to");
@@ -198,7 +203,8 @@ async fn translations(settings: Settings) -> Result<Response, PageError> {
     };
     let value =
         Translations { language: hotel.language.clone(), lines: (0..).zip(&originals).map(line).collect() };
-    let (mut form, current) = (Form::showing(&settings.context, value), texts.len());
+    let mut form = Form::showing(&settings.context, value);
+    let current = texts.len();
     form.offer("/language", all.map(|one| Choice::new(one.code(), one.name())));
     let saved =
         settings.editor().submit("translations", form, |Translations { language, lines }, form, edit| {

@@ -65,7 +65,9 @@ pub(super) fn label(locale: Locale, role: HotelRole) -> String {
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
     let usual = NewInvitation { email: String::new(), role: HotelRole::Receptionist };
-    let (hotel, locale, mut form) = (desk.hotel.id, context.locale, Form::showing(&context, usual));
+    let hotel = desk.hotel.id;
+    let locale = context.locale;
+    let mut form = Form::showing(&context, usual);
     if let Some(NewInvitation { email, role }) = form.submitted(&context, &fields)? {
         let request = InviteStaff { hotel, email: email.clone(), role };
         let sent = context.client().call(&form.keyed(&context, &desk.call), request).await;
@@ -111,7 +113,9 @@ pub(super) async fn change_role(mut context: PageContext, fields: Fields) -> Res
 pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let Removal { user, email } = Form::of_button(&context, &fields)?;
     let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
-    let (client, call, hotel) = (context.client(), &desk.call, desk.hotel.id);
+    let client = context.client();
+    let call = &desk.call;
+    let hotel = desk.hotel.id;
     let (removed, done) = match user {
         Some(user) => (client.call(call, RemoveStaff { hotel, user }).await, "desk-role-revoked"),
         None => (client.call(call, RevokeInvitation { hotel, email }).await, "desk-invitation-revoked"),

@@ -71,7 +71,8 @@ async fn hotels(
         wanted.is_empty()
             || [&hotel.name, &hotel.city].iter().any(|text| language::folded(text).contains(&wanted))
     };
-    let (mut found, mut after) = (Vec::new(), None);
+    let mut found = Vec::new();
+    let mut after = None;
     while found.len() <= SHOWN_MAX {
         let request = ListManagedHotels { after, limit: REPLY_MAX };
         let replies =

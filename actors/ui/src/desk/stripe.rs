@@ -35,8 +35,9 @@ struct ShownAccount {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::BANK_DETAILS_WRITE).await?;
-    let (hotel, locale, mut form) =
-        (desk.hotel.id, context.locale, Form::<StripeAccountUpdate>::new(&context));
+    let hotel = desk.hotel.id;
+    let locale = context.locale;
+    let mut form = Form::<StripeAccountUpdate>::new(&context);
     if let Some(update) = form.submitted(&context, &fields)? {
         let vault = &*context.site.dependencies.key_vault;
         let set = stripe_account::set(context.client(), &desk.call, vault, hotel, update).await;

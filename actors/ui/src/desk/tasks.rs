@@ -105,7 +105,9 @@ struct OverbookedPeriod {
 }
 
 pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: &OtherTasks) -> Result<Tasks, PageError> {
-    let (context, desk, audit) = (lists.context, lists.desk, &day.audit);
+    let context = lists.context;
+    let desk = lists.desk;
+    let audit = &day.audit;
     let feeds = closures::tasks(context, desk, &audit.feed_tasks).await?;
     let of_kinds =
         KINDS.into_iter().map(|(kind, id, title, hint)| lists.of_tasks(id, day, kind, title, hint));

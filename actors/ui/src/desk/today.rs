@@ -100,10 +100,11 @@ struct FreeNight {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let mut desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let (date, locale) = (fields.one::<Date, Date>("date").unwrap_or(desk.today), context.locale);
+    let date = fields.one::<Date, Date>("date").unwrap_or(desk.today);
+    let locale = context.locale;
     let is_today = date == desk.today;
-    let (mut lists, mut tasks) =
-        (vec![DayList::Arrivals, DayList::Departures, DayList::Overnight], Vec::new());
+    let mut lists = vec![DayList::Arrivals, DayList::Departures, DayList::Overnight];
+    let mut tasks = Vec::new();
     if is_today {
         lists.push(DayList::NoShows);
         tasks.extend(tasks::KINDS.map(|(kind, ..)| kind));
@@ -115,15 +116,19 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         free_rooms(&context, &desk, date),
         acted_on(&context, &desk, &fields),
     );
-    let (doors, day, mut done) = (doors?, day?, None);
+    let doors = doors?;
+    let day = day?;
+    let mut done = None;
     if let Some(reservation) = acted {
-        let (opened, stay) = (Opened { desk, reservation }, fields.one::<StayNumber, u16>("stay"));
+        let opened = Opened { desk, reservation };
+        let stay = fields.one::<StayNumber, u16>("stay");
         done = Actions { context: &context, opened: &opened, doors: &doors }.done(stay);
         desk = opened.desk;
     }
     let rows = Lists { context: &context, desk: &desk, doors: &doors };
     let tasks = if is_today { Some(tasks::view(&rows, &day, &others).await?) } else { None };
-    let ((sums, lists), day_end) = (sections(&rows, &day, date), desk.hotel.times.day_end.to_string());
+    let (sums, lists) = sections(&rows, &day, date);
+    let day_end = desk.hotel.times.day_end.to_string();
     let page =
         TodayPage { day: DayChoice::new(&context, &desk, date), done, tasks, day_end, sums, lists, free };
     let title = if is_today { text!(locale, "desk-today") } else { format::day(locale, date) };
@@ -132,7 +137,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 
 /// The figures and the lists of a date.
 fn sections(lists: &Lists<'_>, day: &Day, date: Date) -> ([Sum; 3], Vec<StayList>) {
-    let (locale, is_today) = (lists.context.locale, date == lists.desk.today);
+    let locale = lists.context.locale;
+    let is_today = date == lists.desk.today;
     let stays = |wanted: DayList| {
         day.lists.iter().filter(move |(list, _)| *list == wanted).flat_map(|(_, stays)| stays)
     };

@@ -10,7 +10,8 @@ use super::{opening, roof};
 
 /// Draws the building with its left wall at `x`, standing on `street`.
 pub(super) fn draw(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Light, x: f32, street: f32) {
-    let (w, top) = (style.width(), street - style.eaves());
+    let w = style.width();
+    let top = street - style.eaves();
     let wall = light.on(style.wall);
     roof::behind(canvas, rng, style, light, x, top);
     canvas.rect(x, top, w, style.eaves(), wall);
@@ -32,7 +33,9 @@ pub(super) fn draw(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Li
 }
 
 fn quoins(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32, street: f32) {
-    let (fill, mut y, mut long) = (light.on(style.trim.mix(style.wall, 0.35)), top + 4.0, true);
+    let fill = light.on(style.trim.mix(style.wall, 0.35));
+    let mut y = top + 4.0;
+    let mut long = true;
     while y + 8.0 < street {
         let width = if long { 9.0 } else { 6.0 };
         canvas.rect(x, y, width, 7.0, fill);

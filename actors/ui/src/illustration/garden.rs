@@ -28,13 +28,15 @@ pub(super) fn tree(
 }
 
 fn palm(canvas: &mut Canvas, rng: &mut Rng, tone: &dyn Fn(u32) -> Colour, x: f32, street: f32) {
-    let (h, lean) = (rng.between(86.0, 130.0), rng.between(-16.0, 16.0));
+    let h = rng.between(86.0, 130.0);
+    let lean = rng.between(-16.0, 16.0);
     canvas.stroke(
         &format!("M{x:.0} {street:.0}q{:.0} {:.0} {lean:.0} {:.0}", lean * 0.1, -h * 0.6, -h),
         4.6,
         tone(0x8f_7152),
     );
-    let (cx, cy) = (x + lean, street - h);
+    let cx = x + lean;
+    let cy = street - h;
     for (dx, dy) in [
         (-36.0, 6.0),
         (-30.0, -14.0),
@@ -63,7 +65,8 @@ fn palm(canvas: &mut Canvas, rng: &mut Rng, tone: &dyn Fn(u32) -> Colour, x: f32
 }
 
 fn round(canvas: &mut Canvas, rng: &mut Rng, tone: &dyn Fn(u32) -> Colour, x: f32, street: f32) {
-    let (h, r) = (rng.between(58.0, 92.0), rng.between(19.0, 27.0));
+    let h = rng.between(58.0, 92.0);
+    let r = rng.between(19.0, 27.0);
     let greens = rng.pick(&[
         [0x5f_8a5c, 0x6f_9a66, 0x4f_7850],
         [0x7c_975a, 0x8e_a863, 0x6a_844c],
@@ -77,7 +80,8 @@ fn round(canvas: &mut Canvas, rng: &mut Rng, tone: &dyn Fn(u32) -> Colour, x: f3
 }
 
 fn cypress(canvas: &mut Canvas, rng: &mut Rng, tone: &dyn Fn(u32) -> Colour, x: f32, street: f32) {
-    let (h, r) = (rng.between(84.0, 140.0), rng.between(9.0, 13.0));
+    let h = rng.between(84.0, 140.0);
+    let r = rng.between(9.0, 13.0);
     canvas.rect(x - 2.0, street - 10.0, 4.0, 10.0, tone(0x6b_5544));
     canvas.path(
         &format!("M{x:.1} {:.1}q{:.1} {:.1} {r:.1} {:.1}q0 10 {:.1} 10q-{r:.1} 0 -{r:.1} -10q0 -{:.1} {r:.1} -{:.1}z", street - h, r, h * 0.4, h - 16.0, -r, h * 0.5, h - 16.0),
@@ -89,18 +93,21 @@ fn cypress(canvas: &mut Canvas, rng: &mut Rng, tone: &dyn Fn(u32) -> Colour, x: 
 }
 
 fn umbrella_pine(canvas: &mut Canvas, rng: &mut Rng, tone: &dyn Fn(u32) -> Colour, x: f32, street: f32) {
-    let (h, r) = (rng.between(96.0, 126.0), rng.between(30.0, 42.0));
+    let h = rng.between(96.0, 126.0);
+    let r = rng.between(30.0, 42.0);
     canvas.stroke(&format!("M{x:.0} {street:.0}q4 {:.0} -2 {:.0}", -h * 0.5, -h), 4.4, tone(0x7d_5c46));
     canvas.ellipse(x - 2.0, street - h, r, r * 0.36, tone(0x4d_7350));
     canvas.ellipse(x - 6.0, street - h - 6.0, r * 0.7, r * 0.28, tone(0x60_8859));
 }
 
 fn fir(canvas: &mut Canvas, rng: &mut Rng, tone: &dyn Fn(u32) -> Colour, x: f32, street: f32) {
-    let (h, r) = (rng.between(80.0, 132.0), rng.between(19.0, 26.0));
+    let h = rng.between(80.0, 132.0);
+    let r = rng.between(19.0, 26.0);
     canvas.rect(x - 2.5, street - 12.0, 5.0, 12.0, tone(0x5f_4a3c));
     for tier in 0..4 {
         let share = tier as f32 / 4.0;
-        let (y, half) = (street - 10.0 - h * share * 0.72, r * (1.0 - share * 0.72));
+        let y = street - 10.0 - h * share * 0.72;
+        let half = r * (1.0 - share * 0.72);
         canvas.poly(
             &[(x - half, y), (x, y - h * 0.36), (x + half, y)],
             tone([0x3b_5c50, 0x42_6658, 0x4a_7060, 0x53_7a68][tier]),

@@ -109,7 +109,9 @@ impl Light {
     fn clouds(&self, canvas: &mut Canvas, rng: &mut Rng, w: f32, h: f32) {
         let fill = self.sky[2].lighter(0.55);
         for _ in 0..(w / 260.0).ceil() as usize {
-            let (x, y, s) = (rng.between(0.0, w), h * rng.between(0.08, 0.42), rng.between(0.6, 1.25));
+            let x = rng.between(0.0, w);
+            let y = h * rng.between(0.08, 0.42);
+            let s = rng.between(0.6, 1.25);
             canvas.faint(0.7, |canvas| {
                 canvas.plate(x - 46.0 * s, y, 92.0 * s, 11.0 * s, 5.5 * s, fill);
                 canvas.plate(x - 24.0 * s, y - 8.0 * s, 54.0 * s, 16.0 * s, 8.0 * s, fill);
@@ -119,7 +121,8 @@ impl Light {
 
     fn birds(&self, canvas: &mut Canvas, rng: &mut Rng, x: f32, y: f32) {
         for _ in 0..3 {
-            let (x, y) = (x + rng.between(-30.0, 30.0), y + rng.between(-12.0, 12.0));
+            let x = x + rng.between(-30.0, 30.0);
+            let y = y + rng.between(-12.0, 12.0);
             canvas.stroke(&format!("M{x:.0} {y:.0}q4 -5 7 0q3 -5 7 0"), 1.2, self.on(Colour::of(0x5c_6468)));
         }
     }

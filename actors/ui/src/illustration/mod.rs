@@ -51,8 +51,9 @@ impl Scene {
     /// Draws the picture as an SVG document.
     pub fn draw(&self) -> String {
         let (w, h) = if self.wide { (1280.0, 420.0) } else { (640.0, 400.0) };
-        let (light, climate, size) =
-            (Light::at(self.hour), Climate::at(self.latitude), Size::of(self.population));
+        let light = Light::at(self.hour);
+        let climate = Climate::at(self.latitude);
+        let size = Size::of(self.population);
         let terrain = Terrain { width: w, street: h - 34.0, climate };
         let style = Style::of(&mut Rng::of(self.id, 1), self.stars, climate);
         let mut around = Rng::of(self.id, 2);

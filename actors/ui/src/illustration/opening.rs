@@ -122,8 +122,11 @@ pub(super) fn glass(canvas: &mut Canvas, light: &Light, x: f32, y: f32, w: f32, 
 
 /// Draws an iron balcony in front of a window.
 pub(super) fn balcony(canvas: &mut Canvas, style: &Style, light: &Light, middle: f32, sill: f32) {
-    let (w, h) = (style.bay * 0.74, 11.0);
-    let (x, y, iron) = (middle - w / 2.0, sill - h + 4.0, light.on(IRON));
+    let w = style.bay * 0.74;
+    let h = 11.0;
+    let x = middle - w / 2.0;
+    let y = sill - h + 4.0;
+    let iron = light.on(IRON);
     let bars = (w / 3.6) as usize;
     let mut data = format!("M{x:.1} {y:.1}h{w:.1}");
     for bar in 0..=bars {
@@ -163,20 +166,24 @@ pub(super) fn shop_window(
     street: f32,
     lit: bool,
 ) {
-    let (w, h) = (style.bay * 0.68, style.ground_height - 24.0);
-    let (x, y) = (middle - w / 2.0, street - 11.0 - h);
+    let w = style.bay * 0.68;
+    let h = style.ground_height - 24.0;
+    let x = middle - w / 2.0;
+    let y = street - 11.0 - h;
     canvas.rect(x - 2.6, y - 2.6, w + 5.2, h + 5.2, light.on(style.accent));
     glass(canvas, light, x, y, w, h, lit);
 }
 
 /// Draws a striped awning.
 pub(super) fn awning(canvas: &mut Canvas, style: &Style, light: &Light, middle: f32, y: f32) {
-    let (w, stripes) = (style.bay * 0.84, 6);
+    let w = style.bay * 0.84;
+    let stripes = 6;
     let x = middle - w / 2.0;
     let step = w / stripes as f32;
     for stripe in 0..stripes {
         let fill = if stripe % 2 == 0 { style.accent.lighter(0.08) } else { Colour::of(0xf6_ecd9) };
-        let (from, inset) = (x + step * stripe as f32, 4.0);
+        let from = x + step * stripe as f32;
+        let inset = 4.0;
         let lean = |at: f32| at + (middle - at) / (w / 2.0) * inset;
         canvas.path(
             &format!(
@@ -202,7 +209,8 @@ pub(super) fn arch_window(
     street: f32,
     lit: bool,
 ) {
-    let (w, h) = (style.bay * 0.56, style.ground_height - 15.0);
+    let w = style.bay * 0.56;
+    let h = style.ground_height - 15.0;
     canvas.arch(middle - w / 2.0 - 3.0, street - 7.0 - h - 3.0, w + 6.0, h + 3.0, light.on(style.trim));
     canvas.arch(middle - w / 2.0, street - 7.0 - h, w, h, if lit { LAMP } else { light.glass() });
     let bar = light.on(style.trim);
@@ -219,8 +227,10 @@ pub(super) fn parlour_window(
     street: f32,
     lit: bool,
 ) {
-    let (w, h) = (style.bay * 0.46, style.ground_height - 24.0);
-    let (x, y) = (middle - w / 2.0, street - 13.0 - h);
+    let w = style.bay * 0.46;
+    let h = style.ground_height - 24.0;
+    let x = middle - w / 2.0;
+    let y = street - 13.0 - h;
     canvas.rect(x - 3.0, y - 3.0, w + 6.0, h + 5.0, light.on(style.trim));
     glass(canvas, light, x, y, w, h, lit);
     canvas.rect(x, y + h * 0.34, w, 1.2, light.on(style.trim));
@@ -229,12 +239,14 @@ pub(super) fn parlour_window(
 
 /// Draws the entrance. It is lit when lamps are on.
 pub(super) fn door(canvas: &mut Canvas, style: &Style, light: &Light, middle: f32, street: f32) {
-    let (w, h) = (style.bay * 0.5, style.ground_height - 10.0);
+    let w = style.bay * 0.5;
+    let h = style.ground_height - 10.0;
     let top = street - 4.0 - h;
     canvas.arch(middle - w / 2.0 - 4.0, top - 4.0, w + 8.0, h + 4.0, light.on(style.trim));
     canvas.arch(middle - w / 2.0, top, w, h, if light.lamps { LAMP } else { light.glass() });
     let leaf = light.on(style.accent);
-    let (y, rest) = (top + w * 0.5, h - w * 0.5);
+    let y = top + w * 0.5;
+    let rest = h - w * 0.5;
     canvas.rect(middle - w / 2.0, y, w, rest, leaf);
     let pane = if light.lamps { Colour::of(0xff_e2a4) } else { light.glass().lighter(0.1) };
     for x in [middle - w * 0.40, middle + w * 0.1] {

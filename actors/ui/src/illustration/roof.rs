@@ -49,19 +49,22 @@ fn cornice(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32) 
 fn flag(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, base: f32, index: usize) {
     canvas.rect(x, base - 30.0, 1.6, 32.0, light.on(Colour::of(0x6a_625a)));
     let fill = if index == 1 { Colour::of(0xf3_e9d4) } else { style.accent };
-    let (x, y) = (x + 1.6, base - 29.0);
+    let x = x + 1.6;
+    let y = base - 29.0;
     canvas.path(&format!("M{x:.0} {y:.0}q5 -3 10 0t9 0v11q-5 2.5 -9.5 0t-9.5 0z"), light.on(fill));
 }
 
 fn mansard(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Light, x: f32, top: f32) {
-    let (w, slate) = (style.width(), light.on(style.roofing));
+    let w = style.width();
+    let slate = light.on(style.roofing);
     canvas
         .poly(&[(x - 4.0, top), (x + 9.0, top - 44.0), (x + w - 9.0, top - 44.0), (x + w + 4.0, top)], slate);
     canvas.rect(x + 7.0, top - 46.0, w - 14.0, 3.0, light.on(style.roofing.darker(0.25)));
     cornice(canvas, style, light, x, top);
     for bay in 0..style.bays {
         let middle = x + Style::MARGIN + (bay as f32 + 0.5) * style.bay;
-        let (width, lit) = (19.0, rng.chance(light.lit * 0.8));
+        let width = 19.0;
+        let lit = rng.chance(light.lit * 0.8);
         canvas.poly(
             &[(middle - width * 0.62, top - 30.0), (middle, top - 39.0), (middle + width * 0.62, top - 30.0)],
             light.on(style.trim),
@@ -84,7 +87,8 @@ fn hip(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32) {
     );
     for row in 1..4 {
         let share = row as f32 / 4.0;
-        let (inset, y) = (42.0 * share, top + 2.0 - 36.0 * share);
+        let inset = 42.0 * share;
+        let y = top + 2.0 - 36.0 * share;
         canvas.faint(0.35, |canvas| {
             canvas.rect(
                 x - 12.0 + inset,
@@ -123,7 +127,8 @@ fn pediment(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32)
 
 fn balustrade(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32) {
     let w = style.width();
-    let (trim, shade) = (light.on(style.trim), light.on(style.trim.darker(0.2)));
+    let trim = light.on(style.trim);
+    let shade = light.on(style.trim.darker(0.2));
     canvas.rect(x, top - 20.0, w, 3.5, trim);
     let count = (w / 9.0) as usize;
     for index in 0..=count {
@@ -144,7 +149,9 @@ fn balustrade(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f3
 }
 
 fn stepped(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32) {
-    let (w, steps, rise) = (style.width(), 5, style.width() * 0.34);
+    let w = style.width();
+    let steps = 5;
+    let rise = style.width() * 0.34;
     for step in 0..steps {
         let share = step as f32 / steps as f32;
         let inset = w * 0.46 * share;
@@ -159,7 +166,8 @@ fn stepped(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32) 
 }
 
 fn gable(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32) {
-    let (w, rise) = (style.width(), style.width() * 0.36);
+    let w = style.width();
+    let rise = style.width() * 0.36;
     let middle = x + w / 2.0;
     canvas.poly(&[(x, top + 1.0), (middle, top - rise), (x + w, top + 1.0)], light.on(style.wall));
     let edge = light.on(style.roofing);
@@ -191,7 +199,8 @@ fn tower(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Light, x: f3
     let left = rng.chance(0.5);
     let w = style.width();
     hip(canvas, style, light, x, top);
-    let (wide, tall) = (style.bay + 14.0, 34.0);
+    let wide = style.bay + 14.0;
+    let tall = 34.0;
     let tx = if left { x - 6.0 } else { x + w - wide + 6.0 };
     canvas.rect(tx, top - tall, wide, tall + 12.0, light.on(style.wall.lighter(0.1)));
     canvas.faint(0.08, |canvas| {
@@ -238,7 +247,8 @@ fn terrace(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Light, x: 
             light.on(Colour::of(green)),
         );
     }
-    let (px, beam) = (x + w * rng.pick(&[0.12, 0.5]), light.on(Colour::of(0x8b_6a4c)));
+    let px = x + w * rng.pick(&[0.12, 0.5]);
+    let beam = light.on(Colour::of(0x8b_6a4c));
     for post in 0..4 {
         canvas.rect(px + post as f32 * 26.0, top - 30.0, 2.6, 30.0, beam);
     }

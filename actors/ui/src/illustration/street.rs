@@ -10,7 +10,9 @@ use super::{building, garden};
 /// A long street of hotels of all climates at an hour of the day, 1920 × 860 units. The sky leaves space for the text of the
 /// home page. A phone shows no more than the middle, which is a smaller picture.
 pub fn skyline(hour: u8, narrow: bool) -> String {
-    let (w, h, seed) = (1920.0, 860.0, 0x00a0_be46e);
+    let w = 1920.0;
+    let h = 860.0;
+    let seed = 0x00a0_be46e;
     let light = Light::at(hour);
     let shown = if narrow { 720.0 } else { w };
     let mut canvas = Canvas::view((w - shown) / 2.0, 0.0, shown, h);
@@ -43,8 +45,12 @@ pub fn skyline(hour: u8, narrow: bool) -> String {
 
 /// A small street of a city, 480 × 240 units, from the city's id, latitude and population.
 pub fn vignette(city: u64, latitude: f32, population: u32, hour: u8) -> String {
-    let (w, h, id) = (480.0, 240.0, u128::from(city).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835));
-    let (light, climate, size) = (Light::at(hour), Climate::at(latitude), Size::of(population));
+    let w = 480.0;
+    let h = 240.0;
+    let id = u128::from(city).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835);
+    let light = Light::at(hour);
+    let climate = Climate::at(latitude);
+    let size = Size::of(population);
     let mut canvas = Canvas::new(w, h);
     let terrain = Terrain { width: w, street: h - 20.0, climate };
     light.draw_sky(&mut canvas, &mut Rng::of(id, 3), w, h);

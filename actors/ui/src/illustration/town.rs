@@ -96,10 +96,12 @@ fn hills(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, hi
         Climate::Temperate => 0x86_a274,
         Climate::Northern => 0x6f_8f80,
     };
-    let (mut x, mut data) = (0.0, format!("M0 {:.0}V{:.0}", terrain.street, terrain.street - high * 0.6));
+    let mut x = 0.0;
+    let mut data = format!("M0 {:.0}V{:.0}", terrain.street, terrain.street - high * 0.6);
     while x < terrain.width {
         let step = rng.between(110.0, 190.0);
-        let (rise, end) = (rng.between(0.7, 1.25) * high, rng.between(0.4, 0.8) * high);
+        let rise = rng.between(0.7, 1.25) * high;
+        let end = rng.between(0.4, 0.8) * high;
         data.push_str(&format!(
             "Q{:.0} {:.0} {:.0} {:.0}",
             x + step / 2.0,
@@ -125,10 +127,12 @@ const WALLS: [u32; 8] =
 
 fn window_grid(canvas: &mut Canvas, rng: &mut Rng, light: &Light, area: [f32; 4], far: f32) {
     let [x, y, w, h] = area;
-    let (columns, rows) = ((w / 19.0) as usize, (h / 27.0) as usize);
+    let columns = (w / 19.0) as usize;
+    let rows = (h / 27.0) as usize;
     let dark = light.glass().mix(light.sky[2], far * 0.8);
     let lit = Colour::of(0xff_cf80).mix(light.sky[2], far * 0.5);
-    let (mut awake, mut asleep) = (Vec::new(), Vec::new());
+    let mut awake = Vec::new();
+    let mut asleep = Vec::new();
     for row in 0..rows {
         for column in 0..columns {
             let side = if rng.chance(light.lit * 0.8) { &mut awake } else { &mut asleep };
@@ -152,11 +156,13 @@ fn terraced(
     let far = 0.36;
     let mut x = -rng.between(0.0, 40.0);
     while x < terrain.width {
-        let (w, h) = (rng.between(62.0, 104.0), rng.between(high.0, high.1));
+        let w = rng.between(62.0, 104.0);
+        let h = rng.between(high.0, high.1);
         let hidden = x > free.0 - 4.0 && x + w < free.1 + 4.0;
-        let (wall, roof) =
-            (Colour::of(rng.pick(&WALLS)), Colour::of(rng.pick(&[0x7a_6a64, 0xa9_6a50, 0x66_7078])));
-        let (kind, y) = (rng.below(3), terrain.street - h);
+        let wall = Colour::of(rng.pick(&WALLS));
+        let roof = Colour::of(rng.pick(&[0x7a_6a64, 0xa9_6a50, 0x66_7078]));
+        let kind = rng.below(3);
+        let y = terrain.street - h;
         if !hidden {
             match kind {
                 0 => canvas
@@ -193,8 +199,8 @@ fn cottages(
             rng.between(free.1 + 24.0, terrain.width - w + 30.0)
         };
         let h = high * rng.between(0.62, 1.0);
-        let (wall, roof) =
-            (Colour::of(rng.pick(&WALLS)), Colour::of(rng.pick(&[0xa9_6a50, 0x8a_5f4c, 0x66_6a6c])));
+        let wall = Colour::of(rng.pick(&WALLS));
+        let roof = Colour::of(rng.pick(&[0xa9_6a50, 0x8a_5f4c, 0x66_6a6c]));
         let y = terrain.street - h;
         canvas.poly(
             &[(x - 7.0, y + 2.0), (x + w / 2.0, y - w * 0.4), (x + w + 7.0, y + 2.0)],
@@ -213,7 +219,8 @@ fn steeple(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, 
     } else {
         free.1 + (terrain.width - free.1) * rng.between(0.3, 0.75)
     };
-    let (w, h) = (24.0, rng.between(150.0, 200.0));
+    let w = 24.0;
+    let h = rng.between(150.0, 200.0);
     let y = terrain.street - h;
     canvas.rect(x, y, w, h, light.far(Colour::of(0xd6_c6a8), far));
     match terrain.climate {
@@ -234,7 +241,8 @@ fn steeple(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, 
 fn far_roofs(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, high: f32, far: f32) {
     let mut x = -20.0;
     while x < terrain.width {
-        let (w, h) = (rng.between(40.0, 80.0), high * rng.between(0.75, 1.25));
+        let w = rng.between(40.0, 80.0);
+        let h = high * rng.between(0.75, 1.25);
         let y = terrain.street - h;
         let wall = light.far(Colour::of(rng.pick(&WALLS)), far);
         canvas.poly(
@@ -248,7 +256,8 @@ fn far_roofs(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain
 fn towers(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, high: (f32, f32), far: f32) {
     let mut x = -10.0;
     while x < terrain.width {
-        let (w, h) = (rng.between(34.0, 66.0), rng.between(high.0, high.1));
+        let w = rng.between(34.0, 66.0);
+        let h = rng.between(high.0, high.1);
         let y = terrain.street - h;
         let wall = light.far(Colour::of(rng.pick(&[0x8f_a0aa, 0xa9_b0ae, 0xb9_a995, 0x7f_8f9c])), far);
         canvas.rect(x, y, w, h, wall);

@@ -36,8 +36,10 @@ pub(crate) fn assets() -> (Assets, AssetUrls) {
     let mut assets = Assets::new("/assets");
     let mut sheets = Vec::new();
     // The operator console and the front desk have a style sheet and a script of their own.
-    let (mut operate_css, mut operate_js) = (Vec::new(), Vec::new());
-    let (mut desk_css, mut desk_js) = (Vec::new(), Vec::new());
+    let mut operate_css = Vec::new();
+    let mut operate_js = Vec::new();
+    let mut desk_css = Vec::new();
+    let mut desk_js = Vec::new();
     // Embedded files are sorted by name, but files read from disk in development are not.
     let mut names: Vec<_> = Files::iter().collect();
     names.sort();

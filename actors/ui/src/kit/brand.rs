@@ -93,6 +93,7 @@ pub(crate) fn style_sheet(colour: Colour) -> String {
             ":root {{ --accent: {accent}; --accent-strong: {strong}; --accent-wash: {wash}; --on-accent: {background}; }}"
         )
     };
-    let (light, dark) = (scheme(light, Colour::BLACK), scheme(dark, Colour::WHITE));
+    let light = scheme(light, Colour::BLACK);
+    let dark = scheme(dark, Colour::WHITE);
     format!("@media screen {{ {light} }}\n@media screen and (prefers-color-scheme: dark) {{ {dark} }}\n")
 }

@@ -253,7 +253,8 @@ impl PageContext {
             self.save_session();
         }
         let languages = languages_of(template);
-        let (locale, path) = (self.locale.among(languages), self.uri.path());
+        let locale = self.locale.among(languages);
+        let path = self.uri.path();
         let texts = &self.site.dependencies.texts;
         let url = format!("{}{path}", self.site.dependencies.public_url);
         // Each language has an address of its own; that without a language is in the browser's.
@@ -299,7 +300,8 @@ impl PageContext {
     /// forms have the bank's script.
     fn content_security_policy(&self) -> String {
         let bank = &self.site.dependencies.bank;
-        let (mut scripts, mut connections) = (String::new(), String::new());
+        let mut scripts = String::new();
+        let mut connections = String::new();
         if !bank.tokenise_url.is_empty() {
             connections = format!(" {}", origin(&bank.tokenise_url));
         }

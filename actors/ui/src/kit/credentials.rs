@@ -37,8 +37,8 @@ impl PageContext {
     /// Reaches the personal data in all services, as `svc:ui`.
     pub fn personal_data(&self) -> personal_data::PersonalData {
         let dependencies = &self.site.dependencies;
-        let (client, credentials) =
-            (dependencies.client.clone(), std::sync::Arc::clone(&dependencies.credentials));
+        let client = dependencies.client.clone();
+        let credentials = std::sync::Arc::clone(&dependencies.credentials);
         personal_data::PersonalData::new(client, credentials, "ui", dependencies.retention)
     }
 

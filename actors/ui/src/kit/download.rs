@@ -34,7 +34,8 @@ type Upload = (String, Vec<u8>);
 
 /// The fields and the files of a form. The field `file` can have one as a text.
 pub(crate) async fn uploads(mut parts: Multipart) -> Result<(Fields, Vec<Upload>), PageError> {
-    let (mut fields, mut files) = (Fields::default(), Vec::new());
+    let mut fields = Fields::default();
+    let mut files = Vec::new();
     while let Some(part) = parts.next_field().await.map_err(|_| PageError::BadRequest)? {
         let name = part.name().unwrap_or_default().to_owned();
         let file_name = part.file_name().or((name == "file").then_some("")).map(str::to_owned);

@@ -87,7 +87,8 @@ mod tests {
 
     #[test]
     fn only_cookies_with_a_valid_seal_are_accepted() {
-        let (seal, now) = (ClusterKey::random().seal("ui-session"), Timestamp(1_000));
+        let seal = ClusterKey::random().seal("ui-session");
+        let now = Timestamp(1_000);
         let session = Session::new();
         let header = session.to_header(&seal, now, true);
         let header = header.to_str().unwrap();

@@ -66,7 +66,8 @@ impl Labels {
 
     /// Places a label beside a position. `None` if there is no place.
     pub fn place_near(&mut self, at: Point, width: f64, height: f64) -> Option<Area> {
-        let (width, height) = (width.ceil() as i32, height.ceil() as i32);
+        let width = width.ceil() as i32;
+        let height = height.ceil() as i32;
         let places = GAPS.iter().flat_map(|gap| {
             DIRECTIONS.iter().map(move |(across, along)| {
                 let x = at.x + across * (width / 2 + gap);

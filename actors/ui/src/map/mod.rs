@@ -161,13 +161,16 @@ fn sheet(
     positions.iter().for_each(|at| labels.keep_visible(*at));
     // The first labels get the best places.
     let mut names: Vec<Name> = Name::near(&mut labels, centre, &city.name, true).into_iter().collect();
-    let (mut pins, mut dots) = (Vec::new(), Vec::new());
+    let mut pins = Vec::new();
+    let mut dots = Vec::new();
     for (hotel, at) in hotels.iter().zip(positions) {
         let label = hotel.label.as_ref().and_then(|label| {
             let bounds = labels.place_near(at, text_width(label, LABEL_SIZE) + 16.0, 24.0)?;
             Some((label.clone(), bounds))
         });
-        let (key, href, name) = (hotel.key.clone(), hotel.href.clone(), hotel.name.clone());
+        let key = hotel.key.clone();
+        let href = hotel.href.clone();
+        let name = hotel.name.clone();
         match label {
             Some((label, bounds)) => {
                 pins.push(Pin { at, key, href, name, label, bounds, middle: bounds.middle() });
@@ -219,7 +222,8 @@ mod tests {
 
     fn hotels(count: u32, spread: f64) -> Vec<MapHotel> {
         let hotel = |number: u32| {
-            let (angle, far) = (f64::from(number) * 2.4, f64::from(number).sqrt() * spread);
+            let angle = f64::from(number) * 2.4;
+            let far = f64::from(number).sqrt() * spread;
             MapHotel {
                 key: format!("htl_{number}"),
                 href: format!("/hotels/htl_{number}"),

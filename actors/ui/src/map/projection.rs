@@ -28,7 +28,10 @@ pub(super) struct Projection {
 impl Projection {
     /// The largest scale at which all positions (degrees north and east) are on the map.
     pub fn of(positions: impl Iterator<Item = (f64, f64)>, width: i32, height: i32) -> Self {
-        let (mut south, mut west, mut north, mut east) = (f64::MAX, f64::MAX, f64::MIN, f64::MIN);
+        let mut south = f64::MAX;
+        let mut west = f64::MAX;
+        let mut north = f64::MIN;
+        let mut east = f64::MIN;
         let mut first = None;
         for (latitude, longitude) in positions {
             let longitude = beside(*first.get_or_insert(longitude), longitude);

@@ -58,7 +58,8 @@ fn number(latitude: f64, longitude: f64, count: i64) -> (i64, i64) {
 
 /// The north-western corner of a tile, in degrees.
 fn corner(column: i64, row: i64, count: i64) -> (f64, f64) {
-    let (across, down) = (column as f64 / count as f64, row as f64 / count as f64);
+    let across = column as f64 / count as f64;
+    let down = row as f64 / count as f64;
     ((PI * (1.0 - 2.0 * down)).sinh().atan().to_degrees(), across * 360.0 - 180.0)
 }
 

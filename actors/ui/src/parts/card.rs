@@ -46,7 +46,8 @@ pub(crate) struct CardFields {
 
 /// The card goes to the account that the hotel's payments go to.
 pub(crate) async fn form(context: &PageContext, hotel: HotelId) -> CardFields {
-    let (locale, mut bank) = (context.locale, context.site.dependencies.bank.clone());
+    let locale = context.locale;
+    let mut bank = context.site.dependencies.bank.clone();
     let absent = bank.mode == payments::BankMode::None;
     if !absent {
         let own = stripe_account::of_page(context.client(), &context.anonymous(), hotel).await;
@@ -87,13 +88,15 @@ pub(crate) enum Attempt {
 
 /// Redirects to the payment page at `address`, which asks for another card.
 pub(crate) fn refused(context: &mut PageContext, address: &str) -> poem::Response {
-    let (title, text) = (text!(context.locale, "pay-bad-card"), text!(context.locale, "failed-another-card"));
+    let title = text!(context.locale, "pay-bad-card");
+    let text = text!(context.locale, "failed-another-card");
     redirect_with_failure(context, address, &title, &text)
 }
 
 /// Redirects to the payment page at `address`, which shows the new amount.
 pub(crate) fn amount_changed(context: &mut PageContext, address: &str) -> poem::Response {
-    let (title, text) = (text!(context.locale, "failed-amount"), text!(context.locale, "failed-amount-text"));
+    let title = text!(context.locale, "failed-amount");
+    let text = text!(context.locale, "failed-amount-text");
     redirect_with_failure(context, address, &title, &text)
 }
 
@@ -143,7 +146,8 @@ pub(crate) async fn start(
     card: &str,
     once: &str,
 ) -> Result<Attempt, PageError> {
-    let (dependencies, Due { reservation, amount }) = (&context.site.dependencies, due);
+    let dependencies = &context.site.dependencies;
+    let Due { reservation, amount } = due;
     let return_url = format!("{}{href}/paying?back=1", dependencies.public_url);
     let start = StartPayment {
         reservation,

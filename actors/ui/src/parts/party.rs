@@ -17,7 +17,8 @@ pub(crate) fn ages(locale: Locale, children: &[u8]) -> Option<String> {
 /// `2 adults, 1 child (age 4)`.
 pub(crate) fn of_room(locale: Locale, party: &RoomParty) -> String {
     let ages: Vec<_> = party.children.iter().map(u8::to_string).collect();
-    let (children, ages) = (ages.len(), locale.language.join(ages.iter().map(String::as_str)));
+    let children = ages.len();
+    let ages = locale.language.join(ages.iter().map(String::as_str));
     let parts = [
         (party.adults > 0).then(|| text!(locale, "room-adults", adults = party.adults)),
         (children > 0).then(|| text!(locale, "room-children", children = children, ages = ages)),

@@ -41,7 +41,8 @@ pub(crate) const CARD: &str = "(max-width: 52rem) 100vw, 20rem";
 impl Photo {
     /// A photo of a profile: a path on this server, or a URL.
     pub fn of(address: &str, sizes: &'static str, alt: &str) -> Self {
-        let (src, alt) = (address.to_owned(), alt.to_owned());
+        let src = address.to_owned();
+        let alt = alt.to_owned();
         let own = address.strip_prefix(PHOTOS).and_then(|rest| rest.split('/').next());
         let size = |id: &str, width: u16| format!("{PHOTOS}{id}/{width}.jpg {width}w");
         let srcset = own.map(|id| PHOTO_WIDTHS.map(|width| size(id, width)).join(", "));

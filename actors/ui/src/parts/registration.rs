@@ -92,7 +92,8 @@ impl<'a> RoomForm<'a> {
             return Ok(None);
         }
         // Also with invalid fields, so that all errors are shown together.
-        let (RegistrationInput { registration, arrival }, locale) = (self.form.value.clone(), context.locale);
+        let RegistrationInput { registration, arrival } = self.form.value.clone();
+        let locale = context.locale;
         for (index, detail) in registration.missing(self.settings, self.stay.check_in()) {
             self.form.reject(&format!("/people/{index}/{}", detail.path()), text!(locale, "form-missing"));
         }
@@ -104,7 +105,8 @@ impl<'a> RoomForm<'a> {
         if !self.form.is_valid() {
             return Ok(None);
         }
-        let (reservation, stay) = (self.reservation.id, self.stay.number);
+        let reservation = self.reservation.id;
+        let stay = self.stay.number;
         let request = Register { reservation, stay, registration, arrival, expect: None };
         let result = context.client().call(call, request).await;
         self.form.outcome(result)

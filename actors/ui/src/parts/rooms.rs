@@ -52,7 +52,8 @@ impl RoomLine {
 
     /// A line for each of the stays of a quote.
     pub fn all(quote: &Quote, stays: &[Stay], hotel: &HotelView, now: Timestamp) -> Vec<Self> {
-        let (parts, locale) = (quote.parts(), hotel.locale);
+        let parts = quote.parts();
+        let locale = hotel.locale;
         let terms_differ = parts.iter().any(|part| part.policy != parts[0].policy);
         let day = |date| format::near_day(locale, date, now);
         let mut lines = Vec::new();
@@ -63,7 +64,8 @@ impl RoomLine {
             let prices =
                 allocate(part.total - part.extras_total(), &weights, quote.currency.rounding_increment());
             lines.extend(own.iter().zip(prices).map(|(stay, price)| {
-                let (from, to) = (stay.check_in(), stay.leaves_on());
+                let from = stay.check_in();
+                let to = stay.leaves_on();
                 let has_own_dates = (from, to) != (quote.stay.check_in(), quote.stay.check_out());
                 Self {
                     dates: match stay.state.status() {

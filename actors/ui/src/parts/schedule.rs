@@ -54,7 +54,8 @@ pub(crate) struct PaymentTerms {
 
 impl Schedule {
     pub fn of_offer(quote: &Quote) -> Self {
-        let (now, charges) = (quote.due_now(), quote.scheduled_charges());
+        let now = quote.due_now();
+        let charges = quote.scheduled_charges();
         let local_taxes =
             if quote.routing.others.company().is_some() { Vec::new() } else { quote.taxes_at_hotel.clone() };
         Self {
@@ -94,7 +95,8 @@ impl Schedule {
         let requested = booking.payment_request().map_or(0, |request| request.amount.min(due));
         let charges = booking.scheduled_charges(now);
         let adjusts = |item: &FolioItem| matches!(item, FolioItem::Fee(_) | FolioItem::Discount);
-        let (local, taxes) = (booking.booker_totals().due - due, booking.price().taxes_at_hotel);
+        let local = booking.booker_totals().due - due;
+        let taxes = booking.price().taxes_at_hotel;
         // Otherwise a part is paid, or is for other charges, and only the bill explains the amount.
         let is_all_taxes = taxes.iter().map(|tax| tax.amount).sum::<i64>() == local;
         let terms = Self {
@@ -118,7 +120,8 @@ impl Schedule {
 
     /// That of a confirmed booking after a change.
     pub fn after(change: &StayChange, booking: &Reservation, now: Timestamp) -> Self {
-        let (has_card, due_on) = (booking.card.is_some(), booking.deposit_due_on());
+        let has_card = booking.card.is_some();
+        let due_on = booking.deposit_due_on();
         let mut terms = Self { has_card, due_on, transfer: None, ..Self::of_offer(&change.quote) };
         terms.charges.retain(|charge| charge.at > now);
         // They may be paid already.

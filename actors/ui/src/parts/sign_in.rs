@@ -31,7 +31,8 @@ pub(crate) async fn start(
     with_factor: bool,
 ) -> Result<(), PageError> {
     let ours = context.as_ui().await?;
-    let (client, browser) = (context.client().clone(), context.browser.clone());
+    let client = context.client().clone();
+    let browser = context.browser.clone();
     if let Some(earlier) = context.session.user.take() {
         client.call(&ours, EndSession { refresh_hash: refresh_hash(&earlier.refresh) }).await?;
     }
@@ -40,7 +41,8 @@ pub(crate) async fn start(
     let operates = grants.scopes.iter().any(|scope| scope == contracts::scope::CLUSTER_READ);
     let session = StartSession { grants, scopes: None, refresh_hash: refresh_hash(&refresh) };
     let session = client.call(&ours, StartBrowserSession { session, browser }).await?.session;
-    let (made, factor_at) = (context.now, with_factor.then_some(context.now));
+    let made = context.now;
+    let factor_at = with_factor.then_some(context.now);
     context.session.user = Some(SignedIn { user, session, refresh, made, operates, factor_at });
     context.save_session();
     Ok(())

@@ -131,7 +131,8 @@ pub(crate) struct PriceLine {
 impl StaySummary {
     /// The stay of a quote, without the list of its rooms.
     pub fn of(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
-        let (lang, quote) = (hotel.language_of(&quote.room_name).to_owned(), &hotel.translated(quote));
+        let lang = hotel.language_of(&quote.room_name).to_owned();
+        let quote = &hotel.translated(quote);
         let people = text!(locale, "party", guests = quote.guests, rooms = quote.rooms);
         Self {
             hotel: hotel.profile.name.clone(),
@@ -203,7 +204,8 @@ impl Price {
             let text = if length == 1 {
                 text!(locale, "price-night", date = format::day_month(locale, first))
             } else {
-                let (date, price) = (format::day_month(locale, first), amount(locale, price, quote.currency));
+                let date = format::day_month(locale, first);
+                let price = amount(locale, price, quote.currency);
                 text!(locale, "price-nights", nights = length, date = date, price = price)
             };
             let text = rooms.map_or_else(|| text.clone(), |rooms| format!("{text} · {rooms}"));

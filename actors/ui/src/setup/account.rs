@@ -38,7 +38,8 @@ template!(InvalidLinkPage, "setup/link.html");
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.locale = context.locale.among(&DESK_LANGUAGES);
-    let (locale, client) = (context.locale, context.client().clone());
+    let locale = context.locale;
+    let client = context.client().clone();
     let key = &fields.one::<input::Text<1, 500>, String>("key").unwrap_or_default();
     let installation = context.site.installation.clone().ok_or(PageError::NotFound)?;
     let is_used = client.call(&context.as_ui().await?, HasHadAdministrator).await?;
@@ -92,7 +93,8 @@ async fn sign_in_as_new(
     context: &mut PageContext,
     NewAccount { name, email, password }: NewAccount,
 ) -> Result<bool, PageError> {
-    let (client, ours) = (context.client().clone(), context.as_ui().await?);
+    let client = context.client().clone();
+    let ours = context.as_ui().await?;
     let new = CreateAdministrator { email, name, password_hash: hash(&client, &ours, password).await? };
     let Some(account) = client.call(&ours, new).await? else { return Ok(false) };
     let grants = client.call(&ours, GetGrants { user: account.id }).await?;

@@ -56,8 +56,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         }
         Outcome::Shown(sheet) => {
             let title = text!(context.locale, &format!("settings-{}", sheet.subject));
-            let (hotel, back) =
-                (stored.map(|stored| stored.hotel.id.to_string()), at.checked_sub(1).map(|at| STEPS[at]));
+            let hotel = stored.map(|stored| stored.hotel.id.to_string());
+            let back = at.checked_sub(1).map(|at| STEPS[at]);
             super::show(&mut context, STEPS[at], &title, &StepPage { sheet, hotel, back })
         }
     }
@@ -75,8 +75,8 @@ fn suggest(input: &mut HotelInput, step: &str, locale: Locale) {
             });
         }
         "terms" if hotel.cancellation_policies.is_empty() => {
-            let (name, cancellation) =
-                (text!(locale, "settings-first-policy"), Cancellation::new(Some(24), 100));
+            let name = text!(locale, "settings-first-policy");
+            let cancellation = Cancellation::new(Some(24), 100);
             hotel.cancellation_policies.push(CancellationPolicy { name, cancellation });
             hotel.payment_terms.push(NamedPaymentTerms {
                 name: text!(locale, "settings-first-policy"),

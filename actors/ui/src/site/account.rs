@@ -88,8 +88,10 @@ pub(super) async fn profile(mut context: PageContext, fields: Fields) -> Result<
 
 #[handler]
 pub(super) async fn change_email(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (mut form, locale) = (Form::<EmailChange>::new(&context), context.locale);
-    let (change, (call, account)) = (form.submitted(&context, &fields)?, me(&mut context).await?);
+    let mut form = Form::<EmailChange>::new(&context);
+    let locale = context.locale;
+    let change = form.submitted(&context, &fields)?;
+    let (call, account) = me(&mut context).await?;
     if let Some(EmailChange { email, password }) = change {
         match accounts(&context).await?.change_email(&account, password, email, None).await {
             Ok(_) => return Ok(back(&mut context, "", text!(locale, "account-email-sent"))),
@@ -109,9 +111,12 @@ pub(super) async fn change_email(mut context: PageContext, fields: Fields) -> Re
 /// Changes the password. That ends all sessions of the account, also the one in this browser.
 #[handler]
 pub(super) async fn change_password(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (mut form, locale) = (Form::<PasswordChange>::new(&context), context.locale);
-    let (change, (call, account)) = (form.submitted(&context, &fields)?, me(&mut context).await?);
-    let (accounts, mut faults) = (accounts(&context).await?, Faults::default());
+    let mut form = Form::<PasswordChange>::new(&context);
+    let locale = context.locale;
+    let change = form.submitted(&context, &fields)?;
+    let (call, account) = me(&mut context).await?;
+    let accounts = accounts(&context).await?;
+    let mut faults = Faults::default();
     accounts.require_factor(account.id).await?;
     NewPassword::check_for(&account.email, "new-password", &form.value.new, &mut faults);
     form.report(&faults);
@@ -136,8 +141,10 @@ pub(super) async fn change_password(mut context: PageContext, fields: Fields) ->
 
 #[handler]
 pub(super) async fn close(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (mut form, locale) = (Form::<Closure>::new(&context), context.locale);
-    let (closure, (call, account)) = (form.submitted(&context, &fields)?, me(&mut context).await?);
+    let mut form = Form::<Closure>::new(&context);
+    let locale = context.locale;
+    let closure = form.submitted(&context, &fields)?;
+    let (call, account) = me(&mut context).await?;
     if let Some(Closure { password }) = closure {
         match accounts(&context).await?.close(&account, password, None).await {
             Ok(()) => {

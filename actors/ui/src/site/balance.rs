@@ -86,7 +86,8 @@ pub(super) fn billed(booking: &Reservation) -> Option<Money> {
 
 /// The payment state on the booking's page. `None` for a hold that has ended.
 pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visitor) -> Option<Balance> {
-    let (locale, totals) = (context.locale, booking.booker_totals());
+    let locale = context.locale;
+    let totals = booking.booker_totals();
     let is_due = totals.due_for_stay > 0 || booking.payment_request().is_some();
     let is_held = booking.status() == Status::Held;
     if !booking.was_confirmed() && !is_held {
@@ -102,7 +103,8 @@ pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visito
         }
         _ => text!(locale, "balance-card", card = card),
     });
-    let (now, price) = (context.hotel_now, |sum| amount(locale, sum, booking.currency));
+    let now = context.hotel_now;
+    let price = |sum| amount(locale, sum, booking.currency);
     let lines = match booking.status() {
         Status::Held => Schedule::of_hold(booking, booking.due_in_advance()).statement(locale, now),
         Status::CheckedOut if totals.due > 0 => {
@@ -129,7 +131,9 @@ pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visito
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let posted = expected::posted(&context, &fields)?;
     let opened = lookup::booking(&mut context, &fields).await?;
-    let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
+    let booking = &opened.reservation;
+    let href = opened.href();
+    let locale = context.locale;
     let Some(due) = payable(booking) else { return Ok(context.redirect(&href)) };
     // With the number of payments, because a form that is sent again must not pay another part.
     let expected = format!("{}_{}", booking.payments.len(), due.amount);
@@ -146,8 +150,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let form = expected::view(&context, &fields, failure.as_ref().map(|failure| &*failure.code));
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
     let bank = card::form(&context, booking.hotel).await;
-    let (stay, amount) =
-        (StaySummary::booked(booking, &hotel, locale, context.hotel_now), money(locale, due));
+    let stay = StaySummary::booked(booking, &hotel, locale, context.hotel_now);
+    let amount = money(locale, due);
     let balance = card(&context, booking, opened.visitor);
     let title = text!(locale, "pay-amount", amount = &amount);
     context.show_form(&title, &BalancePage { href, form, expected, stay, balance, amount, bank })

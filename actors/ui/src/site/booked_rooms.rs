@@ -67,7 +67,8 @@ struct GuestName {
 #[handler]
 pub(super) async fn name_guests(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let names = Form::<GuestNames>::new(&context).submitted(&context, &fields)?;
-    let (opened, locale) = (lookup::booking(&mut context, &fields).await?, context.locale);
+    let opened = lookup::booking(&mut context, &fields).await?;
+    let locale = context.locale;
     let Some(GuestNames { rooms }) = names else {
         context.flash("failed", text!(locale, "invalid-name-long", max = NAME_CHARS_MAX));
         return Ok(context.redirect(&opened.href()));

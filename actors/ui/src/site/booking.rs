@@ -78,13 +78,18 @@ pub(super) async fn short(mut context: PageContext) -> Result<Response, PageErro
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (key, opened) = (lookup::key(&fields), lookup::booking(&mut context, &fields).await?);
+    let key = lookup::key(&fields);
+    let opened = lookup::booking(&mut context, &fields).await?;
     let query = if key.is_empty() { String::new() } else { format!("?key={}", crate::kit::escape(&key)) };
-    let (booking, visitor, locale, now) =
-        (&opened.reservation, opened.visitor, context.locale, context.hotel_now);
+    let booking = &opened.reservation;
+    let visitor = opened.visitor;
+    let locale = context.locale;
+    let now = context.hotel_now;
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
-    let (change, guest) = (booking.pending_change(), &booking.guest);
-    let (is_staff, is_held) = (visitor == Visitor::Staff, booking.status() == Status::Held);
+    let change = booking.pending_change();
+    let guest = &booking.guest;
+    let is_staff = visitor == Visitor::Staff;
+    let is_held = booking.status() == Status::Held;
     let link = opened.link().filter(|_| booking.status().takes_rooms() && !is_held);
     let balance = balance::card(&context, booking, visitor);
     let review = review::card(&context, &opened, &hotel).await;

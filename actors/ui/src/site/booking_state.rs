@@ -35,7 +35,8 @@ impl State {
         balance: Option<&Balance>,
         review: Option<&ReviewCard>,
     ) -> Self {
-        let (locale, booking) = (context.locale, &opened.reservation);
+        let locale = context.locale;
+        let booking = &opened.reservation;
         if opened.visitor == Visitor::Staff {
             return staff_state(locale, booking);
         }
@@ -60,7 +61,8 @@ impl State {
 
 /// The state while a change waits for its payment.
 fn change_state(locale: Locale, reservation: &Reservation, change: &StayChange) -> State {
-    let (stay, day) = (change.quote.stay, |date| format::day(locale, date));
+    let stay = change.quote.stay;
+    let day = |date| format::day(locale, date);
     let text = text!(locale, "change-unpaid-text", from = day(stay.check_in()), to = day(stay.check_out()));
     let amount = format::amount(locale, change.payable, change.quote.currency);
     let pay = NextStep {
@@ -73,7 +75,8 @@ fn change_state(locale: Locale, reservation: &Reservation, change: &StayChange) 
 fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> State {
     let locale = context.locale;
     let booking = format!("/bookings/{}", reservation.id);
-    let (city, email) = (&hotel.city, &reservation.guest.email);
+    let city = &hotel.city;
+    let email = &reservation.guest.email;
     let search = || {
         let label = text!(locale, "booking-find-room");
         Some(NextStep { href: format!("/hotels/{}", reservation.hotel), label })

@@ -133,7 +133,9 @@ async fn hotels(
 }
 
 async fn row(context: &PageContext, one: &Reservation, hotel: &HotelView) -> BookingRow {
-    let (locale, now, stay) = (context.locale, context.now, one.dates());
+    let locale = context.locale;
+    let now = context.now;
+    let stay = one.dates();
     let dates = text!(
         locale,
         "bookings-dates",

@@ -30,8 +30,10 @@ template!(CancelPage, "site/cancel.html");
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let posted = expected::posted(&context, &fields)?;
     let opened = lookup::booking(&mut context, &fields).await?;
-    let (booking, href, locale, now) =
-        (&opened.reservation, opened.href(), context.locale, context.hotel_now);
+    let booking = &opened.reservation;
+    let href = opened.href();
+    let locale = context.locale;
+    let now = context.hotel_now;
     if !booking.guest_can_cancel_at(now) {
         if booking.status() == Status::Confirmed {
             context.flash("heed", text!(locale, "refused-late-cancellation"));
@@ -41,7 +43,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let by_staff = opened.visitor == Visitor::Staff;
     // When the hotel cancels, it keeps nothing.
     let refund = if by_staff { booking.refund_with(0) } else { booking.refund_at(now).amount };
-    let (paid, owed, is_on_credit) = (booking.paid(), owed(&opened, now), booking.is_on_credit());
+    let paid = booking.paid();
+    let owed = owed(&opened, now);
+    let is_on_credit = booking.is_on_credit();
     // The refund alone would not do: it is 0 both for a hold and for a non-refundable booking that another tab has paid.
     let expected = format!("{paid}_{}", refund - owed);
     if let Some(form) = posted {
@@ -57,7 +61,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         }
         return Ok(context.redirect(&href));
     }
-    let (hotel, quote) = (lookup::hotel(&mut context, booking.hotel).await?, booking.standing_quote());
+    let hotel = lookup::hotel(&mut context, booking.hotel).await?;
+    let quote = booking.standing_quote();
     let free_until = quote.fee_steps().first().map_or(Some(quote.policy.guest_until), |step| step.after);
     let explanation = match (booking.status(), free_until) {
         (Status::Held, _) => text!(locale, "cancel-hold"),
@@ -73,7 +78,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         }
         (_, None) => text!(locale, "cancel-never-free"),
     };
-    let (price, kept) = (|amount| format::amount(locale, amount, booking.currency), paid - refund + owed);
+    let price = |amount| format::amount(locale, amount, booking.currency);
+    let kept = paid - refund + owed;
     let view = CancelPage {
         href,
         form: expected::view(&context, &fields, None),

@@ -32,10 +32,13 @@ template!(CancelRoomPage<'_>, "site/cancel-room.html");
 
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (posted, room) = (expected::posted(&context, &fields)?, context.param("room")?);
+    let posted = expected::posted(&context, &fields)?;
+    let room = context.param("room")?;
     let opened = lookup::booking(&mut context, &fields).await?;
-    let (booking, href, locale, now) =
-        (&opened.reservation, opened.href(), context.locale, context.hotel_now);
+    let booking = &opened.reservation;
+    let href = opened.href();
+    let locale = context.locale;
+    let now = context.hotel_now;
     let request = |expect| CancelRoom { reservation: booking.id, expect, stay: room, penalty: None };
     let change = match context.attempt(&opened.call, PreviewCancelRoom { cancel: request(None) }).await? {
         Ok(change) => change,
@@ -57,7 +60,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         });
     }
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
-    let (price, is_held) = (|sum| amount(locale, sum, booking.currency), booking.status() == Status::Held);
+    let price = |sum| amount(locale, sum, booking.currency);
+    let is_held = booking.status() == Status::Held;
     let schedule =
         if is_held { Schedule::of_offer(&change.quote) } else { Schedule::after(&change, booking, now) };
     let view = CancelRoomPage {

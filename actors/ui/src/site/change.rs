@@ -101,7 +101,8 @@ pub(super) fn stay_to_pay(
         );
         lines.push(line(fee, price(change.penalty)));
     }
-    let (total, total_label) = (price(change.payable), text!(locale, "change-pay-now"));
+    let total = price(change.payable);
+    let total_label = text!(locale, "change-pay-now");
     StaySummary {
         price: Price { lines, taxes: Vec::new(), total, total_label, at_hotel: Vec::new() },
         ..stay
@@ -113,15 +114,18 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let mut form = Form::<OfferChoice>::new(&context);
     let posted = form.submitted(&context, &fields)?;
     let opened = lookup::booking(&mut context, &fields).await?;
-    let (booking, href, locale, now) =
-        (&opened.reservation, opened.href(), context.locale, context.hotel_now);
+    let booking = &opened.reservation;
+    let href = opened.href();
+    let locale = context.locale;
+    let now = context.hotel_now;
     if posted.is_some() && fields.has("do") {
         return withdraw(&mut context, &opened).await;
     }
     if !can_change(booking, opened.visitor, now) {
         return Ok(context.redirect_with(&href, "heed", text!(locale, "refused-late-change")));
     }
-    let (hotel, quote) = (lookup::hotel(&mut context, booking.hotel).await?, &booking.as_quote());
+    let hotel = lookup::hotel(&mut context, booking.hotel).await?;
+    let quote = &booking.as_quote();
     let number = fields.one::<StayNumber, u16>("room");
     let room = booking.current_stays().find(|stay| number == Some(stay.number));
     // Another tab has cancelled it.
@@ -132,7 +136,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         Some(room) => room_form(&context, &fields, quote, room),
         None => SearchForm::of_stay(&fields, quote, &quote.children, now, locale),
     };
-    let (price_list, booked, guests) = (&hotel.profile.extras, quote.current_extras(), search.guests.into());
+    let price_list = &hotel.profile.extras;
+    let booked = quote.current_extras();
+    let guests = search.guests.into();
     // Extras that the guest has not touched follow the party.
     let chosen = extras::chosen(&fields, price_list, &booked, guests)
         .filter(|_| !extras::are_as_booked(&fields, price_list, &booked));
@@ -157,7 +163,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         return change(&mut context, &opened, &address, choice).await;
     }
     form.restore(&context, &fields);
-    let (mut offers, mut notice) = (Vec::new(), None);
+    let mut offers = Vec::new();
+    let mut notice = None;
     if let Some(stay) = search.stay.filter(|_| search.is_valid()) {
         let request = GetOffers {
             children: Some(search.children.clone()),
@@ -227,8 +234,11 @@ async fn change(
     address: &str,
     choice: OfferChoice,
 ) -> Result<Response, PageError> {
-    let (reservation, href, locale) = (opened.reservation.id, opened.href(), context.locale);
-    let (sealed, dependencies) = (choice.offer.unwrap_or_default(), &context.site.dependencies);
+    let reservation = opened.reservation.id;
+    let href = opened.href();
+    let locale = context.locale;
+    let sealed = choice.offer.unwrap_or_default();
+    let dependencies = &context.site.dependencies;
     let offer = dependencies.offers.unpack(&super::change_offers::SEALED, &sealed);
     let offer = offer.filter(|(offer, _)| offer.new_stay.expires_at > context.hotel_now);
     let Some((offer, difference)) = offer.filter(|(offer, _)| offer.change_of == reservation) else {
@@ -246,10 +256,8 @@ async fn change(
         }
         Ok(_) => {
             request.keep_price = choice.keep_price;
-            let (call, visitor) = (
-                opened.call.with_key("ui change", &sealed, &choice.once),
-                (&dependencies.visitor_limits, context.address),
-            );
+            let call = opened.call.with_key("ui change", &sealed, &choice.once);
+            let visitor = (&dependencies.visitor_limits, context.address);
             changes::change_stay(context.client(), &call, visitor, request, None).await
         }
         Err(failure) => Err(failure),

@@ -40,8 +40,10 @@ pub(super) async fn view(
 ) -> Result<Result<OfferCard, Refusal>, PageError> {
     let preview =
         PreviewChange { reservation: reservation.id, quote: quote.clone(), penalty: None, keep_price: false };
-    let (locale, now) = (context.locale, context.hotel_now);
-    let (mut agreed, mut payments) = (quote.clone(), Vec::new());
+    let locale = context.locale;
+    let now = context.hotel_now;
+    let mut agreed = quote.clone();
+    let mut payments = Vec::new();
     let price = |amount| format::amount(locale, amount, quote.currency);
     let (note, expected) = match context.attempt(call, preview).await? {
         Ok(change) => {
@@ -66,7 +68,8 @@ pub(super) async fn view(
                     text!(locale, "change-less", amount = price(-less))
                 }
                 _ if deferred > 0 => {
-                    let (amount, deferred) = (price(change.refund), price(deferred));
+                    let amount = price(change.refund);
+                    let deferred = price(deferred);
                     text!(locale, "change-refund-with-deferred", amount = amount, deferred = deferred)
                 }
                 _ => text!(locale, "change-refund", amount = price(change.refund)),
@@ -85,10 +88,8 @@ pub(super) async fn view(
     let can_keep_price = *visitor == Visitor::Staff
         && reservation.status() != Status::Held
         && quote.fee_base() != reservation.as_quote().fee_base();
-    let (offer, offers) = (
-        ChangeOffer { change_of: reservation.id, new_stay: quote.clone() },
-        &context.site.dependencies.offers,
-    );
+    let offer = ChangeOffer { change_of: reservation.id, new_stay: quote.clone() };
+    let offers = &context.site.dependencies.offers;
     let sealed = expected.map(|difference| offers.pack(&SEALED, &(offer, difference)));
     let quote = hotel.translated(&agreed);
     let room = quote.changed_parts().next().filter(|_| quote.changed_room.is_some()).unwrap_or(&quote);

@@ -40,7 +40,9 @@ pub(super) fn is_open(reservation: &Reservation) -> bool {
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     // The key is that of the link in the invitation.
     let opened = lookup::booking(&mut context, &fields).await?;
-    let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
+    let booking = &opened.reservation;
+    let href = opened.href();
+    let locale = context.locale;
     let stays = expected(booking);
     let number = fields.one::<StayNumber, u16>("stay").or(booking.unregistered_stay());
     let Some(stay) =

@@ -87,7 +87,8 @@ impl<'a> Checkout<'a> {
 
     /// The same offer with the extras in the form, and its seal; `None` if it has these already.
     fn with_extras(&self, context: &PageContext, fields: &Fields) -> Option<(String, Quote)> {
-        let (price_list, current) = (&self.hotel.profile.extras, self.quote.current_extras());
+        let price_list = &self.hotel.profile.extras;
+        let current = self.quote.current_extras();
         if self.is_expired || extras::are_as_booked(fields, price_list, &current) {
             return None;
         }
@@ -142,7 +143,8 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
     if once.is_empty() {
         return Err(PageError::BadRequest);
     }
-    let (quote, locale) = (&checkout.quote, context.locale);
+    let quote = &checkout.quote;
+    let locale = context.locale;
     let mut form = guest_form::empty(&context, quote);
     let booking = guest_form::read(&mut form, &fields, quote, locale);
     let card = card::token(locale, form.typed("/payment_method")).map(str::to_owned);
@@ -267,7 +269,9 @@ async fn page(
 ) -> Result<Response, PageError> {
     let Checkout { sealed, quote, hotel, earlier, .. } = checkout;
     let bank = card::form(context, quote.hotel).await;
-    let (profile, locale, now) = (&hotel.profile, context.locale, context.hotel_now);
+    let profile = &hotel.profile;
+    let locale = context.locale;
+    let now = context.hotel_now;
     form.offer("/arrival", details::arrival_choices(locale, profile.times.check_in));
     let mut form = form.view();
     // All tabs with this checkout have one idempotency key, so they book once even at the same moment. After an error, the key

@@ -82,7 +82,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let (Choices { hotel: id, places, priced, goes_on }, _) = fields.read::<Choices>();
     let hotel = lookup::hotel(&mut context, id).await?;
     lookup::set_time(&mut context, id).await;
-    let (locale, now) = (context.locale, context.hotel_now);
+    let locale = context.locale;
+    let now = context.hotel_now;
     let mut search = SearchForm::of(&fields, now, locale);
     search.children.sort_unstable();
     let back_href = format!("/hotels/{id}?{}#rooms", search.query());

@@ -92,8 +92,11 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let mut form = Form::<Confirmation>::new(&context);
     let posted = form.submitted(&context, &fields)?;
     let opened = lookup::booking(&mut context, &fields).await?;
-    let (hold, locale, now) = (&opened.reservation, context.locale, context.hotel_now);
-    let (asks_code, expected) = (hold.awaited() == Some(Awaited::EmailCode), Due::expected(hold));
+    let hold = &opened.reservation;
+    let locale = context.locale;
+    let now = context.hotel_now;
+    let asks_code = hold.awaited() == Some(Awaited::EmailCode);
+    let expected = Due::expected(hold);
     let by_transfer = posted.as_ref().is_some_and(|typed| typed.by_transfer);
     let is_next = if by_transfer {
         hold.awaits_card()

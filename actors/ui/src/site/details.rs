@@ -13,7 +13,8 @@ pub(super) fn arrival_choices(locale: Locale, check_in: TimeOfDay) -> impl Itera
     let hours =
         (check_in.parts().0..24).chain(0..=NIGHT_HOUR_LAST).filter_map(|hour| u8::try_from(hour).ok());
     let times = hours.map(move |hour| {
-        let (begin, end) = (TimeOfDay::hour(hour), TimeOfDay::hour((hour + 1) % 24));
+        let begin = TimeOfDay::hour(hour);
+        let end = TimeOfDay::hour((hour + 1) % 24);
         Choice::new(begin, format!("{} – {}", format::time(locale, begin), format::time(locale, end)))
     });
     std::iter::once(Choice::new("", text!(locale, "details-arrival-open"))).chain(times)

@@ -46,7 +46,8 @@ impl Earlier {
         }
         let mut calls = Vec::from_iter(context.as_user().await?);
         calls.push(context.on_behalf_of(&context.session.guest).await?);
-        let (check_in, until) = (Some(quote.stay.check_in()), tokio::time::Instant::now() + WAIT);
+        let check_in = Some(quote.stay.check_in());
+        let until = tokio::time::Instant::now() + WAIT;
         let mut found = Vec::new();
         for call in calls {
             let mut request = ListReservations {
@@ -94,7 +95,8 @@ impl Earlier {
         hotel: &HotelView,
         another_href: &str,
     ) -> Result<Response, PageError> {
-        let (locale, now) = (context.locale, context.hotel_now);
+        let locale = context.locale;
+        let now = context.hotel_now;
         let bookings = self.active().map(|one| {
             let stay = StaySummary::booked(one, hotel, locale, now);
             Booking { id: one.id.to_string(), stay, guest: &one.guest.name, status: status_label(one) }

@@ -37,6 +37,7 @@ pub(super) fn view(context: &PageContext, fields: &Fields, card_error: Option<&s
 
 /// Redirects to the page of the form, which then shows these messages.
 pub(super) fn retry(context: &mut PageContext, title: &str, text: &str) -> Response {
-    let (address, locale) = (context.path().to_owned(), context.locale);
+    let address = context.path().to_owned();
+    let locale = context.locale;
     redirect_with_failure(context, &address, &text!(locale, title), &text!(locale, text))
 }

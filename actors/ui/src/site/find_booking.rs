@@ -27,7 +27,8 @@ template!(FindBookingPage, "site/find-booking.html");
 
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (mut form, locale) = (Form::<BookingQuery>::new(&context), context.locale);
+    let mut form = Form::<BookingQuery>::new(&context);
+    let locale = context.locale;
     match (form.submitted(&context, &fields)?, form.value.number.parse()) {
         (Some(BookingQuery { email, .. }), Ok(number)) => {
             context.site.dependencies.attempts.mail(context.address).await?;

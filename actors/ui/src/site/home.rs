@@ -51,7 +51,8 @@ pub(super) async fn home(mut context: PageContext, fields: Fields) -> Result<Res
     };
     let search = SearchForm::of(&fields, context.now, context.locale);
     let hotels: Vec<_> = few.into_iter().flatten().map(|hotel| card(&context, hotel, &search)).collect();
-    let (query, locale) = (search.query(), context.locale);
+    let query = search.query();
+    let locale = context.locale;
     let cities = cities.iter().map(|city| Card {
         name: places::city(locale, city),
         place: places::country(locale, city),

@@ -166,8 +166,10 @@ pub(super) async fn page(
     if pressed.choose && can_choose {
         return Ok(context.redirect(&choose_rooms::address(id, &search.query(), combination)));
     }
-    let (profile, locale, now, site) =
-        (&hotel.profile, context.locale, context.hotel_now, context.site.clone());
+    let profile = &hotel.profile;
+    let locale = context.locale;
+    let now = context.hotel_now;
+    let site = context.site.clone();
     let (calendar, reviews, map) = futures::join!(
         price_calendar::of_hotel(&context, id, &fields, &search, &profile.time_zone),
         hotel_reviews::of_hotel(&context, id, &fields, &search),
@@ -178,7 +180,8 @@ pub(super) async fn page(
     let time = format::time(locale, profile.times.check_in);
     let city = locale.language.join([hotel.city.as_str(), hotel.country.as_str()]);
     let too_many = search.is_valid() && search.rooms > 1 && !is_combined && profile.room_types.len() > 1;
-    let (guests, most) = (domain::combination::GUESTS_MAX, domain::combination::ROOMS_MAX);
+    let guests = domain::combination::GUESTS_MAX;
+    let most = domain::combination::ROOMS_MAX;
     let limits = too_many.then(|| text!(locale, "hotel-combination-limits", guests = guests, rooms = most));
     let view = HotelPage {
         meta_description: text!(
@@ -274,7 +277,8 @@ pub(super) async fn offers(
         promo_code: Some(search.promo_code.clone()),
         ..GetOffers::new(hotel, stay, search.guests.into(), search.rooms.into())
     };
-    let (client, call) = (context.client(), context.anonymous());
+    let client = context.client();
+    let call = context.anonymous();
     let attempts = &context.site.dependencies.attempts;
     let found =
         visitor::promo_codes::offers(client, &call, attempts, context.address, request.clone()).await?;
@@ -305,7 +309,8 @@ fn location(locale: Locale, hotel: &HotelView) -> String {
 
 impl<'a> Rate<'a> {
     pub fn of(context: &PageContext, hotel: &'a HotelView, quote: &'a Quote, value: String) -> Self {
-        let (locale, now) = (context.locale, context.hotel_now);
+        let locale = context.locale;
+        let now = context.hotel_now;
         let compulsory = quote.extras.iter().filter(|booked| booked.is_compulsory());
         let charges = locale.language.join(compulsory.map(|booked| hotel.text(&booked.extra.name)));
         Self {
@@ -333,7 +338,8 @@ fn rooms<'a>(
     offers: &'a [Offer],
     uploads: &[contracts::search::Photo],
 ) -> Vec<Room<'a>> {
-    let (mut ids, mut rooms) = (Vec::new(), Vec::new());
+    let mut ids = Vec::new();
+    let mut rooms = Vec::new();
     for offer in offers.iter().filter(|offer| offer.quote.combined.is_empty()) {
         let quote = &offer.quote;
         let index = ids.iter().position(|id| *id == quote.room_type).unwrap_or(ids.len());

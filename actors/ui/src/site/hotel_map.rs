@@ -77,7 +77,8 @@ fn on_map(hotel: &MappedHotel, label: Option<String>, search: &SearchForm) -> Ma
 }
 
 fn drawn<'a>(context: &PageContext, site: &'a Site, city: &City, hotels: &[MapHotel]) -> Drawing<'a> {
-    let (latitude, longitude) = (city.latitude, city.longitude);
+    let latitude = city.latitude;
+    let longitude = city.longitude;
     let city = MapCity { id: city.id, name: places::city(context.locale, city), latitude, longitude };
     draw(context.locale, &city, hotels, site.dependencies.map_tiles.as_ref())
 }

@@ -60,7 +60,8 @@ pub(super) fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timesta
         policies.push(policy("policy-taxes", taxes.join(" · ")));
     }
     let extra = |extra: &domain::Extra| {
-        let (name, price) = (hotel.text(&extra.name), extras::price(locale, extra, profile.currency));
+        let name = hotel.text(&extra.name);
+        let price = extras::price(locale, extra, profile.currency);
         let rooms = locale.language.join(extra.room_type_names.iter().map(|room| hotel.text(room)));
         if rooms.is_empty() { format!("{name}: {price}") } else { format!("{name} ({rooms}): {price}") }
     };

@@ -53,7 +53,8 @@ pub(super) async fn of_hotel(
 }
 
 fn item(locale: Locale, review: &Review) -> Item {
-    let (content, answer) = (&review.content, review.answer.as_ref());
+    let content = &review.content;
+    let answer = review.answer.as_ref();
     let paragraphs = |text: &str| paragraphs(text).into_iter().map(str::to_owned).collect();
     Item {
         rating: language::number(locale, content.rating.into(), 0),

@@ -18,7 +18,8 @@ pub(super) async fn read(context: &PageContext, hotel: HotelId, fields: &mut Fie
     let code = block_code(&fields.one::<PromoCode, String>("promo_code")?)?;
     let found = context.client().call(&context.anonymous(), GetBlockInvitation { hotel, code }).await.ok()?;
     if !fields.has("check_in") && !fields.has("check_out") {
-        let (from, to) = (found.stay.check_in().to_string(), found.stay.check_out().to_string());
+        let from = found.stay.check_in().to_string();
+        let to = found.stay.check_out().to_string();
         let defaults = [("check_in", from), ("check_out", to), ("guests", found.guests.to_string())];
         fields.0.extend(defaults.map(|(name, value)| (name.to_owned(), value)));
     }

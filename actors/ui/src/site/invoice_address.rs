@@ -38,7 +38,8 @@ pub(super) fn is_open(booking: &Reservation) -> bool {
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = lookup::booking(&mut context, &fields).await?;
-    let (href, locale) = (opened.href(), context.locale);
+    let href = opened.href();
+    let locale = context.locale;
     if !is_open(&opened.reservation) {
         return Ok(context.redirect(&href));
     }

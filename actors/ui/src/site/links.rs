@@ -18,8 +18,10 @@ enum Button {
 pub(super) async fn change(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let opened = lookup::booking(&mut context, &fields).await?;
-    let (reservation, email) = (opened.reservation.id, opened.reservation.guest.email);
-    let (call, locale) = (&opened.call, context.locale);
+    let reservation = opened.reservation.id;
+    let email = opened.reservation.guest.email;
+    let call = &opened.call;
+    let locale = context.locale;
     let (result, text) = match fields.one::<Button, Button>("do").ok_or(PageError::BadRequest)? {
         Button::Send => (
             context.attempt(call, SendLink { reservation, expect: None }).await?,

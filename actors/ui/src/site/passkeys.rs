@@ -115,12 +115,14 @@ impl Answer {
 #[handler]
 pub(super) async fn add(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let addition = Form::<Addition>::new(&context).submitted(&context, &fields)?;
-    let ((_, account), locale) = (me(&mut context).await?, context.locale);
+    let (_, account) = me(&mut context).await?;
+    let locale = context.locale;
     accounts(&context).await?.require_factor(account.id).await?;
     let Some(Addition { password, answer, public_key, algorithm }) = addition else {
         return Ok(back(&mut context, "failed", text!(locale, "passkey-not-added")));
     };
-    let (sign_ins, ours) = (context.site.dependencies.sign_ins.clone(), context.as_ui().await?);
+    let sign_ins = context.site.dependencies.sign_ins.clone();
+    let ours = context.as_ui().await?;
     // Whoever adds a passkey can sign in from then on, so an unlocked screen is not enough.
     if let Err(error) = sign_ins.password(&ours, &account.email, &password, context.address).await {
         return Ok(back(&mut context, "failed", explain(locale, error)?));
@@ -146,7 +148,8 @@ pub(super) async fn add(mut context: PageContext, fields: Fields) -> Result<Resp
 #[handler]
 pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let credential = bytes(&Form::<Answer>::of_button(&context, &fields)?.credential)?;
-    let ((_, account), locale) = (me(&mut context).await?, context.locale);
+    let (_, account) = me(&mut context).await?;
+    let locale = context.locale;
     accounts(&context).await?.require_factor(account.id).await?;
     context.client().call(&context.as_ui().await?, RemovePasskey { user: account.id, credential }).await?;
     Ok(back(&mut context, "", text!(locale, "passkey-is-removed")))
@@ -154,9 +157,12 @@ pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<R
 
 #[handler]
 pub(super) async fn sign_in(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (answer, locale) = (Form::<Answer>::of_button(&context, &fields)?, context.locale);
-    let (sign_ins, ours) = (&context.site.dependencies.sign_ins, context.as_ui().await?);
-    let (credential, signature) = (bytes(&answer.credential)?, bytes(&answer.signature)?);
+    let answer = Form::<Answer>::of_button(&context, &fields)?;
+    let locale = context.locale;
+    let sign_ins = &context.site.dependencies.sign_ins;
+    let ours = context.as_ui().await?;
+    let credential = bytes(&answer.credential)?;
+    let signature = bytes(&answer.signature)?;
     let challenge = (&*answer.challenge, &*context.session.guest);
     let (title, text) =
         match sign_ins.passkey(&ours, challenge, credential, &answer.response()?, &signature).await {

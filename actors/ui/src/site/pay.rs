@@ -40,7 +40,9 @@ template!(PayPage<'_>, "site/pay.html");
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let posted = expected::posted(&context, &fields)?;
     let opened = hosted::open(&mut context, &fields).await?;
-    let (reservation, href, locale) = (&opened.reservation, opened.href(), context.locale);
+    let reservation = &opened.reservation;
+    let href = opened.href();
+    let locale = context.locale;
     if opened.is_hosted_and_over() {
         return match posted {
             Some(_) => Ok(context.redirect(&href)),
@@ -57,7 +59,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         return Ok(context.redirect(&confirm::next_step(reservation)));
     }
     let change = reservation.pending_change();
-    let (due, expected) = (Due::of(reservation, change), Due::expected(reservation));
+    let due = Due::of(reservation, change);
+    let expected = Due::expected(reservation);
     if let Some(form) = posted {
         return submit(&mut context, &opened, due, &expected, form).await;
     }
@@ -70,7 +73,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let failure = failed.and_then(|payment| payment.failure);
     let hotel = lookup::hotel(&mut context, reservation.hotel).await?;
     let bank = card::form(&context, reservation.hotel).await;
-    let (due, now) = (due.amount, context.hotel_now);
+    let due = due.amount;
+    let now = context.hotel_now;
     let (stay, schedule) = match change {
         Some(change) => (
             change::stay_to_pay(&context, reservation, change, &hotel),
@@ -119,7 +123,8 @@ pub(super) async fn submit(
     if form.expected != expected {
         return Ok(expected::retry(context, "pay-changed", "pay-changed-text"));
     }
-    let (address, locale) = (context.path().to_owned(), context.locale);
+    let address = context.path().to_owned();
+    let locale = context.locale;
     let card = match card::token(locale, &form.payment_method) {
         Ok(card) => card,
         Err(why) => return Ok(redirect_with_failure(context, &address, &why, "")),

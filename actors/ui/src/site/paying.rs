@@ -33,7 +33,9 @@ template!(WaitingPage<'_>, "site/waiting.html");
 #[handler]
 pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = hosted::open(&mut context, &Fields::default()).await?;
-    let (id, call, booking) = (opened.reservation.id, opened.call.clone(), opened.href());
+    let id = opened.reservation.id;
+    let call = opened.call.clone();
+    let booking = opened.href();
     // Later payments of the booking are not those of the hosted page.
     if opened.is_hosted_and_over() {
         return Ok(context.redirect(&booking));
@@ -87,7 +89,8 @@ pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<R
 pub(super) async fn cancel(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let opened = hosted::open(&mut context, &Fields::default()).await?;
-    let (id, booking) = (opened.reservation.id, opened.href());
+    let id = opened.reservation.id;
+    let booking = opened.href();
     if opened.is_hosted_and_over() {
         return Ok(context.redirect(&booking));
     }

@@ -45,8 +45,11 @@ pub(super) async fn export(mut context: PageContext, fields: Fields) -> Result<R
 
 #[handler]
 pub(super) async fn erase(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (mut form, locale, data) = (Form::<Erasure>::new(&context), context.locale, context.personal_data());
-    let (erasure, (call, account)) = (form.submitted(&context, &fields)?, me(&mut context).await?);
+    let mut form = Form::<Erasure>::new(&context);
+    let locale = context.locale;
+    let data = context.personal_data();
+    let erasure = form.submitted(&context, &fields)?;
+    let (call, account) = me(&mut context).await?;
     if let Some(Erasure { password }) = erasure {
         match accounts(&context).await?.erase_own(&data, &call, &account, password).await {
             Ok(Ok(_)) => {
@@ -59,7 +62,8 @@ pub(super) async fn erase(mut context: PageContext, fields: Fields) -> Result<Re
             Err(error) => return Err(error.into()),
         }
     }
-    let (records, retention) = (data.find(&call, Person::Caller).await?, context.site.dependencies.retention);
+    let records = data.find(&call, Person::Caller).await?;
+    let retention = context.site.dependencies.retention;
     let obstacle = |obstacle| {
         let Obstacle::Booking(id, obstacle) = obstacle else { return text!(locale, "erase-has-roles") };
         let number = BookingNumber::from(id).to_string();

@@ -44,7 +44,9 @@ fn look(context: &PageContext, fields: &Fields) -> Result<Look, PageError> {
 pub(super) async fn hotel(context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let id: HotelId = context.file_param("hotel", ".svg")?;
     let Look { hour, latitude, size, stars, wide, .. } = look(&context, &fields)?;
-    let (stars, latitude, population) = (stars.min(5), latitude.into(), population(size));
+    let stars = stars.min(5);
+    let latitude = latitude.into();
+    let population = population(size);
     Ok(svg(Scene { id: id.0, stars, latitude, population, hour, wide }.draw()))
 }
 

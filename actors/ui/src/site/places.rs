@@ -29,7 +29,8 @@ pub(super) fn full_name(locale: Locale, found: &City) -> String {
     if locale.language == Language::English || found.kind == PlaceKind::Point {
         return found.full_name.to_string();
     }
-    let (city, country) = (city(locale, found), country(locale, found));
+    let city = city(locale, found);
+    let country = country(locale, found);
     // Without isolation, since it is the text of an input field.
     let separator = locale.language.separator();
     let qualifier = found
@@ -69,7 +70,8 @@ mod tests {
     #[test]
     fn cities_are_found_by_the_names_that_are_shown() {
         let cities = Cities::new();
-        let (mut checked, mut wrong) = (0, Vec::new());
+        let mut checked = 0;
+        let mut wrong = Vec::new();
         for record in cities.all() {
             for language in Language::ALL {
                 if gazetteer::local_name(language.code(), record.id.into()).is_none() {

@@ -63,9 +63,12 @@ pub(super) async fn of_hotel(
     let named = named.and_then(|month| format!("{month}-01").parse::<Date>().ok());
     let shown = named.or(arrival).or(search.stay.map(|stay| stay.check_in())).unwrap_or(today);
     let first = month_start(shown.max(today));
-    let (second, end) = (next_month(first), next_month(next_month(first)));
+    let second = next_month(first);
+    let end = next_month(next_month(first));
     let read = async |from: Date, nights: u32| {
-        let (guests, rooms, children) = (search.guests, search.rooms, search.children.clone());
+        let guests = search.guests;
+        let rooms = search.rooms;
+        let children = search.children.clone();
         let request = GetNightPrices { hotel, from, nights, guests, rooms, children };
         context.client().call(&context.anonymous(), request).await
     };
@@ -212,8 +215,9 @@ mod tests {
 
     #[test]
     fn a_stay_ends_before_the_first_sold_out_night_at_the_latest() {
-        let (open, no_departure, full) =
-            ((Some(1), Some(1), true), (Some(1), Some(1), false), (None, None, true));
+        let open = (Some(1), Some(1), true);
+        let no_departure = (Some(1), Some(1), false);
+        let full = (None, None, true);
         let table: [(&[_], &[i32]); 5] = [
             (&[open, open, full, open], &[1, 2]),
             (&[open, no_departure, open, full], &[2, 3]),

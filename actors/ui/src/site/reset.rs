@@ -51,7 +51,8 @@ pub(super) async fn send_link(mut context: PageContext, fields: Fields) -> Resul
 
 #[handler]
 pub(super) async fn reset(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (mut form, locale) = (Form::<Reset>::new(&context), context.locale);
+    let mut form = Form::<Reset>::new(&context);
+    let locale = context.locale;
     let token = &fields.one::<super::sign_in::Sealed, String>("token").unwrap_or_default();
     let submitted = form.submitted(&context, &fields)?;
     if let Some((link, Reset { password })) = open_link(&context, token, &mut form).zip(submitted) {

@@ -57,7 +57,8 @@ template!(ResultsPage<'_>, "site/results.html");
 pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let locale = context.locale;
     let mut search = SearchForm::of(&fields, context.now, locale);
-    let (mut filters, city_text) = (fields.read::<Filters>().0, search.place.clone());
+    let mut filters = fields.read::<Filters>().0;
+    let city_text = search.place.clone();
     if let Ok(hotel) = city_text.parse() {
         return Ok(context.redirect(&destinations::hotel_href(hotel, &search)));
     }
@@ -81,7 +82,8 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
     let hash = protocol::codec::hash128(&[b"results", filtered.as_bytes()]).to_string();
     let cursor: Option<(String, Position)> = context.unseal(&fields, "cursor");
     let after = cursor.filter(|(of, _)| *of == hash).map(|(_, position)| position);
-    let (mut found, mut all) = (None, None);
+    let mut found = None;
+    let mut all = None;
     let mut is_unknown = false;
     if search.is_valid() {
         let query = FindHotels {
@@ -150,7 +152,8 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
         None => None,
     };
     let also = destinations::runners_up(locale, &listed, chosen.as_ref(), &search);
-    let (is_first, seal) = (after.is_none(), &context.site.dependencies.sessions);
+    let is_first = after.is_none();
+    let seal = &context.site.dependencies.sessions;
     let next = found.as_ref().and_then(|found| found.next);
     let next = next.map(|position| format!("{filtered}&cursor={}", seal.seal(&(hash, position), None)));
     let links = Links { base, filtered, radius, is_first, next, price_error, matched, is_uncertain };
@@ -182,7 +185,8 @@ fn show(
     also: Vec<Link>,
     links: Links,
 ) -> Result<Response, PageError> {
-    let (locale, now) = (context.locale, context.now);
+    let locale = context.locale;
+    let now = context.now;
     let shown = found.as_ref().and_then(|found| found.hotels.first()).map(|hotel| hotel.currency);
     // Without results, the prices stay in the currency in which they were entered.
     let currency = filters.currency.filter(|_| filters.has_prices()).or(shown);
@@ -205,7 +209,8 @@ fn show(
         ),
         None => String::new(),
     };
-    let (all, site) = (all.filter(|all| all.count > 0), context.site.clone());
+    let all = all.filter(|all| all.count > 0);
+    let site = context.site.clone();
     let city = found.as_ref().map(|found| &found.city);
     // A map shows distances from a centre, and a region has none.
     let mapped = found.as_ref().filter(|found| !found.city.kind.is_region()).zip(all.as_ref());
@@ -242,7 +247,8 @@ fn show(
 /// The currency of most hotels in a city, in which prices are entered.
 async fn usual_currency(context: &PageContext, search: &SearchForm, place: &CityName) -> Option<Currency> {
     // In this order, hotels in the usual currency come first.
-    let (any, languages) = (search.any_hotel(place.clone(), Sort::Price), context.languages.clone());
+    let any = search.any_hotel(place.clone(), Sort::Price);
+    let languages = context.languages.clone();
     let cheapest = FindHotels { guests: 1, rooms: 1, children: Vec::new(), languages, ..any };
     let found = context.client().call(&context.anonymous(), cheapest).await.ok()?;
     found.hotels.first().or(found.nearby.first()).map(|hotel| hotel.currency)

@@ -45,7 +45,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let posted = form.submitted(&context, &fields)?;
     // The key is that of the link in the invitation.
     let opened = lookup::booking(&mut context, &fields).await?;
-    let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
+    let booking = &opened.reservation;
+    let href = opened.href();
+    let locale = context.locale;
     if let Some(ReviewInput { rating, title, text, author }) = posted {
         let request = ReviewStay {
             reservation: booking.id,

@@ -22,7 +22,8 @@ pub(super) struct RoomDetails<'a> {
 impl<'a> RoomDetails<'a> {
     /// `uploads` has the descriptions of photos.
     pub fn of(hotel: &'a HotelView, room: &'a RoomType, uploads: &[contracts::search::Photo]) -> Self {
-        let (locale, details) = (hotel.locale, &room.details);
+        let locale = hotel.locale;
+        let details = &room.details;
         let beds = Bed::ALL
             .into_iter()
             .filter(|kind| details.count(*kind) > 0)

@@ -92,7 +92,8 @@ impl SearchForm {
         // In some time zones it is still yesterday. The services check against the hotel's local date.
         let today = today_in(now, "UTC").plus_days(-1);
         let stay = stay(&search, today, locale);
-        let (children, rooms) = ([search.age, search.children].concat(), search.rooms.unwrap_or(1));
+        let children = [search.age, search.children].concat();
+        let rooms = search.rooms.unwrap_or(1);
         let count = children.len() as u16;
         let guests = search.adults.map(|adults| adults + count).or(search.guests).unwrap_or(2 + count);
         let has_wrong_ages = has_fault(faults, &["/age", "/children"]);
@@ -107,7 +108,8 @@ impl SearchForm {
         } else {
             String::new()
         };
-        let (guests, dates_error) = (guests.clamp(1, GUESTS_MAX), stay.clone().err().unwrap_or_default());
+        let guests = guests.clamp(1, GUESTS_MAX);
+        let dates_error = stay.clone().err().unwrap_or_default();
         let mut age_fields: Vec<_> = children.iter().copied().map(Some).collect();
         age_fields.resize(AGE_FIELDS.max(children.len() + 1), None);
         Self {

@@ -61,14 +61,17 @@ pub(super) fn next(fields: &Fields) -> &str {
 
 #[handler]
 pub(super) async fn sign_in(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (mut form, next, locale) = (Form::<SignIn>::new(&context), next(&fields), context.locale);
+    let mut form = Form::<SignIn>::new(&context);
+    let next = next(&fields);
+    let locale = context.locale;
     // Staff who are signed in follow the link in a mail straight to the booking.
     if !context.is_posted() && !next.is_empty() && !fields.has("again") && context.as_user().await?.is_some()
     {
         return Ok(context.redirect(next));
     }
     if let Some(SignIn { email, password }) = form.submitted(&context, &fields)? {
-        let (sign_ins, ours) = (&context.site.dependencies.sign_ins, context.as_ui().await?);
+        let sign_ins = &context.site.dependencies.sign_ins;
+        let ours = context.as_ui().await?;
         match sign_ins.password(&ours, &email, &password, context.address).await {
             Ok(PasswordStep::Complete(signed_in)) => return finish(&mut context, signed_in, next).await,
             Ok(PasswordStep::CodeNeeded(proof)) => {
@@ -104,7 +107,9 @@ async fn own_email(context: &mut PageContext) -> Option<String> {
 /// The second step, for users who have two-step verification.
 #[handler]
 pub(super) async fn code(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (mut form, next, locale) = (Form::<SecondStep>::new(&context), next(&fields), context.locale);
+    let mut form = Form::<SecondStep>::new(&context);
+    let next = next(&fields);
+    let locale = context.locale;
     if let Some(step) = form.submitted(&context, &fields)? {
         match context.site.dependencies.sign_ins.code(&context.as_ui().await?, &step.proof, &step.code).await
         {

@@ -68,8 +68,10 @@ pub(super) async fn status(context: &PageContext, account: &Account) -> Result<O
 /// Turns it on. The code proves that the app has the secret, and the password that the owner of the account has the app.
 #[handler]
 pub(super) async fn enable(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (mut form, locale) = (Form::<Confirmation>::new(&context), context.locale);
-    let (typed, (_, account)) = (form.submitted(&context, &fields)?, me(&mut context).await?);
+    let mut form = Form::<Confirmation>::new(&context);
+    let locale = context.locale;
+    let typed = form.submitted(&context, &fields)?;
+    let (_, account) = me(&mut context).await?;
     if !context.is_posted() {
         match status(&context, &account).await? {
             Some(status) => {
@@ -82,7 +84,8 @@ pub(super) async fn enable(mut context: PageContext, fields: Fields) -> Result<R
         }
     }
     accounts(&context).await?.require_factor(account.id).await?;
-    let (sign_ins, ours) = (context.site.dependencies.sign_ins.clone(), context.as_ui().await?);
+    let sign_ins = context.site.dependencies.sign_ins.clone();
+    let ours = context.as_ui().await?;
     let secret = match context.is_posted() {
         true => sign_ins.unwrap(&form.value.secret).ok_or(PageError::BadRequest)?,
         false => TotpSecret::generate(),
@@ -117,11 +120,14 @@ pub(super) async fn enable(mut context: PageContext, fields: Fields) -> Result<R
 /// Turns it off, with the password and a code.
 #[handler]
 pub(super) async fn disable(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (mut form, locale) = (Form::<Confirmation>::new(&context), context.locale);
-    let (typed, (_, account)) = (form.submitted(&context, &fields)?, me(&mut context).await?);
+    let mut form = Form::<Confirmation>::new(&context);
+    let locale = context.locale;
+    let typed = form.submitted(&context, &fields)?;
+    let (_, account) = me(&mut context).await?;
     let Some(status) = status(&context, &account).await? else { return Ok(context.redirect("/account")) };
     if let Some(Confirmation { code, password, .. }) = typed {
-        let (sign_ins, ours) = (context.site.dependencies.sign_ins.clone(), context.as_ui().await?);
+        let sign_ins = context.site.dependencies.sign_ins.clone();
+        let ours = context.as_ui().await?;
         match sign_ins.password(&ours, &account.email, &password, context.address).await {
             Ok(PasswordStep::CodeNeeded(proof)) => match sign_ins.code(&ours, &proof, &code).await {
                 Ok(_) => {

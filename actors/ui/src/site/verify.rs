@@ -36,7 +36,8 @@ pub(super) fn open_link(context: &PageContext, token: &str, form: &mut FormState
 
 #[handler]
 pub(super) async fn verify(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (mut form, locale) = (Form::<Verification>::new(&context), context.locale);
+    let mut form = Form::<Verification>::new(&context);
+    let locale = context.locale;
     let read = if context.is_posted() { form.submitted(&context, &fields)? } else { form.read(&fields) };
     let token = read.map(|read| read.token).unwrap_or_default();
     if let Some(link) = open_link(&context, &token, &mut form) {

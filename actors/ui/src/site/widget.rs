@@ -37,7 +37,8 @@ struct WidgetLabels {
 #[handler]
 pub(super) async fn script(context: PageContext) -> Result<Response, PageError> {
     let id: HotelId = context.param("hotel")?;
-    let (hotel, locale) = (lookup::listed_hotel(&context, id).await?.profile, context.locale);
+    let hotel = lookup::listed_hotel(&context, id).await?.profile;
+    let locale = context.locale;
     let settings = WidgetSettings {
         action: format!("{}/hotels/{id}#rooms", context.site.dependencies.public_url),
         name: &hotel.name,

@@ -46,14 +46,17 @@ async fn page(
     stored: Option<Block>,
     fields: &Fields,
 ) -> Result<Response, PageError> {
-    let (hotel, locale) = (desk.hotel.id, context.locale);
+    let hotel = desk.hotel.id;
+    let locale = context.locale;
     let mut form = form(&context, desk, stored.as_ref()).await?;
     let mut organiser = Form::<NewOrganiser>::new(&context);
-    let (details, new) = (form.submitted(&context, fields)?, organiser.submitted(&context, fields)?);
+    let details = form.submitted(&context, fields)?;
+    let new = organiser.submitted(&context, fields)?;
     if let (Some(details), Some(NewOrganiser { new_organiser })) = (details, new) {
         let company =
             |name| CompanyDetails { name, country: desk.hotel.country.clone(), ..CompanyDetails::default() };
-        let (block, new_company) = (stored.as_ref().map(|block| block.id), new_organiser.map(company));
+        let block = stored.as_ref().map(|block| block.id);
+        let new_company = new_organiser.map(company);
         let command = PutBlock { hotel, block, expect: form.opened_with(), details, new_company };
         if let Some(saved) = form.send(&context, &desk.call, command).await? {
             return Ok(context.redirect_with(&super::href(desk, saved.id), "", text!(locale, "desk-saved")));
@@ -76,7 +79,8 @@ async fn form(
     stored: Option<&Block>,
 ) -> Result<Form<BlockDetails>, PageError> {
     let companies = context.find(&desk.call, ListCompanies { hotel: desk.hotel.id }).await?;
-    let (locale, details) = (context.locale, stored.map(|block| &block.details));
+    let locale = context.locale;
+    let details = stored.map(|block| &block.details);
     let mut form =
         details.map_or_else(|| Form::new(context), |details| Form::showing(context, details.clone()));
     form.set_scope("desk-block-form");

@@ -59,7 +59,9 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
     // A group that leaves today is still listed.
     let (from, first) =
         if past { (None, Some((desk.today, BlockId(0)))) } else { (Some(desk.today.plus_days(-1)), None) };
-    let (hotel, after, limit) = (desk.hotel.id, end.zip(after).or(first), BLOCKS_MAX as u32 + 1);
+    let hotel = desk.hotel.id;
+    let after = end.zip(after).or(first);
+    let limit = BLOCKS_MAX as u32 + 1;
     let found = context
         .find(&desk.call, ListBlocks { hotel, from, to: None, after, is_reversed: past, limit })
         .await?;
@@ -72,7 +74,8 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
 }
 
 fn row(locale: Locale, desk: &Desk, block: &Block) -> BlockRow {
-    let (picked, rooms) = (block.picked_up.values().sum::<u32>(), block.rooms().values().sum::<u32>());
+    let picked = block.picked_up.values().sum::<u32>();
+    let rooms = block.rooms().values().sum::<u32>();
     BlockRow {
         href: href(desk, block.id),
         name: block.details.name.clone(),
@@ -148,7 +151,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     };
     let (found, doors) = futures::try_join!(context.find(&desk.call, request), desk.rooms(&context))?;
     let facts = facts(&context, &desk, &block).await?;
-    let (locale, stay, rooms) = (context.locale, block.dates(), block.rooms());
+    let locale = context.locale;
+    let stay = block.dates();
+    let rooms = block.rooms();
     let booking = |(_, one): &(Position, Reservation)| {
         let is_due = |stay: &Stay| {
             stay.state == StayState::Expected && (stay.check_in()..=stay.check_out()).contains(&desk.today)
@@ -175,7 +180,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         weekday: format::weekday(locale, night),
         day: format::day_month(locale, night),
     };
-    let (from, until) = (stay.check_in().max(desk.today), stay.check_out());
+    let from = stay.check_in().max(desk.today);
+    let until = stay.check_out();
     let page = BlockPage {
         head: row(locale, &desk, &block),
         is_open: block.is_open(),
@@ -194,7 +200,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 }
 
 async fn facts(context: &PageContext, desk: &Desk, block: &Block) -> Result<Vec<String>, PageError> {
-    let (locale, mut facts) = (context.locale, Vec::new());
+    let locale = context.locale;
+    let mut facts = Vec::new();
     let cut_off = format::day(locale, block.details.cut_off);
     facts.extend(match (block.details.status, block.released_at) {
         (BlockStatus::Cancelled, _) => None,
@@ -221,8 +228,10 @@ async fn facts(context: &PageContext, desk: &Desk, block: &Block) -> Result<Vec<
 /// `8 × Double, Flexible: 3 Jun to 5 Jun, €95 a night`
 fn entry(locale: Locale, desk: &Desk, block: &Block, rooms: &BlockRooms) -> String {
     let plan = desk.hotel.room_types.iter().find_map(|room_type| room_type.rate_plan(rooms.rate_plan));
-    let (room, plan) = (desk.room_type_name(rooms.room_type), plan.map_or("", |plan| plan.name.as_str()));
-    let (from, to) = (format::day_month(locale, rooms.check_in), format::day_month(locale, rooms.check_out));
+    let room = desk.room_type_name(rooms.room_type);
+    let plan = plan.map_or("", |plan| plan.name.as_str());
+    let from = format::day_month(locale, rooms.check_in);
+    let to = format::day_month(locale, rooms.check_out);
     let dates = text!(locale, "desk-date-range", from = from, to = to);
     let price = rooms.amount.map(|amount| format::amount(locale, amount, block.currency));
     let price = price.map(|price| format!(", {}", text!(locale, "desk-nightly-price", per_night = price)));
@@ -262,7 +271,8 @@ async fn open(context: &mut PageContext) -> Result<(Desk, Block), PageError> {
 }
 
 fn dates(locale: Locale, stay: StayDates) -> String {
-    let (from, to) = (format::day(locale, stay.check_in()), format::day(locale, stay.check_out()));
+    let from = format::day(locale, stay.check_in());
+    let to = format::day(locale, stay.check_out());
     text!(locale, "desk-date-range", from = from, to = to)
 }
 

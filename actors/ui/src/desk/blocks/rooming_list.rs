@@ -53,8 +53,9 @@ struct RoomingRow<'a> {
 pub(in crate::desk) async fn send(mut context: PageContext, parts: Multipart) -> Result<Response, PageError> {
     let (desk, block) = super::open(&mut context).await?;
     let (fields, mut files) = download::uploads(parts).await?;
-    let (locale, href, mut form) =
-        (context.locale, super::href(&desk, block.id), Form::<Pressed>::new(&context));
+    let locale = context.locale;
+    let href = super::href(&desk, block.id);
+    let mut form = Form::<Pressed>::new(&context);
     let Pressed { book } = form.submitted(&context, &fields)?.ok_or(PageError::BadRequest)?;
     let (file_name, file) = files.pop().unwrap_or_default();
     let Ok(list) = edge::text_file::decode(&file) else {

@@ -149,8 +149,10 @@ pub(super) async fn view(
         context.client().call(&desk.call, ListReservationPayments { reservation: reservation.id }),
         invoice::issued(context, desk, reservation),
     );
-    let (bill, folio) = (bill?, &reservation.folio);
-    let (payer, mut balances) = (bill.tab.payer, folio.balances());
+    let bill = bill?;
+    let folio = &reservation.folio;
+    let payer = bill.tab.payer;
+    let mut balances = folio.balances();
     let balance = *balances.entry(payer).or_default();
     let has_lines: BTreeSet<_> =
         folio.standing().map(|(_, line)| line.payer).chain([payer, Payer::Booker]).collect();
@@ -193,7 +195,8 @@ impl<'a> Bill<'a> {
         desk: &'a Desk,
         reservation: &'a Reservation,
     ) -> Result<Self, PageError> {
-        let (tab, folio) = (Tab::of(context)?, &reservation.folio);
+        let tab = Tab::of(context)?;
+        let folio = &reservation.folio;
         let routed = [folio.routing.rooms, folio.routing.others].map(|paid_by| paid_by.company());
         let mut ids: BTreeSet<_> = folio.lines.iter().filter_map(|line| line.payer.company()).collect();
         ids.extend(routed.into_iter().chain([reservation.company, tab.payer.company()]).flatten());
@@ -245,7 +248,9 @@ impl<'a> Bill<'a> {
     }
 
     fn reduced_by(&self, discount: &FolioLine) -> Option<String> {
-        let (locale, mut nights, mut others) = (self.context.locale, 0_u32, BTreeSet::new());
+        let locale = self.context.locale;
+        let mut nights = 0_u32;
+        let mut others = BTreeSet::new();
         for line in discount.reduces.iter().filter_map(|share| self.reservation.folio.line(share.line)) {
             if matches!(line.item, FolioItem::RoomNight { .. }) {
                 nights += 1;
@@ -267,13 +272,16 @@ impl<'a> Bill<'a> {
     }
 
     fn row(&self, lines: &[(u32, &FolioLine)]) -> Row {
-        let (locale, reservation, (number, first)) = (self.context.locale, self.reservation, lines[0]);
+        let locale = self.context.locale;
+        let reservation = self.reservation;
+        let (number, first) = lines[0];
         let dates = || lines.iter().map(|(_, line)| line.date);
         let mut dates =
             Nights { from: dates().fold(first.date, Ord::min), to: dates().fold(first.date, Ord::max) };
         // A row of several lines ends like the stay, on the morning after its last night.
         let is_stay = lines.len() > 1 && !reservation.is_day_use;
-        let (mut nights, mut others) = (0_u32, BTreeSet::new());
+        let mut nights = 0_u32;
+        let mut others = BTreeSet::new();
         for (_, line) in lines {
             match &line.item {
                 FolioItem::Extra { name, .. } | FolioItem::Tax { name, .. } => {

@@ -50,8 +50,10 @@ template!(CancelPage, "desk/booking/cancel.html");
 #[handler]
 pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
-    let (locale, now) = (context.locale, context.hotel_now);
+    let Opened { desk, reservation } = &opened;
+    let link = opened.link(&context, &fields)?;
+    let locale = context.locale;
+    let now = context.hotel_now;
     let mut form = Form::<Cancellation>::new(&context);
     form.set_version(reservation.version);
     if form.submitted(&context, &fields)?.is_some()
@@ -97,7 +99,8 @@ async fn send(
     form: &mut Form<Cancellation>,
     stay: Option<u16>,
 ) -> Result<Option<String>, PageError> {
-    let (locale, Cancellation { keep, fee, amount }) = (context.locale, form.value.clone());
+    let locale = context.locale;
+    let Cancellation { keep, fee, amount } = form.value.clone();
     let kept = match (keep, amount) {
         (Keep::Nothing, None) => 0,
         (Keep::Fee, None) => fee,
@@ -107,7 +110,8 @@ async fn send(
             return Ok(None);
         }
     };
-    let (reservation, penalty) = (before.id, Some(Money::new(kept, before.currency)));
+    let reservation = before.id;
+    let penalty = Some(Money::new(kept, before.currency));
     let (call, expect): (_, Option<u32>) = (form.keyed(context, &desk.call), form.opened_with());
     let refund = if let Some(stay) = stay {
         let result = context.client().call(&call, CancelRoom { reservation, expect, stay, penalty }).await;

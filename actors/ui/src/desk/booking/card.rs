@@ -52,7 +52,8 @@ pub(super) fn payable(reservation: &Reservation) -> Option<Money> {
 #[handler]
 pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (Opened { desk, reservation }, href) = (&opened, opened.href());
+    let Opened { desk, reservation } = &opened;
+    let href = opened.href();
     let Some(due) = payable(reservation) else { return Ok(context.redirect(&href)) };
     if context.is_posted() {
         let entry = Form::<CardEntry>::of_button(&context, &fields)?;
@@ -84,7 +85,9 @@ async fn charge(
     amount: Money,
     entry: &CardEntry,
 ) -> Result<Result<String, String>, PageError> {
-    let (locale, call, reservation) = (context.locale, &opened.desk.call, opened.reservation.id);
+    let locale = context.locale;
+    let call = &opened.desk.call;
+    let reservation = opened.reservation.id;
     if entry.expected != amount.amount.to_string() {
         return Ok(Err(text!(context.locale, "desk-amount-conflict")));
     }

@@ -43,9 +43,11 @@ pub(in crate::desk) async fn change_guest(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let Opened { desk, reservation } = &opened;
+    let link = opened.link(&context, &fields)?;
     let Guest { name, email, phone } = reservation.guest.clone();
-    let (country, requests) = (reservation.details.country.clone(), reservation.requests.clone());
+    let country = reservation.details.country.clone();
+    let requests = reservation.requests.clone();
     let mut form = Form::showing(&context, Contact { name, phone, email: Some(email), country, requests });
     form.offer("/country", countries(context.locale).into_iter().map(|(code, name)| Choice::new(code, name)));
     // The version of the reservation would also change with each payment.

@@ -91,7 +91,9 @@ pub(super) async fn view(
     desk: &Desk,
     reservation: &Reservation,
 ) -> Result<TermsView, PageError> {
-    let (locale, now, status) = (context.locale, context.hotel_now, reservation.status());
+    let locale = context.locale;
+    let now = context.hotel_now;
+    let status = reservation.status();
     let price = |minor| amount(locale, minor, reservation.currency);
     let time = |at| format::deadline(locale, at, &reservation.time_zone, now);
     let has_email = !reservation.guest.email.is_empty();
@@ -118,8 +120,10 @@ pub(super) async fn view(
         Some(Collection::Requested(_)) | None => None,
     };
     let is_idle = reservation.was_confirmed() && reservation.erased_at.is_none() && charging.is_none();
-    let (has_card, chargeable) = (is_idle && reservation.card.is_some(), reservation.chargeable(&desk.hotel));
-    let (overdue, fees) = (reservation.overdue_at(now).min(chargeable), reservation.unpaid_fees());
+    let has_card = is_idle && reservation.card.is_some();
+    let chargeable = reservation.chargeable(&desk.hotel);
+    let overdue = reservation.overdue_at(now).min(chargeable);
+    let fees = reservation.unpaid_fees();
     let has_arrived = matches!(status, Status::CheckedIn | Status::CheckedOut);
     let is_owed =
         reservation.totals().due_for_stay > 0 || (has_arrived && reservation.due_from(Payer::Booker) > 0);
@@ -254,7 +258,9 @@ pub(in crate::desk) async fn change_deadline(
             text!(context.locale, "invalid-deadline"),
         ));
     };
-    let (reservation, expect, locale) = (opened.reservation.id, form.opened_with::<u32>(), context.locale);
+    let reservation = opened.reservation.id;
+    let expect = form.opened_with::<u32>();
+    let locale = context.locale;
     let result = if confirm {
         let command =
             Confirm { reservation, code: None, has_verified_account: false, by_transfer: false, expect };

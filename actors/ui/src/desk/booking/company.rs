@@ -34,11 +34,12 @@ pub(super) async fn view(
     desk: &Desk,
     reservation: &Reservation,
 ) -> Result<CompanyView, PageError> {
-    let (locale, mut linked) = (context.locale, None);
+    let locale = context.locale;
+    let mut linked = None;
     if let Some(company) = reservation.company {
         let found = context.find(&desk.call, GetCompany { hotel: reservation.hotel, company }).await?;
-        let (href, charges) =
-            (companies::href(desk, company), pays(locale, reservation.folio.routing.company_pays()));
+        let href = companies::href(desk, company);
+        let charges = pays(locale, reservation.folio.routing.company_pays());
         let mut terms = vec![text!(locale, "desk-company-pays", charges = charges)];
         terms.extend(
             (reservation.commission.millionths() > 0)
@@ -80,8 +81,9 @@ template!(ChoosePage, "desk/booking/choose-company.html");
 #[handler]
 pub(in crate::desk) async fn choose(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (Opened { desk, reservation }, link, locale) =
-        (&opened, opened.link(&context, &fields)?, context.locale);
+    let Opened { desk, reservation } = &opened;
+    let link = opened.link(&context, &fields)?;
+    let locale = context.locale;
     let own = reservation.company.map(|_| reservation.folio.routing.company_pays());
     let shown = match fields.one::<CompanyId, CompanyId>("new") {
         Some(new) => Chosen { company_id: Some(new), pays: None },

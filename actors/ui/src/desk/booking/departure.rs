@@ -37,11 +37,13 @@ fn leaving(reservation: &Reservation, named: Option<u16>) -> Vec<&Stay> {
 #[handler]
 pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let Opened { desk, reservation } = &opened;
+    let link = opened.link(&context, &fields)?;
     if !is_early(&context, reservation, link.stay) {
         return Ok(context.redirect(&link.way_back));
     }
-    let (locale, stays) = (context.locale, leaving(reservation, link.stay));
+    let locale = context.locale;
+    let stays = leaving(reservation, link.stay);
     let price = |minor: i64| format::amount(locale, minor, reservation.currency);
     let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee(_));
     let date = format::today_in(context.hotel_now, &reservation.time_zone);

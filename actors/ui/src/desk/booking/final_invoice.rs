@@ -35,7 +35,8 @@ pub(super) struct InvoiceNotes {
 }
 
 pub(super) async fn notes(context: &PageContext, opened: &Opened) -> Result<InvoiceNotes, PageError> {
-    let (Opened { desk, reservation }, locale) = (opened, context.locale);
+    let Opened { desk, reservation } = opened;
+    let locale = context.locale;
     let price = |minor: i64| format::amount(locale, minor, reservation.currency);
     let leaving = actions::due(context, opened, DeskAction::CheckOut, None);
     let sums = if leaving.is_empty() { BTreeMap::new() } else { payers(opened, &leaving) };
@@ -87,7 +88,8 @@ pub(in crate::desk) async fn issue(
     done: &str,
 ) -> Result<Response, PageError> {
     let Opened { desk, reservation } = opened;
-    let (payers, mut notices) = (payers(opened, &[]), Vec::new());
+    let payers = payers(opened, &[]);
+    let mut notices = Vec::new();
     let Some(&first) = payers.keys().next() else { return Ok(context.redirect(done)) };
     let letterhead = guest_texts::brand(context.client(), &desk.call, desk.hotel.id).await.to_string();
     for payer in payers.into_keys() {

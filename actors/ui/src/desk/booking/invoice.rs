@@ -94,7 +94,8 @@ pub(super) async fn issued(
 }
 
 pub(super) fn list(bill: &Bill<'_>, issued: &[InvoiceStatus]) -> Invoices {
-    let (payer, reservation) = (bill.tab.payer, bill.reservation);
+    let payer = bill.tab.payer;
+    let reservation = bill.reservation;
     let is_disabled = bill.desk.hotel.invoicing.disabled;
     let has_charges = !reservation.lines_for_new_invoice(payer).is_empty();
     let own = issued.iter().filter(|status| status.payer == payer);
@@ -113,7 +114,9 @@ pub(super) fn list(bill: &Bill<'_>, issued: &[InvoiceStatus]) -> Invoices {
 #[handler]
 pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (desk, reservation, locale) = (&opened.desk, &opened.reservation, context.locale);
+    let desk = &opened.desk;
+    let reservation = &opened.reservation;
+    let locale = context.locale;
     let bill = Bill::read(&context, desk, reservation).await?;
     let payer = bill.tab.payer;
     // An invoice that was just cancelled is usually issued again with a correction.
@@ -138,7 +141,9 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     let PostalAddress { street, postcode, city, country } = address;
     let language =
         Language::of_tag(&reservation.details.language).unwrap_or(locale.language).code().to_owned();
-    let (lines, paid, days) = (Vec::new(), None, None);
+    let lines = Vec::new();
+    let paid = None;
+    let days = None;
     let usual =
         NewInvoice { lines, name, street, postcode, city, country, vat_id, reference, paid, days, language };
     let mut form = Form::<NewInvoice>::showing(&context, usual);
@@ -222,7 +227,9 @@ async fn issue(
 ) -> Result<Option<InvoiceStatus>, PageError> {
     let NewInvoice { lines, name, street, postcode, city, country, vat_id, reference, paid, days, language } =
         new;
-    let (context, desk, locale) = (bill.context, bill.desk, bill.context.locale);
+    let context = bill.context;
+    let desk = bill.desk;
+    let locale = bill.context.locale;
     let request = IssueInvoice {
         reservation: bill.reservation.id,
         buyer: Buyer { name, address: PostalAddress { street, postcode, city, country }, vat_id, reference },
@@ -253,8 +260,8 @@ async fn issue(
 #[handler]
 pub(in crate::desk) async fn cancel(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (InvoiceToCancel { action: invoice }, tab) =
-        (Form::of_button(&context, &fields)?, Tab::of(&context)?);
+    let InvoiceToCancel { action: invoice } = Form::of_button(&context, &fields)?;
+    let tab = Tab::of(&context)?;
     let issued = context.client().call(&opened.desk.call, IssueCreditNote { invoice, expect: None }).await;
     let done = issued
         .map(|note| text!(context.locale, "desk-credit-note-issued", number = &note.invoice.content.number));
@@ -269,7 +276,8 @@ pub(in crate::desk) async fn correct(
 ) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let opened = Opened::of(&mut context).await?;
-    let (reservation, locale) = (&opened.reservation, context.locale);
+    let reservation = &opened.reservation;
+    let locale = context.locale;
     let Some(outdated) = reservation.outdated_invoices().into_iter().next() else {
         let Some(company) = reservation.company_with_outdated_invoice() else {
             return Ok(context.redirect(&opened.href()));
@@ -278,7 +286,8 @@ pub(in crate::desk) async fn correct(
         let account = companies::href(&opened.desk, company);
         return Ok(context.redirect_with(&account, "heed", text!(locale, "desk-company-invoice-outdated")));
     };
-    let (invoice, payer) = (outdated.invoice.id, reservation.payer_of_invoice(outdated));
+    let invoice = outdated.invoice.id;
+    let payer = reservation.payer_of_invoice(outdated);
     let issued = context.client().call(&opened.desk.call, IssueCreditNote { invoice, expect: None }).await;
     let done =
         issued.map(|note| text!(locale, "desk-credit-note-issued", number = &note.invoice.content.number));

@@ -55,7 +55,8 @@ pub(super) fn view(
     opened: &Opened,
     (names, payments): &(Names, Vec<Payment>),
 ) -> Mails {
-    let (reservation, locale) = (&opened.reservation, context.locale);
+    let reservation = &opened.reservation;
+    let locale = context.locale;
     let written = reservation.messages.iter().cloned().map(|message| {
         let GuestMessage { at, by, to, subject, text, invoice, status, .. } = message;
         let title = Some(subject).filter(|subject| !subject.is_empty()).or_else(|| invoice.clone());
@@ -74,7 +75,8 @@ pub(super) fn view(
     let language = guest_texts::locale(&reservation.details.language).language.code().to_owned();
     let mut form = Form::showing(context, GuestLanguage { language });
     form.offer("/language", Language::ALL.map(|one| Choice::new(one.code(), words::language(locale, one))));
-    let (can_write, was_confirmed) = (reservation.erased_at.is_none(), reservation.was_confirmed());
+    let can_write = reservation.erased_at.is_none();
+    let was_confirmed = reservation.was_confirmed();
     Mails {
         sent: sent.collect(),
         can_write,
@@ -87,7 +89,8 @@ pub(super) fn view(
 
 /// The invoices and credit notes that their payers got when they were issued.
 fn documents(context: &PageContext, reservation: &Reservation) -> Vec<(Timestamp, String)> {
-    let (locale, mut mails) = (context.locale, Vec::new());
+    let locale = context.locale;
+    let mut mails = Vec::new();
     for one in &reservation.invoices {
         if let Some(at) = one.mailed_at {
             mails.push((at, text!(locale, "desk-company-entry-invoice", number = &one.invoice.number)));
@@ -197,7 +200,8 @@ pub(in crate::desk) async fn write_message(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let Opened { desk, reservation } = &opened;
+    let link = opened.link(&context, &fields)?;
     let of_guest = guest_texts::locale(&reservation.details.language);
     let invoice = fields.one::<InvoiceId, InvoiceId>("invoice");
     let (attached, payer, subject) = match invoice {
@@ -224,7 +228,8 @@ pub(in crate::desk) async fn write_message(
     }
     let action = if attached.is_some() { "desk-mail-send-invoice" } else { "desk-mail-write" };
     let title = opened.title(&context, action, None).await?;
-    let (language, reply_to) = (words::language(context.locale, of_guest.language), desk.hotel.email.clone());
+    let language = words::language(context.locale, of_guest.language);
+    let reply_to = desk.hotel.email.clone();
     let has_server = context.site.has_mail_server();
     desk.show(
         &mut context,
@@ -240,7 +245,8 @@ async fn address_of(
     Opened { desk, reservation }: &Opened,
     payer: Payer,
 ) -> Option<String> {
-    let (client, hotel) = (context.client(), reservation.hotel);
+    let client = context.client();
+    let hotel = reservation.hotel;
     match payer {
         Payer::Booker => Some(reservation.guest.email.clone()),
         Payer::Guest(_) => {

@@ -104,8 +104,11 @@ struct DisputeRow {
 }
 
 pub(super) fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> MoneyView {
-    let (reservation, payer, locale) = (bill.reservation, bill.tab.payer, bill.context.locale);
-    let (due, own) = (reservation.totals_of(payer).due, reservation.due_from(payer));
+    let reservation = bill.reservation;
+    let payer = bill.tab.payer;
+    let locale = bill.context.locale;
+    let due = reservation.totals_of(payer).due;
+    let own = reservation.due_from(payer);
     let typed = |minor| format::amount_field(locale, minor, reservation.currency);
     let whole = if due > own { "desk-guest-part" } else { "desk-whole-balance" };
     let mut subjects = Vec::from_iter((own > 0).then(|| (String::new(), text!(locale, whole), typed(own))));
@@ -144,7 +147,9 @@ pub(super) fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> MoneyView
 }
 
 fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
-    let (context, reservation, locale) = (bill.context, bill.reservation, bill.context.locale);
+    let context = bill.context;
+    let reservation = bill.reservation;
+    let locale = bill.context.locale;
     let (word, pill) = match payment.status {
         PaymentStatus::Processing => ("desk-in-progress", "heed"),
         PaymentStatus::RequiresAction => ("desk-waiting-for-guest-bank", "heed"),
@@ -156,7 +161,8 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
     let method_name = |method: HotelMethod| text!(locale, &format!("desk-method-{}", method.as_str()));
     let received = reservation.payments.iter().find(|received| received.id == payment.id);
     let disputes = received.map(|received| received.refunds.disputes).unwrap_or_default();
-    let (id, amount) = (payment.id.to_string(), payment.amount.map_or(0, |amount| amount.amount));
+    let id = payment.id.to_string();
+    let amount = payment.amount.map_or(0, |amount| amount.amount);
     let refunds = payment.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
     let left = amount - refunds.map(|refund| refund.amount.amount).sum::<i64>() - disputes.lost;
     let refund_row = |refund: &Refund| {
@@ -172,7 +178,8 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
         };
         let how =
             refund.settled_otherwise.clone().map(|how| HotelMethod::named(&how).map_or(how, method_name));
-        let (id, amount) = (refund.id.to_string(), format::money(locale, refund.amount));
+        let id = refund.id.to_string();
+        let amount = format::money(locale, refund.amount);
         RefundRow { id, amount, status: text!(locale, word), how, is_to_pay_out }
     };
     let dispute_row = |dispute: &Dispute| DisputeRow {
@@ -220,7 +227,8 @@ pub(in crate::desk) async fn take_payment(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (tab, mut form) = (Tab::of(&context)?, Form::<NewPayment>::new(&context));
+    let tab = Tab::of(&context)?;
+    let mut form = Form::<NewPayment>::new(&context);
     if let Some(new) = form.submitted(&context, &fields)?
         && let Some(done) = record(&context, &opened, tab.payer, new, &mut form).await?
     {
@@ -237,9 +245,12 @@ async fn record(
     NewPayment { amount, method, invoice }: NewPayment,
     form: &mut FormState,
 ) -> Result<Option<String>, PageError> {
-    let (locale, client, call) = (context.locale, context.client(), form.keyed(context, &desk.call));
-    let (reservation, paid, step) =
-        (found.id, Money::new(amount, found.currency), found.currency.rounding_increment());
+    let locale = context.locale;
+    let client = context.client();
+    let call = form.keyed(context, &desk.call);
+    let reservation = found.id;
+    let paid = Money::new(amount, found.currency);
+    let step = found.currency.rounding_increment();
     if amount % step != 0 && amount != found.totals_of(payer).due {
         form.reject(
             "/amount",
@@ -252,10 +263,10 @@ async fn record(
         return Ok(None);
     }
     // The booker can pay for the other guests too.
-    let (amount, payer) =
-        (Some(paid), Some(payer).filter(|payer| *payer != Payer::Booker || invoice.is_some()));
-    let (method, mode) =
-        (HotelMethod::named(&method).ok_or(PageError::BadRequest)?, context.site.dependencies.bank.mode);
+    let amount = Some(paid);
+    let payer = Some(payer).filter(|payer| *payer != Payer::Booker || invoice.is_some());
+    let method = HotelMethod::named(&method).ok_or(PageError::BadRequest)?;
+    let mode = context.site.dependencies.bank.mode;
     let request = RecordPayment { reservation, method, amount, mode, invoice, payer };
     let payment = match pay_at_hotel(client, &call, request).await {
         Ok(payment) => payment,
@@ -279,7 +290,9 @@ pub(in crate::desk) async fn give_refund(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (tab, locale, mut form) = (Tab::of(&context)?, context.locale, Form::<NewRefund>::new(&context));
+    let tab = Tab::of(&context)?;
+    let locale = context.locale;
+    let mut form = Form::<NewRefund>::new(&context);
     if let Some(NewRefund { payment, amount, reason, is_correction, lines }) =
         form.submitted(&context, &fields)?
     {
@@ -307,7 +320,8 @@ pub(in crate::desk) async fn give_refund(
 pub(in crate::desk) async fn settle(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
     let Payout { payment, refund, method, mut note } = Form::of_button(&context, &fields)?;
-    let (tab, method) = (Tab::of(&context)?, HotelMethod::named(&method));
+    let tab = Tab::of(&context)?;
+    let method = HotelMethod::named(&method);
     if let Some(method) = method.filter(|_| note.trim().is_empty()) {
         note = text!(context.locale, &format!("desk-method-{}", method.as_str()));
     }

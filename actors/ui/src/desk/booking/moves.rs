@@ -71,8 +71,10 @@ struct DoorGroup<'a> {
 #[handler]
 pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
-    let (locale, stay) = (context.locale, opened.stay(&link)?.ok_or(PageError::NotFound)?);
+    let Opened { desk, reservation } = &opened;
+    let link = opened.link(&context, &fields)?;
+    let locale = context.locale;
+    let stay = opened.stay(&link)?.ok_or(PageError::NotFound)?;
     let mut form = Form::<Move>::new(&context);
     form.set_version(reservation.version);
     // A link of the tape chart proposes the room and the night.
@@ -172,7 +174,8 @@ pub(super) fn is_upgrade(hotel: &Hotel, stay: &Stay, room_type: RoomTypeId) -> b
 /// The warning that the guests of a stay do not fit into a room of this type. Staff may still move them, and add a bed.
 pub(super) fn too_small(locale: Locale, hotel: &Hotel, stay: &Stay, room_type: RoomTypeId) -> Option<String> {
     let found = hotel.room_types.iter().find(|one| one.id == room_type)?;
-    let (guests, sleeps) = (stay.guests(), u32::from(found.sleeps));
+    let guests = stay.guests();
+    let sleeps = u32::from(found.sleeps);
     (!found.fits(guests, &stay.children, 1))
         .then(|| text!(locale, "desk-room-too-small", name = &found.name, sleeps = sleeps, guests = guests))
 }
@@ -231,7 +234,8 @@ fn find_swap(
     };
     let door = |id: RoomId| chart.rooms.iter().map(|door| &door.room).find(|door| door.id == id);
     let shown = |bar: &Bar, old, new, from| {
-        let (old, new) = (door(old)?, door(new)?);
+        let old = door(old)?;
+        let new = door(new)?;
         let mut since = text!(context.locale, "desk-swap-from", date = format::day(context.locale, from));
         if old.room_type != new.room_type {
             let [old, new] = [old, new].map(|door| desk.room_type_name(door.room_type));
@@ -277,7 +281,8 @@ async fn send(
     stay: u16,
     doors: &[RoomStatus],
 ) -> Result<Option<String>, PageError> {
-    let (locale, room) = (context.locale, form.value.room.filter(|_| !form.value.unlock));
+    let locale = context.locale;
+    let room = form.value.room.filter(|_| !form.value.unlock);
     let from = room.and(form.value.from);
     let command = AssignRoom { reservation: reservation.id, expect: form.opened_with(), stay, room, from };
     let result = context.client().call(&form.keyed(context, &desk.call), command).await;
@@ -291,7 +296,8 @@ async fn send(
     if let Some([_, night]) = nights.windows(2).rfind(|pair| pair[0].room != pair[1].room)
         && let Some(door) = doors.iter().find(|door| Some(door.room.id) == night.room)
     {
-        let (number, date) = (&door.room.number, format::day(locale, night.date));
+        let number = &door.room.number;
+        let date = format::day(locale, night.date);
         return Ok(Some(text!(locale, "desk-room-assigned-from", name = name, number = number, date = date)));
     }
     Ok(Some(match words::room_numbers(moved.stay(stay), doors) {

@@ -52,7 +52,8 @@ struct Overstay {
 impl Actions<'_> {
     /// `pressed` has the stay of the button that has led here, if one has.
     pub(super) fn of_booking(&self, pressed: Option<Option<u16>>) -> NextActions {
-        let (all, done) = (&self.opened.reservation.stays, pressed.and_then(|stay| self.done(stay)));
+        let all = &self.opened.reservation.stays;
+        let done = pressed.and_then(|stay| self.done(stay));
         let reversible = |stay: &Stay| actions::reversible(self.opened, stay);
         let common =
             reversible(&all[0]).filter(|first| all.iter().all(|stay| reversible(stay) == Some(*first)));
@@ -85,9 +86,11 @@ impl Actions<'_> {
 
     /// On the tab of a guest who is due to leave, the amount that this guest has to pay.
     fn warning_of_tab(&self) -> Option<String> {
-        let (locale, reservation) = (self.context.locale, &self.opened.reservation);
+        let locale = self.context.locale;
+        let reservation = &self.opened.reservation;
         let payer = Tab::of(self.context).ok()?.payer;
-        let (stay, due) = (Some(payer.stay()?), reservation.due_from(payer));
+        let stay = Some(payer.stay()?);
+        let due = reservation.due_from(payer);
         let leaves = !actions::due(self.context, self.opened, DeskAction::CheckOut, stay).is_empty();
         let amount = format::amount(locale, due, reservation.currency);
         let unpaid = text!(locale, "desk-still-to-pay", due = amount);
@@ -139,7 +142,8 @@ impl Actions<'_> {
             DeskAction::CheckOut => ("desk-check-out", "desk-check-out-anyway"),
             DeskAction::NoShow => ("desk-no-show", "desk-no-show"),
         };
-        let (locale, href) = (self.context.locale, self.href(actions::name(wanted)));
+        let locale = self.context.locale;
+        let href = self.href(actions::name(wanted));
         let warnings = actions::warnings(self.context, self.opened, wanted, stays, self.doors);
         let (label, kind, action) = match text!(locale, key) {
             label if wanted == DeskAction::NoShow => (label, "quiet", ""),
@@ -157,7 +161,8 @@ impl Actions<'_> {
 
     /// The notice of the last action, which was for this stay or for all. Today shows it too.
     pub fn done(&self, stay: Option<u16>) -> Option<Done> {
-        let (locale, reservation) = (self.context.locale, &self.opened.reservation);
+        let locale = self.context.locale;
+        let reservation = &self.opened.reservation;
         let entry = reservation.timeline.iter().rfind(|entry| entry.event != TimelineEvent::DepartedEarly)?;
         let one =
             stay.or(entry.stay).map_or(Some(reservation.lead_stay()), |number| reservation.stay(number))?;
@@ -183,12 +188,14 @@ impl Actions<'_> {
 
     /// One for the booking if all its rooms have overstayed, and else one for each.
     fn overstays(&self) -> Vec<Overstay> {
-        let (Opened { desk, reservation }, locale) = (self.opened, self.context.locale);
+        let Opened { desk, reservation } = self.opened;
+        let locale = self.context.locale;
         let nights = |stay: &Stay| reservation.nights_overstayed_by(stay, desk.today);
         let overstay = |stay: Option<u16>, count: u32| {
             let late = text!(locale, "desk-overstay", nights = text!(locale, "nights", nights = count));
             let own = stay.map(|stay| format!("&stay={stay}")).unwrap_or_default();
-            let (href, label) = (self.href("check-out"), text!(locale, "desk-overstay-keep-price"));
+            let href = self.href("check-out");
+            let label = text!(locale, "desk-overstay-keep-price");
             Overstay {
                 text: format!("{}: {late}", self.name(stay)),
                 extend: (!reservation.is_day_use).then(|| format!("check_out={}{own}", desk.today)),

@@ -105,14 +105,20 @@ pub(super) struct Forms {
 }
 
 pub(super) fn forms(bill: &Bill<'_>) -> Forms {
-    let (context, reservation, hotel, tab) = (bill.context, bill.reservation, &bill.desk.hotel, &bill.tab);
-    let (locale, folio, is_open) = (context.locale, &reservation.folio, reservation.status().takes_rooms());
+    let context = bill.context;
+    let reservation = bill.reservation;
+    let hotel = &bill.desk.hotel;
+    let tab = &bill.tab;
+    let locale = context.locale;
+    let folio = &reservation.folio;
+    let is_open = reservation.status().takes_rooms();
     let stays = reservation.stays.iter().filter(|stay| stay.state.status() != StayStatus::NoShow);
     let rooms = stays.map(|stay| Choice::new(stay.number, bill.name_of(Payer::Guest(stay.number))));
     let rooms: Vec<_> =
         std::iter::once(Choice::new("", text!(locale, "desk-bill-whole-booking"))).chain(rooms).collect();
-    let (mut charge, mut extra, mut discount) =
-        (Form::<NewCharge>::new(context), Form::<NewExtra>::new(context), Form::<NewDiscount>::new(context));
+    let mut charge = Form::<NewCharge>::new(context);
+    let mut extra = Form::<NewExtra>::new(context);
+    let mut discount = Form::<NewDiscount>::new(context);
     offer_taxes(&mut charge, context, hotel);
     let price = |minor| format::amount(locale, minor, hotel.currency);
     // A folio has no lines of 0, and one currency.
@@ -163,7 +169,8 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
 
 /// Offers the hotel's taxes by their rates, by which the command finds them. The highest rate for other charges is chosen at first.
 fn offer_taxes(form: &mut FormState, context: &PageContext, hotel: &domain::Hotel) {
-    let (locale, today) = (context.locale, format::today_in(context.now, &hotel.time_zone));
+    let locale = context.locale;
+    let today = format::today_in(context.now, &hotel.time_zone);
     let current = hotel.taxes.iter().filter(|tax| tax.is_valid(today) && tax.rate.millionths() > 0);
     let mut taxes: Vec<_> = current.filter_map(|tax| hotel.tax_of_charge(tax.rate)).collect();
     taxes.sort_by_key(|tax| (tax.is_for_nights(), tax.kind, std::cmp::Reverse(tax.rate)));
@@ -210,13 +217,13 @@ pub(in crate::desk) async fn post_line(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (tab, kind) = (Tab::of(&context)?, context.param::<String>("kind")?);
-    let (mut charge, mut extra, mut discount) = (
-        Form::<NewCharge>::new(&context),
-        Form::<NewExtra>::new(&context),
-        Form::<NewDiscount>::new(&context),
-    );
-    let (mut waiver, mut fee) = (Form::<NewWaiver>::new(&context), Form::<NewFee>::new(&context));
+    let tab = Tab::of(&context)?;
+    let kind = context.param::<String>("kind")?;
+    let mut charge = Form::<NewCharge>::new(&context);
+    let mut extra = Form::<NewExtra>::new(&context);
+    let mut discount = Form::<NewDiscount>::new(&context);
+    let mut waiver = Form::<NewWaiver>::new(&context);
+    let mut fee = Form::<NewFee>::new(&context);
     let (new, form): (_, &mut FormState) = match kind.as_str() {
         "charge" => {
             let new =
@@ -280,8 +287,8 @@ pub(in crate::desk) async fn reverse(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (LineToReverse { line }, back) =
-        (Form::of_button(&context, &fields)?, opened.tab_href(Tab::of(&context)?.payer));
+    let LineToReverse { line } = Form::of_button(&context, &fields)?;
+    let back = opened.tab_href(Tab::of(&context)?.payer);
     let request = ReverseLine { reservation: opened.reservation.id, line, expect: None };
     let reversed = context.client().call(&opened.desk.call, request).await;
     let done = reversed.map(|_| text!(context.locale, "desk-line-reversed"));
@@ -327,7 +334,8 @@ pub(in crate::desk) async fn set_routing(
 
 /// The message `done`, and the amount that was paid for lines that have moved.
 fn with_credit(context: &PageContext, before: &Opened, after: &Reservation, done: &str) -> String {
-    let (locale, credit) = (context.locale, after.owed_to_guest() - before.reservation.owed_to_guest());
+    let locale = context.locale;
+    let credit = after.owed_to_guest() - before.reservation.owed_to_guest();
     let amount = format::amount(locale, credit, after.currency);
     let hint = (credit > 0).then(|| format!(" {}", text!(locale, "desk-bill-credit", amount = amount)));
     text!(locale, done) + &hint.unwrap_or_default()

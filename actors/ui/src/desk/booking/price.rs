@@ -71,7 +71,8 @@ impl Cost {
     }
 
     pub fn of_change(locale: Locale, reservation: &Reservation, change: &StayChange) -> Self {
-        let (quote, refund) = (&change.quote, change.refund);
+        let quote = &change.quote;
+        let refund = change.refund;
         let price = |minor: i64| amount(locale, minor, quote.currency);
         let changed = quote.changed_room.and(quote.changed_parts().next()).unwrap_or(quote);
         let prices: Vec<i64> = changed.nights_with_rooms().map(|(_, price)| price).collect();
@@ -85,7 +86,8 @@ impl Cost {
             refund: (refund > 0).then(|| match reservation.deferred_refund().min(refund) {
                 0 => text!(locale, "desk-refund-preview", refund = price(refund)),
                 deferred => {
-                    let (refund, deferred) = (price(refund), price(deferred));
+                    let refund = price(refund);
+                    let deferred = price(deferred);
                     text!(locale, "desk-refund-preview-with-deferred", refund = refund, deferred = deferred)
                 }
             }),
@@ -132,13 +134,16 @@ pub(super) fn obstacle(context: &PageContext, refusal: &Refusal) -> String {
 #[handler]
 pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let Opened { desk, reservation } = &opened;
+    let link = opened.link(&context, &fields)?;
     let own = opened.stay(&link)?.filter(|_| reservation.stays.len() > 1);
-    let (locale, stay) = (context.locale, own.map(|stay| stay.number));
+    let locale = context.locale;
+    let stay = own.map(|stay| stay.number);
     let mut form = Form::<NewPrice>::new(&context);
     let is_submitted = form.submitted(&context, &fields)?.is_some();
     let typed = Form::<NewPrice>::new(&context).read(&fields).filter(|_| context.is_posted());
-    let (mut change, mut refused) = (None, None);
+    let mut change = None;
+    let mut refused = None;
     if let Some(price) = typed.and_then(|typed| agreed(Some(typed.agreed_price), typed.agreed_per)) {
         let preview = PreviewPrice { reservation: reservation.id, stay, quote: None, price };
         match context.attempt(&desk.call, preview).await? {

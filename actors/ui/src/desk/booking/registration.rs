@@ -40,8 +40,10 @@ struct Paper {
 #[handler]
 pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
-    let (settings, locale) = (desk.hotel.guest_register, context.locale);
+    let Opened { desk, reservation } = &opened;
+    let link = opened.link(&context, &fields)?;
+    let settings = desk.hotel.guest_register;
+    let locale = context.locale;
     let comes =
         |stay: &&Stay| !matches!(reservation.status_of(stay), StayStatus::Cancelled | StayStatus::NoShow);
     let stays: Vec<_> = match opened.stay(&link)? {
@@ -62,7 +64,8 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         }
         registration = Some(room.view(locale));
     }
-    let (doors, headings) = (desk.rooms(&context).await?, register::headings(locale, settings));
+    let doors = desk.rooms(&context).await?;
+    let headings = register::headings(locale, settings);
     let paper = |stay: &&Stay| {
         let entry = entries.iter().find(|entry| entry.stay == stay.number);
         let mut people =

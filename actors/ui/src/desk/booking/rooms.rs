@@ -48,7 +48,8 @@ pub(super) fn rows(actions: &Actions<'_>) -> Vec<RoomRow> {
 
 fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
     let Actions { context, opened, doors } = *actions;
-    let (Opened { desk, reservation }, locale) = (opened, context.locale);
+    let Opened { desk, reservation } = opened;
+    let locale = context.locale;
     let is_open = opened.can_change() && matches!(status, StayStatus::Expected | StayStatus::InHouse);
     let is_confirmed = reservation.state == State::Confirmed;
     let can_move = is_open && is_confirmed && !doors.is_empty() && stay.check_out() > desk.today;
@@ -136,7 +137,8 @@ pub(in crate::desk) async fn name_guest(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let Opened { desk, reservation } = &opened;
+    let link = opened.link(&context, &fields)?;
     let stay = opened.stay(&link)?.ok_or(PageError::NotFound)?;
     let mut form = Form::showing(&context, RoomGuest { guest_name: stay.guest_name.clone() });
     if let Some(RoomGuest { guest_name }) = form.submitted(&context, &fields)? {

@@ -117,15 +117,18 @@ pub(in crate::desk) async fn add_room(context: PageContext, fields: Fields) -> R
 
 async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let Opened { desk, reservation } = &opened;
+    let link = opened.link(&context, &fields)?;
     let own = opened.stay(&link)?.filter(|_| reservation.stays.len() > 1);
-    let (locale, booked) = (context.locale, reservation.as_quote());
+    let locale = context.locale;
+    let booked = reservation.as_quote();
     let start = if adds {
         new_room(&opened)?
     } else {
         GetOffers::as_booked(reservation, own.map(|stay| stay.number))
     };
-    let (price_list, current) = ((&desk.hotel.extras[..], desk.hotel.currency), booked.current_extras());
+    let price_list = (&desk.hotel.extras[..], desk.hotel.currency);
+    let current = booked.current_extras();
     let mut extra_fields =
         if adds { Vec::new() } else { extras::fields(locale, price_list, &current, None, booked.guests) };
     add_defaults(&mut fields, &start, &extra_fields);
@@ -146,7 +149,8 @@ async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Resul
     let plan = own.map_or(booked.rate_plan, |stay| stay.last_night().rate_plan);
     let chosen = shown.as_ref().map_or(plan, |(quote, ..)| quote.rate_plan);
     let mut offers: Vec<OfferRow> = Vec::new();
-    let (pricing, mut obstacle) = (form.value.pricing(), None);
+    let pricing = form.value.pricing();
+    let mut obstacle = None;
     if let Some(request) = request {
         match shown.filter(|_| is_submitted) {
             Some(sealed) if sealed.1 == request && sealed.3 == pricing => {
@@ -306,7 +310,9 @@ async fn send(
     form: &mut Form<Wanted>,
     (quote, request, version, pricing): Sealed,
 ) -> Result<Option<(&'static str, String)>, PageError> {
-    let (locale, reservation, call) = (context.locale, before.id, form.keyed(context, &desk.call));
+    let locale = context.locale;
+    let reservation = before.id;
+    let call = form.keyed(context, &desk.call);
     let expect = Some(version);
     if request.change_of.is_none() {
         let name = |line: &str| Some(line.trim().to_owned()).filter(|name| !name.is_empty());
@@ -314,8 +320,8 @@ async fn send(
         let result = context.client().call(&call, AddStays { reservation, quote, guest_names, expect }).await;
         return Ok(outcome(context, form, result)?.map(|_| ("", text!(locale, "desk-room-added"))));
     }
-    let (stay, keep_price) =
-        (quote.changed_room.unwrap_or(before.lead_stay().number), pricing == Pricing::Kept);
+    let stay = quote.changed_room.unwrap_or(before.lead_stay().number);
+    let keep_price = pricing == Pricing::Kept;
     let command = ChangeStay { reservation, expect, quote, penalty: None, address: None, keep_price };
     let result = context.client().call(&call, command).await;
     if outcome(context, form, result)?.is_none() {

@@ -55,11 +55,15 @@ struct PeriodFiles {
 #[handler]
 pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::BOOKS_READ).await?;
-    let (hotel, locale, months) = (desk.hotel.id, context.locale, months_until(desk.today));
+    let hotel = desk.hotel.id;
+    let locale = context.locale;
+    let months = months_until(desk.today);
     let last = Period { from: months[1].from, to: months[1].to, file: None };
     let mut form = Form::showing(&context, last.clone());
     let period = if fields.has("from") { form.read(&fields) } else { Some(last) };
-    let (mut shown, mut files, mut is_test) = (None, None, false);
+    let mut shown = None;
+    let mut files = None;
+    let mut is_test = false;
     if let Some(Period { from, to, file }) = period {
         let days = Nights { from, to };
         let closed = context.client().call(&desk.call, ListClosedDays { hotel, days }).await;
@@ -105,7 +109,8 @@ async fn start(
     wanted: Wanted,
     file: &str,
 ) -> Option<Result<Download, Rejected>> {
-    let (client, call) = (context.client(), &desk.call);
+    let client = context.client();
+    let call = &desk.call;
     let format = match file {
         "csv" => Format::Csv,
         "beancount" => Format::Beancount,

@@ -86,10 +86,13 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     let name: String = context.param("sheet")?;
     let (sheet, hint) = Sheet::named(&name).ok_or(PageError::NotFound)?;
     let desk = Desk::of(&mut context, scope::BOOKS_READ).await?;
-    let (locale, today) = (context.locale, Day { date: desk.today });
+    let locale = context.locale;
+    let today = Day { date: desk.today };
     let mut form = Form::showing(&context, today.clone());
     let day = if fields.has("date") { form.read(&fields) } else { Some(today) };
-    let (mut shown, mut is_test, mut query) = (None, false, String::new());
+    let mut shown = None;
+    let mut is_test = false;
+    let mut query = String::new();
     if let Some(Day { date }) = day {
         let ledger = [LedgerAccount::Deposits, LedgerAccount::Guests]
             .into_iter()
@@ -150,7 +153,8 @@ async fn of_bookings(
     for (id, _) in &found.ledger {
         reads.push(context.attempt(&desk.call, GetReservation { reservation: *id }));
     }
-    let (bookings, mut rows) = (join_all(reads).await, Vec::new());
+    let bookings = join_all(reads).await;
+    let mut rows = Vec::new();
     for ((id, balances), booking) in found.ledger.iter().zip(bookings) {
         // A restored journal can have bookings that were not imported.
         let guest = booking?.ok().map(|booking| guest_texts::guest_name(context.locale, &booking.guest.name));
@@ -182,7 +186,8 @@ fn of_parties(desk: &Desk, words: Rows<'_>, found: &Balances) -> Vec<AmountRow> 
 
 /// The sums of both columns of the trial balance. A ledger has the balances of its accounts, such as the deposits at each rate of VAT.
 fn totals(sheet: Sheet, words: Rows<'_>, balances: &[JournalPosting]) -> Vec<AmountRow> {
-    let (accounts, name) = (by_account(balances), text!(words.locale, "desk-total"));
+    let accounts = by_account(balances);
+    let name = text!(words.locale, "desk-total");
     if sheet == Sheet::TrialBalance {
         let credits = sum(accounts.iter().filter(|account| account.amount < 0));
         let debits = words.named(name, None, sum(accounts.iter().filter(|account| account.amount > 0)));

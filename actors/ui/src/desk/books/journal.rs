@@ -60,12 +60,16 @@ struct ShownEntry {
 #[handler]
 pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::BOOKS_READ).await?;
-    let (hotel, locale) = (desk.hotel.id, context.locale);
+    let hotel = desk.hotel.id;
+    let locale = context.locale;
     let week = Period { from: desk.today.plus_days(-6), to: desk.today };
     let mut form = Form::showing(&context, week.clone());
     let period = if fields.has("from") { form.read(&fields) } else { Some(week) };
     let (title, tabs) = parts::tabs(locale, &desk, "", "");
-    let (mut shown, mut is_test, mut empty, mut next) = (Vec::new(), false, None, None);
+    let mut shown = Vec::new();
+    let mut is_test = false;
+    let mut empty = None;
+    let mut next = None;
     if let Some(Period { from, to }) = period {
         let days = Nights { from, to };
         let closed = context.client().call(&desk.call, ListClosedDays { hotel, days }).await;
@@ -76,7 +80,8 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
                 context.find(&desk.call, request),
                 context.find(&desk.call, ListCompanies { hotel }),
             );
-            let (page, companies) = (page?, companies?);
+            let page = page?;
+            let companies = companies?;
             let names: Vec<_> = companies.into_iter().map(|one| (one.id, one.details.name)).collect();
             let rows = Rows { locale, hotel: &desk.hotel, books: page.books };
             // A day belongs on the page on which it begins, and on those that have its entries.

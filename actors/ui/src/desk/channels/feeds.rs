@@ -44,7 +44,9 @@ struct FeedEntry {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::FEEDS_WRITE).await?;
-    let (hotel, client, locale) = (desk.hotel.id, context.client().clone(), context.locale);
+    let hotel = desk.hotel.id;
+    let client = context.client().clone();
+    let locale = context.locale;
     let href = desk.href("/channels/feeds");
     if fields.has("feed") {
         let ChosenFeed { feed } = Form::of_button(&context, &fields)?;
@@ -72,7 +74,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             return Ok(context.redirect_with(&href, "", text!(locale, "desk-calendar-added")));
         }
     }
-    let (listed, mut feeds) = (feeds::list(&client, &desk.call, hotel).await?, Vec::new());
+    let listed = feeds::list(&client, &desk.call, hotel).await?;
+    let mut feeds = Vec::new();
     for room in &rooms {
         let own = listed.iter().filter(|(feed, _)| feed.room == room.id);
         feeds.extend(own.map(|(feed, path)| entry(&context, &desk, room, feed, path)));

@@ -100,7 +100,8 @@ struct InboxClash {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let (locale, mut form) = (context.locale, Form::<InboxAnswer>::new(&context));
+    let locale = context.locale;
+    let mut form = Form::<InboxAnswer>::new(&context);
     if let Some(answer) = form.submitted(&context, &fields)?
         && let Some((tone, key)) = resolve(&context, &desk, &mut form, answer).await?
     {
@@ -140,7 +141,8 @@ async fn resolve(
 ) -> Result<Option<(&'static str, &'static str)>, PageError> {
     // A colleague has answered, or the portal has sent a later revision.
     const OUTDATED: Option<(&str, &str)> = Some(("heed", "desk-inbox-outdated"));
-    let (hotel, message) = (desk.hotel.id, answer.message);
+    let hotel = desk.hotel.id;
+    let message = answer.message;
     let Ok(found) = context.attempt(&desk.call, GetMessage { hotel, message, waits: false }).await? else {
         return Ok(OUTDATED);
     };
@@ -255,12 +257,16 @@ fn with_problems(
     message: &ChannelMessage,
     posted: &mut Form<InboxAnswer>,
 ) -> WaitingMessage {
-    let (locale, guest, mut empty) =
-        (context.locale, &message.booking.guest, Form::<InboxAnswer>::new(context));
-    let (mut questions, mut clashes, mut faults) = (Vec::new(), Vec::new(), Vec::new());
+    let locale = context.locale;
+    let guest = &message.booking.guest;
+    let mut empty = Form::<InboxAnswer>::new(context);
+    let mut questions = Vec::new();
+    let mut clashes = Vec::new();
+    let mut faults = Vec::new();
     for (nth, problem) in message.outcome.problems.iter().enumerate() {
         let mut ask = |text, label| {
-            let (subject, is_rate) = (subject_of(problem), matches!(problem, Problem::Currency { .. }));
+            let subject = subject_of(problem);
+            let is_rate = matches!(problem, Problem::Currency { .. });
             let is_posted = posted.value.message == message.id && posted.value.subject == subject;
             let form = if is_posted { &mut *posted } else { &mut empty };
             form.offer("/room_type", desk.hotel.room_types.iter().map(|one| Choice::new(one.id, &one.name)));

@@ -88,7 +88,8 @@ impl EntryRow {
                 (text!(locale, name), detail.join(" · "))
             }
         };
-        let (open, amount) = (entry.open(), |minor| format::amount(locale, minor, entry.currency));
+        let open = entry.open();
+        let amount = |minor| format::amount(locale, minor, entry.currency);
         Self {
             number: entry.number,
             date: format::day(locale, entry.date),
@@ -108,9 +109,11 @@ impl EntryRow {
 pub(in crate::desk) async fn show(mut context: PageContext) -> Result<Response, PageError> {
     let (desk, company) = open(&mut context, scope::INVOICES_READ).await?;
     let account = context.find(&desk.call, GetAccount { hotel: company.hotel, company: company.id }).await?;
-    let (locale, details, address) = (context.locale, &company.details, company.details.buyer().address);
-    let (pays, percent) =
-        (format!("settings-company-choice-pays-{}", details.pays.as_str()), details.commission_percent);
+    let locale = context.locale;
+    let details = &company.details;
+    let address = company.details.buyer().address;
+    let pays = format!("settings-company-choice-pays-{}", details.pays.as_str());
+    let percent = details.commission_percent;
     let terms = [
         Some(kind(locale, details.kind)),
         Some(text!(locale, "desk-company-pays", charges = text!(locale, &pays))),
@@ -165,7 +168,9 @@ struct EntryButton {
 pub(in crate::desk) async fn act(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let (desk, found) = open(&mut context, scope::BILLING_WRITE).await?;
     let EntryButton { entry, invoice, allocate } = Form::<EntryButton>::of_button(&context, &fields)?;
-    let (hotel, company, locale) = (found.hotel, found.id, context.locale);
+    let hotel = found.hotel;
+    let company = found.id;
+    let locale = context.locale;
     let result = if let Some(invoice) = invoice {
         let note = context.attempt(&desk.call, IssueCreditNote { invoice, expect: None }).await?;
         note.map(|note| text!(locale, "desk-company-invoice-cancelled", number = note.invoice.content.number))

@@ -51,7 +51,9 @@ pub(in crate::desk) async fn invoice(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let (desk, found) = open(&mut context, scope::BILLING_WRITE).await?;
-    let (hotel, company, locale) = (found.hotel, found.id, context.locale);
+    let hotel = found.hotel;
+    let company = found.id;
+    let locale = context.locale;
     let mut form = Form::<NewInvoice>::showing(&context, NewInvoice { until: desk.today, reservation: None });
     // The link on a booking's page names the booking and its last day.
     if !context.is_posted() && fields.has("until") {
@@ -141,7 +143,9 @@ pub(in crate::desk) async fn refund(context: PageContext, fields: Fields) -> Res
 
 async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Result<Response, PageError> {
     let (desk, found) = open(&mut context, scope::BILLING_WRITE).await?;
-    let (hotel, company, locale) = (found.hotel, found.id, context.locale);
+    let hotel = found.hotel;
+    let company = found.id;
+    let locale = context.locale;
     let account = context.find(&desk.call, GetAccount { hotel, company }).await?;
     let amount = |minor| format::amount(locale, minor, account.currency);
     let mut form = Form::<NewPayment>::new(&context);

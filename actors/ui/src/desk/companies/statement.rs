@@ -68,7 +68,8 @@ pub(in crate::desk) async fn statement(
 ) -> Result<Response, PageError> {
     let (desk, company) = open(&mut context, scope::INVOICES_READ).await?;
     // Entries have the local date, which is ahead of the business date after midnight.
-    let (locale, today) = (context.locale, format::today_in(context.hotel_now, &desk.hotel.time_zone));
+    let locale = context.locale;
+    let today = format::today_in(context.hotel_now, &desk.hotel.time_zone);
     let (mut form, period) = read(&context, &fields, today);
     let mut view = None;
     if let Some(period) = period {
@@ -89,7 +90,8 @@ pub(in crate::desk) async fn commission(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let (desk, company) = open(&mut context, scope::INVOICES_READ).await?;
-    let (locale, (mut form, period)) = (context.locale, read(&context, &fields, desk.today));
+    let locale = context.locale;
+    let (mut form, period) = read(&context, &fields, desk.today);
     let mut view = None;
     if let Some(period) = period {
         let request = GetCommission { hotel: company.hotel, company: company.id, period };
@@ -128,7 +130,8 @@ fn read(context: &PageContext, fields: &Fields, today: Date) -> (Form<Period>, O
 
 /// The page without its table.
 fn page(context: &PageContext, desk: &Desk, company: &Company, form: &Form<Period>) -> PeriodPage {
-    let (locale, buyer) = (context.locale, company.details.buyer());
+    let locale = context.locale;
+    let buyer = company.details.buyer();
     let [from, to] = [form.value.from, form.value.to].map(|date| format::day(locale, date));
     PeriodPage {
         href: href(desk, company.id),

@@ -33,7 +33,9 @@ template!(MergePage, "desk/guests/merge.html");
 #[handler]
 pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let (desk, record) = super::open(&mut context).await?;
-    let (hotel, guest, locale) = (record.hotel, record.id, context.locale);
+    let hotel = record.hotel;
+    let guest = record.id;
+    let locale = context.locale;
     let mut form = Form::<Merge>::new(&context);
     if !context.is_posted() {
         form.read(&fields);

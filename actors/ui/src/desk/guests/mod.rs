@@ -70,7 +70,9 @@ template!(NewGuestPage, "desk/guests/new.html");
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let (desk, record) = open(&mut context).await?;
-    let (hotel, guest, locale) = (record.hotel, record.id, context.locale);
+    let hotel = record.hotel;
+    let guest = record.id;
+    let locale = context.locale;
     let mut form = details_form(&context, record.details.clone());
     // The version of the record would also change with each note.
     let stored = form.snapshot();
@@ -107,7 +109,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 #[handler]
 pub(super) async fn create(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let (hotel, locale) = (desk.hotel.id, context.locale);
+    let hotel = desk.hotel.id;
+    let locale = context.locale;
     let mut form = details_form(&context, ContactDetails::default());
     if let Some(details) = form.submitted(&context, &fields)?
         && let Some(record) = form.send(&context, &desk.call, CreateGuest { hotel, details }).await?
@@ -125,9 +128,11 @@ pub(super) async fn create(mut context: PageContext, fields: Fields) -> Result<R
 #[handler]
 pub(super) async fn change_notes(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let (hotel, guest) = (desk.hotel.id, context.param("guest")?);
+    let hotel = desk.hotel.id;
+    let guest = context.param("guest")?;
     let NoteChange { note, remove } = Form::<NoteChange>::of_button(&context, &fields)?;
-    let (client, call) = (context.client(), &desk.call);
+    let client = context.client();
+    let call = &desk.call;
     let result = match remove {
         Some(number) => client.call(call, RemoveGuestNote { hotel, guest, number, expect: None }).await,
         None => client.call(call, AddGuestNote { hotel, guest, text: note, expect: None }).await,
@@ -154,7 +159,8 @@ pub(super) async fn search(
             ListGuests { hotel, text: (*text).to_owned(), after: None, limit, with_reservations: false };
         reads.push(context.find(&desk.call, request));
     }
-    let (pages, mut seen) = (try_join_all(reads).await?, BTreeSet::new());
+    let pages = try_join_all(reads).await?;
+    let mut seen = BTreeSet::new();
     Ok(pages.into_iter().flat_map(|page| page.items).filter(|record| seen.insert(record.id)).collect())
 }
 
@@ -184,7 +190,8 @@ async fn duplicates(
 }
 
 fn details_form(context: &PageContext, details: ContactDetails) -> Form<ContactDetails> {
-    let (locale, mut form) = (context.locale, Form::showing(context, details));
+    let locale = context.locale;
+    let mut form = Form::showing(context, details);
     form.offer("/country", countries(locale).into_iter().map(|(code, name)| Choice::new(code, name)));
     form.offer("/language", Language::ALL.map(|one| Choice::new(one.code(), words::language(locale, one))));
     form

@@ -48,7 +48,8 @@ impl GuestRow {
 
 impl BookingRow {
     pub fn new(context: &PageContext, desk: &Desk, found: &Reservation) -> Self {
-        let (locale, check_in) = (context.locale, found.dates().check_in());
+        let locale = context.locale;
+        let check_in = found.dates().check_in();
         Self {
             href: desk.href(&format!("/bookings/{}", found.id)),
             number: BookingNumber::from(found.id).to_string(),

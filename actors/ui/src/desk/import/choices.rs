@@ -94,11 +94,12 @@ impl ImportSelects {
         let mut builder =
             Builder { locale, hotel, errors: &summary.errors, selects: Self::default(), count: 0 };
         for column in COLUMNS {
-            let (name, heading) = (column.name, layout.heading(column.name));
+            let name = column.name;
+            let heading = layout.heading(column.name);
             let headings = sheet.headings.iter().map(|heading| Choice::new(heading, heading)).collect();
             builder.add(name, &Question::Column, column.title(locale), headings, heading);
-            let (default, meanings) =
-                (choices.defaults.get(name).map(String::as_str), builder.meanings(name, None));
+            let default = choices.defaults.get(name).map(String::as_str);
+            let meanings = builder.meanings(name, None);
             let is_offered =
                 builder.error(name, &Question::Default).is_some() || (name == "source" && heading.is_none());
             if (default.is_some() || is_offered) && !meanings.is_empty() {

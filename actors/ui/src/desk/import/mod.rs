@@ -73,7 +73,8 @@ pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError
 pub(super) async fn upload(mut context: PageContext, parts: Multipart) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::IMPORTS_WRITE).await?;
     let (fields, mut files) = download::uploads(parts).await?;
-    let (locale, answers) = (context.locale, Form::<ImportAnswers>::of_button(&context, &fields)?);
+    let locale = context.locale;
+    let answers = Form::<ImportAnswers>::of_button(&context, &fields)?;
     let (file_name, file) = files.pop().unwrap_or_default();
     let table = spreadsheets::file::read(file, locale).await;
     let (sheet, table) = match table.and_then(|table| Ok((import::sheet(&table.text, locale)?, table))) {

@@ -38,7 +38,9 @@ pub(super) fn row<'a>(
     offer: &'a Offer,
     chosen: Option<&Quote>,
 ) -> OfferRow<'a> {
-    let (locale, quote, nights) = (context.locale, &offer.quote, i64::from(offer.quote.stay.length()));
+    let locale = context.locale;
+    let quote = &offer.quote;
+    let nights = i64::from(offer.quote.stay.length());
     let free_until = quote.policy.free_until.filter(|until| *until > context.hotel_now);
     OfferRow {
         id: plans(quote),

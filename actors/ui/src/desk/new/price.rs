@@ -35,7 +35,8 @@ impl Agreed {
 
     fn explain(self, locale: Locale, quote: &Quote) -> String {
         let money = |minor| amount(locale, minor, quote.currency);
-        let (sum, usual) = (money(self.of_rooms(quote)), money(quote.total - quote.extras_total()));
+        let sum = money(self.of_rooms(quote));
+        let usual = money(quote.total - quote.extras_total());
         let sum = match (self.per, room_nights(quote)) {
             (Per::Night, nights @ 2..) => format!("{nights} × {} = {sum}", money(self.amount)),
             _ => sum,

@@ -106,7 +106,8 @@ impl Stay {
         let choice = |line: &Line| {
             let found = rates(&desk.hotel).find(|(_, plan)| Some(plan.id) == line.rate);
             let (room, plan) = found.ok_or_else(|| text!(locale, "desk-rate-required"))?;
-            let (rooms, children) = (line.rooms, read_ages(&line.children));
+            let rooms = line.rooms;
+            let children = read_ages(&line.children);
             let guests = line.guests.unwrap_or(rooms * u32::from(room.sleeps.min(2)) + children.len() as u32);
             Ok(RoomChoice { room_type: room.id, rate_plan: plan.id, stay, rooms, guests, children })
         };

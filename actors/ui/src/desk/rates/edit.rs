@@ -91,7 +91,8 @@ pub(super) fn read(
     (from, room): (Date, Option<&RoomType>),
     mut fields: Fields,
 ) -> Result<(Form<RangeChange>, Option<Edit>), PageError> {
-    let (locale, mut form) = (context.locale, Form::<RangeChange>::new(context));
+    let locale = context.locale;
+    let mut form = Form::<RangeChange>::new(context);
     let Some(room) = room else { return Ok((form, None)) };
     let plans = || room.rate_plans.iter().filter(|plan| plan.active);
     // A link has only some of the fields. Of two with the same name, the first counts.
@@ -115,7 +116,8 @@ pub(super) fn read(
     );
     let others = desk.hotel.room_types.iter().filter(|other| other.active && other.id != room.id);
     form.offer("/also", others.map(|other| Choice::new(other.id, &other.name)));
-    let (typed, mut prices) = (form.value.clone(), Vec::new());
+    let typed = form.value.clone();
+    let mut prices = Vec::new();
     for (row, PriceRow { plan, price }) in typed.prices.iter().enumerate() {
         let (Some(plan), Some(price)) = (room.rate_plan(*plan), price) else { continue };
         match read_price(context, desk, price) {
@@ -203,7 +205,8 @@ impl Edit {
     pub fn edits(&self, desk: &Desk, room: &RoomType, calendar: &[CalendarNight]) -> Vec<CalendarEdit> {
         let mut edits: Vec<CalendarEdit> = Vec::new();
         for (night, _, prices) in calendar.iter().filter(|(night, ..)| self.includes(*night)) {
-            let (change, nights) = (self.change_of(desk, room, prices), Nights { from: *night, to: *night });
+            let change = self.change_of(desk, room, prices);
+            let nights = Nights { from: *night, to: *night };
             match edits.last_mut() {
                 Some(last) if last.change == change => last.nights.to = *night,
                 _ if change == CalendarChange::default() => {}

@@ -48,7 +48,8 @@ pub(super) fn view(context: &PageContext, desk: &Desk, recorded: &RecordedChange
 }
 
 fn text(context: &PageContext, desk: &Desk, change: &CalendarChange) -> String {
-    let (currency, mut parts) = (desk.hotel.currency, Vec::new());
+    let currency = desk.hotel.currency;
+    let mut parts = Vec::new();
     for (_, price) in &change.prices {
         parts.push(match price {
             Some(price) => {

@@ -46,10 +46,12 @@ struct AccountingPage {
 template!(AccountingPage, "desk/accounting.html");
 
 pub(super) async fn edit(settings: Settings) -> Result<Response, PageError> {
-    let (hotel, locale) = (&settings.stored.hotel, settings.context.locale);
+    let hotel = &settings.stored.hotel;
+    let locale = settings.context.locale;
     let request = GetBalances { hotel: hotel.id, date: Date(i32::MAX), ledger: None, after: None, limit: 1 };
     let balances = settings.context.client().call(&settings.desk.call, request).await?;
-    let (stored, mut listed) = (&hotel.accounting, accounts_of(hotel, &balances.accounts));
+    let stored = &hotel.accounting;
+    let mut listed = accounts_of(hotel, &balances.accounts);
     let own = |account: &str, rate: Option<Percent>| {
         stored.account_numbers.iter().find(|own| own.account == account && own.rate == rate)
     };
@@ -58,7 +60,8 @@ pub(super) async fn edit(settings: Settings) -> Result<Response, PageError> {
     listed.retain(|(account, rate)| {
         own(account, *rate).is_some() || room.checked_sub(1).inspect(|left| room = *left).is_some()
     });
-    let (mut accounts, mut rows) = (Vec::new(), Vec::new());
+    let mut accounts = Vec::new();
+    let mut rows = Vec::new();
     for (account, rate) in listed {
         let mut title = account_title(locale, hotel, &account);
         if let Some(rate) = rate {
@@ -67,8 +70,8 @@ pub(super) async fn edit(settings: Settings) -> Result<Response, PageError> {
         let general = rate.and(own(&account, None)).map(|own| own.number.clone());
         accounts.push((title, general.unwrap_or_else(|| stored.standard_number(&account, rate))));
         let found = own(&account, rate);
-        let (number, automatic) =
-            (found.map(|own| own.number.clone()), found.is_some_and(|own| own.is_automatic));
+        let number = found.map(|own| own.number.clone());
+        let automatic = found.is_some_and(|own| own.is_automatic);
         rows.push(Row { account, rate, number, automatic });
     }
     let value = Numbers { accounting: stored.clone(), accounts: rows };

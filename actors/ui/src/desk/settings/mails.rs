@@ -26,7 +26,8 @@ struct MailsPage {
 template!(MailsPage, "desk/mail-texts.html");
 
 pub(super) async fn edit(settings: Settings) -> Result<Response, PageError> {
-    let (context, hotel) = (&settings.context, &settings.stored.hotel);
+    let context = &settings.context;
+    let hotel = &settings.stored.hotel;
     let asked = settings.fields.one::<domain::input::Language, String>("to");
     // Saving in the default language instead would overwrite its texts.
     if context.is_posted() && asked.as_deref().and_then(Language::of_tag).is_none() {
@@ -39,7 +40,8 @@ pub(super) async fn edit(settings: Settings) -> Result<Response, PageError> {
     let languages =
         Language::ALL.map(|one| (one.code(), one.name(), stored(one.code()).map_or(0, count))).to_vec();
     let value = MailTexts { language: to.to_owned(), ..stored(to).cloned().unwrap_or_default() };
-    let (mut typed, mut drafted) = (Form::showing_only(context, value.clone(), &FIELDS), hotel.clone());
+    let mut typed = Form::showing_only(context, value.clone(), &FIELDS);
+    let mut drafted = hotel.clone();
     if let Some(texts) = context.is_posted().then(|| typed.read(&settings.fields)).flatten() {
         put(&mut drafted, texts);
     }

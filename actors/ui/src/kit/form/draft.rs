@@ -138,8 +138,9 @@ fn is_untouched(shape: &Shape, draft: &Value, units: Units) -> bool {
 /// The JSON of a draft. A text that is no number stays a text, which its type then refuses.
 pub(super) fn json_of_members(members: &[&Member], draft: &Value, units: Units) -> Map<String, Value> {
     let field = |member: &&Member| {
-        let (shape, draft, is_required) =
-            (&member.shape, &draft[member.name], member.presence == Presence::Required);
+        let shape = &member.shape;
+        let draft = &draft[member.name];
+        let is_required = member.presence == Presence::Required;
         let is_absent = match shape {
             Shape::List { .. } => !is_required && draft.as_array().is_none_or(Vec::is_empty),
             Shape::Record { .. } => !is_required && is_untouched(shape, draft, units),

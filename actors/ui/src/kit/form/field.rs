@@ -99,7 +99,8 @@ pub(super) fn view(form: &FormState, once: String, version: String) -> FormView 
 
 /// The words for a fault, in the units of its field.
 pub(super) fn error_text(form: &FormState, fault: &Fault) -> String {
-    let (locale, digits) = (form.units.locale, format::minor_digits(form.units.currency));
+    let locale = form.units.locale;
+    let digits = format::minor_digits(form.units.currency);
     let range = |min, max| Code::new("out-of-range").with("min", min).with("max", max);
     let code = match (fault.code.name, shape_at(&form.members, &fault.path)) {
         ("missing", _) => return text!(locale, "form-missing"),
@@ -144,7 +145,8 @@ impl Builder<'_> {
             ..Field::default()
         };
         for member in members {
-            let (path, draft) = (format!("{path}/{}", member.name), &draft[member.name]);
+            let path = format!("{path}/{}", member.name);
+            let draft = &draft[member.name];
             let field = if self.form.hidden.iter().any(|hidden| names(hidden).eq(names(&path))) {
                 let value = draft.as_str().unwrap_or_default().to_owned();
                 Field { control: "hidden", name: path[1..].replace('/', "."), value, ..Field::default() }
@@ -166,7 +168,8 @@ impl Builder<'_> {
     }
 
     fn field(&mut self, shape: &'static Shape, path: &str, draft: &Value) -> Field {
-        let (units, value) = (self.form.units, draft.as_str().unwrap_or_default().to_owned());
+        let units = self.form.units;
+        let value = draft.as_str().unwrap_or_default().to_owned();
         let input = |kind, inputmode| Field {
             control: "input",
             kind,

@@ -58,7 +58,8 @@ impl<T: Record + Clone> Form<T> {
 
     /// Reads the fields of a form that changes nothing, such as a search. Returns the value if it is valid.
     pub fn read(&mut self, fields: &Fields) -> Option<T> {
-        let (typed, mut faults) = (self.state.read(fields), Faults::default());
+        let typed = self.state.read(fields);
+        let mut faults = Faults::default();
         input::assign(&mut self.value, self.state.members.iter().copied(), &typed, &mut faults);
         self.report(&faults);
         self.is_valid().then(|| self.value.clone())
@@ -135,7 +136,8 @@ impl<T: Record + Clone> Form<T> {
 impl Fields {
     /// Reads the parameters of a link or a search, which lead to a page whatever they are: an invalid one has its default, and a fault.
     pub fn read<T: Record>(&self) -> (T, Faults) {
-        let (mut value, mut faults) = (T::blank(), Faults::default());
+        let mut value = T::blank();
+        let mut faults = Faults::default();
         let members: Vec<_> = T::members().iter().collect();
         let typed = draft::typed_members(&members, "", self, IN_LINKS);
         let typed = draft::json_of_members(&members, &typed, IN_LINKS);

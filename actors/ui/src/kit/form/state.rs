@@ -246,7 +246,8 @@ impl FormState {
 
     /// Shows a refusal beside its field, if the form has one of that name, and otherwise above the form.
     pub fn refuse(&mut self, refusal: &dyn Worded) {
-        let (locale, path) = (self.units.locale, refusal.path().unwrap_or_default());
+        let locale = self.units.locale;
+        let path = refusal.path().unwrap_or_default();
         let last = &path[path.rfind('/').unwrap_or_default()..];
         match [&*path, last]
             .into_iter()

@@ -51,8 +51,9 @@ pub(crate) async fn create(editor: Editor<'_>) -> Result<Outcome, PageError> {
 }
 
 async fn submit(editor: Editor<'_>, subject: &'static str, members: &[&str]) -> Result<Outcome, PageError> {
-    let (locale, hotel, is_new) =
-        (editor.context.locale, editor.input.hotel.clone(), editor.stored.is_none());
+    let locale = editor.context.locale;
+    let hotel = editor.input.hotel.clone();
+    let is_new = editor.stored.is_none();
     let mut place = Place { contact: hotel.email.clone().unwrap_or_default(), ..Place::blank() };
     if !is_new {
         place.position = format!("{}, {}", hotel.latitude, hotel.longitude);
@@ -85,7 +86,9 @@ async fn submit(editor: Editor<'_>, subject: &'static str, members: &[&str]) -> 
 impl Place {
     /// Each error is the path of a field, and the key of a message.
     fn locate(self, is_new: bool) -> Result<Hotel, Vec<(&'static str, &'static str)>> {
-        let (cities, mut hotel, country) = (Cities::new(), self.hotel, self.in_country.as_deref());
+        let cities = Cities::new();
+        let mut hotel = self.hotel;
+        let country = self.in_country.as_deref();
         let near = (!self.near.is_empty()).then(|| known_city(&cities, &self.near, country, None)).flatten();
         let pasted = position(&self.position);
         // A pasted link is more exact than a town. The stored coordinates are not, if a town was entered.
@@ -202,7 +205,9 @@ fn position(typed: &str) -> Option<(f64, f64)> {
 
 /// The stored values that do not fit the coordinates, as sentences.
 fn warnings(locale: Locale, hotel: &Hotel) -> Vec<String> {
-    let (city, country, time_zone) = (&hotel.city, &hotel.country, &hotel.time_zone);
+    let city = &hotel.city;
+    let country = &hotel.country;
+    let time_zone = &hotel.time_zone;
     let doubts = Cities::new().doubts(&Whereabouts {
         city,
         country,

@@ -106,17 +106,21 @@ fn on_sale(input: &HotelInput) -> impl Iterator<Item = (&RoomTypeInput, &RatePla
 
 /// The rate plans on sale.
 pub(crate) fn list(hotel: &Hotel, locale: Locale) -> Vec<Listed> {
-    let (mut input, mut listed) = (HotelInput::of(hotel), Vec::<(_, Listed)>::new());
+    let mut input = HotelInput::of(hotel);
+    let mut listed = Vec::<(_, Listed)>::new();
     name_terms(&mut input, locale);
     for (room, one) in on_sale(&input) {
-        let (key, plan) = (shared(one), one.plan.clone());
+        let key = shared(one);
+        let plan = one.plan.clone();
         let price = (room.room_type.name.clone(), format::amount(locale, plan.amount, hotel.currency));
         match listed.iter_mut().find(|(known, _)| *known == key) {
             Some((_, known)) => known.prices.push(price),
             None => {
-                let (id, cancellation, payment) =
-                    (plan.id.to_string(), plan.cancellation_policy, plan.payment_terms);
-                let (name, is_private) = (plan.name, plan.is_private);
+                let id = plan.id.to_string();
+                let cancellation = plan.cancellation_policy;
+                let payment = plan.payment_terms;
+                let name = plan.name;
+                let is_private = plan.is_private;
                 listed
                     .push((key, Listed { id, name, cancellation, payment, is_private, prices: vec![price] }));
             }
@@ -129,7 +133,8 @@ pub(crate) fn list(hotel: &Hotel, locale: Locale) -> Vec<Listed> {
 pub(crate) async fn edit(mut editor: Editor<'_>, id: Option<RatePlanId>) -> Result<Outcome, PageError> {
     let locale = editor.context.locale;
     name_terms(&mut editor.input, locale);
-    let (input, hotel) = (&editor.input, &editor.input.hotel);
+    let input = &editor.input;
+    let hotel = &editor.input.hotel;
     let first = match id {
         Some(id) => on_sale(input).find(|(_, one)| one.plan.id == id).ok_or(PageError::NotFound)?.1.clone(),
         None => {
@@ -199,7 +204,8 @@ pub(crate) async fn edit(mut editor: Editor<'_>, id: Option<RatePlanId>) -> Resu
 /// The posted fields, in which a season that was renamed since the form was opened has its new name. The form then shows a conflict
 /// once, as for any change by others.
 fn with_present_seasons(fields: &Fields, hotel: &Hotel) -> Fields {
-    let (present, mut fields) = (season_names(hotel), fields.clone());
+    let present = season_names(hotel);
+    let mut fields = fields.clone();
     let row = |name: &str| name.strip_suffix(".season")?.rsplit('.').next()?.parse::<usize>().ok();
     let posted: Vec<_> =
         fields.0.iter().filter(|(name, _)| row(name).is_some()).map(|(_, season)| season.clone()).collect();

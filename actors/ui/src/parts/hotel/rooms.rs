@@ -33,13 +33,15 @@ struct Row {
 }
 
 pub(super) async fn edit_all(editor: Editor<'_>) -> Result<Outcome, PageError> {
-    let (context, hotel) = (editor.context, editor.input.hotel.id);
+    let context = editor.context;
+    let hotel = editor.input.hotel.id;
     let rooms = context.client().call(editor.call, ListRooms { hotel }).await?;
     let numbered = |id| -> Vec<String> {
         rooms.iter().filter(|one| one.room.room_type == id).map(|one| one.room.number.clone()).collect()
     };
     let row = |RoomTypeInput { room_type: one, .. }: &RoomTypeInput| {
-        let (name, own) = (one.name.clone(), numbered(one.id));
+        let name = one.name.clone();
+        let own = numbered(one.id);
         Row {
             name,
             sleeps: one.sleeps,
@@ -110,7 +112,8 @@ pub(crate) async fn edit_one(editor: Editor<'_>, id: RoomTypeId) -> Result<Outco
         .iter()
         .position(|input| input.room_type.id == id)
         .ok_or(PageError::NotFound)?;
-    let (room_type, locale) = (editor.input.room_types[at].room_type.clone(), editor.context.locale);
+    let room_type = editor.input.room_types[at].room_type.clone();
+    let locale = editor.context.locale;
     let bed_counts = Bed::ALL.map(|kind| room_type.details.count(kind));
     let members =
         ["description", "size_m2", "cots", "bed_counts", "amenities", "photos", "season", "max_overbooking"];
@@ -131,7 +134,8 @@ pub(crate) async fn edit_one(editor: Editor<'_>, id: RoomTypeId) -> Result<Outco
 pub(crate) fn numbers(typed: &str) -> Vec<String> {
     let range = |part: &str| {
         let (first, last) = part.split_once(['-', '–']).map(|(first, last)| (first.trim(), last.trim()))?;
-        let (numbers, width) = (first.parse::<u32>().ok()?..=last.parse().ok()?, first.len());
+        let numbers = first.parse::<u32>().ok()?..=last.parse().ok()?;
+        let width = first.len();
         (!numbers.is_empty())
             .then(|| numbers.take(NUMBERED_ROOMS_MAX + 1).map(|number| format!("{number:0width$}")).collect())
     };

@@ -99,7 +99,8 @@ fn follow_names(input: &mut HotelInput, old: &Hotel, form: &mut Form<Hotel>, loc
             hotel.payment_terms.iter().map(|one| one.name.clone()).collect(),
         ]
     };
-    let (old, new) = (names(old), names(&input.hotel));
+    let old = names(old);
+    let new = names(&input.hotel);
     let origins = ["/seasons", "/cancellation_policies", "/payment_terms"].map(|list| form.origins(list));
     let follow = |list: usize, name: &mut Option<String>| {
         let rows = origins[list].iter().zip(&new[list]);

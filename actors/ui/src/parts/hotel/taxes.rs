@@ -14,8 +14,10 @@ pub(crate) fn label(locale: Locale, tax: &TaxRule) -> String {
 
 /// Without taxes, the form begins with the usual ones of the hotel's country.
 pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
-    let (locale, mut hotel) = (editor.context.locale, editor.input.hotel.clone());
-    let (is_suggested, is_german) = (hotel.taxes.is_empty(), hotel.country == "DE");
+    let locale = editor.context.locale;
+    let mut hotel = editor.input.hotel.clone();
+    let is_suggested = hotel.taxes.is_empty();
+    let is_german = hotel.country == "DE";
     if is_suggested {
         let language = hotel.language.as_deref().unwrap_or(locale.language.code());
         let unknown = || vec![TaxRule::new(&text!(locale, "settings-vat"), Default::default(), true)];
@@ -45,7 +47,8 @@ pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
 
 /// `list` is `extras` or `articles`.
 pub(super) async fn edit_items(editor: Editor<'_>, list: &'static str) -> Result<Outcome, PageError> {
-    let (locale, mut hotel) = (editor.context.locale, editor.input.hotel.clone());
+    let locale = editor.context.locale;
+    let mut hotel = editor.input.hotel.clone();
     // The form has only the id of each tax.
     for tax in hotel.item_taxes_mut().flatten() {
         *tax = ExtraTax { id: tax.id.clone(), ..ExtraTax::default() };

@@ -81,8 +81,8 @@ mod tests {
         for country in VATS.into_iter().map(|vat| vat.0).chain(["CA", "SG", "US"]) {
             assert!(gazetteer::country(country).is_some(), "{country}");
             let taxes = of_country(country, "en").unwrap();
-            let (mut hotel, mut faults) =
-                (Hotel { city: "Town".into(), taxes, ..Hotel::default() }, Faults::default());
+            let mut hotel = Hotel { city: "Town".into(), taxes, ..Hotel::default() };
+            let mut faults = Faults::default();
             hotel.check(&mut faults);
             assert!(faults.is_empty(), "{country}: {faults:?}");
         }

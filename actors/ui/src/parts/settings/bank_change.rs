@@ -37,7 +37,8 @@ impl BankChange {
         let [open, ended, demo_hotels] = shards.iter().fold([0; 3], |[open, ended, demo], shard| {
             [open + shard.open, ended + shard.ended, demo + shard.demo_hotels]
         });
-        let (is_live, is_test) = (mode == BankMode::Live, mode.is_test());
+        let is_live = mode == BankMode::Live;
+        let is_test = mode.is_test();
         let demo_hotels = if is_test { 0 } else { demo_hotels };
         let shown = shards.iter().flat_map(|shard| &shard.shown).take(TEST_BOOKINGS_SHOWN);
         let shown = shown.map(|booking| TestBooking {

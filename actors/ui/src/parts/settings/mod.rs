@@ -84,8 +84,9 @@ impl SettingsRequest<'_> {
         fields: &Fields,
     ) -> Result<Outcome, PageError> {
         let Self { context, operator, table, .. } = *self;
-        let (mut form, locale, installation) =
-            (Form::<T>::new(context), context.locale, &operator.installation);
+        let mut form = Form::<T>::new(context);
+        let locale = context.locale;
+        let installation = &operator.installation;
         if !context.is_posted() {
             self.fill(&mut form, &state).await?;
             return Ok(self.shown(&form, state, None, None));
@@ -95,7 +96,8 @@ impl SettingsRequest<'_> {
         let Some(values) = values(&mut form, &state, locale) else {
             return Ok(self.shown(&form, state, None, None));
         };
-        let (recipient, action) = (form.typed("/recipient").to_owned(), fields.one::<Action, _>("action"));
+        let recipient = form.typed("/recipient").to_owned();
+        let action = fields.one::<Action, _>("action");
         let mail = TestMail {
             recipient,
             subject: text!(locale, "setup-trial-subject", url = &context.site.dependencies.public_url),
@@ -157,7 +159,8 @@ impl SettingsRequest<'_> {
         passed: Option<String>,
         bank_change: Option<BankChange>,
     ) -> Outcome {
-        let (dependencies, form) = (&self.context.site.dependencies, form.view());
+        let dependencies = &self.context.site.dependencies;
+        let form = form.view();
         let title = match (&bank_change, self.table) {
             (Some(change), _) if change.is_live => "setup-go-live",
             (Some(_), _) => "setup-change-bank",

@@ -39,7 +39,8 @@ pub(super) fn card(context: &PageContext, search: &SearchForm, city: &City, hote
         time_zone: &hotel.time_zone,
         photos: &hotel.photos,
     };
-    let (locale, now) = (context.locale, context.now);
+    let locale = context.locale;
+    let now = context.now;
     let nights = search.stay.map_or(1, |stay| stay.length());
     let total = hotel.offer.as_ref().map_or(hotel.from, |offer| offer.total);
     let price = |amount: i64| format::amount(locale, amount, hotel.currency);

@@ -44,7 +44,8 @@ impl Filters {
                 text!(locale, "results-price-wrong", example = example)
             }),
         };
-        let (min, max) = (parse(&self.min_price)?, parse(&self.max_price)?);
+        let min = parse(&self.min_price)?;
+        let max = parse(&self.max_price)?;
         Ok((min.map(|Bounds { at_least, .. }| at_least), max.map(|Bounds { at_most, .. }| at_most)))
     }
 

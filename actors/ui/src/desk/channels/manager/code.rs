@@ -24,8 +24,9 @@ pub(in crate::desk::channels) async fn show(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::CONNECTIONS_WRITE).await?;
-    let (hotel, locale, mut form) =
-        (desk.hotel.id, context.locale, Form::<ChannelConnectionCreate>::new(&context));
+    let hotel = desk.hotel.id;
+    let locale = context.locale;
+    let mut form = Form::<ChannelConnectionCreate>::new(&context);
     if let Some(access) = form.submitted(&context, &fields)? {
         let secrets = &context.site.dependencies.channel_secrets;
         let connected = connection::connect(context.client(), &desk.call, secrets, hotel, &access).await;

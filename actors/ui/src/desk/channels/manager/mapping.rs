@@ -61,7 +61,9 @@ pub(in crate::desk::channels) async fn show(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::CONNECTIONS_WRITE).await?;
-    let (hotel, locale, start) = (&desk.hotel, context.locale, desk.href("/channels/manager"));
+    let hotel = &desk.hotel;
+    let locale = context.locale;
+    let start = desk.href("/channels/manager");
     let Ok(stored) = context.attempt(&desk.call, GetConnection { hotel: hotel.id, waits: false }).await?
     else {
         return Ok(context.redirect(&start));

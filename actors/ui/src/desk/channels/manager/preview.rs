@@ -49,7 +49,8 @@ pub(in crate::desk::channels) async fn show(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::CONNECTIONS_WRITE).await?;
-    let (hotel, locale) = (&desk.hotel, context.locale);
+    let hotel = &desk.hotel;
+    let locale = context.locale;
     let stored = context.attempt(&desk.call, GetConnection { hotel: hotel.id, waits: false }).await?.ok();
     let Some((stored, (property, mapping))) =
         stored.as_deref().and_then(|one| Some((one, connection::mapped(one)?)))
@@ -88,7 +89,8 @@ pub(in crate::desk::channels) async fn show(
 
 /// The free rooms, each price, and the restrictions that any of the nights has.
 fn rows(locale: Locale, hotel: &Hotel, preview: &RoomPreview<'_>) -> Vec<PreviewedRow> {
-    let (mut rows, closed) = (Vec::new(), text!(locale, "desk-sent-closed"));
+    let mut rows = Vec::new();
+    let closed = text!(locale, "desk-sent-closed");
     let mut add = |name: String, cell: &dyn Fn(&ChannelNight) -> Option<String>| {
         let cells: Vec<_> =
             preview.projection.nights.iter().map(|night| cell(night).unwrap_or_default()).collect();

@@ -75,7 +75,9 @@ enum ConnectionAction {
 #[handler]
 pub(in crate::desk::channels) async fn show(mut context: PageContext) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::CONNECTIONS_WRITE).await?;
-    let (hotel, locale, now) = (&desk.hotel, context.locale, context.now);
+    let hotel = &desk.hotel;
+    let locale = context.locale;
+    let now = context.now;
     let stored = context.attempt(&desk.call, GetConnection { hotel: hotel.id, waits: false }).await?.ok();
     let Some(stored) =
         stored.filter(|stored| stored.state != ConnectionState::NeedsCode || stored.mapping.is_some())
@@ -139,7 +141,10 @@ pub(in crate::desk::channels) async fn act(
 ) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::CONNECTIONS_WRITE).await?;
     let ConnectionButton { action, version } = Form::<ConnectionButton>::of_button(&context, &fields)?;
-    let (client, call, hotel, expect) = (context.client(), &desk.call, desk.hotel.id, Some(version));
+    let client = context.client();
+    let call = &desk.call;
+    let hotel = desk.hotel.id;
+    let expect = Some(version);
     let switch = |is_on| UpdateConnection { hotel, mapping: None, is_on: Some(is_on), expect };
     let done = match action {
         ConnectionAction::Compare => {
