@@ -141,6 +141,7 @@ pub(crate) fn utc_date(at: Timestamp) -> Date {
 
 /// The part of `nights` that is sent on the hotel's date `today`.
 pub(crate) fn within_horizon(nights: Nights, today: Date) -> Option<Nights> {
-    let (from, to) = (nights.from.max(today), nights.to.min(today.plus_days(SENT_NIGHTS - 1)));
+    let from = nights.from.max(today);
+    let to = nights.to.min(today.plus_days(SENT_NIGHTS - 1));
     (from <= to).then_some(Nights { from, to })
 }

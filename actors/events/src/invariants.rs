@@ -43,7 +43,9 @@ fn every_endpoint_has_a_position_and_its_audiences(view: &View<'_>) -> Vec<Strin
 }
 
 fn pending_deliveries_are_listed(view: &View<'_>) -> Vec<String> {
-    let (mut pending, mut due, mut timed) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    let mut pending = BTreeSet::new();
+    let mut due = BTreeSet::new();
+    let mut timed = BTreeSet::new();
     for ((endpoint, event), row) in view.all(&DELIVERIES) {
         if row.delivery.status == DeliveryStatus::Pending {
             pending.insert((endpoint, row.object, event));

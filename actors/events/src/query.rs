@@ -64,7 +64,8 @@ fn find_own(view: &View<'_>, viewer: &Viewer, endpoint: EndpointId) -> Result<En
 
 fn list_endpoints(view: &View<'_>, viewer: &Viewer, request: &ListEndpoints) -> Vec<Endpoint> {
     let Some(audience) = viewer.audiences().into_iter().next() else { return Vec::new() };
-    let (prefix, after) = ((audience,), (audience, request.after.unwrap_or(EndpointId(0))));
+    let prefix = (audience,);
+    let after = (audience, request.after.unwrap_or(EndpointId(0)));
     let found = view.scan_after(&AUDIENCES, &prefix, &after, false);
     let rows = found.filter_map(|((_, id), ())| find_own(view, viewer, id).ok());
     rows.take(request.limit.into()).map(|row| row.endpoint).collect()
@@ -76,8 +77,10 @@ fn list_deliveries(
     request: &ListDeliveries,
 ) -> Result<DeliveryPage, Refusal> {
     let endpoint = find_own(view, viewer, request.endpoint)?.endpoint.id;
-    let (prefix, before) = ((endpoint,), (endpoint, request.before.unwrap_or(EventId(u128::MAX))));
-    let (mut deliveries, mut last) = (Vec::new(), request.before);
+    let prefix = (endpoint,);
+    let before = (endpoint, request.before.unwrap_or(EventId(u128::MAX)));
+    let mut deliveries = Vec::new();
+    let mut last = request.before;
     for (scanned, ((_, event), row)) in view.scan_after(&DELIVERIES, &prefix, &before, true).enumerate() {
         let is_wanted = request.status.is_none_or(|status| status == row.delivery.status);
         if (is_wanted && deliveries.len() == usize::from(request.limit))

@@ -73,11 +73,13 @@ pub(crate) fn list(view: &View<'_>, request: &ListSecurityEntries) -> SecurityPa
     let filter = &request.filter;
     if let Some(id) = filter.user.map(|user| user.to_string()).or_else(|| filter.actor.clone()) {
         let party = party_key(&id);
-        let (prefix, start) = ((party,), (party, before));
+        let prefix = (party,);
+        let start = (party, before);
         let ids = view.scan_after(&ENTRIES_BY_PARTY, &prefix, &start, true).map(|((_, id), ())| id);
         page(view, request, ids)
     } else if let Some(kind) = filter.kind {
-        let (prefix, start) = ((kind as u8,), (kind as u8, before));
+        let prefix = (kind as u8,);
+        let start = (kind as u8, before);
         page(view, request, view.scan_after(&ENTRIES_BY_KIND, &prefix, &start, true).map(|((_, id), ())| id))
     } else {
         page(view, request, view.scan_after(&SECURITY_ENTRIES, &(), &before, true).map(|(id, _)| id))
@@ -85,7 +87,9 @@ pub(crate) fn list(view: &View<'_>, request: &ListSecurityEntries) -> SecurityPa
 }
 
 pub(crate) fn entries_are_indexed_and_counted(view: &View<'_>) -> Vec<String> {
-    let (mut by_kind, mut by_party, mut counts) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
+    let mut by_kind = BTreeSet::new();
+    let mut by_party = BTreeSet::new();
+    let mut counts = BTreeMap::new();
     for (id, SecurityEntry { action, .. }) in view.all(&SECURITY_ENTRIES) {
         by_kind.insert((action.kind as u8, id));
         by_party.extend(parties(&action).map(|party| (party, id)));
@@ -114,7 +118,8 @@ fn page(
             && filter.user.is_none_or(|user| action.user == Some(user))
             && (filter.actor.is_none() || action.actor == filter.actor)
     };
-    let (mut entries, mut last) = (Vec::new(), None);
+    let mut entries = Vec::new();
+    let mut last = None;
     for (scanned, id) in ids.enumerate() {
         let entry = view.get(&SECURITY_ENTRIES, &id).filter(matches);
         let is_full = entry.is_some() && entries.len() == usize::from(request.limit);
@@ -128,7 +133,8 @@ fn page(
 }
 
 fn remove(turn: &mut Turn<'_, Events>, entry: &SecurityEntry) {
-    let (id, kind) = (entry.id, entry.action.kind as u8);
+    let id = entry.id;
+    let kind = entry.action.kind as u8;
     turn.remove(&SECURITY_ENTRIES, &id);
     turn.remove(&ENTRIES_BY_KIND, &(kind, id));
     match turn.get(&ENTRY_COUNTS, &kind) {
@@ -187,7 +193,8 @@ mod tests {
     fn read(bench: &Bench<Events>, filter: &SecurityFilter) -> Vec<(SecurityKind, Option<UserId>, u32)> {
         assert_eq!(bench.violations(), Vec::<String>::new());
         let reader = Principal { scopes: vec![scope::CLUSTER_MANAGE.to_owned()], ..Principal::default() };
-        let (mut found, mut before) = (Vec::new(), None);
+        let mut found = Vec::new();
+        let mut before = None;
         loop {
             let page = bench
                 .call(&reader, ListSecurityEntries { before, limit: 2, filter: filter.clone() })
@@ -204,7 +211,8 @@ mod tests {
     #[test]
     fn security_entries_are_listed_newest_first_and_filtered() {
         use SecurityKind::{PasskeyAdded, SignInFailed, SignedIn};
-        let (bench, bob) = (Bench::new(Events), UserId(2));
+        let bench = Bench::new(Events);
+        let bob = UserId(2);
         fail(&bench, Some(ANN));
         by_user(&bench, SignedIn, ANN);
         by_user(&bench, SignedIn, bob);
@@ -227,7 +235,8 @@ mod tests {
 
     #[test]
     fn a_flood_of_failed_sign_ins_is_bounded_and_displaces_no_other_kind() {
-        let (bench, all) = (Bench::new(Events), SecurityFilter::default());
+        let bench = Bench::new(Events);
+        let all = SecurityFilter::default();
         by_user(&bench, SecurityKind::PasswordChanged, ANN);
         let changed = (SecurityKind::PasswordChanged, Some(ANN), 1);
         for _ in 0..50 {
@@ -250,7 +259,8 @@ mod tests {
 
     #[test]
     fn security_entries_are_removed_after_a_year() {
-        let (bench, all) = (Bench::new(Events), SecurityFilter::default());
+        let bench = Bench::new(Events);
+        let all = SecurityFilter::default();
         // Twice, because the timer stops while the log is empty.
         for _ in 0..2 {
             fail(&bench, Some(ANN));

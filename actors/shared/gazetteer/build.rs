@@ -90,7 +90,8 @@ fn write_records(out: &Path, cities: &[City<'_>], regions: &[Vec<String>]) {
         .map(|(number, fields)| ((fields[0].as_str(), fields[1].as_str()), number))
         .collect();
     let by_language = names_by_language();
-    let (mut records, mut names) = (Vec::new(), String::new());
+    let mut records = Vec::new();
+    let mut names = String::new();
     for city in cities {
         let zone = zones.binary_search(&city.zone).expect("collected above") as u16;
         let region = regions.get(&(city.country, city.region)).copied().unwrap_or(u16::MAX);
@@ -181,8 +182,10 @@ fn write_names(out: &Path, cities: &[City<'_>]) {
     let by_language = names_by_language();
     let languages = languages_of_countries();
     let mut main = Index::default();
-    let (mut words, mut tagged, mut others, mut rules) =
-        (Index::default(), Index::default(), Index::default(), Index::default());
+    let mut words = Index::default();
+    let mut tagged = Index::default();
+    let mut others = Index::default();
+    let mut rules = Index::default();
     for (rank, city) in (0..).zip(cities) {
         main.add(&normalize(city.name), rank);
         for (language, name) in by_language.get(&city.id).into_iter().flatten() {

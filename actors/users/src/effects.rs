@@ -132,24 +132,26 @@ impl UserEffects {
     ) -> Result<Outcome<Command>, Unavailable> {
         Ok(match effect {
             Effect::MailVerification { user, email, until } => {
-                let (name, locale) =
-                    (format!("{user}.{}.verification", until.seconds()), of(context, user).await?);
+                let name = format!("{user}.{}.verification", until.seconds());
+                let locale = of(context, user).await?;
                 let link = self.verification_link(user, &email, until);
                 self.send(&name, &email, locale, texts::verification(locale), link).await
             }
             Effect::MailReset { user, email, until, epoch } => {
-                let (name, locale) = (format!("{user}.{}.reset", until.seconds()), of(context, user).await?);
+                let name = format!("{user}.{}.reset", until.seconds());
+                let locale = of(context, user).await?;
                 let link = self.reset_link(user, until, epoch);
                 self.send(&name, &email, locale, texts::reset(locale), link).await
             }
             Effect::MailAlreadyRegistered { user, email } => {
-                let (name, locale) = (format!("{user}.{}.registered", context.id), of(context, user).await?);
+                let name = format!("{user}.{}.registered", context.id);
+                let locale = of(context, user).await?;
                 let link = format!("{}/sign-in", self.public_url);
                 self.send(&name, &email, locale, texts::registered(locale), link).await
             }
             Effect::MailEmailChange { user, email, until, epoch } => {
-                let (name, locale) =
-                    (format!("{user}.{}.email-change", until.seconds()), of(context, user).await?);
+                let name = format!("{user}.{}.email-change", until.seconds());
+                let locale = of(context, user).await?;
                 let link = self.email_change_link(user, &email, until, epoch);
                 self.send(&name, &email, locale, texts::new_email(locale), link).await
             }
@@ -170,8 +172,8 @@ impl UserEffects {
                 let inviter = hotel.as_ref().map_or(&self.brand, |hotel| &hotel.name);
                 let (texts, path) = texts::notice(locale, &notice, inviter);
                 let user = user.map(|user| format!("{user}.")).unwrap_or_default();
-                let (name, link) =
-                    (format!("{user}{}.notice", context.id), format!("{}{path}{query}", self.public_url));
+                let name = format!("{user}{}.notice", context.id);
+                let link = format!("{}{path}{query}", self.public_url);
                 self.send(&name, &email, locale, texts, link).await
             }
         })

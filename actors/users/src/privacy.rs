@@ -96,7 +96,8 @@ pub(crate) fn is_erased(turn: &Turn<'_, Users>, effect: &Effect) -> bool {
     if effect.user().and_then(|user| turn.get(&ACCOUNTS, &user)).is_some_and(|account| account.closed) {
         return true;
     }
-    let (email, key) = (effect.email(), address_key(effect.email()));
+    let email = effect.email();
+    let key = address_key(effect.email());
     !turn.has(&ADDRESSES, &key)
         && turn.scan(&INVITATIONS, &(key,), 1).is_empty()
         && turn.scan(&PENDING_ADDRESSES, &(AddressHash::of(email).0,), 1).is_empty()
@@ -150,7 +151,9 @@ mod tests {
 
     #[test]
     fn an_accepted_erasure_is_in_the_outbox_and_limited_to_the_managers_hotels() {
-        let (bench, own, other) = (Bench::new(users()), HotelId(1), HotelId(2));
+        let bench = Bench::new(users());
+        let own = HotelId(1);
+        let other = HotelId(2);
         let manager = staff(scope::HOTEL_MANAGE, own);
         for refused in [erase("a@guest.example", None, other), erase("a@guest.example", Some(UserId(1)), own)]
         {
@@ -169,7 +172,8 @@ mod tests {
 
     #[test]
     fn a_vacuum_drops_the_unsent_mails_to_an_erased_address() {
-        let (bench, administrator) = (Bench::new(users()), staff(scope::CLUSTER_MANAGE, HotelId(1)));
+        let bench = Bench::new(users());
+        let administrator = staff(scope::CLUSTER_MANAGE, HotelId(1));
         let password_hash = "$argon2id$v=19$m=8,t=1,p=1$c2FsdA$aGFzaA".to_owned();
         for email in ["gone@guest.example", "stays@guest.example"] {
             let register = Register {
@@ -206,7 +210,8 @@ mod tests {
 
     #[test]
     fn retention_removes_an_expired_pending_address_and_no_mail_to_an_unverified_one() {
-        let (bench, service) = (Bench::new(users()), Principal::service("users"));
+        let bench = Bench::new(users());
+        let service = Principal::service("users");
         let register = Register {
             email: "victim@guest.example".into(),
             name: "A".into(),

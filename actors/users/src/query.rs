@@ -71,7 +71,8 @@ pub(crate) fn passkeys(view: &View<'_>, user: UserId) -> Vec<Passkey> {
 /// The claims that the scopes of the access token permit (OpenID Connect Core §5.4).
 pub(crate) fn user_info(view: &View<'_>, caller: &Principal) -> Result<UserInfo, Refusal> {
     let account = own_account(view, caller)?;
-    let (profile, email) = (caller.has_scope(scope::PROFILE), caller.has_scope(scope::EMAIL));
+    let profile = caller.has_scope(scope::PROFILE);
+    let email = caller.has_scope(scope::EMAIL);
     Ok(UserInfo {
         user: account.id,
         name: profile.then_some(account.name),

@@ -94,8 +94,8 @@ impl Api {
         let personal_data =
             PersonalData::new(client.clone(), Arc::clone(&self.credentials), "users", retention);
         let staff = staff::StaffApi { client: client.clone() };
-        let (roles, lookup) =
-            (roles::RolesApi { client: client.clone() }, lookup::LookupApi { client: client.clone() });
+        let roles = roles::RolesApi { client: client.clone() };
+        let lookup = lookup::LookupApi { client: client.clone() };
         (self, roles, staff, lookup, privacy::PrivacyApi { client, personal_data })
     }
 }
@@ -153,7 +153,8 @@ impl Api {
         user: Unchecked<Creation<UserCreate>>,
     ) -> Result<CreatedUnversioned<Registration>, ApiError> {
         let UserCreate { account, language } = api_types::read(&user)?;
-        let (email, accounts) = (account.email.clone(), self.accounts(request, &caller).await?);
+        let email = account.email.clone();
+        let accounts = self.accounts(request, &caller).await?;
         accounts.register(account, language).await.map_err(|error| account_failed(error, ""))?;
         let registration = Registration { email, status: "verification_sent".to_owned() };
         Ok(CreatedUnversioned { location: "/v1/users/me".to_owned(), value: registration })
@@ -183,7 +184,8 @@ impl Api {
         caller: edge::Caller,
         reset: Unchecked<Creation<PasswordResetCreate>>,
     ) -> Result<NoContent, ApiError> {
-        let (email, accounts) = (api_types::read(&reset)?.email, self.accounts(request, &caller).await?);
+        let email = api_types::read(&reset)?.email;
+        let accounts = self.accounts(request, &caller).await?;
         accounts.request_reset(email).await.map_err(|error| account_failed(error, ""))?;
         Ok(NoContent)
     }
@@ -199,7 +201,8 @@ impl Api {
         reset: Unchecked<Creation<PasswordResetConfirm>>,
     ) -> Result<NoContent, ApiError> {
         let PasswordResetConfirm { token, password } = api_types::read(&reset)?;
-        let (link, accounts) = (link(&self.link_signatures, &token)?, self.accounts(request, &caller).await?);
+        let link = link(&self.link_signatures, &token)?;
+        let accounts = self.accounts(request, &caller).await?;
         accounts.reset_password(link, password).await.map_err(|error| account_failed(error, ""))?;
         Ok(NoContent)
     }
@@ -231,8 +234,10 @@ impl Api {
     ) -> Result<WithETag<User>, ApiError> {
         let mut expected_version = edge::expected_version(if_match.0.as_ref())?;
         let UserUpdate { name, password, email, language } = api_types::changes(&change)?;
-        let (name, language) = (change.sent("name", name), change.sent("language", language));
-        let (password, email) = (change.sent("password", password), change.sent("email", email));
+        let name = change.sent("name", name);
+        let language = change.sent("language", language);
+        let password = change.sent("password", password);
+        let email = change.sent("email", email);
         let call = caller.call();
         let mut account = self.account(&call).await?;
         if expected_version.is_some_and(|expected| expected != account.version) {
@@ -368,7 +373,8 @@ mod tests {
     async fn password_guesses_with_a_token_are_limited() {
         let services = TestServices::new();
         services.add(crate::Users::new(token::ClusterKey::random().mac("users")), NoEffects);
-        let (attempts, timeout) = (AttemptLimits::in_memory(), std::time::Duration::from_secs(60));
+        let attempts = AttemptLimits::in_memory();
+        let timeout = std::time::Duration::from_secs(60);
         let own = group::Call::bearer(services.token(&Principal::service("users")), timeout);
         let from = |ip: &str| Accounts {
             client: services.client(),
@@ -377,8 +383,10 @@ mod tests {
             address: ClientAddress { ip: ip.parse().ok(), local: false },
             with_factor: false,
         };
-        let (here, elsewhere) = (from("192.0.2.1"), from("192.0.2.2"));
-        let (email, right) = ("ann@example.org", "correct horse battery");
+        let here = from("192.0.2.1");
+        let elsewhere = from("192.0.2.2");
+        let email = "ann@example.org";
+        let right = "correct horse battery";
         let new = NewAccount { name: "Ann".into(), email: email.into(), password: right.into() };
         here.register(new, String::new()).await.unwrap();
         let request = VerifyPassword { email: email.into(), password: right.into() };

@@ -16,7 +16,8 @@ pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListStaff) -> 
     require_manager(caller, hotel)?;
     let member = |user: UserId| {
         let account = view.get(&ACCOUNTS, &user).filter(|account| !account.closed)?;
-        let (role, two_step) = (*account.roles.hotels.get(&hotel)?, account.second_factor.is_some());
+        let role = *account.roles.hotels.get(&hotel)?;
+        let two_step = account.second_factor.is_some();
         Some(StaffMember { user, name: account.name, email: account.email, two_step, role })
     };
     let mut members: Vec<_> =

@@ -54,7 +54,8 @@ pub(crate) fn rotate(turn: &mut Turn<'_, Auth>) -> Result<(), Refusal> {
 
 /// Removes a key, so that all tokens that it signed become invalid.
 pub(crate) fn withdraw(turn: &mut Turn<'_, Auth>, WithdrawKey { id }: &WithdrawKey) -> Result<(), Refusal> {
-    let (now, tree) = (turn.now(), tree_of(id));
+    let now = turn.now();
+    let tree = tree_of(id);
     if !turn.has(tree, id) {
         return Err(Refusal::NoSuchKey);
     }
@@ -92,7 +93,8 @@ pub(crate) fn remove_retired(turn: &mut Turn<'_, Auth>, id: &String) {
 }
 
 fn add(turn: &mut Turn<'_, Auth>, new: SealedKey) {
-    let (now, tree) = (turn.now(), tree_of(&new.id));
+    let now = turn.now();
+    let tree = tree_of(&new.id);
     let older = turn.first(tree, KEYS_MAX + 1);
     // Without an active key, the new one is active at once, because no other can sign until then.
     let signs = older.iter().any(|(_, key)| key.is_active(now));

@@ -73,7 +73,8 @@ pub(crate) fn client(turn: &mut Turn<'_, Auth>, request: RevokeClient) -> Result
 pub(super) fn withdraw_rights(turn: &mut Turn<'_, Auth>, id: &str, client: &Client) {
     let until = turn.now().plus_secs(REVOCATION_SECS);
     revoke(turn, revoked::USER, id.to_owned(), client.epoch, until);
-    let (scopes, resources) = (client.scopes.clone(), client.hotels.clone());
+    let scopes = client.scopes.clone();
+    let resources = client.hotels.clone();
     announce_rights(
         turn,
         id,

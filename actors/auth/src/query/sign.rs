@@ -75,7 +75,8 @@ pub(super) fn session_token(
         None => session.scopes.clone(),
         Some(requested) => scopes::granted(&requested, &[&session.scopes]),
     };
-    let (mut hotels, mut client_epoch) = (session.hotels, 0);
+    let mut hotels = session.hotels;
+    let mut client_epoch = 0;
     // The client may have lost scopes or hotels since the user consented.
     if session.client_id != UI_CLIENT {
         let client = view.get(&CLIENTS, &session.client_id).filter(|client| client.revoked_at.is_none());

@@ -236,7 +236,8 @@ impl Authorize {
         let is_openid = scopes.iter().any(|scope| scope == scope::OPENID);
         let facts = is_openid.then_some(SignInFacts { nonce, signed_in_at });
         let code = code::new(facts.as_ref());
-        let (code_hash, client_id) = (code_hash(&code), registration::stored_id(client_id));
+        let code_hash = code_hash(&code);
+        let client_id = registration::stored_id(client_id);
         let request =
             IssueAuthorizationCode { code_hash, client_id, redirect_uri, challenge, scopes, grants };
         let (error, description) = match self.context.client.call(call, request).await {

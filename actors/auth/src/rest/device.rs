@@ -243,7 +243,8 @@ pub(super) fn generate_user_code(random: &[u8; 32]) -> String {
         random.iter().filter(|byte| **byte < 240).map(|byte| char::from(LETTERS[usize::from(byte % 20)]));
     // Skips 16 of 256 byte values, so that all letters have the same probability. `B` replaces missing letters.
     let mut group = || (0..4).map(|_| letters.next().unwrap_or('B')).collect::<String>();
-    let (one, two) = (group(), group());
+    let one = group();
+    let two = group();
     format!("{one}-{two}")
 }
 

@@ -306,6 +306,8 @@ impl From<PublishedKey> for PublicKey {
 
 fn json_web_key(key: PublishedKey) -> Option<JsonWebKey> {
     let IdTokenPublicKey { n, e } = serde_json::from_str(&key.public).ok()?;
-    let (kty, alg, key_use) = ("RSA".to_owned(), "RS256".to_owned(), "sig".to_owned());
+    let kty = "RSA".to_owned();
+    let alg = "RS256".to_owned();
+    let key_use = "sig".to_owned();
     Some(JsonWebKey { kid: key.id, kty, alg, key_use, n, e })
 }

@@ -57,7 +57,8 @@ impl Pages {
         // HTTP/2 sends each cookie in a header of its own.
         let cookies = request.headers().get_all(header::COOKIE).iter().filter_map(|one| one.to_str().ok());
         let cookies = cookies.collect::<Vec<_>>().join("; ");
-        let (cookies, accepted) = (Some(&*cookies), text(header::ACCEPT_LANGUAGE));
+        let cookies = Some(&*cookies);
+        let accepted = text(header::ACCEPT_LANGUAGE);
         let locale = visitor::language_choice::locale(asked_for, cookies, accepted);
         LocalPages { renderer: &self.0[locale.language as usize], locale, asked_for }
     }
@@ -251,7 +252,8 @@ mod tests {
             ("/oauth/authorize?ui_locales=xx%20de-AT", "fr", "Erlauben", "/form?ui_locales=de"),
             ("/oauth/authorize?ui_locales=xx", "ja", "許可する", "/form"),
         ] {
-            let (request, action) = (request(uri, accepted), action.to_owned());
+            let request = request(uri, accepted);
+            let action = action.to_owned();
             let found = pages.of(&request);
             assert_eq!(
                 (found.text("allow"), found.action("/form".to_owned())),

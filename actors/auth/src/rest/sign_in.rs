@@ -43,7 +43,8 @@ impl Context {
         form: &Parameters,
     ) -> Result<SignedIn, Asked> {
         let field = |name| form.get(name).unwrap_or_default();
-        let (pages, email) = (self.pages.of(request), field("email").to_owned());
+        let pages = self.pages.of(request);
+        let email = field("email").to_owned();
         if let Some(proof) = form.get("proof") {
             return self.sign_ins.code(call, proof, field("code")).await.map_err(|error| {
                 let again = matches!(error, SignInError::Expired);

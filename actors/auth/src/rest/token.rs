@@ -181,7 +181,8 @@ impl Tokens {
         }
         let call = self.context.call(request).await?;
         let refresh_token = random_secret("rt_");
-        let (client, refresh_hash) = (authentication.clone(), refresh_hash(&refresh_token));
+        let client = authentication.clone();
+        let refresh_hash = refresh_hash(&refresh_token);
         let mut signed_in = None;
         let grant = match required(form, "grant_type")? {
             "client_credentials" => {
@@ -342,7 +343,8 @@ impl Tokens {
         form: &Parameters,
         authentication: &ClientAuthentication,
     ) -> Result<DeviceAuthorizationResponse, OAuthError> {
-        let (device_code, user_code) = (random_secret("dc_"), device::generate_user_code(&random_bytes()));
+        let device_code = random_secret("dc_");
+        let user_code = device::generate_user_code(&random_bytes());
         let request_message = StartDeviceAuthorization {
             client: authentication.clone(),
             scopes: form::scopes(form),
@@ -402,7 +404,9 @@ mod tests {
     fn the_challenge_matches_rfc_7636_appendix_b() {
         let challenge = challenge_of("dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk");
         assert_eq!(challenge.unwrap(), "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM");
-        let (short, long, odd) = ("a".repeat(42), "a".repeat(129), format!("{}+", "a".repeat(43)));
+        let short = "a".repeat(42);
+        let long = "a".repeat(129);
+        let odd = format!("{}+", "a".repeat(43));
         for bad in ["", &short, &long, &odd] {
             assert_eq!(challenge_of(bad).unwrap_err().error, "invalid_grant", "{bad}");
         }

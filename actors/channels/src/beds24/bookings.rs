@@ -87,7 +87,8 @@ fn part(row: &Value, currency: Currency) -> Option<Part> {
 
 /// The rooms of one row share its guests and its price.
 fn stays(row: &Value, own: &str, currency: Currency) -> Option<Vec<ChannelStay>> {
-    let (check_in, check_out) = (date(&row["arrival"])?, date(&row["departure"])?);
+    let check_in = date(&row["arrival"])?;
+    let check_out = date(&row["departure"])?;
     let scale = Scale::of(Some(currency));
     let rooms = i64::from(positive::<u8>(&row["roomQty"]).unwrap_or(1));
     let count = |field: &str| i64::from(integer::<u8>(&row[field]).unwrap_or(0));

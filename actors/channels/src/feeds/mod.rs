@@ -67,7 +67,8 @@ fn save(
     reading: Option<FeedReading>,
     others: Option<Vec<FeedId>>,
 ) {
-    let (Feed { id, hotel, room, .. }, channel) = (feed, feed.channel.clone());
+    let Feed { id, hotel, room, .. } = feed;
+    let channel = feed.channel.clone();
     turn.put(&FEEDS, &(*hotel, *id), feed);
     turn.emit(
         hotel.0,

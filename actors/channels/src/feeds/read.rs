@@ -37,8 +37,8 @@ pub fn read(text: &str, zone: &FeedZone, is_late: &dyn Fn() -> bool) -> Result<F
         replaced.entry(uid).or_default().extend(["EXDATE", occurrence, "\n"]);
     }
     let window = Nights { from: zone.today, to: zone.today.plus_days(CALENDAR_NIGHTS_MAX) };
-    let (zone, mut reading) =
-        (TimeZone::get(&zone.time_zone).unwrap_or(TimeZone::UTC), FeedReading::default());
+    let zone = TimeZone::get(&zone.time_zone).unwrap_or(TimeZone::UTC);
+    let mut reading = FeedReading::default();
     for mut one in events.into_iter().filter(|event| !event.is_cancelled) {
         if is_late() {
             return Err(FeedError::TooLarge);
@@ -56,11 +56,14 @@ pub fn read(text: &str, zone: &FeedZone, is_late: &dyn Fn() -> bool) -> Result<F
 
 /// `text` is unfolded.
 fn events(text: &str) -> Result<Vec<Event<'_>>, FeedError> {
-    let (mut open, mut event, mut events) = (Vec::<String>::new(), Event::default(), Vec::new());
+    let mut open = Vec::<String>::new();
+    let mut event = Event::default();
+    let mut events = Vec::new();
     let mut has_calendar = false;
     for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
         let (name, rest) = line.split_at(line.find([':', ';']).unwrap_or(line.len()));
-        let (value, is_in_event) = (rest.get(1..).unwrap_or_default(), open == ["VCALENDAR", "VEVENT"]);
+        let value = rest.get(1..).unwrap_or_default();
+        let is_in_event = open == ["VCALENDAR", "VEVENT"];
         match name.to_ascii_uppercase().as_str() {
             // The text after a raw line break in a description, such as "End: Friday".
             "BEGIN" | "END" if is_in_event && value.starts_with(' ') => {}

@@ -7,7 +7,9 @@ use super::privacy::is_erased;
 use crate::state::{MESSAGE_KEYS, MESSAGES, MESSAGES_BY_STATUS, OPEN_MESSAGES, StoredMessage};
 
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
-    let (mut violations, mut all, mut open) = (Vec::new(), 0, 0);
+    let mut violations = Vec::new();
+    let mut all = 0;
+    let mut open = 0;
     for (key, StoredMessage { message, .. }) in view.all(&MESSAGES) {
         let ChannelMessage { id, hotel, status, .. } = message;
         all += 1;

@@ -27,7 +27,8 @@ const DAY_SECS: i64 = 86_400;
 pub(crate) const KEPT_SECS: i64 = 30 * DAY_SECS;
 
 pub(crate) fn deliver(turn: &mut Turn<'_, Channels>, request: DeliverBooking) -> Result<Delivery, Refusal> {
-    let (DeliverBooking { hotel, booking, expect }, caller) = (request, turn.caller());
+    let DeliverBooking { hotel, booking, expect } = request;
+    let caller = turn.caller();
     access::require(caller, hotel, scope::CHANNEL_WRITE)?;
     let is_desk = staff_may(caller, hotel, scope::DESK_WRITE);
     let origin = Origin::Client { subject: caller.effective_subject().to_owned(), is_desk };
@@ -51,9 +52,11 @@ pub(crate) fn receive(
     origin: Origin,
     booking: ChannelBooking,
 ) -> Delivery {
-    let (known, digest) =
-        (turn.get(&MESSAGES, &key(hotel, &booking)), codec::hash128(&[&codec::encode(&booking)]) as u32);
-    let (mut owner, mut decisions, mut reservation) = (origin.clone(), Decisions::default(), None);
+    let known = turn.get(&MESSAGES, &key(hotel, &booking));
+    let digest = codec::hash128(&[&codec::encode(&booking)]) as u32;
+    let mut owner = origin.clone();
+    let mut decisions = Decisions::default();
+    let mut reservation = None;
     if let Some(mut known) = known {
         if !origin.takes_over(&known.owner) {
             let revision = known.message.booking.revision;

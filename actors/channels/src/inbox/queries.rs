@@ -17,8 +17,8 @@ pub(crate) fn of_booking(
     caller: &Principal,
     request: &AwaitBooking,
 ) -> Result<ChannelMessage, Refusal> {
-    let (reads_all, subject) =
-        (staff_may(caller, request.hotel, scope::RESERVATIONS_READ), caller.effective_subject());
+    let reads_all = staff_may(caller, request.hotel, scope::RESERVATIONS_READ);
+    let subject = caller.effective_subject();
     if !reads_all {
         access::require(caller, request.hotel, scope::CHANNEL_WRITE)?;
     }
@@ -57,8 +57,8 @@ pub(crate) fn list(
 ) -> Result<MessagePage, Refusal> {
     let ListMessages { hotel, status, after, limit } = *request;
     access::require(caller, hotel, scope::RESERVATIONS_READ)?;
-    let (after, limit) =
-        (after.unwrap_or(ChannelMessageId(u128::MAX)), limit.clamp(1, MESSAGE_PAGE_MAX) as usize);
+    let after = after.unwrap_or(ChannelMessageId(u128::MAX));
+    let limit = limit.clamp(1, MESSAGE_PAGE_MAX) as usize;
     let keys: Vec<u128> = match status.map(|status| status as u8) {
         Some(status) => view
             .scan_after(&MESSAGES_BY_STATUS, &(hotel, status), &(hotel, status, after), true)

@@ -28,7 +28,8 @@ pub(crate) fn resolve(turn: &mut Turn<'_, Channels>, request: ResolveMessage) ->
         Resolution::SetRate(rate) => decisions.rates.push(rate),
         Resolution::Pick(side) => decisions.side = Some(side),
         Resolution::Dismiss => {
-            let (channel, id) = (message.booking.channel.clone(), message.booking.id.clone());
+            let channel = message.booking.channel.clone();
+            let id = message.booking.id.clone();
             turn.emit(hotel.0, DismissChannelBooking { hotel, channel, id });
             message.status = MessageStatus::Dismissed;
             write(turn, stored);

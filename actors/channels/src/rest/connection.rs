@@ -46,8 +46,10 @@ impl Api {
         hotel_id: Path<String>,
         access: Unchecked<Creation<ChannelConnectionCreate>>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
-        let (access, call) = (api_types::read::<ChannelConnectionCreate>(&access)?, caller.call());
-        let (client, expect) = (&self.shared.client, expected_version(if_match.0.as_ref())?);
+        let access = api_types::read::<ChannelConnectionCreate>(&access)?;
+        let call = caller.call();
+        let client = &self.shared.client;
+        let expect = expected_version(if_match.0.as_ref())?;
         // A token for all hotels also admits an id that none has.
         let hotel = self.hotel(&call, id_in_path(&hotel_id)?).await?.id;
         if let Some(expected) = expect {
@@ -98,8 +100,10 @@ impl Api {
         hotel_id: Path<String>,
         change: MergePatch<ChannelConnectionUpdate>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
-        let (hotel, call) = (id_in_path(&hotel_id)?, caller.call());
-        let (change, expect) = (change.0, expected_version(if_match.0.as_ref())?);
+        let hotel = id_in_path(&hotel_id)?;
+        let call = caller.call();
+        let change = change.0;
+        let expect = expected_version(if_match.0.as_ref())?;
         let mapping = match change.mapping {
             Some(mapping) => Some(mapping.checked(&self.hotel(&call, hotel).await?)?),
             None => None,
@@ -146,7 +150,8 @@ impl Api {
         /// The first night; today by default. The preview stays within the nights that are sent.
         from: Query<Option<edge::Date>>,
     ) -> Result<Json<ChannelPreview>, ApiError> {
-        let (hotel, call) = (id_in_path(&hotel_id)?, caller.call());
+        let hotel = id_in_path(&hotel_id)?;
+        let call = caller.call();
         let stored = self.shared.call(&call, GetConnection { hotel, waits: false }).await?;
         let hotel = self.hotel(&call, hotel).await?;
         let (property, mapping) = match connection::mapped(&stored) {

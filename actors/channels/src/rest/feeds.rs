@@ -80,7 +80,8 @@ impl Api {
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<CalendarFeed>>, ApiError> {
-        let (call, hotel) = (caller.call(), api_types::id_in_path(&hotel_id)?);
+        let call = caller.call();
+        let hotel = api_types::id_in_path(&hotel_id)?;
         let listed = feeds::list(&self.shared.client, &call, hotel).await.map_err(failed)?;
         let page = paging.page(&self.shared.cursors, limit.0, listed, |(feed, _)| feed.id)?;
         Ok(Json(page.map(|listed| self.response(listed))))
@@ -98,7 +99,8 @@ impl Api {
         hotel_id: Path<String>,
         new: Unchecked<Creation<NewFeed>>,
     ) -> Result<CreatedUnversioned<CalendarFeed>, ApiError> {
-        let (hotel, new) = (api_types::id_in_path(&hotel_id)?, api_types::read(&new)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let new = api_types::read(&new)?;
         let Dependencies { client, secrets, rule, .. } = &self.shared;
         let feed = self
             .response(feeds::add(client, &caller.call(), secrets, *rule, hotel, new).await.map_err(failed)?);
@@ -121,7 +123,8 @@ impl Api {
         /// The feed
         feed_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, feed) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&feed_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let feed = api_types::id_in_path(&feed_id)?;
         self.shared.call(&caller.call(), RemoveFeed { hotel, feed }).await?;
         Ok(NoContent)
     }
@@ -142,7 +145,8 @@ impl Api {
         /// The feed
         feed_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, feed) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&feed_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let feed = api_types::id_in_path(&feed_id)?;
         self.shared.call(&caller.call(), RefreshFeed { hotel, feed }).await?;
         Ok(NoContent)
     }

@@ -85,8 +85,10 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ChannelMessage>>, ApiError> {
-        let (hotel, status) = (api_types::id_in_path(&hotel_id)?, status.0.map(Into::into));
-        let (cursors, list) = (self.shared.cursors.of(&caller), ("listChannelMessages", hotel, status));
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let status = status.0.map(Into::into);
+        let cursors = self.shared.cursors.of(&caller);
+        let list = ("listChannelMessages", hotel, status);
         let request = ListMessages {
             hotel,
             status,
@@ -118,7 +120,8 @@ impl Api {
         message_id: Path<String>,
         body: Json<ChannelMessageResolve>,
     ) -> Result<Json<ChannelMessage>, ApiError> {
-        let (hotel, message) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&message_id)?);
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let message = api_types::id_in_path(&message_id)?;
         let call = caller.call();
         self.shared
             .call(&call, ResolveMessage { hotel, message, resolution: body.0.into_contract()? })

@@ -57,7 +57,8 @@ pub(super) async fn poll(
     let seen = seen.await.map_err(|why| (FailureKind::Internal, why.to_string()))?;
 
     let mut poll = BookingPoll { scan, has_more: page.has_more, changed: Vec::new(), unchanged: Vec::new() };
-    let (mut found, mut wanted) = (Vec::new(), BTreeSet::new());
+    let mut found = Vec::new();
+    let mut wanted = BTreeSet::new();
     for ((key, parts), seen) in listed.into_iter().zip(seen) {
         let known = seen.as_ref().map_or(&[][..], |seen| &seen.parts);
         let newest = parts.iter().filter(|part| is_new(part, known)).map(|part| part.modified_at).max();

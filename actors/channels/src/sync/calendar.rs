@@ -174,9 +174,11 @@ impl Night {
             found.push(DifferenceKind::Restrictions);
         }
         if is_unexpected(read.prices, known.prices, self.target.prices) {
-            let (ours, theirs) = (&self.wanted.rates.prices, &theirs.rates.prices);
+            let ours = &self.wanted.rates.prices;
+            let theirs = &theirs.rates.prices;
             for price in ours.keys().chain(theirs.keys().filter(|price| !ours.contains_key(*price))) {
-                let (ours, theirs) = (ours.get(price).copied(), theirs.get(price).copied());
+                let ours = ours.get(price).copied();
+                let theirs = theirs.get(price).copied();
                 if ours != theirs {
                     found.push(DifferenceKind::Price { price: price.clone(), ours, theirs });
                 }

@@ -98,7 +98,9 @@ fn check(turn: &T<'_>, hotel: HotelId, link: &Link, mapping: &Mapping) -> Result
     {
         return Err(Refusal::PropertyTaken);
     }
-    let (mut rooms, mut room_types, mut prices) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    let mut rooms = BTreeSet::new();
+    let mut room_types = BTreeSet::new();
+    let mut prices = BTreeSet::new();
     for one in &mapping.rooms {
         let room = property.room(&one.room).ok_or(Refusal::UnknownAtProvider)?;
         // No hotel has so many room types.

@@ -49,7 +49,8 @@ pub(crate) fn exchanged(turn: &mut Turn<'_, Channels>, Exchanged { hotel, exchan
         rooms,
         writes_ended,
     } = *report;
-    let (now, was_comparing) = (turn.now(), link.is_comparing());
+    let now = turn.now();
+    let was_comparing = link.is_comparing();
     let has_succeeded = failure.is_none() && (properties.is_some() || poll.is_some() || writes_ended > 0);
     let before = turn.get(&DIFFERENCES, &hotel).unwrap_or_default();
     let mut record = Record { turn, hotel, link, differences: before.clone() };
@@ -150,7 +151,8 @@ impl Record<'_, '_> {
 
     fn room(&mut self, report: RoomReport, written: &Spans) {
         let RoomReport { room, sent, compared, differences, backlog, is_urgent } = report;
-        let (link, key) = (&mut self.link, (self.hotel, room.clone()));
+        let link = &mut self.link;
+        let key = (self.hotel, room.clone());
         let today = link.today(self.turn.now());
         if !sent.is_empty() {
             let mut nights = self.turn.get(&SENT, &key).unwrap_or_default().split_off(&today);
@@ -192,7 +194,8 @@ impl Record<'_, '_> {
     }
 
     fn poll(&mut self, BookingPoll { scan, has_more, changed, unchanged }: BookingPoll) {
-        let (hotel, now) = (self.hotel, self.turn.now());
+        let hotel = self.hotel;
+        let now = self.turn.now();
         let is_comparison =
             matches!(scan.filter, BookingFilter::DepartingAfter(_)) && self.link.compared_at.is_some();
         let polled_until =
@@ -205,7 +208,8 @@ impl Record<'_, '_> {
             moved.extend(
                 earlier.iter().chain(&seen.parts).filter_map(|part| Some((part.room.clone(), part.nights?))),
             );
-            let (channel, id) = (seen.channel.clone(), seen.id.clone());
+            let channel = seen.channel.clone();
+            let id = seen.id.clone();
             let unreadable = DifferenceKind::BookingUnreadable { channel: channel.clone(), id: id.clone() };
             self.differences
                 .iter_mut()

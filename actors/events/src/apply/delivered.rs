@@ -21,7 +21,9 @@ pub(super) fn delivered(turn: &mut T<'_>, request: Delivered) {
     let Some((mut reader, row)) = turn.get(&READERS, &id).zip(turn.get(&ENDPOINTS, &id)) else { return };
     let removed = turn.get(&FEED, &0).unwrap_or_default().removed;
     let mut objects = BTreeSet::new();
-    let (mut succeeded, mut failed, mut ended) = (false, false, false);
+    let mut succeeded = false;
+    let mut failed = false;
+    let mut ended = false;
     for event in events.iter().filter(|event| event.event > removed) {
         objects.insert(event.object);
         let is_sent = event.attempt.is_some_and(|attempt| attempt.error.is_none());
@@ -99,7 +101,8 @@ fn record(turn: &mut T<'_>, endpoint: EndpointId, result: &DeliveredEvent) -> De
             DeliveryStatus::Pending
         };
     }
-    let (status, pending) = (delivery.status, (endpoint, row.object, result.event));
+    let status = delivery.status;
+    let pending = (endpoint, row.object, result.event);
     if status == DeliveryStatus::Pending {
         turn.put(&PENDING, &pending, &());
     } else {

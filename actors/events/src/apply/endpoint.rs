@@ -21,7 +21,8 @@ pub(super) fn create(turn: &mut T<'_>, request: CreateEndpoint) -> Result<Box<En
         return Err(Refusal::TooManyEndpoints { max: limits::ENDPOINTS_MAX as u32 });
     }
     // No writes above this line, no refusals below it.
-    let (now, id) = (turn.now(), EndpointId(turn.fresh_id(Slot::default())));
+    let now = turn.now();
+    let id = EndpointId(turn.fresh_id(Slot::default()));
     let endpoint = Endpoint {
         id,
         version: 1,

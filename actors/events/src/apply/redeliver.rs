@@ -18,7 +18,8 @@ pub(super) fn send_test(turn: &mut T<'_>, request: &SendTest) -> Result<Delivery
     }
     // No writes above this line, no refusals below it.
     let mut feed = turn.get(&FEED, &0).unwrap_or_default();
-    let (id, at) = (feed.next(turn.now()), turn.now());
+    let id = feed.next(turn.now());
+    let at = turn.now();
     let change = Change { kind: EventType::EndpointTest, object: EventObject::Endpoint(request.endpoint) };
     turn.put(&FEED, &0, &feed);
     turn.put(&EVENTS, &id, &Event { id, at, change: change.clone() });
@@ -48,7 +49,8 @@ fn wait(turn: &mut T<'_>, endpoint: EndpointId, event: EventId) {
 
 /// Makes a delivery pending, and starts a round if none is in progress.
 fn request_delivery(turn: &mut T<'_>, endpoint: EndpointId, event: EventId, change: &Change) -> Delivery {
-    let (now, object) = (turn.now(), change.object.order_key());
+    let now = turn.now();
+    let object = change.object.order_key();
     let key = (endpoint, event);
     if let Some(first) = first_pending(turn, endpoint, object).filter(|first| *first >= event) {
         wait(turn, endpoint, first);

@@ -101,9 +101,10 @@ impl Api {
         endpoint_id: Path<String>,
         change: Unchecked<Update<WebhookEndpointUpdate>, true>,
     ) -> Result<WithETag<WebhookEndpoint>, ApiError> {
-        let (endpoint, expect) =
-            (api_types::id_in_path(&endpoint_id.0)?, expected_version(if_match.0.as_ref())?);
-        let (mut read, mut faults) = (<WebhookEndpointUpdate as Input>::blank(), Faults::default());
+        let endpoint = api_types::id_in_path(&endpoint_id.0)?;
+        let expect = expected_version(if_match.0.as_ref())?;
+        let mut read = <WebhookEndpointUpdate as Input>::blank();
+        let mut faults = Faults::default();
         input::patch(&mut read, &change.0, &mut faults);
         if let Some(url) = change.sent("url", &read.details.url) {
             self.check_address(url, &mut faults);
@@ -137,8 +138,8 @@ impl Api {
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (endpoint, expect) =
-            (api_types::id_in_path(&endpoint_id.0)?, expected_version(if_match.0.as_ref())?);
+        let endpoint = api_types::id_in_path(&endpoint_id.0)?;
+        let expect = expected_version(if_match.0.as_ref())?;
         self.shared.call(&caller.call(), DeleteEndpoint { endpoint, expect }).await?;
         Ok(NoContent)
     }
@@ -237,7 +238,8 @@ impl Api {
         #[oai(validator(max_length = 64))]
         event_id: Path<String>,
     ) -> Result<Accepted<WebhookDelivery>, ApiError> {
-        let (endpoint, event) = (api_types::id_in_path(&endpoint_id.0)?, api_types::id_in_path(&event_id.0)?);
+        let endpoint = api_types::id_in_path(&endpoint_id.0)?;
+        let event = api_types::id_in_path(&event_id.0)?;
         let call = caller.call();
         let delivery = self.shared.call(&call, events::Redeliver { endpoint, event }).await?;
         Ok(accepted(endpoint, delivery))

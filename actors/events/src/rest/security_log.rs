@@ -104,7 +104,8 @@ impl Api {
             actor: actor.0,
             user: user_id.0.as_deref().map(|id| api_types::id_in_body(id, "/user_id")).transpose()?,
         };
-        let (list, cursors) = (("listSecurityEntries", &filter), self.shared.cursors.of(&caller));
+        let list = ("listSecurityEntries", &filter);
+        let cursors = self.shared.cursors.of(&caller);
         let before = cursors.decode(&list, cursor.0)?;
         let request = ListSecurityEntries { before, limit: limit.0.get() as u16, filter: filter.clone() };
         let found = self.shared.call(&caller.call(), request).await?;

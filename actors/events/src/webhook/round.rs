@@ -24,7 +24,8 @@ pub(crate) struct Round {
 
 /// The next round of an endpoint; `None` if it was deleted.
 pub(crate) fn plan(view: &View<'_>, id: EndpointId) -> Option<Round> {
-    let (row, reader) = (view.get(&ENDPOINTS, &id)?, view.get(&READERS, &id)?);
+    let row = view.get(&ENDPOINTS, &id)?;
+    let reader = view.get(&READERS, &id)?;
     let mut round = Round {
         endpoint: row.endpoint.clone(),
         objects: Vec::new(),
@@ -51,7 +52,8 @@ pub(crate) fn plan(view: &View<'_>, id: EndpointId) -> Option<Round> {
         return Some(round);
     }
     let mut new: BTreeMap<u128, Vec<Event>> = BTreeMap::new();
-    let (mut scanned, mut wanted) = (0, 0);
+    let mut scanned = 0;
+    let mut wanted = 0;
     for (event_id, event) in view.scan_after(&EVENTS, &(), &reader.until, false) {
         if scanned == limits::ROUND_ROWS_MAX || wanted == limits::ROUND_EVENTS_MAX {
             round.objects.extend(new.into_values());

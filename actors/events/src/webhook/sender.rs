@@ -60,7 +60,8 @@ impl Sender {
     }
 
     async fn attempt(&self, endpoint: &Endpoint, event: &Event) -> Attempt {
-        let (at, began) = (Timestamp::wall_clock(), Instant::now());
+        let at = Timestamp::wall_clock();
+        let began = Instant::now();
         let (status, error) = match self.send(endpoint, event, at).await {
             Ok(status) if status.is_success() => (Some(status.as_u16()), None),
             Ok(status) => (Some(status.as_u16()), Some(AttemptError::Status)),

@@ -79,8 +79,10 @@ fn links(marks: &Page) -> String {
     let mut links = String::new();
     for mark in marks {
         if let Mark::Link { x, y, width, height, to } = mark {
-            let (left, right) = (hundredths(*x), hundredths(x + width));
-            let (bottom, top) = (hundredths(PAGE_HEIGHT - y - height), hundredths(PAGE_HEIGHT - y));
+            let left = hundredths(*x);
+            let right = hundredths(x + width);
+            let bottom = hundredths(PAGE_HEIGHT - y - height);
+            let top = hundredths(PAGE_HEIGHT - y);
             let to: String = to.bytes().map(|byte| format!("{byte:02X}")).collect();
             links.push_str(&format!(
                 "<< /Type /Annot /Subtype /Link /F 4 /Rect [ {left} {bottom} {right} {top} ] /Border [ 0 0 0 ] \

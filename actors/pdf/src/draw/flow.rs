@@ -211,14 +211,16 @@ impl Flow {
             last.text.push_str(word);
             last.width += gap + width;
         } else if mine {
-            let (x, text) = (line.width, format!("{space}{word}"));
+            let x = line.width;
+            let text = format!("{space}{word}");
             line.runs.push(Run { x, width: gap + width, text, ..run.clone() });
         } else {
             if let Some(last) = line.runs.last_mut() {
                 last.text.push_str(space);
                 last.width += gap;
             }
-            let (x, text) = (line.width + gap, word.to_owned());
+            let x = line.width + gap;
+            let text = word.to_owned();
             line.runs.push(Run { x, width, text, ..run.clone() });
         }
         line.width += gap + width;

@@ -49,7 +49,9 @@ fn letterhead(sheet: &mut Sheet, head: &Head, brand: &Brand) {
     if [&head.letterhead, &head.label, &head.number].iter().all(|text| text.is_empty()) {
         return;
     }
-    let (mut x, mut y, mut left) = (MARGIN, sheet.y, WIDTH * 0.62);
+    let mut x = MARGIN;
+    let mut y = sheet.y;
+    let mut left = WIDTH * 0.62;
     let right = WIDTH - left - 12.0;
     let mut below_logo = y;
     if let Some((width, height)) = brand.logo_size() {
@@ -207,9 +209,11 @@ fn list(sheet: &mut Sheet, start: Option<u64>, items: &[Vec<Block>], x: f32) -> 
 /// Indented, with a bar on the left.
 fn quote(sheet: &mut Sheet, inside: &[Block], x: f32) -> Result<(), DrawError> {
     sheet.need(BODY * LEADING)?;
-    let (first, from) = (sheet.pages.len(), sheet.y);
+    let first = sheet.pages.len();
+    let from = sheet.y;
     blocks(sheet, inside, x + INDENT)?;
-    let (last, to) = (sheet.pages.len(), sheet.y - BODY * 0.5);
+    let last = sheet.pages.len();
+    let to = sheet.y - BODY * 0.5;
     for page in first..=last {
         let from = if page == first { from } else { sheet.top };
         let to = if page == last { to } else { BOTTOM };

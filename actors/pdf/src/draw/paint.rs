@@ -52,8 +52,10 @@ pub(super) fn content(page: &Page, fonts: &mut Fonts) -> io::Result<Vec<u8>> {
             }
             Mark::Fill { x, y, width, height, ink } => {
                 dip(&mut content, *ink);
-                let (left, right) = (whole(*x), whole(x + width));
-                let (bottom, top) = (whole(PAGE_HEIGHT - y - height), whole(PAGE_HEIGHT - y));
+                let left = whole(*x);
+                let right = whole(x + width);
+                let bottom = whole(PAGE_HEIGHT - y - height);
+                let top = whole(PAGE_HEIGHT - y);
                 content.operator(Operator::Rectangle(left, bottom, right - left, top - bottom));
                 content.operator(Operator::Fill);
             }

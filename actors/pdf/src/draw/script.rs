@@ -57,8 +57,9 @@ impl Directions {
         let mut kinds: Vec<(Range<usize>, Script, Level)> = Vec::new();
         for (at, character) in text.char_indices() {
             let before = kinds.last().map(|(_, script, _)| *script);
-            let (end, script, level) =
-                (at + character.len_utf8(), Script::of(character, before, bold), level(at));
+            let end = at + character.len_utf8();
+            let script = Script::of(character, before, bold);
+            let level = level(at);
             match kinds.last_mut() {
                 Some((range, same, direction)) if (*same, *direction) == (script, level) => range.end = end,
                 _ => kinds.push((at..end, script, level)),

@@ -136,7 +136,8 @@ impl Sheet {
 
     fn run(&mut self, run: &Run, x: f32, y: f32) {
         if let Some(to) = &run.link {
-            let (y, height) = (y - run.size, run.size * 1.3);
+            let y = y - run.size;
+            let height = run.size * 1.3;
             self.mark(Mark::Link { x, y, width: run.width, height, to: to.clone() });
         }
         let Run { font, size, ink, face, level, .. } = *run;

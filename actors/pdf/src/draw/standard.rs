@@ -61,8 +61,8 @@ impl Font {
         }
         let mut deflated = Vec::new();
         ZlibEncoder::new(file, Compression::best()).read_to_end(&mut deflated).expect("memory can be read");
-        let (bounds, is_italic) =
-            (face.global_bounding_box(), matches!(self, Self::Italic | Self::BoldItalic));
+        let bounds = face.global_bounding_box();
+        let is_italic = matches!(self, Self::Italic | Self::BoldItalic);
         // The prefix marks a subset. The flags are "nonsymbolic" and "italic".
         let entries = format!(
             "/Type /Font /Subtype /TrueType /BaseFont /WINANS+{name} /Encoding /WinAnsiEncoding /FirstChar 32 /LastChar 255 /Widths {}",

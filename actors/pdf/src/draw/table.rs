@@ -155,7 +155,8 @@ fn widths(table: &Table, facts: bool, count: usize, room: f32) -> Vec<f32> {
             least[column] = least[column].max(word.min(room / count as f32));
         }
     }
-    let (all_least, all_most) = (least.iter().sum::<f32>(), most.iter().sum::<f32>());
+    let all_least = least.iter().sum::<f32>();
+    let all_most = most.iter().sum::<f32>();
     if all_most <= room {
         let mut widths = most;
         // The rest goes to the first column, or to the last column in tables of labels and values.

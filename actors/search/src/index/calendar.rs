@@ -162,7 +162,8 @@ mod tests {
         fn a_column_has_the_values_that_were_set(
             changes in proptest::collection::vec((0..40i32, proptest::option::of(0..3u8)), 0..80), forgotten in 0..40i32,
         ) {
-            let (mut column, mut model) = (Column::default(), BTreeMap::new());
+            let mut column = Column::default();
+            let mut model = BTreeMap::new();
             for (day, value) in changes {
                 let before = match value {
                     Some(value) => model.insert(day, value),

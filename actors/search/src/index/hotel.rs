@@ -449,8 +449,10 @@ impl Room {
             0
         } else {
             let season = own.iter().map(|(day, _)| {
-                let (month, weekday) = (Date(*day).month0(), Date(*day).weekday0());
-                let (month, weekday) = (self.season.months[month], self.season.weekdays[weekday]);
+                let month = Date(*day).month0();
+                let weekday = Date(*day).weekday0();
+                let month = self.season.months[month];
+                let weekday = self.season.weekdays[weekday];
                 i128::from(stay_query::night_price(plan.amount, month, weekday, currency))
             });
             i128::from(query.by_season(plan.amount, &self.season, currency)) - season.sum::<i128>()

@@ -13,7 +13,8 @@ impl Index {
     /// A city with the number of its hotels.
     pub fn describe(&self, cities: &Cities, place: &CityRecord) -> City {
         let country_name = country(place.country).map_or(place.country, |country| country.name);
-        let (hotels, region) = (self.hotels_of(place.rank), cities.region(place));
+        let hotels = self.hotels_of(place.rank);
+        let region = cities.region(place);
         // Without the region, the name would select the town, which has hotels.
         let full_name =
             match region.filter(|_| hotels == 0 && self.places.has_town(place.country, place.name)) {

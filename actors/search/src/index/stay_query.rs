@@ -29,17 +29,20 @@ impl StayQuery {
     pub fn new(stay: StayDates, guests: u32, children: &[u8], rooms: u32, now: Timestamp) -> Self {
         let mut kinds: Vec<(u8, u8, i64)> = Vec::new();
         for night in stay.nights() {
-            let (month, weekday) = (night.month0() as u8, night.weekday0() as u8);
+            let month = night.month0() as u8;
+            let weekday = night.weekday0() as u8;
             match kinds.iter_mut().find(|kind| (kind.0, kind.1) == (month, weekday)) {
                 Some(kind) => kind.2 += 1,
                 None => kinds.push((month, weekday, 1)),
             }
         }
-        let (check_in, check_out) = (stay.check_in().0, stay.check_out().0);
+        let check_in = stay.check_in().0;
+        let check_out = stay.check_out().0;
         let parties = distribute(guests, children, rooms);
         let parties =
             parties.chunk_by(|one, next| one == next).map(|run| (run[0].clone(), run.len() as i64)).collect();
-        let (nights, children) = (stay.length(), children.to_vec());
+        let nights = stay.length();
+        let children = children.to_vec();
         Self { stay, check_in, check_out, nights, guests, rooms, children, parties, now, kinds }
     }
 

@@ -66,7 +66,8 @@ impl HotelNames {
     pub(super) fn insert(&mut self, listing: &Listing, number: u32) {
         let mut towns = vec![normalize(town_name(&listing.town)), normalize(listing.city_name)];
         towns.dedup();
-        let (name, town) = (normalize(&listing.name).into(), towns.join(" ").trim_end().into());
+        let name = normalize(&listing.name).into();
+        let town = towns.join(" ").trim_end().into();
         let entry = Entry { id: listing.id, merit: listing.merit, name, town };
         self.names.insert((entry.name.clone(), entry.id), number);
         let posting = entry.posting(number);

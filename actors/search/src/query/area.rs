@@ -71,7 +71,8 @@ fn by_price(index: &Index, numbers: &[u32], pass: Pass<'_>) -> Vec<ListedHotel> 
     let usual =
         currencies.into_iter().max_by_key(|&(code, count)| (count, Reverse(code))).map(|(code, _)| code);
     let priced = numbers.iter().filter_map(|&number| {
-        let ((key, offer), hotel) = (pass(number)?, index.numbered(number));
+        let (key, offer) = pass(number)?;
+        let hotel = index.numbered(number);
         let code = hotel.currency.code().bytes().fold(0, |code, letter| code << 8 | u32::from(letter));
         let group = if Some(hotel.currency) == usual { 0 } else { code };
         Some(ListedHotel { position: Position { group, key, hotel: hotel.id }, number, offer })

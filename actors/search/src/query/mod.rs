@@ -121,7 +121,8 @@ fn round(
     request: &FindHotels,
     rounds: &Rounds,
 ) -> Option<Result<Answer, Refusal>> {
-    let (index, cities) = (&search.read(), &search.cities);
+    let index = &search.read();
+    let cities = &search.cities;
     let answer = match query {
         Query::ListHotels(list) => {
             find::page(now, index, cities, request, list.count, rounds).map(|page| page.to_json().into())

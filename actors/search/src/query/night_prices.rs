@@ -12,7 +12,8 @@ pub(super) fn night_prices(
     index: &Index,
     request: &GetNightPrices,
 ) -> Result<NightPrices, Refusal> {
-    let (guests, rooms) = (u32::from(request.guests), u32::from(request.rooms));
+    let guests = u32::from(request.guests);
+    let rooms = u32::from(request.rooms);
     check_party(guests, rooms)?;
     check_children(guests, &request.children)?;
     let hotel = index.hotel(request.hotel).ok_or(Refusal::NoSuchHotel)?;

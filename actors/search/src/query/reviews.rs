@@ -19,7 +19,8 @@ use crate::state::HOTELS;
 pub(super) fn of_hotel(view: &View<'_>, request: &ListReviews) -> ReviewPage {
     let hotel = request.hotel;
     let (at, id) = request.after.unwrap_or((Timestamp(i64::MAX), ReviewId(u128::MAX)));
-    let (prefix, after) = ((hotel,), (hotel, at, id));
+    let prefix = (hotel,);
+    let after = (hotel, at, id);
     let keys = view
         .scan_after(&PUBLISHED, &prefix, &after, true)
         .take(usize::from(request.limit.clamp(1, LIMIT_MAX)) + 1);

@@ -160,7 +160,8 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Json<Page<CityMatch>>, ApiError> {
-        let (text, languages) = (q.0.unwrap_or_default(), languages(&accept_language));
+        let text = q.0.unwrap_or_default();
+        let languages = languages(&accept_language);
         let page = Suggestions::new(&self.0.cursors, &("listCities", &text, &languages), limit.0, cursor.0)?;
         let cities = self.0.call(&caller, SuggestCities { text, limit: page.wanted(), languages }).await?;
         Ok(Json(page.of(cities.into_iter().map(CityMatch::from), |found| &found.city.id)))
@@ -184,7 +185,8 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Json<Page<Destination>>, ApiError> {
-        let (text, languages) = (q.0.unwrap_or_default(), languages(&accept_language));
+        let text = q.0.unwrap_or_default();
+        let languages = languages(&accept_language);
         let page =
             Suggestions::new(&self.0.cursors, &("listDestinations", &text, &languages), limit.0, cursor.0)?;
         let found =

@@ -58,7 +58,8 @@ impl Api {
         rooms: Query<u16>,
     ) -> Result<Json<Page<HotelNight>>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
-        let (from, to) = (api_types::contract_date(from.0), api_types::contract_date(to.0));
+        let from = api_types::contract_date(from.0);
+        let to = api_types::contract_date(to.0);
         let nights = to.0.saturating_sub(from.0).saturating_add(1);
         let nights = match u32::try_from(nights) {
             Ok(0) | Err(_) => return Err(ApiError::unprocessable("/to", "before `from`")),

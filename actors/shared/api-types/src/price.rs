@@ -37,7 +37,8 @@ pub struct Tax {
 
 impl From<TaxAmount> for Tax {
     fn from(tax: TaxAmount) -> Self {
-        let (percent, taxable_amount) = (tax.rate.map(Percent::to_f64), tax.rate.map(|_| tax.base));
+        let percent = tax.rate.map(Percent::to_f64);
+        let taxable_amount = tax.rate.map(|_| tax.base);
         let kind = tax.kind.into();
         Self { name: tax.name, kind, amount: tax.amount, included: tax.included, percent, taxable_amount }
     }

@@ -53,7 +53,8 @@ pub fn read<T: Input>(body: &Unchecked<Creation<T>>) -> Result<T, ApiError> {
 /// # Errors
 /// 400 with all its faults.
 pub fn changes<T: Record>(body: &Unchecked<Update<T>, true>) -> Result<T, ApiError> {
-    let (mut record, mut faults) = (T::blank(), Faults::default());
+    let mut record = T::blank();
+    let mut faults = Faults::default();
     input::patch(&mut record, &body.0, &mut faults);
     faults.or(record).map_err(invalid)
 }

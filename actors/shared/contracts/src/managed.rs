@@ -179,7 +179,8 @@ mod tests {
 
     #[test]
     fn a_role_has_its_own_scopes_at_its_own_hotel() {
-        let (inn, other) = (HotelId::of_reference("inn"), HotelId::of_reference("other"));
+        let inn = HotelId::of_reference("inn");
+        let other = HotelId::of_reference("other");
         let scopes = [RESERVATIONS_READ, RATES_WRITE, EXPORTS_READ, STAFF_WRITE, HOTEL_READ];
         let table = [
             (HotelRole::Manager, [true, true, true, true, true]),

@@ -508,7 +508,8 @@ mod tests {
 
     #[test]
     fn link_tokens_round_trip() {
-        let (user, until) = (UserId(7), Timestamp(1_795_435_200_000));
+        let user = UserId(7);
+        let until = Timestamp(1_795_435_200_000);
         let token = MailLink::token(user, until, "abc");
         assert_eq!(
             MailLink::of_token(&token),

@@ -50,7 +50,8 @@ const DEMAND: [usize; 12] = [22, 24, 30, 42, 55, 60, 68, 70, 58, 45, 28, 58];
 /// # Panics
 /// If there are no demo hotels, which the tests rule out.
 pub fn hotel() -> Hotel {
-    let (reference, model) = ("demo-inn", crate::hotels().next().expect("there are demo hotels"));
+    let reference = "demo-inn";
+    let model = crate::hotels().next().expect("there are demo hotels");
     let id = HotelId::of_reference(reference);
     let vat = |basis_points| ExtraTax::new("VAT", Percent::from_basis_points(basis_points), true);
     let extra = |name: &str, amount, per, rate| Extra {
@@ -64,7 +65,8 @@ pub fn hotel() -> Hotel {
         tax: Some(vat(rate)),
     };
     let room_type = |(name, sleeps, amount, numbers): (&str, u8, i64, &[&str])| {
-        let (id, model) = (RoomTypeId::of_name(id, name), &model.room_types[0]);
+        let id = RoomTypeId::of_name(id, name);
+        let model = &model.room_types[0];
         let plan = domain::RatePlan {
             id: RatePlanId::of_name(id, "Flexible"),
             name: "Flexible".into(),
@@ -81,7 +83,8 @@ pub fn hotel() -> Hotel {
             months: DEMAND.map(|demand| 780 + 5 * demand as u16),
             weekdays: [1000, 1000, 1000, 1000, 1100, 1100, 950],
         };
-        let (rooms, details) = (numbers.len() as u32, domain::RoomDetails::default());
+        let rooms = numbers.len() as u32;
+        let details = domain::RoomDetails::default();
         RoomType {
             id,
             name: name.into(),
@@ -150,7 +153,8 @@ pub fn reservations(hotel: &Hotel, today: Date) -> Vec<ExternalReservation> {
     let mut all = Vec::new();
     for (room_type, (.., numbers)) in hotel.room_types.iter().zip(ROOMS) {
         for (index, number) in numbers.iter().enumerate() {
-            let (mut random, mut day) = (Random::new(all.len() as u64), today.plus_days(-400));
+            let mut random = Random::new(all.len() as u64);
+            let mut day = today.plus_days(-400);
             while day < today.plus_days(90) {
                 // One room of each type has a departure and an arrival today.
                 let must_turn = index == 0 && (today.plus_days(-2)..=today).contains(&day);
@@ -178,14 +182,16 @@ fn reservation(
     today: Date,
     random: &mut Random,
 ) -> ExternalReservation {
-    let (given, (surname, country)) = (random.pick(&GIVEN_NAMES), random.pick(&SURNAMES));
+    let given = random.pick(&GIVEN_NAMES);
+    let (surname, country) = random.pick(&SURNAMES);
     let price = |night| {
         pricing::seasonal(room_type.rate_plans[0].amount, room_type.season.factor(night), hotel.currency)
             / 100
             * 100
     };
     let nightly: Vec<_> = dates.nights().map(price).collect();
-    let (total, adults) = (nightly.iter().sum(), room_type.usual_persons());
+    let total = nightly.iter().sum();
+    let adults = room_type.usual_persons();
     let status = match (dates.check_in() < today, dates.check_out() < today) {
         (_, true) if random.percent(6) => ExternalStatus::Cancelled,
         (_, true) => ExternalStatus::CheckedOut,

@@ -14,7 +14,8 @@ const CODE: &str = "DEMO10";
 /// Adds them to a hotel, derived from its id. Like real hotels, only some have prices that depend on the party.
 pub(crate) fn add_to(hotel: &mut Hotel, country: &Country) {
     let mut random = Random::new((hotel.id.0 >> 8) as u64);
-    let (has_rules, has_cots) = (random.percent(30), random.percent(80));
+    let has_rules = random.percent(30);
+    let has_cots = random.percent(80);
     for room_type in hotel.room_types.iter_mut().filter(|room_type| room_type.sleeps > 1) {
         room_type.cots = has_cots.into();
         if has_rules {
@@ -30,7 +31,8 @@ pub(crate) fn add_to(hotel: &mut Hotel, country: &Country) {
         ("Spa pass", 30.0, ExtraUnit::Person, None, 25),
     ];
     for (name, dollars, per, quantity_max, _) in list.into_iter().filter(|extra| random.percent(extra.4)) {
-        let (id, amount) = (ExtraId::of_name(hotel.id, name), country.price(dollars * level));
+        let id = ExtraId::of_name(hotel.id, name);
+        let amount = country.price(dollars * level);
         hotel.extras.push(Extra {
             id,
             name: name.into(),

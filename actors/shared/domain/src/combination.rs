@@ -58,7 +58,8 @@ pub fn cheapest(
     if !is_searched(guests, rooms) {
         return None;
     }
-    let (party, rooms) = (Classes::new(guests, children, room_types, tourist_taxes), rooms as usize);
+    let party = Classes::new(guests, children, room_types, tourist_taxes);
+    let rooms = rooms as usize;
     let parties: Vec<_> = (1..party.groups.len())
         .map(|group| (group, party.clone().take(group)))
         .filter(|(_, room)| party.may_share(room, rooms))
@@ -94,7 +95,8 @@ pub fn cheapest(
             }
         }
     }
-    let (found, mut left) = ((*best[rooms].last()?)?, party);
+    let found = (*best[rooms].last()?)?;
+    let mut left = party;
     let mut rooms: Vec<_> =
         found.rooms[..rooms].iter().map(|(index, group)| (*index, left.take(*group))).collect();
     rooms.sort_by_key(|(_, room)| std::cmp::Reverse(room.adults + room.children.len() as u32));

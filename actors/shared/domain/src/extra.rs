@@ -55,7 +55,8 @@ pub struct Article {
 
 impl From<Article> for Extra {
     fn from(Article { id, name, amount, tax }: Article) -> Self {
-        let (per, room_type_names) = (ExtraUnit::Stay, Vec::new());
+        let per = ExtraUnit::Stay;
+        let room_type_names = Vec::new();
         Self { id, name, amount, per, quantity_max: None, tax, is_compulsory: false, room_type_names }
     }
 }

@@ -176,7 +176,8 @@ impl PriceRules {
     /// The reasons why a stay is not sold on the hotel's date `today`.
     pub fn obstacles(&self, stay: StayDates, today: Date) -> impl Iterator<Item = Obstacle> + use<> {
         let window = (!self.is_in_window(stay.check_in(), today)).then_some(Obstacle::Window);
-        let (arrival, departure) = (self.on(stay.check_in()), self.on(stay.check_out()));
+        let arrival = self.on(stay.check_in());
+        let departure = self.on(stay.check_out());
         window.into_iter().chain(DayRestrictions::obstacles(stay, arrival, departure))
     }
 

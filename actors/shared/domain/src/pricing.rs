@@ -94,7 +94,8 @@ pub fn allocate(amount: i64, weights: &[i64], increment: i64) -> Vec<i64> {
 }
 
 pub(crate) fn half_up(numerator: i128, denominator: i128) -> i128 {
-    let (numerator, denominator) = (2 * numerator + denominator, 2 * denominator);
+    let numerator = 2 * numerator + denominator;
+    let denominator = 2 * denominator;
     // Nearly all amounts fit into 64 bits, whose division is many times faster.
     match (i64::try_from(numerator), i64::try_from(denominator)) {
         (Ok(numerator), Ok(denominator)) => numerator.div_euclid(denominator).into(),

@@ -74,7 +74,8 @@ impl<C: Fn(RatePlanId, Date) -> Option<i64>> Rates<'_, C> {
         party: Option<&RoomParty>,
         depth: usize,
     ) -> Prices {
-        let (currency, season) = (self.currency, &self.room_type.season);
+        let currency = self.currency;
+        let season = &self.room_type.season;
         let prices = if let Some((base, change)) = self.base_of(plan).filter(|_| depth > 0) {
             let base = self.prices(base, night, party, depth - 1);
             let usual = self.room_type.usual_persons();
@@ -128,7 +129,8 @@ impl<C> Rates<'_, C> {
         lowest_set: &impl Fn(RatePlanId) -> Option<i64>,
         depth: usize,
     ) -> (i64, i64) {
-        let (currency, room_type) = (self.currency, self.room_type);
+        let currency = self.currency;
+        let room_type = self.room_type;
         // Both prices of a difference are rounded.
         let rounding = 2 * currency.rounding_increment();
         let (standard, difference) = if let Some((base, change)) = self.base_of(plan).filter(|_| depth > 0) {
@@ -163,7 +165,8 @@ impl<C> Rates<'_, C> {
 /// The amount of the room for the party's adults, and the sum of its children's amounts.
 fn amounts(plan: &RatePlan, party: &RoomParty) -> (i64, i128) {
     let PriceRules { adult_amounts, child_amounts, .. } = &plan.rules;
-    let (mut adults, mut children) = (party.adults, 0);
+    let mut adults = party.adults;
+    let mut children = 0;
     // In a room without an adult, the oldest child pays for the room.
     for age in party.children.iter().rev() {
         match child_amounts.iter().find(|band| *age < band.below_age) {

@@ -202,7 +202,8 @@ impl TaxAmount {
 
     /// Adds it, times `factor`, to the sum of the same tax and rate.
     pub fn add_to(self, sums: &mut Vec<Self>, factor: i64) {
-        let (amount, base) = (self.amount * factor, self.base * factor);
+        let amount = self.amount * factor;
+        let base = self.base * factor;
         match sums.iter_mut().find(|sum| sum.is_same_tax(&self)) {
             Some(sum) => (sum.amount, sum.base) = (sum.amount + amount, sum.base + base),
             None => sums.push(Self { amount, base, ..self }),

@@ -89,7 +89,8 @@ impl Areas {
     /// The area with a number of `areas.fst`.
     pub fn area(&self, number: u16) -> Area {
         let number = usize::from(number);
-        let (before_regions, before_others) = (countries().len(), countries().len() + REGIONS.len());
+        let before_regions = countries().len();
+        let before_others = countries().len() + REGIONS.len();
         if let Some(country) = countries().get(number) {
             Area::Country(country.code)
         } else if number < before_others {

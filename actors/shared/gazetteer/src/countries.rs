@@ -21,7 +21,11 @@ static COUNTRIES: LazyLock<Vec<Country>> = LazyLock::new(|| {
     let read = |line: &'static str| {
         let mut fields = line.split('\t');
         let mut next = || fields.next().unwrap_or_default();
-        let (code, name, currency, continent, _languages) = (next(), next(), next(), next(), next());
+        let code = next();
+        let name = next();
+        let currency = next();
+        let continent = next();
+        let _languages = next();
         Country { code, name, currency, continent, names: next() }
     };
     include_str!("../data/countries.tsv").lines().map(read).collect()

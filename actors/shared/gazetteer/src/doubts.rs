@@ -91,7 +91,8 @@ impl Cities {
     }
 
     fn doubt_of_zone(&self, stated: &Whereabouts<'_>) -> Option<Doubt> {
-        let (here, own) = (stated.position, offsets(stated.time_zone)?);
+        let here = stated.position;
+        let own = offsets(stated.time_zone)?;
         let nearest = self.nearest_in(stated.country, here).filter(|(_, metres)| *metres <= ZONE_METRES_MAX);
         let Some((nearest, metres)) = nearest else {
             // Modulo a day, because the date line does not follow a meridian.

@@ -9,7 +9,9 @@ static NAMES: LazyLock<BTreeMap<(&'static str, u64), &'static str>> = LazyLock::
     let by_hand = include_str!("../data/names-by-hand.tsv").lines();
     for line in by_hand.chain(include_str!("../data/languages.tsv").lines()) {
         let mut fields = line.split('\t');
-        let (language, id, name) = (fields.next(), fields.next(), fields.next());
+        let language = fields.next();
+        let id = fields.next();
+        let name = fields.next();
         if let (Some(language), Some(Ok(id)), Some(name)) = (language, id.map(str::parse), name) {
             // The first name is the usual one.
             names.entry((language, id)).or_insert(name);

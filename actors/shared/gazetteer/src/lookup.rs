@@ -321,7 +321,8 @@ impl Collected<'_> {
             self.seen = vec![0; records::count().div_ceil(64)];
         }
         let rank = candidate.rank;
-        let (word, bit) = (usize::from(rank.0 / 64), 1u64 << (rank.0 % 64));
+        let word = usize::from(rank.0 / 64);
+        let bit = 1u64 << (rank.0 % 64);
         if self.seen[word] & bit != 0 {
             return;
         }

@@ -102,7 +102,8 @@ pub(crate) fn population(rank: Rank) -> u32 {
 
 /// The rank of the city with this GeoNames id.
 pub(crate) fn by_id(id: u32) -> Option<Rank> {
-    let (mut low, mut high) = (0, count());
+    let mut low = 0;
+    let mut high = count();
     while low < high {
         let middle = low.midpoint(high);
         let rank = ordered(BY_ID, middle);
@@ -123,7 +124,8 @@ pub(crate) fn nearest(latitude: f64, longitude: f64, metres_max: f64) -> Option<
 /// The ranks of the cities whose centres are within a distance, with their distances in metres.
 pub(crate) fn within(latitude: f64, longitude: f64, metres_max: f64) -> impl Iterator<Item = (Rank, f64)> {
     let range = metres_max / METRES_PER_DEGREE_MIN;
-    let (mut low, mut high) = (0, count());
+    let mut low = 0;
+    let mut high = count();
     while low < high {
         let middle = low.midpoint(high);
         let north = degrees(usize::from(ordered(BY_LATITUDE, middle).0), 2);
@@ -145,7 +147,8 @@ const METRES_PER_DEGREE_MIN: f64 = 110_570.0;
 /// most 0.6 %.
 pub fn metres_between(from: (f64, f64), to: (f64, f64)) -> f64 {
     const RADIUS_METRES: f64 = 6_371_008.8;
-    let (north, south) = (from.0.to_radians(), to.0.to_radians());
+    let north = from.0.to_radians();
+    let south = to.0.to_radians();
     let half = |degrees: f64| (degrees.to_radians() / 2.0).sin().powi(2);
     let haversine = half(to.0 - from.0) + north.cos() * south.cos() * half(to.1 - from.1);
     2.0 * RADIUS_METRES * haversine.clamp(0.0, 1.0).sqrt().asin()

@@ -24,7 +24,8 @@ impl Cities {
             let Some(pattern) = Pattern::new(&sought.name, errors) else { break };
             let similar = [&self.main, &self.others].map(|names| (names, names.similar(&pattern)));
             let mut add = |rank: u16, order: usize| {
-                let (kind, tier) = (MatchKind::Spelling, Tier::Spelling);
+                let kind = MatchKind::Spelling;
+                let tier = Tier::Spelling;
                 let rank = Rank(rank);
                 found.push_candidate(Candidate {
                     rank,

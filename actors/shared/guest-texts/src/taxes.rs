@@ -9,8 +9,8 @@ use crate::{amount, text};
 /// The name of a tax with its rate and the amount on which it is due: `VAT (7 % of €100.00)`.
 pub fn tax_label(locale: Locale, tax: &TaxAmount, currency: Currency) -> String {
     let Some(rate) = tax.rate else { return tax.name.clone() };
-    let (percent, base) =
-        (language::percentage(locale, rate.to_f64()), amount(locale, Money::new(tax.base, currency)));
+    let percent = language::percentage(locale, rate.to_f64());
+    let base = amount(locale, Money::new(tax.base, currency));
     text!(locale, "tax-on", tax = &tax.name, percent = percent, base = base)
 }
 

@@ -181,7 +181,8 @@ impl PersonalData {
             self.call(erasure).await?;
         }
         for found in &records.reservations {
-            let (reservation, hotel) = (found.reservation.id, found.reservation.hotel);
+            let reservation = found.reservation.id;
+            let hotel = found.reservation.hotel;
             let keeps_documents = found.reservation.has_buyer_on_receipts();
             let mut payers: Vec<_> = found.rooms.iter().copied().map(Some).collect();
             payers.extend(found.is_own().then_some(None));

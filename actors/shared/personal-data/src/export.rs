@@ -297,7 +297,8 @@ fn other_texts(mut texts: Vec<String>, shown: &impl ToJSON) -> Vec<String> {
 
 fn message(mut found: contracts::channels::ChannelMessage) -> ExportedMessage {
     // Not the desk's side of a clash, which may be about another person.
-    let (texts, hotel_id) = (found.booking.texts(), found.hotel.to_string());
+    let texts = found.booking.texts();
+    let hotel_id = found.hotel.to_string();
     let channel_message = ChannelMessage::from(found);
     ExportedMessage { hotel_id, other_texts: other_texts(texts, &channel_message), channel_message }
 }

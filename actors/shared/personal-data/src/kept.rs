@@ -71,10 +71,12 @@ pub(crate) fn all(records: &Records, retention: Retention) -> Vec<Kept> {
 }
 
 fn of_booking(found: &GuestReservation, retention: Retention) -> Vec<Kept> {
-    let (booking, number) = (&found.reservation, BookingNumber::from(found.reservation.id));
+    let booking = &found.reservation;
+    let number = BookingNumber::from(found.reservation.id);
     let mut kept = Vec::new();
     let mut add = |kind: KeptKind, text: String, until: Option<domain::Date>| {
-        let (reservation_id, until) = (Some(booking.id.to_string()), until.map(api_types::date));
+        let reservation_id = Some(booking.id.to_string());
+        let until = until.map(api_types::date);
         kept.push(Kept { reservation_id, until, ..Kept::new(kind, text) });
     };
     // The booking of another person has to reach the end of its own period first.

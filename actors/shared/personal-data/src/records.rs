@@ -126,12 +126,14 @@ impl PersonalData {
 
     /// Adds the guest records and the reservations.
     async fn find_at_hotels(&self, records: &mut Records, guest: Option<GuestId>) -> Result<()> {
-        let (address, account) = (records.subject.address, records.user());
+        let address = records.subject.address;
+        let account = records.user();
         let slots = match guest {
             Some(guest) => vec![guest.slot()],
             None => self.shards("reservations")?,
         };
-        let (mut guests, mut reservations) = (Vec::new(), Vec::new());
+        let mut guests = Vec::new();
+        let mut reservations = Vec::new();
         for slot in slots {
             guests.extend(self.call(FindGuestRecords { slot, address, account, guest }).await?);
             let mut after = Some(0);

@@ -12,7 +12,8 @@ impl PersonalData {
     /// # Errors
     /// If a service is unavailable. Safe to retry.
     pub async fn apply_retention(&self) -> Result<usize> {
-        let (retention, mut count) = (self.retention, 0);
+        let retention = self.retention;
+        let mut count = 0;
         let mut after = Some(0);
         while after.is_some() {
             let scanned = self.call(ListUnverified { retention, after }).await?;

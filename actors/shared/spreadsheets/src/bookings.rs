@@ -111,7 +111,8 @@ fn row(dialect: Dialect, found: &Reservation, names: &Names, zone: &TimeZone) ->
         found.guests().to_string(),
     ];
     // A negative amount is a number, and must stay one.
-    let (totals, digits) = (found.totals(), minor_digits(found.currency));
+    let totals = found.totals();
+    let digits = minor_digits(found.currency);
     let amounts =
         [found.total().amount, totals.paid, totals.balance].map(|amount| dialect.amount(amount, digits));
     texts.iter().map(|text| harmless(text)).chain(amounts).collect()

@@ -116,8 +116,11 @@ impl Figure {
 }
 
 pub fn decimal(number: i64, digits: u32) -> String {
-    let (sign, unit, width) = (if number < 0 { "-" } else { "" }, 10_u64.pow(digits), digits as usize);
-    let (whole, part) = (number.unsigned_abs() / unit, number.unsigned_abs() % unit);
+    let sign = if number < 0 { "-" } else { "" };
+    let unit = 10_u64.pow(digits);
+    let width = digits as usize;
+    let whole = number.unsigned_abs() / unit;
+    let part = number.unsigned_abs() % unit;
     if digits == 0 { number.to_string() } else { format!("{sign}{whole}.{part:0width$}") }
 }
 
@@ -241,8 +244,8 @@ fn table(locale: Locale, comparison: &Comparison, subject: Subject) -> Table {
             rows.collect()
         }),
         Subject::Days => {
-            let (columns, by_month) =
-                ([SOLD, OCCUPANCY, REVENUE, ADR, REVPAR, PICK_UP], is_by_month(&period.days));
+            let columns = [SOLD, OCCUPANCY, REVENUE, ADR, REVPAR, PICK_UP];
+            let by_month = is_by_month(&period.days);
             let row = |(date, sums): ReportDay| {
                 let status = Figure::Word(status(comparison, date));
                 (step_name(locale, date, by_month), [figures(&columns, sums), vec![status]].concat())

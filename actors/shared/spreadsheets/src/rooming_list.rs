@@ -82,7 +82,8 @@ impl RoomingList<'_> {
     /// # Errors
     /// If the block takes no bookings of the caller, or `reservations` is unavailable.
     pub async fn run(&self, client: &Client, call: &Call, mode: Mode) -> Result<Outcome, Failure<Refusal>> {
-        let (hotel, block) = (self.hotel.id, self.block);
+        let hotel = self.hotel.id;
+        let block = self.block;
         let (rows, mut errors) = self.read();
         let (numbers, lines): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
         let language = self.hotel.language.clone().unwrap_or_default();
@@ -148,7 +149,8 @@ impl RoomingList<'_> {
             let line = rows.get(ROOMING_LINES_MAX).map_or(first, |(line, _)| *line);
             return (Vec::new(), vec![LineError::new(line, "", wording::for_staff(self.locale, &why))]);
         }
-        let (mut lines, mut errors) = (Vec::new(), Vec::new());
+        let mut lines = Vec::new();
+        let mut errors = Vec::new();
         for (line, mut values) in rows {
             // `Smith, Ann` is one name.
             if columns.len() == 1 {

@@ -116,7 +116,8 @@ impl Sheet {
             }
         }
         let sheet = Self { headings, line, titles, rows: rows.collect() };
-        let (width, is_own) = (sheet.headings.len(), sheet.is_own());
+        let width = sheet.headings.len();
+        let is_own = sheet.is_own();
         // Other programs leave out empty cells at the end, or add some.
         let is_shifted = |values: &[String]| {
             values.iter().skip(width).any(|value| !value.is_empty()) || (is_own && values.len() != width)
@@ -211,7 +212,8 @@ pub(crate) fn records(
     let bytes = text.trim_start_matches('\u{feff}').as_bytes();
     let reader =
         csv::ReaderBuilder::new().delimiter(delimiter).has_headers(false).flexible(true).from_reader(bytes);
-    let (mut line, mut counted) = (1, 0);
+    let mut line = 1;
+    let mut counted = 0;
     let rows = reader.into_records().map(move |record| {
         let record = record.map_err(|_| LineError::new(line, "", words(locale, "unreadable", &[])))?;
         // The reader's own position is before the line breaks that precede a record.

@@ -140,7 +140,8 @@ pub(crate) fn date_in(text: &str, order: DateOrder) -> Option<Date> {
 pub(crate) fn number(text: &str) -> Option<(&str, [&str; 2])> {
     let text = text.trim();
     let is_digit = |letter: char| letter.is_ascii_digit();
-    let (start, end) = (text.find(is_digit)?, text.rfind(is_digit)? + 1);
+    let start = text.find(is_digit)?;
+    let end = text.rfind(is_digit)? + 1;
     let after = text[end..].trim_start_matches(",-").trim_start_matches(".-");
     Some((&text[start..end], [text[..start].trim(), after.trim()]))
 }
@@ -180,7 +181,8 @@ pub(crate) fn amount(text: &str, currency: Currency, mark: Option<DecimalMark>) 
 /// Whether a text is empty, or a code, name or sign of the currency.
 pub(crate) fn is_unit(text: &str, currency: Currency) -> bool {
     let plain = |text: &str| language::folded(text).replace(['.', ' '], "");
-    let (text, code) = (plain(text), plain(currency.code()));
+    let text = plain(text);
+    let code = plain(currency.code());
     if text.is_empty() || text == code {
         return true;
     }

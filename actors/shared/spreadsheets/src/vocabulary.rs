@@ -20,7 +20,8 @@ static WORDS: LazyLock<BTreeMap<(&str, String), Vec<Meaning>>> = LazyLock::new(|
     for column in COLUMNS {
         all.insert(("heading", key(column.name)), vec![(column.name, 0)]);
     }
-    let (mut kind, mut meaning) = ("", ("", 0));
+    let mut kind = "";
+    let mut meaning = ("", 0);
     for (line, mut text) in (1..).zip(include_str!("vocabulary.txt").lines()) {
         if text.starts_with('#') {
             continue;

@@ -37,7 +37,8 @@ pub async fn hold(
     let shards = client.shards_of("reservations").unwrap_or(1);
     let mut in_progress = InProgress::begin(channel, quote.hotel.slot(), shards);
     let has_verified_account = quote.due_now() == 0 && has_verified_account(client, call, &guest.email).await;
-    let (rooms, quote) = ((quote.hotel, quote.rooms), quote.clone());
+    let rooms = (quote.hotel, quote.rooms);
+    let quote = quote.clone();
     let hold = Hold {
         quote,
         guest,

@@ -17,7 +17,8 @@ pub async fn change_stay(
     expect: Option<u32>,
 ) -> Result<ChangedReservation, Failure<Refusal>> {
     let PreviewChange { reservation, quote, penalty, keep_price } = change;
-    let (rooms, address) = ((quote.hotel, quote.rooms), Some(limits.hashed(from)));
+    let rooms = (quote.hotel, quote.rooms);
+    let address = Some(limits.hashed(from));
     let command = ChangeStay { reservation, expect, quote, penalty, address, keep_price };
     limits.hold_rooms(call, from, rooms, client.call(call, command)).await
 }

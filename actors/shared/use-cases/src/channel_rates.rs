@@ -163,7 +163,8 @@ fn amount(room: &RemoteRoom, price: &RemotePrice, night: &AriRate) -> Option<(i6
     let smaller =
         room.prices.iter().filter(|other| other.offer == price.offer).filter_map(|other| other.guests);
     let served_by_others = smaller.filter(|guests| *guests < included).max().unwrap_or(0);
-    let (mut highest, mut lowest) = (0, i64::MAX);
+    let mut highest = 0;
+    let mut lowest = i64::MAX;
     for (guests, ours) in (1..=most).zip(&night.amounts) {
         let needed = if price.is_per_guest {
             ((*ours)? + i64::from(guests) - 1) / i64::from(guests)

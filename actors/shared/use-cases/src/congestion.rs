@@ -104,7 +104,8 @@ impl Default for Congestion {
 
 impl Congestion {
     fn is_overloaded(&self, now: Instant) -> bool {
-        let (all, allowed) = (self.in_progress.load(Ordering::Relaxed), self.allowed.load(Ordering::Relaxed));
+        let all = self.in_progress.load(Ordering::Relaxed);
+        let allowed = self.allowed.load(Ordering::Relaxed);
         all >= allowed && all.saturating_sub(self.stalled(now)) >= allowed
     }
 
@@ -171,8 +172,11 @@ mod tests {
     /// Asks for so many bookings in each millisecond, for three seconds, of a process that makes 300 in 100 ms. Returns the longest time
     /// that one took in the last second, and how many were refused in all.
     fn ask_for(per_milli: u32) -> (Duration, u32) {
-        let (bookings, start) = (Congestion::default(), Instant::now());
-        let (mut queue, mut longest, mut refused) = (VecDeque::new(), Duration::ZERO, 0);
+        let bookings = Congestion::default();
+        let start = Instant::now();
+        let mut queue = VecDeque::new();
+        let mut longest = Duration::ZERO;
+        let mut refused = 0;
         for milli in 0..3_000 {
             let now = start + Duration::from_millis(milli);
             for _ in 0..per_milli {
@@ -219,7 +223,8 @@ mod tests {
 
     #[test]
     fn few_bookings_are_never_too_many_however_slow_they_are() {
-        let (bookings, start) = (Congestion::default(), Instant::now());
+        let bookings = Congestion::default();
+        let start = Instant::now();
         (0..IN_PROGRESS_MIN).for_each(|_| bookings.begin(start, None));
         for second in 1..=5 {
             let now = start + Duration::from_secs(second);
@@ -231,7 +236,8 @@ mod tests {
 
     #[test]
     fn a_shard_without_a_leader_does_not_stop_the_bookings_of_the_others() {
-        let (bookings, start) = (Congestion::default(), Instant::now());
+        let bookings = Congestion::default();
+        let start = Instant::now();
         let mut refused = 0;
         // Shard 0 answers at once. Shard 1 never does, and its clients give up after two seconds.
         let mut waiting = VecDeque::new();

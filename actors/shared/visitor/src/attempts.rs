@@ -134,7 +134,8 @@ impl AttemptLimits {
         code: &str,
         address: ClientAddress,
     ) -> Result<Attempt, AttemptRefused> {
-        let (kind, client) = ("promo code", of_client(address));
+        let kind = "promo code";
+        let client = of_client(address);
         let own = self.counter(&[kind, &hotel.to_string(), &code.to_uppercase(), &client], rules::PROMO_CODE);
         let mut shared = vec![self.counter(&[kind, "address", &client], rules::PROMO_CODE_ADDRESS)];
         shared.extend(self.of_wide_network(kind, address, rules::PROMO_CODE_NETWORK));

@@ -91,7 +91,8 @@ impl VisitorLimits {
             return command.await;
         }
         // The guest is counted once the command has verified the token. Otherwise a forged one could use up their cards.
-        let ((of_guest, of_address), now) = (limits.split_at(1), Instant::now());
+        let (of_guest, of_address) = limits.split_at(1);
+        let now = Instant::now();
         if let Err(retry_after_secs) =
             self.take(of_guest, 0, now).and_then(|()| self.take(of_address, 1, now))
         {
@@ -164,7 +165,8 @@ impl VisitorLimits {
     }
 
     fn room_limits(&self, caller: &Principal, address: ClientAddress, hotel: HotelId) -> Vec<Limit> {
-        let (subject, hourly) = (caller.effective_subject(), &self.0.hourly);
+        let subject = caller.effective_subject();
+        let hourly = &self.0.hourly;
         let is_exempt = !is_visitor(subject)
             || hourly.exempt_clients.contains(&caller.client_id)
             || staff_may(caller, hotel, scope::DESK_WRITE);
@@ -173,7 +175,8 @@ impl VisitorLimits {
 
     /// Adds to all counters, unless one has reached its limit. The error is the number of seconds to wait.
     fn take(&self, limits: &[Limit], amount: u32, now: Instant) -> Result<(), u32> {
-        let (mut counters, mut raised) = (self.counters(), Vec::new());
+        let mut counters = self.counters();
+        let mut raised = Vec::new();
         for (key, max) in limits {
             let current = counters.get(key).copied().filter(|(_, until)| now < *until);
             let (used, until) = current.unwrap_or((0, now + WINDOW));
@@ -231,7 +234,8 @@ mod tests {
 
     #[test]
     fn attempts_are_limited_by_guest_and_by_address() {
-        let (limits, start) = (limits(), Instant::now());
+        let limits = limits();
+        let start = Instant::now();
         for (secs, subject, ip, times, expected) in [
             (0, "gst_1", "192.0.2.7", 3, Ok(())),
             (60, "gst_1", "192.0.2.7", 1, Err(3540)),
@@ -244,8 +248,8 @@ mod tests {
             (60, "cli_partner", "192.0.2.7", 10, Ok(())),
             (3600, "gst_1", "192.0.2.7", 3, Ok(())),
         ] {
-            let (of_cards, now) =
-                (limits.card_limits(Some(subject), at(ip)), start + Duration::from_secs(secs));
+            let of_cards = limits.card_limits(Some(subject), at(ip));
+            let now = start + Duration::from_secs(secs);
             for _ in 0..times {
                 assert_eq!(limits.take(&of_cards, 1, now), expected, "{subject} at {ip} after {secs} s");
             }
@@ -274,7 +278,8 @@ mod tests {
 
     #[test]
     fn rooms_are_limited_for_visitors_only_and_refused_ones_do_not_count() {
-        let (limits, now) = (limits(), Instant::now());
+        let limits = limits();
+        let now = Instant::now();
         let of = |subject: &str, client: &str, scopes: &[&str]| {
             let caller = Principal {
                 subject: subject.into(),
@@ -285,7 +290,8 @@ mod tests {
             };
             limits.room_limits(&caller, at("192.0.2.7"), HotelId(1))
         };
-        let (ann, bob) = (of("usr_ann", "cli_app", &[]), of("usr_bob", "cli_app", &[]));
+        let ann = of("usr_ann", "cli_app", &[]);
+        let bob = of("usr_bob", "cli_app", &[]);
         assert_eq!(limits.take(&ann, 4, now), Ok(()));
         limits.give_back(&ann, 4);
         assert_eq!(limits.take(&ann, 4, now), Ok(()));

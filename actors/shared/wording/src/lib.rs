@@ -126,8 +126,10 @@ pub fn for_staff(locale: Locale, refusal: &impl Coded) -> String {
 
 /// The English words for a refusal, and its hint for developers if it has one.
 pub fn for_developers(refusal: &impl Coded) -> String {
-    let (locale, code) = (Locale::DEFAULT, refusal.code(Locale::DEFAULT));
-    let (text, hint) = (words(locale, &code), format!("hint-{}", code.name));
+    let locale = Locale::DEFAULT;
+    let code = refusal.code(Locale::DEFAULT);
+    let text = words(locale, &code);
+    let hint = format!("hint-{}", code.name);
     if MESSAGES.has(locale.language, &hint) {
         format!("{text} {}", message(locale, &hint, &code))
     } else {

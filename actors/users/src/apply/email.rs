@@ -31,7 +31,8 @@ pub(crate) fn change_email(turn: &mut Turn<'_, Users>, request: ChangeEmail) -> 
     match turn.get(&ADDRESSES, &address_key(&email)) {
         Some(owner) => mail_already_registered(turn, owner),
         None => {
-            let (until, epoch) = (now.plus_secs(VERIFICATION_SECS), account.epoch);
+            let until = now.plus_secs(VERIFICATION_SECS);
+            let epoch = account.epoch;
             turn.effect(user.0, &Effect::MailEmailChange { user, email, until, epoch });
         }
     }

@@ -15,7 +15,9 @@ use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, INVITATIONS, address_key}
 
 pub(crate) fn join(turn: &mut Turn<'_, Users>, request: JoinStaff) -> Result<Account, Refusal> {
     let invitation = linked(turn.first(&INVITATIONS, usize::MAX), request.link, turn.now())?;
-    let (key, hotel, role) = (address_key(&invitation.email), request.link.hotel, invitation.role);
+    let key = address_key(&invitation.email);
+    let hotel = request.link.hotel;
+    let role = invitation.role;
     let stored = turn.get(&ADDRESSES, &key).and_then(|user| Some((user, turn.get(&ACCOUNTS, &user)?)));
     let account = match (stored, request.account) {
         (Some((_, AccountRecord { verified: true, .. })), Some(_)) => return Err(Refusal::AddressTaken),
@@ -65,6 +67,7 @@ fn create(
 /// The caller is `ui`, but the log names the colleague as the actor.
 fn by_colleague(turn: &mut Turn<'_, Users>, entry: RecordSecurityEntry) {
     let own = entry.user.map(|user| RecordSecurityEntry::by_user(entry.kind, user, turn.now()));
-    let (role, hotel) = (entry.role, entry.hotel);
+    let role = entry.role;
+    let hotel = entry.hotel;
     emit(turn, RecordSecurityEntry { role, hotel, ..own.unwrap_or(entry) });
 }

@@ -39,7 +39,8 @@ pub(crate) fn add(turn: &mut Turn<'_, Users>, request: AddPasskey) -> Result<(),
 }
 
 pub(crate) fn remove(turn: &mut Turn<'_, Users>, request: &RemovePasskey) -> Result<(), Refusal> {
-    let (user, id) = (request.user, passkey_key(&request.credential));
+    let user = request.user;
+    let id = passkey_key(&request.credential);
     let account = open_account(turn, user)?;
     if turn.has(&USER_PASSKEYS, &(user, id)) {
         turn.remove(&USER_PASSKEYS, &(user, id));

@@ -50,7 +50,8 @@ pub(super) fn record_roles(
     before: &Roles,
     after: &Roles,
 ) {
-    let (before, after) = (listed(before), listed(after));
+    let before = listed(before);
+    let after = listed(after);
     for (kind, these, others) in
         [(SecurityKind::RoleRevoked, &before, &after), (SecurityKind::RoleGranted, &after, &before)]
     {

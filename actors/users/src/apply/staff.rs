@@ -21,10 +21,12 @@ use crate::state::{INVITATIONS, address_key, user_of};
 const INVITE_AGAIN_SECS: i64 = 600;
 
 pub(crate) fn invite(turn: &mut Turn<'_, Users>, request: &InviteStaff) -> Result<(), Refusal> {
-    let (hotel, email) = (request.hotel, request.email.as_str());
+    let hotel = request.hotel;
+    let email = request.email.as_str();
     require_manager(turn, hotel)?;
     check_email(email).map_err(Refusal::Invalid)?;
-    let (key, now) = (address_key(email), turn.now());
+    let key = address_key(email);
+    let now = turn.now();
     let lifetime_secs = INVITATION_DAYS * 24 * 3600;
     if let Some(earlier) = turn.get(&INVITATIONS, &(key.clone(), hotel)) {
         let again_at = earlier.expires_at.plus_secs(INVITE_AGAIN_SECS - lifetime_secs);
@@ -40,8 +42,8 @@ pub(crate) fn invite(turn: &mut Turn<'_, Users>, request: &InviteStaff) -> Resul
         return Err(Refusal::TooManyInvitations);
     }
     // No writes above this line, no refusals below it.
-    let (expires_at, invited_by) =
-        (now.plus_secs(lifetime_secs), turn.caller().effective_subject().to_owned());
+    let expires_at = now.plus_secs(lifetime_secs);
+    let invited_by = turn.caller().effective_subject().to_owned();
     let invitation = Invitation { email: email.to_owned(), expires_at, role: request.role, invited_by };
     turn.put(&INVITATIONS, &(key, hotel), &invitation);
     notify(turn, UserId(hotel.0), email, Notice::Invited { hotel, role: request.role, expires_at });

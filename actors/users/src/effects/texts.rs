@@ -66,12 +66,14 @@ pub(super) fn notice(locale: Locale, notice: &Notice, hotel: &str) -> (Texts, &'
     let by_owner = |title, text| (texts(title, text, "set-password", "advice-password"), "/password-reset");
     match notice {
         Notice::PasswordChanged => {
-            let (title, text) = ("password-changed-title", "password-changed-text");
+            let title = "password-changed-title";
+            let text = "password-changed-text";
             (texts(title, text, "set-password", "advice-new-password"), "/password-reset")
         }
         Notice::EmailChangeRequested => by_owner("email-requested-title", "email-requested-text"),
         Notice::EmailChanged => {
-            let (title, text) = ("email-changed-title", "email-changed-text");
+            let title = "email-changed-title";
+            let text = "email-changed-text";
             (texts(title, text, "visit-website", "advice-email-changed"), "/")
         }
         Notice::RolesChanged { administrator, hotels, all_hotels } => {

@@ -149,7 +149,8 @@ impl StaffApi {
         /// The user
         user_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, user) = (api_types::id_in_path::<HotelId>(&hotel_id)?, api_types::id_in_path(&user_id)?);
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
+        let user = api_types::id_in_path(&user_id)?;
         self.client.call(&caller.call(), RemoveStaff { hotel, user }).await.map_err(failed)?;
         Ok(NoContent)
     }
@@ -171,7 +172,8 @@ impl StaffApi {
         user_id: Path<String>,
         change: MergePatch<StaffMemberUpdate>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, user) = (api_types::id_in_path::<HotelId>(&hotel_id)?, api_types::id_in_path(&user_id)?);
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
+        let user = api_types::id_in_path(&user_id)?;
         let request = SetStaffRole { hotel, user, role: change.0.role.0 };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(NoContent)

@@ -52,7 +52,8 @@ impl RuledRoom {
 
     /// The price of a night for all rooms; `None` if it is not sold.
     pub fn night_price(&self, query: &StayQuery, plan: usize, night: Date) -> Option<i64> {
-        let (rates, plan) = (self.rates(), &self.room_type.rate_plans[plan]);
+        let rates = self.rates();
+        let plan = &self.room_type.rate_plans[plan];
         query.parties.iter().try_fold(0i64, |sum, (party, rooms)| {
             let price = rates.price(plan, night, RoomUse { party, nights: query.nights, promotion: None })?;
             Some(sum.saturating_add(price.saturating_mul(*rooms)))
@@ -68,7 +69,8 @@ impl RuledRoom {
     }
 
     fn calculate_lowest(&self, guests: u32, children: &[u8], rooms: u32) -> Option<i64> {
-        let (rates, parties) = (self.rates(), domain::party::distribute(guests, children, rooms));
+        let rates = self.rates();
+        let parties = domain::party::distribute(guests, children, rooms);
         let price = |plan| {
             parties.iter().map(|party| rates.lowest(plan, Some(party)).max(0)).fold(0, i64::saturating_add)
         };

@@ -96,7 +96,8 @@ fn without_card_numbers(text: &str) -> String {
             }
         }
     }
-    let (has_card, mut masked) = (is_card.contains(&true), String::new());
+    let has_card = is_card.contains(&true);
+    let mut masked = String::new();
     for (run, is_card) in runs.into_iter().zip(is_card) {
         let is_masked = run[0].is_ascii_digit() && (is_card || (has_card && (3..=4).contains(&run.len())));
         masked.extend(run.iter().map(|letter| if is_masked { '*' } else { *letter }));

@@ -36,7 +36,9 @@ impl Quote {
     /// If there are too many quotes, they are for different hotels or blocks, or their dates span too many
     /// nights.
     pub fn combine(quotes: Vec<Self>) -> Result<Self, InvalidField> {
-        let (mut parts, mut extras, mut rooms) = (Vec::new(), Vec::new(), 0u16);
+        let mut parts = Vec::new();
+        let mut extras = Vec::new();
+        let mut rooms = 0u16;
         for mut quote in quotes {
             extras.extend(quote.extras_after(rooms));
             rooms = rooms.saturating_add(quote.rooms as u16);

@@ -145,7 +145,8 @@ impl CompanyPays {
 
     /// The routing that sends these charges to `company`, and the rest to the booker.
     pub const fn routing(self, company: CompanyId) -> Routing {
-        let (company, booker) = (PaidBy::Company(company), PaidBy::Booker);
+        let company = PaidBy::Company(company);
+        let booker = PaidBy::Booker;
         match self {
             Self::All => Routing { rooms: company, others: company },
             Self::Room => Routing { rooms: company, others: booker },

@@ -83,7 +83,8 @@ fn of_stays(extras: &[BookedExtra], stays: &[Stay]) -> Vec<BookedExtra> {
 fn given_to(stays: &[Stay], booked: &BookedExtra) -> Vec<BookedExtra> {
     let mut periods: Vec<BookedExtra> = Vec::new();
     for from in (booked.from.0..booked.end().0).map(Date) {
-        let (mut shares, mut left) = (Vec::new(), booked.quantity);
+        let mut shares = Vec::new();
+        let mut left = booked.quantity;
         // Guests who left early keep their share, which has lapsed, so it does not pass to another room.
         let has_share = |stay: &&Stay| {
             stay.night(from).is_some() && (booked.extra.per.is_per_person() || from < stay.departure())

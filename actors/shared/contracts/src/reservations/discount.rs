@@ -111,7 +111,8 @@ impl Reservation {
     /// # Errors
     /// If a line is not an unreversed charge of the payer, or the amount is too high.
     pub fn refund_for(&self, payer: Payer, lines: &[u32], amount: Option<i64>) -> Result<i64, InvalidField> {
-        let (remainders, mut left) = (self.folio.remainders(), 0_i64);
+        let remainders = self.folio.remainders();
+        let mut left = 0_i64;
         let is_own = |line: &FolioLine| {
             line.payer == payer || (payer == Payer::Booker && line.payer.company().is_none())
         };
@@ -123,7 +124,8 @@ impl Reservation {
                 .filter(|_| is_valid)
                 .ok_or(InvalidField::DiscountLine { number })?;
         }
-        let (increment, max) = (self.currency.rounding_increment(), left + self.totals_of(payer).overpaid);
+        let increment = self.currency.rounding_increment();
+        let max = left + self.totals_of(payer).overpaid;
         let amount = amount.unwrap_or(left);
         (1..=max).contains(&amount).then_some(amount).ok_or(InvalidField::Amount {
             min: increment,

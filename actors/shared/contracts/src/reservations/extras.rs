@@ -60,7 +60,8 @@ impl Quote {
         };
         let is_kept =
             |one: &BookedExtra| one.is_compulsory() || (one.is_of_stays() && !is_replaced(one.extra.id));
-        let (of_stays, were_of_stays) = (self.extras_where(&is_kept), booked.extras_where(&is_kept));
+        let of_stays = self.extras_where(&is_kept);
+        let were_of_stays = booked.extras_where(&is_kept);
         let booked = &booked.clone().with_extras(booked.extras_where(&|one| !is_kept(one)));
         let current = booked.current_extras();
         let wanted = match chosen {
@@ -218,7 +219,8 @@ impl Quote {
 
     /// Replaces all extras. `booked` must not contain extras that are tied to particular stays.
     fn set_extras(&mut self, booked: &[BookedExtra], wanted: Vec<(Extra, u32)>) {
-        let (from, check_out) = (self.first_open_night(), self.stay.check_out());
+        let from = self.first_open_night();
+        let check_out = self.stay.check_out();
         let is_any_over = self.nights_over > 0;
         let mut extras: Vec<_> =
             booked.iter().filter(|_| is_any_over).filter_map(|one| one.before(from)).collect();

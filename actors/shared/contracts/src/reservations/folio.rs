@@ -423,7 +423,8 @@ impl Reservation {
 
     /// The refunds by status, the most urgent first. A refund that waits for the end of the hotel's day, or of a dispute, is pending.
     pub fn refunds(&self) -> impl Iterator<Item = Refund> {
-        let (mut failed, mut at_hotel) = (0, 0);
+        let mut failed = 0;
+        let mut at_hotel = 0;
         let mut pending = self.deferred_refund();
         for payment in self.shown_payments() {
             let sums = payment.refunds;

@@ -157,7 +157,8 @@ impl Reservation {
                     continue;
                 }
                 for place in meant.into_iter().chain(0..open.len()) {
-                    let (one, part) = (open[place].0, open[place].1.min(paid));
+                    let one = open[place].0;
+                    let part = open[place].1.min(paid);
                     if part > 0 && (meant == Some(place) || (is_earlier(one) && !one.is_on_account)) {
                         open[place].1 -= part;
                         paid -= part;
@@ -205,7 +206,8 @@ impl Reservation {
 
     /// The minimum and maximum that a payer's new invoice for `total` can show as paid.
     pub fn paid_range(&self, payer: Payer, total: i64) -> (i64, i64) {
-        let (totals, invoices) = (self.totals_of(payer), self.open_invoices_of(payer));
+        let totals = self.totals_of(payer);
+        let invoices = self.open_invoices_of(payer);
         let open: i64 = invoices.iter().map(|(_, open)| open).sum();
         let settled = invoices.iter().map(|(invoiced, _)| invoiced.total).sum::<i64>() - open;
         let most = (totals.paid - settled).clamp(0, total.max(0));
@@ -218,8 +220,9 @@ impl Reservation {
         let sum = |wanted: fn(&FolioItem) -> bool| -> i64 {
             lines.iter().map(|line| self.folio.amount_for(line, wanted)).sum()
         };
-        let (total, at_hotel, totals) =
-            (sum(|_| true), sum(FolioItem::is_due_at_hotel), self.totals_of(payer));
+        let total = sum(|_| true);
+        let at_hotel = sum(FolioItem::is_due_at_hotel);
+        let totals = self.totals_of(payer);
         let due =
             (total - at_hotel).min(totals.due_for_stay) + at_hotel.min(totals.due - totals.due_for_stay);
         let (least, most) = self.paid_range(payer, total);

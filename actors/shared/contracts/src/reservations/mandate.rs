@@ -75,8 +75,8 @@ impl Reservation {
 
     /// The amount that is due for the stay, its taxes and its fees, in minor units. Payments cover incidentals last.
     pub fn due_without_incidentals(&self) -> i64 {
-        let (totals, incidentals) =
-            (self.booker_totals(), self.folio.net_of(Payer::Booker, FolioItem::is_incidental));
+        let totals = self.booker_totals();
+        let incidentals = self.folio.net_of(Payer::Booker, FolioItem::is_incidental);
         (totals.due - incidentals.max(0)).max(totals.due_for_stay)
     }
 }

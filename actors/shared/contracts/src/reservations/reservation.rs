@@ -416,7 +416,8 @@ impl Reservation {
     /// changes are not refunded. For example, with 300 paid, an earlier change fee of 20 and a `fee` of 100,
     /// the refund is 180.
     pub fn refund_with(&self, fee: i64) -> i64 {
-        let (folio, totals) = (&self.folio, self.totals());
+        let folio = &self.folio;
+        let totals = self.totals();
         let kept = folio.net_of_guests(FolioItem::is_incidental) - self.day_price_of_guests();
         let incidentals = self.paid_for_due_at_hotel().min(kept);
         // A company that pays all nights pays their fee too.

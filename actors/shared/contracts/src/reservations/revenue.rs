@@ -67,7 +67,8 @@ impl FolioLine {
     /// The revenue in a charge. Revenue plus taxes other than service charges equals the amount, and a
     /// reversal gives the exact opposite. For a discount, call this on each of its [parts](Folio::parts_of).
     pub fn revenue(&self) -> Vec<Revenue> {
-        let (net, mut parts) = (self.net(), self.net_weights());
+        let net = self.net();
+        let mut parts = self.net_weights();
         let weights: Vec<_> = parts.iter().map(|part| part.net).collect();
         for (part, share) in parts.iter_mut().zip(allocate(net.abs(), &weights, 1)) {
             part.net = share * net.signum();
@@ -136,7 +137,8 @@ impl FolioLine {
             }
             _ => {
                 let added: i64 = self.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount).sum();
-                let (rate, room) = (vats.first().and_then(|vat| vat.rate), self.amount - added - self.meals);
+                let rate = vats.first().and_then(|vat| vat.rate);
+                let room = self.amount - added - self.meals;
                 let meals = (self.meals != 0).then(|| part(true, rate, self.meals));
                 std::iter::once(part(false, rate, room)).chain(meals).collect()
             }
@@ -154,7 +156,8 @@ impl Folio {
         if line.reduces.is_empty() {
             return vec![(Cow::Borrowed(line), None)];
         }
-        let (mut parts, mut rest) = (Vec::new(), FolioLine { reduces: Vec::new(), ..line.clone() });
+        let mut parts = Vec::new();
+        let mut rest = FolioLine { reduces: Vec::new(), ..line.clone() };
         for reduction in &line.reduces {
             let Some(reduced) = self.line(reduction.line) else { continue };
             let share = |(tax, &(amount, base)): (&TaxAmount, _)| TaxAmount { amount, base, ..tax.clone() };

@@ -240,7 +240,8 @@ impl Quote {
             // An earlier room move may have applied only to the nights now given up, so take the names from
             // the quote.
             if nights.last().is_some_and(|night| night.rate_plan == self.rate_plan) {
-                let (room_name, plan_name) = (self.room_name.clone(), self.plan_name.clone());
+                let room_name = self.room_name.clone();
+                let plan_name = self.plan_name.clone();
                 let Self { meal_plan, meal_amount, .. } = *self;
                 return Stay { room_name, plan_name, meal_plan, meal_amount, nights, state, ..old.clone() };
             }

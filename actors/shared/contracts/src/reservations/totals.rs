@@ -60,7 +60,8 @@ impl Sums {
         // minibar.
         let shares = (self.received - self.captured).max(0);
         let paid_at_hotel = (self.for_due_at_hotel + shares).min(at_hotel).min(paid);
-        let (due, unpaid_stay) = (charges - paid, (charges - at_hotel) - (paid - paid_at_hotel));
+        let due = charges - paid;
+        let unpaid_stay = (charges - at_hotel) - (paid - paid_at_hotel);
         // Charges due at the hotel are deducted from a refund only after check-out. If the stay is overpaid
         // by 100 and 12 of city tax is unpaid, the overpayment is 100 before check-out and 88 after it.
         let excess = if has_left { -due } else { -unpaid_stay };
@@ -121,7 +122,8 @@ impl Reservation {
         }
         let mut sums = BTreeMap::from([(Payer::Booker, Sums::default())]);
         for line in self.folio.lines.iter().filter(|line| line.payer.company().is_none()) {
-            let (own, amount) = (sums.entry(line.payer).or_default(), line.amount);
+            let own = sums.entry(line.payer).or_default();
+            let amount = line.amount;
             own.balance += amount;
             own.charges += if line.item.is_charge() { amount } else { 0 };
             match &line.item {
@@ -154,7 +156,8 @@ impl Reservation {
         if let Some(payer) = payer {
             return vec![(payer, amount)];
         }
-        let (mut shares, mut left) = (Vec::new(), amount);
+        let mut shares = Vec::new();
+        let mut left = amount;
         for (payer, totals) in self.totals_by_payer() {
             let share = left.min(totals.due);
             shares.push((payer, share));

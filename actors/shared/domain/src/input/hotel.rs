@@ -70,8 +70,8 @@ impl HotelInput {
         for (index, RoomTypeInput { mut room_type, rate_plans }) in self.room_types.into_iter().enumerate() {
             faults.at(&format!("room_types/{index}"), |faults| {
                 for (index, input) in rate_plans.iter().enumerate() {
-                    let (path, is_sold) =
-                        (format!("rate_plans/{index}"), room_type.active && input.plan.active);
+                    let path = format!("rate_plans/{index}");
+                    let is_sold = room_type.active && input.plan.active;
                     let plan = faults.at(&path, |faults| input.resolve(&self.hotel, is_sold, faults));
                     room_type.rate_plans.push(plan);
                 }

@@ -36,7 +36,8 @@ pub struct RatePlanInput {
 
 impl RatePlanInput {
     pub(super) fn of(stored: &RatePlan, room_type: &RoomType) -> Self {
-        let (mut plan, mut seasons) = (stored.clone(), BTreeSet::new());
+        let mut plan = stored.clone();
+        let mut seasons = BTreeSet::new();
         let derivation = plan.rules.derived_from.take();
         let prices = &mut plan.rules.seasonal_amounts;
         prices.retain(|price| price.season.clone().is_none_or(|name| seasons.insert(name)));
@@ -69,14 +70,16 @@ impl RatePlanInput {
             let unknown = Code::new("unknown-name").with("name", name.clone());
             faults.require(member, is_known || name.is_none() || !is_sold, unknown);
         };
-        let (policy, terms) = (plan.cancellation_policy.take(), plan.payment_terms.take());
+        let policy = plan.cancellation_policy.take();
+        let terms = plan.payment_terms.take();
         let cancellation = hotel.cancellation_policies.iter().find(|one| Some(&one.name) == policy.as_ref());
         let payment = hotel.payment_terms.iter().find(|one| Some(&one.name) == terms.as_ref());
         require_known("cancellation_policy", &policy, cancellation.is_some());
         require_known("payment_terms", &terms, payment.is_some());
         (plan.cancellation_policy, plan.payment_terms) = (cancellation.and(policy), payment.and(terms));
 
-        let (mut prices, mut named) = (Vec::new(), Vec::new());
+        let mut prices = Vec::new();
+        let mut named = Vec::new();
         for (index, price) in plan.rules.seasonal_amounts.iter().enumerate() {
             let periods = hotel.seasons.iter().filter(|season| Some(&season.name) == price.season.as_ref());
             require_known(

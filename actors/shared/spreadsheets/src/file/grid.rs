@@ -74,9 +74,12 @@ impl Grid {
         if width > HEADINGS_MAX {
             return Err(Fault::TooLarge);
         }
-        let (mut text, mut lines, mut cells) = (String::new(), 0, self.0.into_iter().peekable());
+        let mut text = String::new();
+        let mut lines = 0;
+        let mut cells = self.0.into_iter().peekable();
         while let Some(&((row, _), _)) = cells.peek() {
-            let (mut values, empty_lines) = (vec![String::new(); width], row as usize - lines);
+            let mut values = vec![String::new(); width];
+            let empty_lines = row as usize - lines;
             budget.spend(empty_lines + size_of_val(&values[..]))?;
             while let Some(((_, column), value)) = cells.next_if(|((other, _), _)| *other == row) {
                 values[column as usize] = value;

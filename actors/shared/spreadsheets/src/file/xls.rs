@@ -25,7 +25,8 @@ type Place = (usize, (u32, u32));
 
 /// The name and the CSV of each visible worksheet.
 pub(super) fn read(file: &[u8], budget: &mut Budget) -> Result<Vec<(String, String)>, Fault> {
-    let (mut compound, mut records) = (CompoundFile::open(Cursor::new(file))?, Vec::new());
+    let mut compound = CompoundFile::open(Cursor::new(file))?;
+    let mut records = Vec::new();
     let stream = compound.open_stream("Workbook").or_else(|_| compound.open_stream("Book"))?;
     stream.take(file.len() as u64).read_to_end(&mut records)?;
     let repeats = simplify(&mut records).ok_or(Fault::Unreadable)?;
@@ -35,7 +36,8 @@ pub(super) fn read(file: &[u8], budget: &mut Budget) -> Result<Vec<(String, Stri
         Err(XlsError::CellLimitExceeded { .. }) => return Err(Fault::TooLarge),
         workbook => workbook?,
     };
-    let (sheets, mut ranges) = (workbook.sheets_metadata().to_vec(), Vec::new());
+    let sheets = workbook.sheets_metadata().to_vec();
+    let mut ranges = Vec::new();
     if BTreeSet::from_iter(sheets.iter().map(|sheet| &sheet.name)).len() < sheets.len() {
         return Err(Fault::Unreadable);
     }
@@ -46,7 +48,8 @@ pub(super) fn read(file: &[u8], budget: &mut Budget) -> Result<Vec<(String, Stri
     for (index, sheet) in
         sheets.into_iter().enumerate().filter(|(_, sheet)| sheet.visible == SheetVisible::Visible)
     {
-        let (mut grid, (top, left)) = (Grid::default(), ranges[index].start().unwrap_or_default());
+        let mut grid = Grid::default();
+        let (top, left) = ranges[index].start().unwrap_or_default();
         for (row, column, value) in ranges[index].used_cells() {
             grid.set((top + row as u32, left + column as u32), value, budget)?;
         }
@@ -62,8 +65,12 @@ pub(super) fn read(file: &[u8], budget: &mut Budget) -> Result<Vec<(String, Stri
 /// Removes formulas, but not their results, and the cells that repeat a shared text. Returns these, each with the first cell of its text.
 fn simplify(records: &mut [u8]) -> Option<Vec<(Place, Place)>> {
     let number = |bytes: &[u8]| bytes.iter().rev().fold(0, |number, byte| number << 8 | u32::from(*byte));
-    let (mut starts, mut begun, mut sheet) = (Vec::new(), 0, None);
-    let (mut firsts, mut repeats, mut at) = (BTreeMap::new(), Vec::new(), 0);
+    let mut starts = Vec::new();
+    let mut begun = 0;
+    let mut sheet = None;
+    let mut firsts = BTreeMap::new();
+    let mut repeats = Vec::new();
+    let mut at = 0;
     while let Some(length) = records.get(at + 2..at + 4).map(number)
         && let Some(record) = records.get_mut(at..at + 4 + length as usize)
     {

@@ -26,7 +26,8 @@ pub(super) fn read(file: &[u8], budget: &mut Budget) -> Result<Vec<(String, Stri
     let mut read = Vec::new();
     for sheet in sheets {
         // One by one: a range has all cells between its corners.
-        let (mut cells, mut grid) = (workbook.worksheet_cells_reader(&sheet.name)?, Grid::default());
+        let mut cells = workbook.worksheet_cells_reader(&sheet.name)?;
+        let mut grid = Grid::default();
         while let Some(cell) = cells.next_cell()? {
             work.spend("<c/>".len())?;
             grid.set(cell.get_position(), &cell.get_value().clone().into(), budget)?;
@@ -38,12 +39,15 @@ pub(super) fn read(file: &[u8], budget: &mut Budget) -> Result<Vec<(String, Stri
 
 /// The archive with only its XML, not compressed. The sizes that it states are not trusted.
 fn unpacked(file: &[u8]) -> Result<Vec<u8>, Fault> {
-    let (mut archive, mut copy) =
-        (ZipArchive::new(Cursor::new(file))?, ZipWriter::new(Cursor::new(Vec::new())));
-    let (mut budget, mut styles, mut longest) = (Budget::of(file), 0_usize, 0);
+    let mut archive = ZipArchive::new(Cursor::new(file))?;
+    let mut copy = ZipWriter::new(Cursor::new(Vec::new()));
+    let mut budget = Budget::of(file);
+    let mut styles = 0_usize;
+    let mut longest = 0;
     for index in 0..archive.len() {
         let part = archive.by_index(index)?;
-        let (name, mut xml) = (part.name()?.into_owned(), Vec::new());
+        let name = part.name()?.into_owned();
+        let mut xml = Vec::new();
         if !name.ends_with(".xml") && !name.ends_with(".rels") {
             continue;
         }

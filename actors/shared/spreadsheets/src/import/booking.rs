@@ -30,7 +30,8 @@ pub(super) fn read(
     rows: &[&Row],
     summary: &mut Summary,
 ) -> Option<Vec<ExternalReservation>> {
-    let (line, errors) = (rows[0].0, summary.errors.len());
+    let line = rows[0].0;
+    let errors = summary.errors.len();
     let mut entries: Vec<_> =
         rows.iter().filter_map(|row| row::read(&mut Cells { layout, to, row, rows, summary })).collect();
     if entries.iter().map(|entry| entry.rooms.len()).sum::<usize>() > ROWS_MAX {
@@ -55,8 +56,9 @@ pub(super) fn read(
         ..ExternalDetails::default()
     };
     let mut commission = entries.iter().map(|entry| entry.details.commission).fold(0, i64::saturating_add);
-    let ((name, id), groups, mut all) =
-        (layout.identity(rows[0]), grouped(&entries, &guest, to)?, Vec::new());
+    let (name, id) = layout.identity(rows[0]);
+    let groups = grouped(&entries, &guest, to)?;
+    let mut all = Vec::new();
     for pieces in groups.iter().flat_map(|pieces| pieces.chunks(PARTS_MAX)) {
         let id = if all.is_empty() { id.clone() } else { format!("{id}/part-{}", all.len() + 1) };
         all.push(ExternalReservation {
@@ -86,7 +88,8 @@ pub(super) fn read(
 fn grouped(entries: &[Entry], guest: &Guest, to: &Destination<'_>) -> Option<Vec<Vec<Piece>>> {
     const PERIOD: i32 = StayDates::NIGHTS_MAX;
     let start = entries.iter().min_by_key(|entry| (!takes_place(entry.status), entry.check_in))?.check_in;
-    let (mut groups, increment) = (BTreeMap::<_, Vec<Piece>>::new(), to.hotel.currency.rounding_increment());
+    let mut groups = BTreeMap::<_, Vec<Piece>>::new();
+    let increment = to.hotel.currency.rounding_increment();
     for entry in entries {
         let [first, last] =
             [entry.check_in.0, entry.check_out.0 - 1].map(|night| (night - start.0).div_euclid(PERIOD));
@@ -125,8 +128,8 @@ fn grouped(entries: &[Entry], guest: &Guest, to: &Destination<'_>) -> Option<Vec
                 guest_name: entry.name.clone().filter(|name| *name != guest.name),
             };
             let assumed = if entry.status == ExternalStatus::CheckedOut { stay.total } else { 0 };
-            let (paid, is_day_use) =
-                (paid.as_ref().map_or(assumed, |paid| paid[nth]), entry.details.is_day_use);
+            let paid = paid.as_ref().map_or(assumed, |paid| paid[nth]);
+            let is_day_use = entry.details.is_day_use;
             // A reservation that is checked in can have rooms that arrive later.
             let has_begun = || {
                 entries

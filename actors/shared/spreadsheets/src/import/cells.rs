@@ -125,7 +125,8 @@ impl Cells<'_> {
         written: &str,
         find: impl FnOnce(&str) -> Option<(T, String)>,
     ) -> Option<T> {
-        let (chosen, key) = (self.layout.chosen(column, written), format!("which-{column}"));
+        let chosen = self.layout.chosen(column, written);
+        let key = format!("which-{column}");
         let text = chosen.unwrap_or(written);
         if text.is_empty() {
             return self.missing(column);

@@ -182,7 +182,8 @@ impl<'a> Layout<'a> {
     }
 
     fn find_columns(&mut self) {
-        let (sheet, mut candidates) = (self.sheet, Vec::new());
+        let sheet = self.sheet;
+        let mut candidates = Vec::new();
         // `Zimmer` is also a plural, and Booking.com has no room numbers.
         let counts_rooms = vocabulary::exporter(&sheet.headings) == Some("Booking.com");
         for (position, heading) in sheet.headings.iter().enumerate() {
@@ -245,14 +246,16 @@ impl<'a> Layout<'a> {
     }
 
     fn find_bookings(&mut self) {
-        let (mut left_out, mut by_key, mut by_id) =
-            (self.sheet.titles.clone(), BTreeMap::new(), BTreeMap::new());
+        let mut left_out = self.sheet.titles.clone();
+        let mut by_key = BTreeMap::new();
+        let mut by_id = BTreeMap::new();
         for row in &self.sheet.rows {
             if self.heading("check_in").is_some() && self.is_decoration(row) {
                 left_out.push(row.0);
                 continue;
             }
-            let ((source, id), next) = (self.identity(row), self.bookings.len());
+            let (source, id) = self.identity(row);
+            let next = self.bookings.len();
             let index = match source {
                 _ if id.is_empty() => next,
                 Some(source) => *by_key.entry(booking_key(&source, &id)).or_insert(next),
@@ -298,7 +301,9 @@ impl<'a> Layout<'a> {
     /// The only order that the file allows. An order that is merely more likely is not taken.
     fn find_date_order(&mut self) -> Option<DateOrder> {
         // For each order: an arrival or departure, the length of a stay, or the date of a booking is possible only in this one.
-        let (mut proofs, mut open, mut matters) = ([[false; 2]; 3], None, false);
+        let mut proofs = [[false; 2]; 3];
+        let mut open = None;
+        let mut matters = false;
         for row in self.rows() {
             let texts =
                 ["check_in", "check_out", "last_night", "booked_on"].map(|column| self.text(row, column));
@@ -350,7 +355,9 @@ impl<'a> Layout<'a> {
 
     /// The mark of the other amounts, if there is one such as `1,200`.
     fn find_decimal_mark(&mut self) -> Option<DecimalMark> {
-        let (mut has_point, mut has_comma, mut open) = (false, false, None);
+        let mut has_point = false;
+        let mut has_comma = false;
+        let mut open = None;
         for (row, column) in
             self.rows().flat_map(|row| ["total", "paid", "balance", "commission"].map(|column| (row, column)))
         {

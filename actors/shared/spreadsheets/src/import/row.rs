@@ -44,7 +44,8 @@ pub(super) const fn takes_place(status: ExternalStatus) -> bool {
 
 /// Reads all cells even after an error, so that staff gets all questions at once.
 pub(super) fn read(cells: &mut Cells<'_>) -> Option<Entry> {
-    let (layout, currency) = (cells.layout, cells.to.hotel.currency);
+    let layout = cells.layout;
+    let currency = cells.to.hotel.currency;
     let is_skipped = |column, value: &str| layout.chosen(column, value) == Some(SKIP);
     let types = room_types(cells);
     if is_skipped("status", &cells.written("status"))
@@ -68,7 +69,8 @@ pub(super) fn read(cells: &mut Cells<'_>) -> Option<Entry> {
     if let Some(other) = cells.text("currency").filter(|unit| !values::is_unit(unit, currency)) {
         cells.fail::<()>("currency", "other-currency", &other);
     }
-    let (dates, status) = (dates(cells), cells.status());
+    let dates = dates(cells);
+    let status = cells.status();
     let is_free = !layout.is_own && status.is_some_and(|status| !takes_place(status));
     let total = match cells.text("total") {
         Some(_) => cells.amount("total"),
@@ -76,12 +78,17 @@ pub(super) fn read(cells: &mut Cells<'_>) -> Option<Entry> {
         None if is_free || cells.row.0 != cells.rows[0].0 => Some(0),
         None => cells.missing("total"),
     };
-    let (rooms, paid) = (rooms(cells, &types, total.unwrap_or(0)), paid(cells, total.unwrap_or(0), status));
-    let (name, country, details) = (name(cells), cells.country(), details(cells));
+    let rooms = rooms(cells, &types, total.unwrap_or(0));
+    let paid = paid(cells, total.unwrap_or(0), status);
+    let name = name(cells);
+    let country = cells.country();
+    let details = details(cells);
     let email =
         cells.detail("email", |text| check_email(text).is_ok().then(|| domain::email::readable(text)));
     let phone = cells.detail("phone", domain::phone::parse);
-    let ((check_in, check_out), mut status, today) = (dates?, status?, cells.to.today);
+    let (check_in, check_out) = dates?;
+    let mut status = status?;
+    let today = cells.to.today;
     // A portal does not learn of arrivals. The night audit would make no-shows of its past bookings.
     if !layout.is_own && status == ExternalStatus::Confirmed && check_in < today {
         status = if check_out < today { ExternalStatus::CheckedOut } else { ExternalStatus::CheckedIn };
@@ -123,7 +130,8 @@ fn room_types(cells: &Cells<'_>) -> Vec<String> {
             || values::room_type(cells.to.hotel, name).is_some()
             || cells.to.rooms.iter().any(|room| room.number == *name)
     };
-    let (names, count) = (list(&written), cells.text("rooms").and_then(|text| values::count(&text)));
+    let names = list(&written);
+    let count = cells.text("rooms").and_then(|text| values::count(&text));
     let is_list = names.len() > 1
         && !is_known(&written)
         && count.map_or_else(|| names.iter().all(is_known), |count| count as usize == names.len());
@@ -149,7 +157,8 @@ fn rooms(cells: &mut Cells<'_>, types: &[String], total: i64) -> Option<Vec<Book
     if count > 1 {
         cells.note("note-shared");
     }
-    let (equal, children) = (vec![1; count], children?);
+    let equal = vec![1; count];
+    let children = children?;
     let totals = allocate(total, &equal, cells.to.hotel.currency.rounding_increment());
     let adults = allocate(adults.into(), &equal, 1);
     let room = |nth: usize| {
@@ -212,7 +221,8 @@ fn name(cells: &mut Cells<'_>) -> Option<String> {
 }
 
 fn details(cells: &mut Cells<'_>) -> ExternalDetails {
-    let (to, layout) = (cells.to, cells.layout);
+    let to = cells.to;
+    let layout = cells.layout;
     let booked_at = cells.detail("booked_on", |text| {
         let noon = values::date(text, layout.date_order).ok()?.civil().at(12, 0, 0, 0);
         Some(Timestamp(to.zone.to_timestamp(noon).ok()?.as_millisecond()))

@@ -11,7 +11,8 @@ use crate::report::decimal;
 impl Files {
     /// The options, and one transaction with the balances before the first day.
     pub fn beancount_head(&mut self, opening: &[JournalPosting]) -> String {
-        let (title, currency) = (quoted(&self.hotel.name), self.books.currency);
+        let title = quoted(&self.hotel.name);
+        let currency = self.books.currency;
         let mut text = format!("option \"title\" {title}\noption \"operating_currency\" \"{currency}\"\n");
         if !opening.is_empty() {
             let _ = writeln!(text, "\n{} * \"balances brought forward\"", self.days.from.plus_days(-1));
@@ -44,8 +45,10 @@ impl Files {
         let names: BTreeMap<_, _> =
             self.accounts.values().map(|one| (&one.beancount_name, &one.name)).collect();
         // An assertion is checked at the start of its day.
-        let (before, after) = (self.days.from.plus_days(-1), self.days.to.plus_days(1));
-        let (mut text, currency) = (String::new(), self.books.currency);
+        let before = self.days.from.plus_days(-1);
+        let after = self.days.to.plus_days(1);
+        let mut text = String::new();
+        let currency = self.books.currency;
         for (account, name) in names {
             let balance = decimal(sums.get(account).copied().unwrap_or(0), self.digits);
             let _ = writeln!(text, "\n{before} open {account} {currency}\n  name: {}", quoted(name));
@@ -56,7 +59,8 @@ impl Files {
 
     fn write_postings(&mut self, text: &mut String, postings: &[JournalPosting]) {
         for posting in postings {
-            let (account, amount) = (self.account(posting), decimal(posting.amount, self.digits));
+            let account = self.account(posting);
+            let amount = decimal(posting.amount, self.digits);
             let _ = writeln!(text, "  {} {amount} {}", account.beancount_name, self.books.currency);
         }
     }

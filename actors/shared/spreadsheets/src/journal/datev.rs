@@ -84,7 +84,8 @@ impl Files {
 
     /// The fiscal year that has a date.
     pub fn fiscal_year(&self, date: Date) -> Nights {
-        let (date, month) = (date.civil(), self.hotel.accounting.fiscal_year_month.clamp(1, 12) as i8);
+        let date = date.civil();
+        let month = self.hotel.accounting.fiscal_year_month.clamp(1, 12) as i8;
         let year = date.year() - i16::from(date.month() < month);
         let first = |year| Date::from(civil::Date::new(year, month, 1).unwrap_or(civil::Date::MAX));
         Nights { from: first(year), to: first(year + 1).plus_days(-1) }
@@ -100,13 +101,15 @@ impl Files {
             Some((_, account)) => account.clone(),
             None => self.account(&JournalPosting { account: LedgerAccount::Guests, rate: None, amount: 0 }),
         };
-        let (kind, date) = (kind_title(GERMAN, entry.kind()), entry.date.civil());
+        let kind = kind_title(GERMAN, entry.kind());
+        let date = entry.date.civil();
         let voucher = match entry.origin {
             // An opening balance has no number in the cash book.
             Origin::CashBook(number) if number > 0 => number.to_string(),
             _ => booking_number(entry).unwrap_or_else(|| entry_id(self.hotel.id, entry)),
         };
-        let (currency, scale) = (self.books.currency, 10_i64.pow(2_u32.saturating_sub(self.digits)));
+        let currency = self.books.currency;
+        let scale = 10_i64.pow(2_u32.saturating_sub(self.digits));
         for (posting, account) in entry.postings.iter().zip(&accounts) {
             let Account { number, is_automatic, title } = &account.datev;
             if *number == contra.datev.number {

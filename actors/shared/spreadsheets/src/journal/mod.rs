@@ -124,8 +124,8 @@ impl Files {
 
     /// The name of a file with other days than the journal's.
     pub fn name_for(&self, Nights { from, to }: Nights, stem: &str, extension: &str) -> String {
-        let (stem, test) =
-            (crate::file_word(self.locale, stem), if self.books.is_test { "test-" } else { "" });
+        let stem = crate::file_word(self.locale, stem);
+        let test = if self.books.is_test { "test-" } else { "" };
         if to < from {
             format!("{test}{stem}-{}.{extension}", crate::file_word(self.locale, "empty"))
         } else {

@@ -21,7 +21,8 @@ impl Files {
 
     /// One line for each posting.
     pub fn csv_rows(&mut self, entries: &[JournalEntry]) -> Vec<u8> {
-        let (mut writer, currency) = (self.writer(), self.books.currency);
+        let mut writer = self.writer();
+        let currency = self.books.currency;
         for entry in entries {
             let own = [
                 entry.date.to_string(),
@@ -30,7 +31,8 @@ impl Files {
                 booking_number(entry).unwrap_or_default(),
             ];
             for posting in &entry.postings {
-                let (account, size) = (self.account(posting), self.amount(posting.amount.saturating_abs()));
+                let account = self.account(posting);
+                let size = self.amount(posting.amount.saturating_abs());
                 let (debit, credit) = if posting.amount < 0 { ("", &*size) } else { (&*size, "") };
                 let cells = own.iter().chain(&account.cells).map(String::as_str);
                 writer.write_record(cells.chain([debit, credit, currency.code()])).expect(IN_MEMORY);

@@ -20,7 +20,8 @@ const PAGE_FIGURES_MAX: usize = 4;
 pub fn csv(reader: Option<Locale>, comparison: &Comparison, subject: Subject) -> String {
     let locale = reader.map_or(Locale::DEFAULT, |reader| reader.among(&LANGUAGES));
     let has_comma = reader.is_some_and(|reader| language::decimal_separator(reader) == ',');
-    let (currency, is_for_script) = (comparison.books.currency, reader.is_none() && subject == Subject::Days);
+    let currency = comparison.books.currency;
+    let is_for_script = reader.is_none() && subject == Subject::Days;
     let say = |key: &str| if is_for_script { key.to_owned() } else { word(locale, key) };
     let (mut headings, rows): (Vec<String>, Vec<Row>) = if subject == Subject::Days {
         let row = |&(date, day): &ReportDay| {
@@ -51,7 +52,8 @@ pub fn csv(reader: Option<Locale>, comparison: &Comparison, subject: Subject) ->
     for line in [headings].into_iter().chain(rows.into_iter().map(line)) {
         writer.write_record(line).expect("each row has a cell for each heading");
     }
-    let (mark, bytes) = (reader.map_or("", |_| "\u{feff}"), writer.into_inner().unwrap_or_default());
+    let mark = reader.map_or("", |_| "\u{feff}");
+    let bytes = writer.into_inner().unwrap_or_default();
     format!("{mark}{}", String::from_utf8_lossy(&bytes))
 }
 
@@ -85,7 +87,8 @@ fn narrow(whole: &Table) -> Vec<Table> {
 
 /// The data of the PDF template `report`.
 pub fn document(locale: Locale, comparison: &Comparison, hotel: &Hotel, now: protocol::Timestamp) -> Value {
-    let (locale, days) = (locale.among(&LANGUAGES), &comparison.period.days);
+    let locale = locale.among(&LANGUAGES);
+    let days = &comparison.period.days;
     let row = |(name, figures): Row| {
         let texts = figures.iter().map(|figure| figure.text(locale, comparison.books.currency));
         json!({"name": name, "figures": texts.collect::<Vec<_>>()})

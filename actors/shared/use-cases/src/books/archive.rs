@@ -79,10 +79,12 @@ async fn write_journal(source: &mut Source, output: &mut Output) -> io::Result<(
 
 /// One DATEV batch for each fiscal year, or several if it has many rows.
 async fn write_batches(source: &mut Source, output: &mut Output) -> io::Result<()> {
-    let (Nights { mut from, to: last }, now) = (source.files.days, Timestamp::wall_clock());
+    let Nights { mut from, to: last } = source.files.days;
+    let now = Timestamp::wall_clock();
     loop {
         let to = last.min(source.files.fiscal_year(from).to);
-        let (mut batch, mut pages) = (Batch::default(), Pages::of(Nights { from, to }));
+        let mut batch = Batch::default();
+        let mut pages = Pages::of(Nights { from, to });
         while let Some(entries) = source.next(&mut pages).await.map_err(failed)? {
             for entry in &entries {
                 if batch.rows > FULL_BATCH_ROWS && batch.last_day < Some(entry.date) {
@@ -106,7 +108,8 @@ async fn write_batches(source: &mut Source, output: &mut Output) -> io::Result<(
 async fn write_cash_book(source: &Source, output: &mut Output) -> io::Result<()> {
     let files = &source.files;
     output.file(&files.name("cash-book", "csv"), &files.cash_head()).await?;
-    let (mut date, mut after) = (files.days.from, 0);
+    let mut date = files.days.from;
+    let mut after = 0;
     while date <= files.days.to {
         let request =
             GetCashDay { hotel: source.hotel, date: Some(date), after, limit: CASH_PAGE_MAX as u32 };
@@ -138,7 +141,10 @@ async fn write_invoices(
             files.name(invoice)
         )
     };
-    let (mut rows, mut kept, mut letterheads, mut before) = (Vec::new(), Vec::new(), BTreeMap::new(), None);
+    let mut rows = Vec::new();
+    let mut kept = Vec::new();
+    let mut letterheads = BTreeMap::new();
+    let mut before = None;
     loop {
         let page = list(source, Some(days.from), days.to, before, PAGE_INVOICES).await.map_err(failed)?;
         let Some(last) = page.last() else { break };

@@ -78,7 +78,8 @@ pub async fn journal(
         Format::Beancount => ("beancount", "text/plain; charset=utf-8"),
         Format::Datev => return datev(source).await,
     };
-    let (name, (mut output, receiver)) = (source.files.name("journal", extension), Output::new(None));
+    let name = source.files.name("journal", extension);
+    let (mut output, receiver) = Output::new(None);
     let task = tokio::spawn(async move {
         if format == Format::Csv {
             source.write_csv(&mut output).await
@@ -97,7 +98,8 @@ async fn datev(mut source: Source) -> Result<Download, Rejected> {
     if days.to > last {
         return Err(Rejected::Unfit(Unfit::FiscalYears(last)));
     }
-    let (mut batch, mut pages) = (Batch::default(), Pages::of(days));
+    let mut batch = Batch::default();
+    let mut pages = Pages::of(days);
     while let Some(entries) = source.next(&mut pages).await? {
         for entry in &entries {
             source.files.add_to_batch(&mut batch, entry);

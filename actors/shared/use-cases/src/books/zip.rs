@@ -18,9 +18,11 @@ struct Pipe(Sender<Vec<u8>>);
 impl Zip {
     /// All its files have this date.
     pub fn new(date: Date) -> Self {
-        let (date, (sender, written)) = (date.civil(), channel());
-        let (year, month, day) =
-            (date.year().unsigned_abs(), date.month().unsigned_abs(), date.day().unsigned_abs());
+        let date = date.civil();
+        let (sender, written) = channel();
+        let year = date.year().unsigned_abs();
+        let month = date.month().unsigned_abs();
+        let day = date.day().unsigned_abs();
         let options = SimpleFileOptions::default()
             .compression_method(CompressionMethod::Deflated)
             .compression_level(Some(1))

@@ -18,7 +18,8 @@ const SCALES: [JpegScale; 4] =
 
 /// The photo, whose sides are not reduced below the largest stored width.
 pub(super) fn decode(file: &[u8], width: u32, height: u32) -> Result<RgbImage, PhotoError> {
-    let (width, height) = (width as usize, height as usize);
+    let width = width as usize;
+    let height = height as usize;
     let [.., side_min] = PHOTO_WIDTHS.map(usize::from);
     let scale = SCALES
         .into_iter()
@@ -33,8 +34,8 @@ pub(super) fn decode(file: &[u8], width: u32, height: u32) -> Result<RgbImage, P
     let has_one_scan =
         info.sof.is_sequential_dct() && headers.and_then(components_of_scan) == Some(info.components);
     // Each sample takes two bytes. Several scans are collected at the full size.
-    let (sample_bytes, collected) =
-        (2 * usize::from(info.components), if has_one_scan { 0 } else { width * height });
+    let sample_bytes = 2 * usize::from(info.components);
+    let collected = if has_one_scan { 0 } else { width * height };
     if reduced.0 * reduced.1 * (sample_bytes + 3) + collected * sample_bytes > MEMORY_BYTES_MAX {
         return Err(PhotoError::TooManyDetails);
     }

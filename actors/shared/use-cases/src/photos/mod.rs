@@ -35,7 +35,8 @@ pub async fn add(
     call: &Call,
     upload: Upload,
 ) -> Result<Result<Photo, PhotoError>, Failure<Refusal>> {
-    let (Upload { hotel, file, alt_text, subject }, start) = (upload, Instant::now());
+    let Upload { hotel, file, alt_text, subject } = upload;
+    let start = Instant::now();
     let prepare = if subject == PhotoSubject::Logo { prepare::prepare_logo } else { prepare::prepare };
     let (photo, files) =
         match in_turn(hotel, call.meter.clone(), move || prepare(hotel, &file, alt_text)).await {
@@ -43,7 +44,8 @@ pub async fn add(
             Some(Err(error)) => return Ok(Err(error)),
             None => return Ok(Err(PhotoError::Damaged)),
         };
-    let (mut id, call) = (photo.id, Call { deadline: call.deadline + start.elapsed(), ..call.clone() });
+    let mut id = photo.id;
+    let call = Call { deadline: call.deadline + start.elapsed(), ..call.clone() };
     // A file that is shown elsewhere, such as the bathroom of another room type, becomes a second photo.
     let known = client.call(&call, ListPhotos { hotel }).await?;
     while known.iter().any(|other| other.id == id && other.subject != subject) {
@@ -77,7 +79,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_disconnect_does_not_let_a_second_photo_be_decoded() {
-        let ((begin, begun), (end, ended)) = (oneshot::channel(), oneshot::channel::<()>());
+        let (begin, begun) = oneshot::channel();
+        let (end, ended) = oneshot::channel::<()>();
         let upload = tokio::spawn(in_turn(HotelId(1), None, move || {
             begin.send(()).unwrap();
             ended.blocking_recv().is_ok()

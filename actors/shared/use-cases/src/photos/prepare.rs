@@ -76,7 +76,8 @@ pub(super) fn prepare(
     let mut image = upright;
     // The largest first: each smaller one is made of the one before.
     for (width, bytes_max) in widths.iter().zip(FILE_BYTES).rev() {
-        let (from_width, from_height) = (u64::from(image.width()), u64::from(image.height()));
+        let from_width = u64::from(image.width());
+        let from_height = u64::from(image.height());
         let scaled = (u64::from(*width) * from_height).div_ceil(from_width).max(1) as u32;
         if image.width() != u32::from(*width) {
             image = image.resize_exact((*width).into(), scaled, FilterType::CatmullRom);
@@ -103,7 +104,8 @@ pub(super) fn prepare_logo(
         image = image.resize(LOGO_SIZE.0, LOGO_SIZE.1, FilterType::CatmullRom);
     }
     let jpeg = jpeg(&image, FILE_BYTES[0], [LOGO_QUALITY].into_iter().chain(QUALITIES))?;
-    let (width, height) = (image.width() as u16, image.height() as u16);
+    let width = image.width() as u16;
+    let height = image.height() as u16;
     // The same file as a photo has another id.
     let id = PhotoId::of_file(hotel, &jpeg);
     let logo = Photo { id, alt_text, widths: vec![width], height, version: 1, subject: PhotoSubject::Logo };
@@ -152,7 +154,8 @@ fn read(file: &[u8], check_size: fn(u32, u32) -> Result<(), PhotoError>) -> Resu
     } else {
         DynamicImage::from_decoder(decoder).map_err(|_| PhotoError::Damaged)?
     };
-    let (width, height) = (image.width(), image.height());
+    let width = image.width();
+    let height = image.height();
     if width.min(height) > SIDE_MAX {
         let scaled = |side: u32| side * SIDE_MAX / width.min(height);
         image = image.thumbnail_exact(scaled(width), scaled(height));
@@ -173,7 +176,8 @@ fn in_srgb(image: &RgbImage, profile: &[u8]) -> Option<RgbImage> {
     let profile = ColorProfile::new_from_slice(profile)
         .ok()
         .filter(|profile| profile.color_space == DataColorSpace::Rgb)?;
-    let (srgb, options) = (ColorProfile::new_srgb(), TransformOptions::default());
+    let srgb = ColorProfile::new_srgb();
+    let options = TransformOptions::default();
     let transform = profile.create_transform_8bit(Layout::Rgb, &srgb, Layout::Rgb, options).ok()?;
     let mut converted = RgbImage::new(image.width(), image.height());
     transform.transform(image, &mut converted).ok()?;
