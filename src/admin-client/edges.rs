@@ -183,7 +183,8 @@ mod tests {
         let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let lives = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = |socket: &TcpListener| socket.local_addr().unwrap().to_string();
-        let (silent_at, lives_at) = (address(&silent), address(&lives));
+        let silent_at = address(&silent);
+        let lives_at = address(&lives);
         let serving = tokio::spawn(async move {
             let (mut socket, _) = lives.accept().await.unwrap();
             let _ = socket.read(&mut [0; 1024]).await;

@@ -105,7 +105,8 @@ impl<'a> RetryingClient<'a> {
             self.get::<serde::de::IgnoredAny>("/v1/properties?limit=1").await?;
             response = self.server.request(Method::GET, path).send().await?;
         }
-        let (status, bytes) = (response.status(), response.bytes().await?);
+        let status = response.status();
+        let bytes = response.bytes().await?;
         if status.is_success() { Ok(bytes.into()) } else { Err(crate::api_client::problem(status, &bytes)) }
     }
 

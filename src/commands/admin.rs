@@ -71,7 +71,8 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let credential = key.node_credential(&name, Timestamp::wall_clock());
     let server = ApiClient::of_own_server(&url, credential, &file).await?;
     let recovered = recover(&server).await?;
-    let (client_id, client_secret) = (text(&recovered, "client_id")?, text(&recovered, "client_secret")?);
+    let client_id = text(&recovered, "client_id")?;
+    let client_secret = text(&recovered, "client_secret")?;
     let administrator = AdminFile { url, client_id, client_secret, edges };
     write_private(&file, &serde_json::to_vec_pretty(&administrator)?)?;
     if json {

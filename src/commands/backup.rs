@@ -95,7 +95,8 @@ async fn list(source: &BackupSource, json: bool) -> anyhow::Result<()> {
 }
 
 async fn verify(source: &BackupSource, drill: bool) -> anyhow::Result<()> {
-    let (opened, scratch) = (source.open()?, tempfile::tempdir()?);
+    let opened = source.open()?;
+    let scratch = tempfile::tempdir()?;
     let fetched = opened.fetch(scratch.path()).await?;
     if !fetched.damaged.is_empty() {
         bail!("{}", fetched.damaged.join("; "));

@@ -83,7 +83,8 @@ impl BackupSource {
 impl OpenSource {
     /// The target of the scheduled backups of a data directory, whose server has this settings file.
     pub fn of_store(data: &Path, config: Option<&Path>, at: Option<Timestamp>) -> anyhow::Result<Self> {
-        let (file, key_file) = (data.join("cluster.key"), NamedTempFile::new()?);
+        let file = data.join("cluster.key");
+        let key_file = NamedTempFile::new()?;
         let key = ClusterKey::load(&file).context("the cluster key")?;
         std::fs::copy(file, &key_file)?;
         let settings = settings::load(config)?.with_stored(&settings::stored::load(data, &key).1)?;

@@ -31,7 +31,8 @@ pub struct Arguments {
 /// Runs the command. `hotel.jsonl` is written last, so that an export that was interrupted cannot be imported.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let Arguments { folder, hotel, json, target } = arguments;
-    let (mut server, base) = (RetryingClient::sign_in(&target).await?, format!("/v1/properties/{hotel}"));
+    let mut server = RetryingClient::sign_in(&target).await?;
+    let base = format!("/v1/properties/{hotel}");
     let property: Value = server.get(&base).await?;
     let audit: Value = server.get(&format!("{base}/night-audit")).await?;
     let today: domain::Date = text(&audit["date"]).parse().context("the hotel's date")?;
@@ -66,9 +67,11 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let path = format!("{base}/export/reservations?limit=100");
     let reservations = export.list("reservations.jsonl", &path, |record| Ok(rows.add(&record)?)).await?;
     rows.finish()?;
-    let (mut files, mut photos) = (Vec::new(), Vec::new());
+    let mut files = Vec::new();
+    let mut photos = Vec::new();
     let add_invoice = |invoice: Value| {
-        let (name, id) = (text(&invoice["number"]).replace('/', "-"), text(&invoice["id"]));
+        let name = text(&invoice["number"]).replace('/', "-");
+        let id = text(&invoice["id"]);
         for kind in ["pdf", "xml"].into_iter().filter(|kind| *kind == "pdf" || invoice["has_xml"] == true) {
             files.push((format!("invoices/{name}.{kind}"), format!("/v1/invoices/{id}/invoice.{kind}")));
         }

@@ -77,7 +77,8 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         }
         Arguments::Mail { payment: None, target, .. } => mail_all(&target.sign_in().await?).await?,
         Arguments::Refund { payment, target } => {
-            let (server, id) = (target.sign_in().await?, segment(&payment)?);
+            let server = target.sign_in().await?;
+            let id = segment(&payment)?;
             let finding: Value = server.get(&format!("/v1/findings/{id}")).await?;
             if finding["kind"] != "booking_lost" {
                 bail!("the finding of {payment} is not about a lost booking: nothing was refunded");
@@ -107,7 +108,8 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
 }
 
 async fn list(server: &ApiClient, affected: bool, open: bool) -> anyhow::Result<Vec<Value>> {
-    let (mut findings, mut from) = (Vec::new(), String::new());
+    let mut findings = Vec::new();
+    let mut from = String::new();
     loop {
         let path = format!("/v1/findings?guest_affected={affected}&open={open}&limit={PAGE}{from}");
         let page: Value = server.get(&path).await?;
@@ -170,7 +172,8 @@ fn money(money: &Value) -> String {
     match render::minor_digits(currency).unwrap_or(0) {
         0 => format!("{amount} {currency}"),
         digits => {
-            let (unit, width) = (10u64.pow(digits), digits as usize);
+            let unit = 10u64.pow(digits);
+            let width = digits as usize;
             format!("{}.{:0width$} {currency}", amount / unit, amount % unit)
         }
     }

@@ -114,7 +114,8 @@ pub async fn logout(arguments: Logout) -> anyhow::Result<()> {
         (None, _) => all,
     };
     let http = reqwest::Client::builder().timeout(TIMEOUT).build()?;
-    let (mut ended, mut not_revoked) = (Vec::new(), Vec::new());
+    let mut ended = Vec::new();
+    let mut not_revoked = Vec::new();
     for sign_in in chosen {
         let revoked = sign_in::revoke(&http, &sign_in).await;
         store.remove(&sign_in.url)?;

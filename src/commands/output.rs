@@ -54,7 +54,8 @@ pub fn table(head: &[&str], mut rows: Vec<Vec<String>>) -> String {
     ] {
         table.remove_style(between);
     }
-    let (mut shown, mut left_out) = (head, &head[..0]);
+    let mut shown = head;
+    let mut left_out = &head[..0];
     let terminal = Term::stdout();
     if terminal.is_term() {
         let width = terminal.size().1;

@@ -87,7 +87,8 @@ async fn erase(person: &str, now: bool, json: bool, target: &Target) -> anyhow::
 
 /// Waits until the nodes have rewritten their files. Returns those that cannot, with the reason.
 async fn vacuum(server: &mut RetryingClient<'_>) -> anyhow::Result<Vec<String>> {
-    let (spinner, begun) = (admin_client::progress::spinner("rewriting the stores"), Instant::now());
+    let spinner = admin_client::progress::spinner("rewriting the stores");
+    let begun = Instant::now();
     loop {
         let VacuumProgress { pending, mut postponed } =
             server.post_idempotent("/v1/cluster/vacuum", &json!({})).await?;

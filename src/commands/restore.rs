@@ -125,7 +125,8 @@ fn is_waiting_node(data: &Path) -> bool {
 }
 
 async fn restore(arguments: &Arguments, source: &OpenSource, is_waiting: bool) -> anyhow::Result<()> {
-    let (data, shards) = (&arguments.data, arguments.shards.iter().cloned().collect());
+    let data = &arguments.data;
+    let shards = arguments.shards.iter().cloned().collect();
     if !is_waiting {
         restore::check_is_empty(data)?;
     }
@@ -135,7 +136,8 @@ async fn restore(arguments: &Arguments, source: &OpenSource, is_waiting: bool) -
     let fetched = source.fetch(scratch.path()).await?;
     fetched.damaged.iter().for_each(|sentence| println!("warning: {sentence}, and was not used"));
     source.print_groups_behind(&fetched.source)?;
-    let (point, key) = (fetched.source.point, source.key_file.path());
+    let point = fetched.source.point;
+    let key = source.key_file.path();
     if is_waiting {
         let request = InitRequest {
             restore: Some(fetched.source),
@@ -154,10 +156,8 @@ async fn restore(arguments: &Arguments, source: &OpenSource, is_waiting: bool) -
             println!("{}", init::RESTORED_HINT);
         }
     } else {
-        let (restore, progress) = (
-            if arguments.nodes { restore::restore_nodes } else { restore::restore },
-            admin_client::progress::bar(0, "bytes"),
-        );
+        let restore = if arguments.nodes { restore::restore_nodes } else { restore::restore };
+        let progress = admin_client::progress::bar(0, "bytes");
         println!(
             "{}",
             tokio::task::block_in_place(|| restore(&fetched.source, key, data, &shards, &progress))?

@@ -54,8 +54,8 @@ pub(crate) fn write_placeholder(data: &Path, domain: &str) -> anyhow::Result<()>
     if files(data).validity().is_ok() {
         return Ok(());
     }
-    let (key, mut parameters) =
-        (rcgen::KeyPair::generate()?, rcgen::CertificateParams::new([domain.to_owned()])?);
+    let key = rcgen::KeyPair::generate()?;
+    let mut parameters = rcgen::CertificateParams::new([domain.to_owned()])?;
     parameters.not_after = parameters.not_before;
     write_private(
         &files(data).certificate,
@@ -79,8 +79,11 @@ pub(crate) struct Renewal {
 impl Renewal {
     /// Keeps this node's file current, and orders certificates while it is in charge. Never returns.
     pub async fn run(self) {
-        let (mut known, mut is_installed) = (None, false);
-        let (mut failure, mut backoff, mut next_order) = (None, BACKOFF_SECS.into_iter(), Instant::now());
+        let mut known = None;
+        let mut is_installed = false;
+        let mut failure = None;
+        let mut backoff = BACKOFF_SECS.into_iter();
+        let mut next_order = Instant::now();
         // Kept until it is stored: authorities limit the certificates of a name.
         let mut ordered = None;
         loop {
@@ -122,7 +125,8 @@ impl Renewal {
 
     /// Reserves ordering for this node, unless another has. The leader may change during an order, and must not order again.
     async fn lease(&self, duration: Duration) -> bool {
-        let (own, now) = (self.sealed.data.node_name(), Timestamp::wall_clock());
+        let own = self.sealed.data.node_name();
+        let now = Timestamp::wall_clock();
         let Ok((version, (holder, until))) = self.sealed.get::<Lease>(LEASE).await else { return false };
         let is_free = holder == own || until <= now;
         let lease: Lease = (own, now.plus_secs(duration.as_secs().cast_signed()));
@@ -229,8 +233,8 @@ impl Renewal {
     }
 
     async fn new_account(&self) -> anyhow::Result<Account> {
-        let (directory, contact) =
-            (&self.settings.directory, self.settings.email.as_ref().map(|email| format!("mailto:{email}")));
+        let directory = &self.settings.directory;
+        let contact = self.settings.email.as_ref().map(|email| format!("mailto:{email}"));
         let contact: Vec<&str> = contact.iter().map(String::as_str).collect();
         let new =
             NewAccount { contact: &contact, terms_of_service_agreed: true, only_return_existing: false };

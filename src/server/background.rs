@@ -18,16 +18,21 @@ impl Server {
     /// Starts effects, the comparison with the bank, retention and backups. A single node has checked its settings and its bank before;
     /// the node of a cluster does so now, because the groups that know them may be down.
     pub(crate) fn start_background(&self, checks_settings: bool) {
-        let (client, credentials) = (self.client.clone(), Arc::clone(&self.credentials));
+        let client = self.client.clone();
+        let credentials = Arc::clone(&self.credentials);
         let epoch = Arc::clone(&self.instance).watch(self.dependencies.reconcile_every);
         let health = reconciliation::watch(
             Arc::clone(&self.node),
             Arc::clone(&credentials),
             self.dependencies.reconcile_every,
         );
-        let (retention, backups) = (retention::run(self), backups::schedule::run(self));
-        let (reload, bank, node) = (self.reload.clone(), self.bank_choice(), Arc::clone(&self.node));
-        let (mut target_epochs, rollbacks) = (TargetEpochs::of(self), rollback::watch::run(self));
+        let retention = retention::run(self);
+        let backups = backups::schedule::run(self);
+        let reload = self.reload.clone();
+        let bank = self.bank_choice();
+        let node = Arc::clone(&self.node);
+        let mut target_epochs = TargetEpochs::of(self);
+        let rollbacks = rollback::watch::run(self);
         let task = tokio::spawn(async move {
             if checks_settings {
                 reload.confirmed().await;

@@ -115,7 +115,8 @@ impl Drop for Watch {
 }
 
 async fn watch(data: PathBuf) {
-    let (mut reported, mut checks) = (None, 0);
+    let mut reported = None;
+    let mut checks = 0;
     loop {
         let basis = clock::status().basis;
         if reported != Some(basis) {

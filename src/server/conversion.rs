@@ -55,7 +55,8 @@ pub fn convert(
     let file = scratch.path().join("archive");
     write_archive(single, &file)?;
 
-    let (before, shards) = (single.metadata().shards, settings.cluster_shards());
+    let before = single.metadata().shards;
+    let shards = settings.cluster_shards();
     let mut changed = shards.clone();
     changed.retain(|service, count| before.get(service) != Some(count));
     restore::restore(&file.into(), &single.path.join("cluster.key"), node, &changed, progress)?;

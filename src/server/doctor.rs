@@ -76,7 +76,8 @@ pub struct Patient {
 }
 
 pub(crate) fn mount(http: edge::Server, server: &Server) -> edge::Server {
-    let (key, failing) = (Some(server.data.key.clone()), FailingChecks::new());
+    let key = Some(server.data.key.clone());
+    let failing = FailingChecks::new();
     let patient = Patient {
         settings: server.settings.clone(),
         data: server.data.path.clone(),
@@ -85,11 +86,12 @@ pub(crate) fn mount(http: edge::Server, server: &Server) -> edge::Server {
         is_paused: false,
         bad_groups: BTreeMap::new(),
     };
-    let (verifier, node) = (Arc::clone(&server.verifier), Arc::clone(&server.node));
+    let verifier = Arc::clone(&server.verifier);
+    let node = Arc::clone(&server.node);
     let data = Arc::clone(&server.data);
     let respond = poem::endpoint::make(move |request: Request| {
-        let (mut patient, verifier) =
-            (Patient { failing: node.failing_checks(), ..patient.clone() }, Arc::clone(&verifier));
+        let mut patient = Patient { failing: node.failing_checks(), ..patient.clone() };
+        let verifier = Arc::clone(&verifier);
         patient.is_paused = node.status().iter().any(|replica| replica.effects_held);
         patient.bad_groups = groups::of_node(&node, &data);
         let view = Arc::clone(&node.cluster_view().borrow());
@@ -258,7 +260,8 @@ impl Patient {
     }
 
     async fn mail(&self) -> Outcome {
-        let (settings, page) = (&self.settings, self.page("mail"));
+        let settings = &self.settings;
+        let page = self.page("mail");
         if settings.mail.is_in_files() {
             return warning(
                 "emails are written to files, and reach no guest",
@@ -339,7 +342,8 @@ impl Patient {
                 );
             }
         };
-        let (address, is_off_site) = (&target.address, target.is_off_site);
+        let address = &target.address;
+        let is_off_site = target.is_off_site;
         let finding = match plan.is_some() {
             true => match tokio::time::timeout(TIMEOUT, self.read_backups(&target, key)).await {
                 Ok(Ok(point)) => Some(format!("{address} was read, and restores {}", readable(point))),
@@ -375,7 +379,8 @@ impl Patient {
 
     /// Decrypts what a restore would use, and returns its point.
     async fn read_backups(&self, target: &Target, key: &ClusterKey) -> anyhow::Result<Timestamp> {
-        let (scratch, progress) = (tempfile::tempdir_in(&self.data)?, indicatif::ProgressBar::hidden());
+        let scratch = tempfile::tempdir_in(&self.data)?;
+        let progress = indicatif::ProgressBar::hidden();
         let fetched = crate::backups::fetch::fetch(target, key, None, scratch.path(), &progress).await?;
         anyhow::ensure!(fetched.damaged.is_empty(), "{}", fetched.damaged.join("; "));
         Ok(fetched.source.point.unwrap_or_default())

@@ -83,7 +83,8 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
         // Only new bookings are refused, so that guests can still pay and the front desk works.
         .refuse_when(|| Channel::Api.is_overloaded(), &["/v1/reservations"])
         .refuse_when(|| Channel::Website.is_overloaded(), &["/checkout/book"]);
-    let (node, data) = (Arc::clone(&server.node), Arc::clone(&server.data));
+    let node = Arc::clone(&server.node);
+    let data = Arc::clone(&server.data);
     Ok(http.ready(move || std::future::ready(readiness(&node, &data))))
 }
 
@@ -217,7 +218,8 @@ fn connection_limits(limits: &Limits) -> edge::ConnectionLimits {
 /// Mounts the server for assistants, whose tools call the APIs.
 #[cfg(feature = "mcp")]
 fn mount_assistants(http: edge::Server, server: &Server) -> edge::Server {
-    let (apis, settings) = (&server.dependencies.apis, &server.settings);
+    let apis = &server.dependencies.apis;
+    let settings = &server.settings;
     mcp::mount(
         http,
         mcp::Settings {

@@ -42,7 +42,8 @@ pub fn name(mode: BankMode) -> &'static str {
 impl BankChoice {
     /// Safe to repeat. Fails with [`Unconfirmed`], or when a shard is not available.
     pub async fn adopt(&self) -> anyhow::Result<()> {
-        let (mode, stored) = (self.mode, self.every_shard(GetBankMode).await?);
+        let mode = self.mode;
+        let stored = self.every_shard(GetBankMode).await?;
         for before in stored.into_iter().flatten().filter(|before| *before != mode) {
             if before == BankMode::Live || self.replaces.as_deref() != Some(before.as_str()) {
                 bail!(Unconfirmed(self.preview(before).await?));

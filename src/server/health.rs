@@ -45,8 +45,9 @@ impl HealthChecks {
             }
         });
         if let Some(domain) = server.settings.http.domain.clone() {
-            let (node, sealed, settings) =
-                (Arc::clone(&server.node), server.reload.sealed.clone(), server.settings.acme.clone());
+            let node = Arc::clone(&server.node);
+            let sealed = server.reload.sealed.clone();
+            let settings = server.settings.acme.clone();
             tasks.spawn(crate::acme::Renewal { node, sealed, domain, settings }.run());
         }
         let certificates = [

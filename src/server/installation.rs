@@ -72,7 +72,8 @@ impl Installation {
 
     /// The values to store, and the settings that they would result in.
     async fn candidate(&self, table: Table, mut values: Values) -> Result<(Values, Settings), Rejection> {
-        let (name, (_, mut stored)) = (table.as_str(), self.stored().await.map_err(whole)?);
+        let name = table.as_str();
+        let (_, mut stored) = self.stored().await.map_err(whole)?;
         let before = stored.remove(name).unwrap_or_default();
         let is_moved = ADDRESSES
             .iter()
@@ -257,7 +258,8 @@ impl ui::installation::Installation for Installation {
 
     async fn state(&self, table: Table) -> Result<TableState, String> {
         let read = async {
-            let (name, (version, stored)) = (table.as_str(), self.stored().await?);
+            let name = table.as_str();
+            let (version, stored) = self.stored().await?;
             let settings = self.file.with_stored(&stored)?;
             let mut values = settings.values_of(name);
             values.extend(settings.site.written.clone().into_iter().filter(|_| table == Table::Site));
@@ -303,7 +305,8 @@ impl ui::installation::Installation for Installation {
         values: Values,
         trial: &TestMail,
     ) -> Result<Passed, Rejection> {
-        let (name, (mut values, settings)) = (table.as_str(), self.candidate(table, values).await?);
+        let name = table.as_str();
+        let (mut values, settings) = self.candidate(table, values).await?;
         let result = self.try_out(by, table, &settings, trial).await?;
         let (version, mut stored) = self.stored().await.map_err(whole)?;
         let busy = || rejection(Reason::Busy, None, "");

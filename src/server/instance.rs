@@ -109,7 +109,8 @@ impl Instance {
 
     /// Checks until it is aborted. One node of the cluster reads the bank at least once in `every`.
     pub(crate) async fn watch(self: Arc<Self>, every: Duration) {
-        let (mut has_news, mut paused_peers) = (false, 0);
+        let mut has_news = false;
+        let mut paused_peers = 0;
         loop {
             if self.data.metadata().instance.takes_over {
                 if let Err(error) = self.take_over().await {
@@ -243,7 +244,8 @@ impl Instance {
 
     /// The numbers of other nodes whose check fails and passes.
     fn peers(&self) -> (usize, usize) {
-        let (view, own) = (Arc::clone(&self.node.cluster_view().borrow()), self.data.node_name());
+        let view = Arc::clone(&self.node.cluster_view().borrow());
+        let own = self.data.node_name();
         let peers = view.nodes.iter().filter(|(name, seen)| seen.live && **name != own);
         let peers =
             peers.filter_map(|(_, seen)| seen.status.as_deref()).filter(|peer| !peer.replicas.is_empty());

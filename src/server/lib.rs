@@ -292,7 +292,8 @@ impl Server {
     /// Opens `auth` first: calls to the other services need its signing keys.
     async fn open_all(&self) -> anyhow::Result<()> {
         let shards = self.data.metadata().shards;
-        let (node, dependencies) = (&self.node, &self.dependencies);
+        let node = &self.node;
+        let dependencies = &self.dependencies;
         let (auth, others) =
             services::launchers(dependencies)?.into_iter().partition(|one| one.service() == "auth");
         single_node::host(node, &shards, auth).await?;
@@ -302,7 +303,8 @@ impl Server {
         }
         trust::set_up_client(&self.client, &self.data, &dependencies.apis.public_url, Vec::new()).await?;
         self.unless_stopped("auth", trust::fetch_keys(&self.client, &self.data, &self.verifier).await)?;
-        let (client, data) = (self.client.clone(), Arc::clone(&self.data));
+        let client = self.client.clone();
+        let data = Arc::clone(&self.data);
         tokio::spawn(trust::keep_fetching_keys(client, data, Arc::clone(&self.verifier)));
         single_node::host(node, &shards, others).await
     }

@@ -80,7 +80,8 @@ impl LocalCluster {
                 settings.http.metrics_listen.map(|address| offset(address, at)).transpose()?;
             let redirect_address = redirect.map(|address| offset(address, at)).transpose()?;
             let link = free_link(before.nodes.get(&name).map(|node| node.link), &mut taken)?;
-            let (data, certificates) = (dir.join(&name), dir.join("authority").join(&name));
+            let data = dir.join(&name);
+            let certificates = dir.join("authority").join(&name);
             anyhow::Ok(LocalNode { name, http, data, link, metrics_listen, redirect_address, certificates })
         });
         let nodes = nodes.collect::<Result<_, _>>()?;

@@ -32,7 +32,8 @@ pub fn load(data: &Path, key: &ClusterKey, verifier: &Verifier) {
 /// When the file cannot be written.
 pub async fn store(data: &Path, key: &ClusterKey, verifier: &Arc<Verifier>) -> anyhow::Result<()> {
     let bytes = serde_json::to_vec(&*verifier.operators())?;
-    let (file, sealed) = (data.join(FILE), key.wrap(PURPOSE, &bytes));
+    let file = data.join(FILE);
+    let sealed = key.wrap(PURPOSE, &bytes);
     let written = tokio::task::spawn_blocking(move || write_private(&file, sealed.as_bytes()));
     written.await.context("storing the operators")?
 }
@@ -46,7 +47,8 @@ mod tests {
 
     #[tokio::test]
     async fn operators_are_known_after_a_restart_and_the_file_does_not_show_them() {
-        let (data, key) = (tempfile::tempdir().unwrap(), ClusterKey::random());
+        let data = tempfile::tempdir().unwrap();
+        let key = ClusterKey::random();
         let verifier = Arc::new(Verifier::new("http://inn.example", &key));
         let secrets = vec![OperatorSecret { hash: [7; 32], until: None }];
         let scopes = vec!["cluster:manage".to_owned()];

@@ -307,11 +307,14 @@ mod tests {
     #[test]
     fn a_partial_restore_is_removed_and_never_started() {
         let dir = tempfile::tempdir().unwrap();
-        let (file, key_file, data) =
-            (dir.path().join("archive"), dir.path().join("key"), dir.path().join("data"));
+        let file = dir.path().join("archive");
+        let key_file = dir.path().join("key");
+        let data = dir.path().join("data");
         let key = ClusterKey::load_or_create(&key_file).unwrap();
         let made = DataDir::open(&dir.path().join("made"), &Settings::default()).unwrap();
-        let (groups, log_indexes, behind) = (vec!["auth/0".into()], BTreeMap::new(), Behind::new());
+        let groups = vec!["auth/0".into()];
+        let log_indexes = BTreeMap::new();
+        let behind = Behind::new();
         let head = Head { metadata: made.metadata(), groups, log_indexes, behind };
         let head = serde_json::to_vec(&head).unwrap();
         let mut archive = Vec::new();

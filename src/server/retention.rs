@@ -83,7 +83,8 @@ fn remove(folder: &Path, kept_days: u16, erasures: &[Erasure]) -> std::io::Resul
 
 /// Runs until it is aborted. The node that leads `users` applies the periods for the whole cluster.
 pub fn run(server: &Server) -> impl Future<Output = ()> + use<> {
-    let (files, node) = (MailFiles::of(server), Arc::clone(&server.node));
+    let files = MailFiles::of(server);
+    let node = Arc::clone(&server.node);
     let every = server.settings.retention.check_every.0.max(Duration::from_secs(1));
     async move {
         tokio::join!(

@@ -96,20 +96,23 @@ pub(crate) async fn apply(data: &DataDir, log: &Arc<NodeLog>) -> anyhow::Result<
 }
 
 async fn replace(data: &DataDir, log: &Arc<NodeLog>, group: &str) -> anyhow::Result<()> {
-    let (staged, kept) = (folder_of(&data.path, STAGED, group), folder_of(&data.path, DAMAGED, group));
+    let staged = folder_of(&data.path, STAGED, group);
+    let kept = folder_of(&data.path, DAMAGED, group);
     let point: Option<Timestamp> = serde_json::from_slice(&fs::read(staged.join(POINT_FILE))?)?;
     let rollback = Rollback { point, at: Some(Timestamp::wall_clock()), is_followed_up: false };
     data.update_metadata(|metadata| {
         metadata.rollbacks.insert(group.to_owned(), rollback);
     })?;
-    let (restored, own) = (store_of(&staged, group), store_of(&data.path, group));
+    let restored = store_of(&staged, group);
+    let own = store_of(&data.path, group);
     if restored.exists() {
         if own.exists() {
             move_over(&own, &kept)?;
         }
         move_over(&restored, &own)?;
     }
-    let (name, (done, dropped)) = (Arc::from(group), tokio::sync::oneshot::channel());
+    let name = Arc::from(group);
+    let (done, dropped) = tokio::sync::oneshot::channel();
     log.submit(&name, Record::Drop, Some(Box::new(move |result| drop(done.send(result)))));
     dropped.await??;
     // In a cluster, `auberge cluster recover` begins the new log, and fences the other replicas.
@@ -117,7 +120,8 @@ async fn replace(data: &DataDir, log: &Arc<NodeLog>, group: &str) -> anyhow::Res
         replica::give_up_replica(&data.path, group)?;
     } else {
         let state: Arc<dyn State> = Arc::new(open_store(&data.path, group)?);
-        let (member, first) = (consensus::RaftNode::default(), group::engine::Entry::skip_rows());
+        let member = consensus::RaftNode::default();
+        let first = group::engine::Entry::skip_rows();
         let recovered = consensus::recover_as_sole_voter(&name, 1, member, log, &state, &first).await;
         recovered.map_err(|error| anyhow!("{error}"))?;
     }

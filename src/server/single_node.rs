@@ -18,7 +18,8 @@ pub async fn host(
         let service = launcher.service();
         let shards = shards[service];
         for shard in 0..shards {
-            let (node, launcher) = (Arc::clone(node), launcher.clone());
+            let node = Arc::clone(node);
+            let launcher = launcher.clone();
             opening.spawn(async move {
                 match node.host(shard, shards, launcher).await {
                     Err(HostError::Store { group, fault: fault @ store::Fault::Corrupt(_) }) => {

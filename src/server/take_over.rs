@@ -128,7 +128,8 @@ fn location(data: &Path) -> std::io::Result<String> {
     let machine = std::fs::read("/etc/machine-id").unwrap_or_default();
     let created =
         std::fs::metadata(data)?.created().ok().and_then(|at| at.duration_since(std::time::UNIX_EPOCH).ok());
-    let (path, created) = (data.canonicalize()?, created.unwrap_or_default().as_nanos().to_be_bytes());
+    let path = data.canonicalize()?;
+    let created = created.unwrap_or_default().as_nanos().to_be_bytes();
     Ok(format!("{:032x}", codec::hash128(&[&machine, path.as_os_str().as_encoded_bytes(), &created])))
 }
 

@@ -101,7 +101,8 @@ impl HttpClient for Client {
         let http = self.http.clone();
         let sent = self.runtime.spawn(async move {
             let response = http.execute(request.try_into()?).await?;
-            let (status, body) = (response.status(), response.bytes().await?);
+            let status = response.status();
+            let body = response.bytes().await?;
             Ok(Response::builder().status(status).body(body)?)
         });
         sent.await?

@@ -42,7 +42,8 @@ pub async fn fetch_keys(client: &Client, data: &DataDir, verifier: &Verifier) ->
 /// Operators are stored, so that this node verifies them after a restart too.
 pub async fn keep_fetching_keys(client: Client, data: Arc<DataDir>, verifier: Arc<Verifier>) {
     let name = data.node_name();
-    let (mut failing, mut to_store) = (false, !verifier.operators().is_empty());
+    let mut failing = false;
+    let mut to_store = !verifier.operators().is_empty();
     loop {
         match auth::refresh_verifier(&client, &data.key, &name, &verifier).await {
             Ok(changed) => {
@@ -77,7 +78,8 @@ pub async fn set_up_client(
     url: &str,
     edges: Vec<String>,
 ) -> anyhow::Result<()> {
-    let (file, metadata) = (data.path.join("admin.json"), data.metadata());
+    let file = data.path.join("admin.json");
+    let metadata = data.metadata();
     if metadata.set_up {
         // No backup has the file. The earlier client stays valid, for those who have kept a copy.
         if metadata.sessions_to_end && !file.exists() {

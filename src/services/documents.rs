@@ -79,7 +79,8 @@ impl ui::Documents for ReservationDocuments {
     }
 
     fn invoice_files(&self) -> Arc<dyn ui::InvoiceFiles> {
-        let (client, credentials) = (self.client.clone(), Arc::clone(&self.credentials));
+        let client = self.client.clone();
+        let credentials = Arc::clone(&self.credentials);
         Arc::new(reservations_api::InvoiceWriter { client, credentials })
     }
 

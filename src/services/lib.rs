@@ -179,7 +179,8 @@ pub fn register_all(
 
     #[cfg(feature = "auth")]
     {
-        let (key, issuer) = (apis.key.clone(), apis.public_url.clone());
+        let key = apis.key.clone();
+        let issuer = apis.public_url.clone();
         let effects = Arc::new(auth::AuthEffects::new(apis.key.clone()));
         registry.register(move || auth::Auth::new(key.clone(), issuer.clone()), effects);
     }

@@ -101,7 +101,8 @@ impl NodeClient for Tasks {
             let profile = NodeProfile { unconnected: unconnected(&board.nodes, name), ..profile(status) };
             // A node that is about to stop counts as down: it must take no new replicas.
             let live = seen.live && !status.leaving;
-            let (cpu_micros, has_clock_problem) = (status.cpu_micros, status.clock_problem.is_some());
+            let cpu_micros = status.cpu_micros;
+            let has_clock_problem = status.clock_problem.is_some();
             Some((name.clone(), ObservedNode { profile, live, cpu_micros, has_clock_problem, replicas }))
         });
         Observed { nodes: seen.collect() }
@@ -145,7 +146,8 @@ impl NodeClient for Tasks {
         from: &'a BTreeSet<u64>,
         to: &'a BTreeSet<u64>,
     ) -> BoxFuture<'a, Result<(), NodeError>> {
-        let (from, ids) = (from.clone(), to.clone());
+        let from = from.clone();
+        let ids = to.clone();
         Box::pin(self.run_on_leader(group, Task::ChangeVoters { group: group.to_owned(), from, ids }))
     }
 

@@ -74,12 +74,10 @@ mod tests {
         assert_eq!(hashed("192.0.2.7"), hashed("::ffff:192.0.2.7"));
         assert_ne!(hashed("192.0.2.7"), hashed("192.0.2.8"));
         assert_eq!(hashed("192.0.2.7").network, None);
-        let (one, same_64, same_48, other) = (
-            hashed("2001:db8:0:1::1"),
-            hashed("2001:db8:0:1:2::9"),
-            hashed("2001:db8:0:2::1"),
-            hashed("2001:db8:1::1"),
-        );
+        let one = hashed("2001:db8:0:1::1");
+        let same_64 = hashed("2001:db8:0:1:2::9");
+        let same_48 = hashed("2001:db8:0:2::1");
+        let other = hashed("2001:db8:1::1");
         assert_eq!(one, same_64);
         assert_ne!(one.address, same_48.address);
         assert_eq!(one.network, same_48.network);

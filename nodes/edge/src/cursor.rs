@@ -321,7 +321,8 @@ mod tests {
 
     #[test]
     fn a_cursor_is_valid_for_its_list_only() {
-        let (cursors, list) = (Cursors::random(), ("listHotels", Some("city"), 3u8));
+        let cursors = Cursors::random();
+        let list = ("listHotels", Some("city"), 3u8);
         let cursor = cursors.encode(&list, &("b", u128::MAX));
         let sent: Cursor = cursor.to_string().parse().unwrap();
         let decode =
@@ -350,7 +351,8 @@ mod tests {
 
     #[test]
     fn a_page_has_a_next_cursor_only_if_items_remain() {
-        let (cursors, limit) = (Cursors::random(), Limit(2));
+        let cursors = Cursors::random();
+        let limit = Limit(2);
         let page = cursors.page(vec![1u8, 2, 3], limit, &"q", |last| *last);
         assert_eq!(page.items, [1, 2]);
         assert_eq!(cursors.decode::<u8>(&"q", page.next_cursor).unwrap(), Some(2));

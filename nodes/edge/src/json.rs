@@ -19,7 +19,8 @@ pub fn parse_json(bytes: &[u8]) -> Result<(Value, Vec<FieldError>), serde_json::
     // Files from Windows begin with a byte-order mark, which parsers may ignore (RFC 8259, 8.1).
     let bytes = bytes.strip_prefix(crate::text_file::UTF8_MARK).unwrap_or(bytes);
     let mut deserializer = serde_json::Deserializer::from_slice(bytes);
-    let (mut pointer, mut repeated) = (String::new(), Vec::new());
+    let mut pointer = String::new();
+    let mut repeated = Vec::new();
     let value = Element { pointer: &mut pointer, repeated: &mut repeated }.deserialize(&mut deserializer)?;
     deserializer.end()?;
     Ok((value, repeated))

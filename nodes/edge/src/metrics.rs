@@ -153,7 +153,8 @@ impl RouteMetrics {
             Method::OPTIONS => "OPTIONS",
             _ => "other",
         };
-        let (route, status) = (self.template.to_string(), status.as_str().to_owned());
+        let route = self.template.to_string();
+        let status = status.as_str().to_owned();
         Series {
             requests: metrics::counter!("auberge_http_requests_total", "method" => method, "route" => route.clone(), "status" => status),
             duration: metrics::histogram!("auberge_http_request_seconds", "method" => method, "route" => route),

@@ -152,7 +152,8 @@ mod tests {
         let cursors = Cursors::random();
         for items in ["", "a", "ab", "dcbae", "aaaaa"] {
             assert_eq!(page(&cursors, items, None, None), Some(Page::single(items.chars().collect())));
-            let (mut read, mut cursor) = (String::new(), None);
+            let mut read = String::new();
+            let mut cursor = None;
             for _ in 0..items.len().div_ceil(2).max(1) {
                 let page = page(&cursors, items, Some("2"), cursor).unwrap();
                 read.extend(page.items);

@@ -103,7 +103,8 @@ pub(crate) fn parse<T: ParseFromJSON>(bytes: &[u8], nulls: Nulls) -> Result<T, A
 }
 
 fn malformed(error: serde_json::Error) -> ApiError {
-    let (line, column) = (error.line(), error.column());
+    let line = error.line();
+    let column = error.column();
     match error.classify() {
         serde_json::error::Category::Eof => ApiError::bad_request("The body is truncated JSON."),
         _ => ApiError::bad_request(format!("The body is not valid JSON at line {line}, column {column}.")),

@@ -134,7 +134,10 @@ impl Problem {
 
     /// A problem of this type without details.
     pub fn new(kind: &'static ProblemType) -> Self {
-        let (detail, instance, errors, more) = (None, None, Vec::new(), Map::new());
+        let detail = None;
+        let instance = None;
+        let errors = Vec::new();
+        let more = Map::new();
         Self { kind, status: kind.status, detail, instance, errors, more, retry_after_secs: None }
     }
 

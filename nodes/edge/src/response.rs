@@ -183,8 +183,10 @@ impl IntoResponse for NoContent {
 
 impl ApiResponse for NoContent {
     fn meta() -> MetaResponses {
-        let (status, status_range) = (Some(204), None);
-        let (content, headers) = (Vec::new(), Vec::new());
+        let status = Some(204);
+        let status_range = None;
+        let content = Vec::new();
+        let headers = Vec::new();
         MetaResponses {
             responses: vec![MetaResponse { description: "Success", status, status_range, content, headers }],
         }

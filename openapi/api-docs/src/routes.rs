@@ -19,7 +19,8 @@ use crate::site::{Page, Site, renderer};
 pub fn mount(server: edge::Server) -> Result<edge::Server, RenderError> {
     let (files, urls) = assets();
     let renderer = renderer(&urls)?;
-    let (documents, kinds) = (server.documents().clone(), server.problem_types().to_vec());
+    let documents = server.documents().clone();
+    let kinds = server.problem_types().to_vec();
     let reference = Arc::new(Reference {
         renderer,
         // Most processes are never asked for the pages.

@@ -75,7 +75,8 @@ impl Index {
 impl Entry {
     /// How far the entry is from the query; none if it lacks one of the words.
     fn distance(&self, words: &[&str]) -> Option<usize> {
-        let (title, detail) = (self.title.to_lowercase(), self.detail.to_lowercase());
+        let title = self.title.to_lowercase();
+        let detail = self.detail.to_lowercase();
         let of_word = |word: &&str| {
             let places = [
                 (0, title == **word),

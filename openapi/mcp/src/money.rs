@@ -14,8 +14,10 @@ impl Money {
     pub fn text(&self) -> String {
         let digits = render::minor_digits(&self.currency).unwrap_or(0);
         let unit = 10u64.pow(digits);
-        let (sign, amount) = (if self.amount < 0 { "-" } else { "" }, self.amount.unsigned_abs());
-        let (whole, minor) = (amount / unit, amount % unit);
+        let sign = if self.amount < 0 { "-" } else { "" };
+        let amount = self.amount.unsigned_abs();
+        let whole = amount / unit;
+        let minor = amount % unit;
         let minor =
             if digits == 0 { String::new() } else { format!(".{minor:0width$}", width = digits as usize) };
         format!("{sign}{whole}{minor} {}", self.currency)

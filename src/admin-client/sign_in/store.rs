@@ -53,7 +53,8 @@ impl StoredSignIn {
         scope: &str,
     ) -> Self {
         let expires_at = now_secs().saturating_add(expires_in);
-        let (url, scope) = (url.to_owned(), scope.to_owned());
+        let url = url.to_owned();
+        let scope = scope.to_owned();
         Self { format: FORMAT, url, access_token, expires_at, refresh_token, scope }
     }
 

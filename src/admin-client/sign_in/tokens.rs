@@ -50,7 +50,8 @@ pub async fn fresh(
     if valid(&sign_in) {
         return Ok(Token::Valid(sign_in.access_token));
     }
-    let (locking, url) = (store.clone(), sign_in.url.clone());
+    let locking = store.clone();
+    let url = sign_in.url.clone();
     let lock = tokio::task::spawn_blocking(move || locking.lock(&url)).await?;
     let _lock = lock.context("locking the stored sign-in")?;
     // Another process may have refreshed or removed it meanwhile.

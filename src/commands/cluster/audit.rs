@@ -29,7 +29,8 @@ pub struct Audit {
 /// When the directory is unavailable.
 pub async fn run(arguments: Audit) -> anyhow::Result<()> {
     let mut client = RetryingClient::with_access(&arguments.access).await?;
-    let (mut entries, mut cursor) = (Vec::new(), None::<String>);
+    let mut entries = Vec::new();
+    let mut cursor = None::<String>;
     let mut left = arguments.limit;
     while left > 0 {
         let from = cursor.map(|cursor| format!("&cursor={cursor}")).unwrap_or_default();

@@ -56,8 +56,10 @@ pub fn run(arguments: Convert) -> anyhow::Result<()> {
     let shards = conversion::convert(&single, &data, &settings, &admin_client::progress::bar(0, "bytes"))?;
 
     let except = if has_sandbox { ", except its folder `bank`" } else { "" };
-    let (from, config, data, authority) =
-        (from.display(), config.display(), data.display(), authority.display());
+    let from = from.display();
+    let config = config.display();
+    let data = data.display();
+    let authority = authority.display();
     println!(
         "{data} is the first node of the cluster {}, with {} shards of reservations. Next:",
         settings.cluster.name, shards["reservations"]

@@ -82,7 +82,8 @@ pub async fn until_emptied(
     let mut reported = Instant::now();
     let mut changes = Changes::default();
     let leaves = |one: &MoveResponse| one.leave.iter().any(|leaves| leaves == node);
-    let (mut stall, mut held) = (Stall::default(), (0, 0, Instant::now()));
+    let mut stall = Stall::default();
+    let mut held = (0, 0, Instant::now());
     let following = async {
         let mut all = by_id(begun.moves);
         let mut now: NodeResponse = get_node(client, node).await?;
@@ -242,7 +243,8 @@ async fn moves_while(
     filter: &str,
     is_wanted: impl Fn(&MoveResponse) -> bool,
 ) -> anyhow::Result<Vec<MoveResponse>> {
-    let (mut moves, mut from) = (Vec::new(), String::new());
+    let mut moves = Vec::new();
+    let mut from = String::new();
     loop {
         let page: Page<MoveResponse> =
             client.get(&format!("/v1/cluster/moves?{filter}limit=100{from}")).await?;

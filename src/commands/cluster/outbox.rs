@@ -53,7 +53,9 @@ impl Kind {
 pub async fn run(arguments: Outbox) -> anyhow::Result<()> {
     let mut client = RetryingClient::with_access(&arguments.access).await?;
     let kind = arguments.kind.map(|kind| format!("&kind={}", kind.of_row().as_str())).unwrap_or_default();
-    let (mut rows, mut from, mut left) = (Vec::new(), String::new(), arguments.limit);
+    let mut rows = Vec::new();
+    let mut from = String::new();
+    let mut left = arguments.limit;
     while left > 0 {
         let path = format!("/v1/cluster/outbox?limit={}{kind}{from}", left.min(PAGE_MAX));
         let page: Page<OutboxRowResponse> = client.get(&path).await?;

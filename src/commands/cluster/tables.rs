@@ -34,7 +34,8 @@ pub fn cluster(cluster: &ClusterResponse, options: &str) -> String {
         };
         let _ = writeln!(text, "Last good backup: {age}, by {} to {}{place}", backup.node, backup.target);
         if let Some((from, until)) = backup.lost_from.zip(backup.lost_until) {
-            let (from, until) = (readable(from.0), readable(until.0));
+            let from = readable(from.0);
+            let until = readable(until.0);
             let _ = writeln!(
                 text,
                 "Restored: changes from {from} to {until} were lost; see `auberge findings list`"

@@ -43,15 +43,20 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let names = ["hotel", "calendar-past", "calendar", "rooms", "feeds", "photos", "record-originals"];
     let [hotel, past, future, rooms, feeds, photos, records] =
         names.map(|name| lines(&folder, &format!("{name}.jsonl")));
-    let (hotel, calendars, rooms, feeds, photos, records) =
-        (hotel?, [past?, future?], rooms?, feeds?, photos?, records?);
-    let (mut invoices, reviews) =
-        (lines(&folder, "invoice-originals.jsonl")?, lines(&folder, "reviews.jsonl")?);
+    let hotel = hotel?;
+    let calendars = [past?, future?];
+    let rooms = rooms?;
+    let feeds = feeds?;
+    let photos = photos?;
+    let records = records?;
+    let mut invoices = lines(&folder, "invoice-originals.jsonl")?;
+    let reviews = lines(&folder, "reviews.jsonl")?;
     invoices.reverse();
     let object = |name: &str| {
         serde_json::from_str::<Value>(&read(&folder, name)?).with_context(|| format!("reading {name}"))
     };
-    let (old, staff) = (object("property.json")?, object("staff.json")?);
+    let old = object("property.json")?;
+    let staff = object("staff.json")?;
     let mut server = RetryingClient::sign_in(&target).await?;
     let imported: Value = server.post_idempotent("/v1/properties/import", &hotel).await?;
     let Some(id) =
@@ -76,7 +81,8 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     for kind in ["company", "guest", "block"] {
         import.originals("records", kind, &of_kind(kind), RECORDS).await.context(unfinished)?;
     }
-    let (reservations, invoices) = (of_kind("reservation"), Vec::from_iter(&invoices));
+    let reservations = of_kind("reservation");
+    let invoices = Vec::from_iter(&invoices);
     let created =
         import.originals("records", "reservation", &reservations, RECORDS).await.context(unfinished)?;
     import.originals("invoices", "invoice", &invoices, INVOICES).await.context(unfinished)?;
@@ -135,7 +141,8 @@ impl Import<'_> {
         count: usize,
     ) -> anyhow::Result<u64> {
         let progress = admin_client::progress::bar(all.len() as u64, "imported");
-        let (mut sent, mut created) = (0, 0);
+        let mut sent = 0;
+        let mut created = 0;
         while sent < all.len() {
             let mut bytes = 0;
             let fitting = all[sent..].iter().take(count).take_while(|item| {
@@ -156,8 +163,8 @@ impl Import<'_> {
     /// Publishes the reviews that were published, with their answers. They have come with their reservations, and may be on their way to search.
     async fn reviews(&mut self, reviews: &[Value]) -> anyhow::Result<()> {
         for review in reviews {
-            let (path, begun) =
-                (format!("/v1/reviews/{}", review["id"].as_str().unwrap_or_default()), Instant::now());
+            let path = format!("/v1/reviews/{}", review["id"].as_str().unwrap_or_default());
+            let begun = Instant::now();
             while let Err(error) =
                 self.server.post_idempotent::<Value>(&format!("{path}/publish"), &Value::Null).await
             {

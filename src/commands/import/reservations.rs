@@ -182,7 +182,8 @@ async fn import(arguments: &Arguments, sheet: &Sheet, guess: Option<String>) -> 
 
 /// The rows of each request. Those of a booking stay together.
 fn parts<'a>(layout: &Layout<'a>) -> Vec<Vec<&'a Row>> {
-    let (mut parts, mut bytes) = (Vec::<Vec<&Row>>::new(), 0);
+    let mut parts = Vec::<Vec<&Row>>::new();
+    let mut bytes = 0;
     for rows in &layout.bookings {
         match parts.last_mut().filter(|part| part.len() < ROWS && bytes < BYTES) {
             Some(part) => part.extend(rows),

@@ -134,7 +134,8 @@ async fn single_node(arguments: Arguments, settings: Settings) -> anyhow::Result
 const CERTIFICATE_MAX: Duration = Duration::from_secs(30);
 
 async fn announce(server: &Server, begun: Instant) {
-    let (data, url) = (&server.data, &server.dependencies.apis.public_url);
+    let data = &server.data;
+    let url = &server.dependencies.apis.public_url;
     let problem = || server.node.failing_checks().remove(&replica::HealthCheck::Certificate);
     let is_awaited =
         || server.settings.http.domain.is_some() && server::acme::files(&data.path).check().is_err();

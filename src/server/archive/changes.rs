@@ -47,7 +47,8 @@ pub(crate) fn write(head: &Head, cut: &Cut, key: &ClusterKey, to: &mut dyn Write
     if head.from.lineage != head.to.lineage || !head.from.positions.keys().eq(head.to.positions.keys()) {
         return Ok(false);
     }
-    let (runtime, mut sealer) = (tokio::runtime::Handle::current(), Sealer::begin(key, to)?);
+    let runtime = tokio::runtime::Handle::current();
+    let mut sealer = Sealer::begin(key, to)?;
     archive::write_head(&mut sealer, head)?;
     for (number, (group, end)) in (0u32..).zip(&head.to.positions) {
         let mut position = head.from.positions[group];
@@ -78,7 +79,8 @@ impl<'a> Reader<'a> {
         if self.opened.fill_buf()?.is_empty() {
             return Ok(None);
         }
-        let (mut number, mut length) = ([0; 4], [0; 4]);
+        let mut number = [0; 4];
+        let mut length = [0; 4];
         self.opened.read_exact(&mut number)?;
         self.opened.read_exact(&mut length)?;
         let group = self

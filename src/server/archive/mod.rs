@@ -106,7 +106,8 @@ pub fn write(
 ) -> anyhow::Result<()> {
     let runtime = tokio::runtime::Handle::current();
     let mut sealer = Sealer::begin(key, to)?;
-    let (mut log_indexes, mut behind) = (moment.groups(), Behind::new());
+    let mut log_indexes = moment.groups();
+    let mut behind = Behind::new();
     for group in groups_of(&metadata.shards) {
         log_indexes.entry(group.clone()).or_insert_with(|| {
             let OmittedGroup { index, until, .. } = omitted.entry(group.clone()).or_default();
@@ -126,7 +127,8 @@ pub fn write(
             };
             continue;
         }
-        let (mut at, begun) = (0, Instant::now());
+        let mut at = 0;
+        let begun = Instant::now();
         loop {
             let part = runtime.block_on(moment.read(group, at))?;
             if part.is_empty() {

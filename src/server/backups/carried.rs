@@ -23,7 +23,8 @@ pub(super) async fn restore(
     point: &Point,
     from: Option<Timestamp>,
 ) -> anyhow::Result<(Omitted, Option<TempDir>)> {
-    let (mut states, mut scratch) = (BTreeMap::new(), None);
+    let mut states = BTreeMap::new();
+    let mut scratch = None;
     if !point.behind.is_empty() && (from.is_some() || target.catalogue().await?.plan(None).is_some()) {
         let folder = scratch.insert(restore::scratch_in(&data.path)?).path().to_owned();
         let source = fetch(target, &data.key, from, &folder, &ProgressBar::hidden()).await?.source;

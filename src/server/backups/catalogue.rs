@@ -144,7 +144,8 @@ impl Catalogue {
                 reached.entry(object.rank()).or_insert(*object);
             }
         }
-        let (mut last, mut changes) = (*reached.values().next_back()?, Vec::new());
+        let mut last = *reached.values().next_back()?;
+        let mut changes = Vec::new();
         while let Some(after) = last.after {
             changes.push(last);
             last = reached[&(last.epoch, after)];
@@ -186,7 +187,8 @@ mod tests {
 
     /// In hours: `(None, at)` is a full backup.
     fn object((after, at): (Option<i64>, i64)) -> Object {
-        let (at, after) = (Timestamp(at * HOUR), after.map(|after| Timestamp(after * HOUR)));
+        let at = Timestamp(at * HOUR);
+        let after = after.map(|after| Timestamp(after * HOUR));
         Object { epoch: Timestamp(0), at, after, bytes: 9, checksum: 7 }
     }
 

@@ -38,7 +38,8 @@ impl TargetEpochs {
     /// Never returns, unless backups are turned off.
     pub async fn watch(mut self) {
         let every = self.settings.ship_every.0.min(COMPARE_EVERY_MAX);
-        let (mut own, mut compared_at) = (None, Instant::now());
+        let mut own = None;
+        let mut compared_at = Instant::now();
         while self.settings.enabled {
             let epoch = self.data.metadata().instance.epoch;
             if epoch != own || compared_at.elapsed() >= every {

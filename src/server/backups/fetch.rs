@@ -64,7 +64,8 @@ pub async fn fetch(
         }
         progress.inc_length(missing.iter().map(|object| object.bytes).sum());
         let downloads = futures::stream::iter(missing).map(|object| {
-            let (path, key) = (file(&object), key.clone());
+            let path = file(&object);
+            let key = key.clone();
             async move {
                 let is_intact = target
                     .download(&object, File::create(&path)?)

@@ -92,8 +92,11 @@ impl Schedule {
             return Ok(());
         }
         let mut shipper = Shipper::new(Arc::clone(&self.node), Arc::clone(data), self.backups.clone())?;
-        let (mut drills, mut history, since) = (JoinSet::new(), History::default(), Timestamp::wall_clock());
-        let (every, mut last_shipped) = (self.backups.ship_every.0, Instant::now());
+        let mut drills = JoinSet::new();
+        let mut history = History::default();
+        let since = Timestamp::wall_clock();
+        let every = self.backups.ship_every.0;
+        let mut last_shipped = Instant::now();
         while self.is_in_charge() {
             let begun = Instant::now();
             history = self.sealed.get(HISTORY).await.map_or(history, |(_, stored)| stored);
@@ -165,8 +168,8 @@ impl Schedule {
     }
 
     fn drill(&self) -> impl Future<Output = ()> + use<> {
-        let (sealed, recovery) =
-            (self.sealed.clone(), RecoveryFile::of(&self.settings, &self.sealed.data.path));
+        let sealed = self.sealed.clone();
+        let recovery = RecoveryFile::of(&self.settings, &self.sealed.data.path);
         async move {
             let failure = async { drill::run(&recovery?, &sealed.data.path).await }
                 .await

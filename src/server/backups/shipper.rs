@@ -69,7 +69,8 @@ pub(super) struct Shipper {
 impl Shipper {
     pub fn new(node: Arc<Node>, data: Arc<DataDir>, settings: Backups) -> anyhow::Result<Self> {
         let target = Target::open(&settings, &data.key)?;
-        let (full, distrusted_before) = (JoinSet::new(), Timestamp::default());
+        let full = JoinSet::new();
+        let distrusted_before = Timestamp::default();
         Ok(Self {
             node,
             data,
@@ -195,7 +196,8 @@ impl Shipper {
         let Some(newest) = catalogue.whole.iter().rfind(|object| object.after.is_some()).copied() else {
             return Ok(None);
         };
-        let (mut file, key) = (self.spool(newest.bytes)?, self.data.key.clone());
+        let mut file = self.spool(newest.bytes)?;
+        let key = self.data.key.clone();
         if !self.target.download(&newest, file.try_clone()?).await? {
             catalogue.mark_damaged(newest, MISMATCH.to_owned());
             return Ok(None);
@@ -213,7 +215,8 @@ impl Shipper {
     /// Returns `false` if the logs do not continue the tip, and no full backup was to be made. Nothing is shipped then.
     async fn ship(&mut self, with_full: bool) -> anyhow::Result<bool> {
         let metadata = self.data.metadata();
-        let (groups, damaged) = (groups_of(&metadata.shards), self.node.damaged_groups());
+        let groups = groups_of(&metadata.shards);
+        let damaged = self.node.damaged_groups();
         let mut taken = self.led_groups(&groups, &damaged).await?;
         // A damaged state cannot be read to its end, but its log can.
         taken.retain(|group| !(with_full && damaged.contains(group)));
@@ -273,7 +276,8 @@ impl Shipper {
             // A folder on this disk takes it a second time.
             let stored: u64 = self.node.status().iter().map(|replica| replica.bytes).sum();
             let file = self.spool(self.coverage.map_or(stored, |coverage| coverage.full.bytes) * 2);
-            let (data, target) = (Arc::clone(&self.data), self.target.clone());
+            let data = Arc::clone(&self.data);
+            let target = self.target.clone();
             self.full.spawn(upload_full(snapshot, (to, carried_from), file, data, target));
         }
         Ok(true)
@@ -304,9 +308,10 @@ impl Shipper {
         to: &Point,
         cut: &Arc<Cut>,
     ) -> anyhow::Result<Option<u64>> {
-        let (after, head) =
-            (Some(from.at), Head { from, to: to.clone(), skipped: self.node.skipped_turns()? });
-        let (cut, key) = (Arc::clone(cut), self.data.key.clone());
+        let after = Some(from.at);
+        let head = Head { from, to: to.clone(), skipped: self.node.skipped_turns()? };
+        let cut = Arc::clone(cut);
+        let key = self.data.key.clone();
         let (is_complete, file, checksum) =
             fill(self.spool(0)?, move |file| changes::write(&head, &cut, &key, file)).await?;
         if !is_complete {
@@ -321,7 +326,8 @@ impl Shipper {
     /// A file without a name, which a crash does not leave behind.
     fn spool(&self, bytes: u64) -> anyhow::Result<File> {
         let disk = rustix::fs::statvfs(&self.data.path)?;
-        let (free, needed) = (disk.f_bavail.saturating_mul(disk.f_frsize), bytes + RESERVE_BYTES);
+        let free = disk.f_bavail.saturating_mul(disk.f_frsize);
+        let needed = bytes + RESERVE_BYTES;
         ensure!(
             free >= needed,
             "the disk of the data directory needs {} MB of free space",
@@ -339,7 +345,8 @@ async fn upload_full(
     data: Arc<DataDir>,
     target: Target,
 ) -> anyhow::Result<(Object, Checked)> {
-    let (file, mut metadata) = (file?, data.metadata());
+    let file = file?;
+    let mut metadata = data.metadata();
     metadata.instance.epoch = point.lineage.1;
     let (omitted, _scratch) = carried::restore(&target, &data, &point, carried_from).await?;
     let ((), file, checksum) =

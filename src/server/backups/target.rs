@@ -107,7 +107,8 @@ impl Target {
     /// # Errors
     /// When the store fails.
     pub async fn catalogue(&self) -> anyhow::Result<Catalogue> {
-        let (root, mut catalogue) = (self.path(""), Catalogue::default());
+        let root = self.path("");
+        let mut catalogue = Catalogue::default();
         let mut listed = self.store.list(Some(&root));
         while let Some(object) = listed.try_next().await.map_err(words)? {
             catalogue.add(
@@ -162,7 +163,8 @@ impl Target {
     /// Uploads a file as an object, and reads it back. An object that differs from its checksum is deleted.
     pub(super) async fn upload(&self, object: &Object, mut file: File) -> anyhow::Result<Checked> {
         file.rewind()?;
-        let (path, mut file) = (self.path(&object.name()), tokio::fs::File::from_std(file));
+        let path = self.path(&object.name());
+        let mut file = tokio::fs::File::from_std(file);
         let mut next_part = async || {
             let size = PART_BYTES.max(object.bytes / 9_000).min(object.bytes);
             let mut part = Vec::with_capacity(usize::try_from(size)?);
@@ -212,7 +214,8 @@ impl Target {
     ) -> anyhow::Result<Checked> {
         let found = self.store.get(&self.path(&object.name())).await.map_err(words)?;
         let tag = found.meta.e_tag.clone().unwrap_or_default();
-        let (mut parts, mut hasher) = (found.into_stream(), blake3::Hasher::new());
+        let mut parts = found.into_stream();
+        let mut hasher = blake3::Hasher::new();
         while let Some(part) = parts.try_next().await.map_err(words)? {
             hasher.update(&part);
             to.write_all(&part).await?;

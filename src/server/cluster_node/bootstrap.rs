@@ -120,7 +120,9 @@ async fn initialise(node: &Arc<ClusterNode>, request: InitRequest) -> anyhow::Re
         bail!("a cluster already exists, and this node is about to join it");
     }
     if let Some(archive) = request.restore.filter(|_| !metadata.restored) {
-        let (node, shards, takes_over) = (Arc::clone(node), request.shards, request.take_over);
+        let node = Arc::clone(node);
+        let shards = request.shards;
+        let takes_over = request.take_over;
         let restoring = tokio::task::spawn_blocking(move || {
             let server = &node.server;
             restore::into_node(&archive, &server.data, &server.settings, &shards)?;
@@ -239,7 +241,8 @@ async fn wait_for(node: &ClusterNode, wanted: &[String]) -> anyhow::Result<Vec<S
         let away = |names: &[String]| -> Vec<String> {
             names.iter().filter(|name| !up.contains(*name)).cloned().collect()
         };
-        let (wanted, missing) = (away(wanted), away(&seeds));
+        let wanted = away(wanted);
+        let missing = away(&seeds);
         if missing.is_empty() || (wanted.is_empty() && begun.elapsed() > SEEDS_MAX) {
             return Ok(missing);
         }

@@ -25,7 +25,9 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Follows the directory until `stop`.
 pub async fn follow(node: Arc<ClusterNode>, stop: CancellationToken) {
-    let (mut reported, mut revision, mut differences) = (None, None, SettingsDifferences::default());
+    let mut reported = None;
+    let mut revision = None;
+    let mut differences = SettingsDifferences::default();
     loop {
         let pause = match update(&node, &mut revision, &mut differences).await {
             Ok(true) => {
@@ -212,8 +214,9 @@ fn seeds(node: &ClusterNode, nodes: &[NodeRecord]) -> Vec<Seed> {
 
 /// Runs the reconciler until `stop`.
 pub async fn run_reconciler(node: Arc<ClusterNode>, stop: CancellationToken) {
-    let (name, key, changes) =
-        (node.identity.name.clone(), node.server.data.key.clone(), node.directory_changes.clone());
+    let name = node.identity.name.clone();
+    let key = node.server.data.key.clone();
+    let changes = node.directory_changes.clone();
     let running = services::reconciler::run(
         Arc::clone(&node.server.node),
         name,

@@ -93,7 +93,8 @@ impl Identity {
         match (source, stored.exists()) {
             (Some(source), false) => copy_private(&source, &stored),
             (Some(source), true) => {
-                let (given, known) = (ClusterKey::load(&source)?, ClusterKey::load(&stored)?);
+                let given = ClusterKey::load(&source)?;
+                let known = ClusterKey::load(&stored)?;
                 if given.fingerprints() == known.fingerprints() {
                     Ok(())
                 } else if given.continues(&known) {
@@ -177,7 +178,8 @@ mod tests {
     #[test]
     fn a_node_must_match_the_name_and_cluster_of_its_certificate() {
         let dir = tempfile::tempdir().unwrap();
-        let (authority, data) = (dir.path().join("authority"), dir.path().join("data"));
+        let authority = dir.path().join("authority");
+        let data = dir.path().join("data");
         let certificates = CertificateAuthority::init(&authority, "inn").unwrap();
         certificates.add_node(&authority, "n1", &["127.0.0.1".to_owned()]).unwrap();
         let settings = |cluster: &str, name: &str| {

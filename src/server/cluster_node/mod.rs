@@ -82,7 +82,8 @@ impl RunningNode {
         ];
         let server = &node.server;
         server.start_background(true);
-        let (client, verifier) = (server.client.clone(), Arc::clone(&server.verifier));
+        let client = server.client.clone();
+        let verifier = Arc::clone(&server.verifier);
         let keys = tokio::spawn(trust::keep_fetching_keys(client, Arc::clone(&server.data), verifier));
         let certificate = node
             .identity
@@ -95,7 +96,8 @@ impl RunningNode {
 
     /// Resolves when the stored settings have changed, and it is this node's turn to start again.
     pub async fn restart_is_due(&self) {
-        let (node, reload) = (&self.node, &self.node.server.reload);
+        let node = &self.node;
+        let reload = &self.node.server.reload;
         let end_turn = async {
             while not_ready_because(node).is_some() {
                 tokio::time::sleep(LISTEN_RETRY).await;
@@ -160,7 +162,8 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
     settings.http.redirect_address = identity.settings.redirect_address.or(settings.http.redirect_address);
     identity.place_key(&path)?;
     let data = Arc::new(DataDir::open_node(&path, &settings, identity.metadata(&settings))?);
-    let (file_settings, (settings_version, stored)) = (settings, stored::load(&data.path, &data.key));
+    let file_settings = settings;
+    let (settings_version, stored) = stored::load(&data.path, &data.key);
     let settings = file_settings.with_stored(&stored)?;
     let default_bank = if settings.payments.shared_sandbox.is_some() { Bank::Sandbox } else { Bank::None };
     let payment_settings =

@@ -64,7 +64,8 @@ impl Watch {
     async fn stage_damaged(&self) {
         while self.backups.enabled && self.data.metadata().node.is_none() {
             tokio::time::sleep(POLL).await;
-            let (rollbacks, now) = (self.data.metadata().rollbacks, Timestamp::wall_clock());
+            let rollbacks = self.data.metadata().rollbacks;
+            let now = Timestamp::wall_clock();
             let mut due = self.node.damaged_groups();
             due.retain(|group| {
                 let last = rollbacks.get(group).and_then(|rollback| rollback.at);
@@ -82,7 +83,8 @@ impl Watch {
     }
 
     async fn stage(&self, groups: BTreeSet<String>) -> anyhow::Result<()> {
-        let (data, scratch) = (Arc::clone(&self.data), restore::scratch_in(&self.data.path)?);
+        let data = Arc::clone(&self.data);
+        let scratch = restore::scratch_in(&self.data.path)?;
         let target = Target::open(&self.backups, &data.key)?;
         let source = fetch(&target, &data.key, None, scratch.path(), &ProgressBar::hidden()).await?.source;
         let staging = move || {

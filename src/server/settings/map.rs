@@ -18,7 +18,8 @@ impl Map {
     /// The server for the pages, if there is one.
     #[cfg(feature = "ui")]
     pub fn tiles(&self) -> Option<ui::MapTiles> {
-        let (url, attribution) = (self.tiles.clone()?, self.attribution.clone().unwrap_or_default());
+        let url = self.tiles.clone()?;
+        let attribution = self.attribution.clone().unwrap_or_default();
         Some(ui::MapTiles { url, attribution, attribution_url: self.attribution_url.clone() })
     }
 }

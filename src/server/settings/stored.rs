@@ -48,7 +48,8 @@ impl Settings {
     /// When a stored value has the wrong type.
     pub fn with_stored(&self, stored: &Tables) -> anyhow::Result<Self> {
         let values = |table: &str| {
-            let (fixed, mut values) = (self.fixed_in(table), stored.get(table).cloned().unwrap_or_default());
+            let fixed = self.fixed_in(table);
+            let mut values = stored.get(table).cloned().unwrap_or_default();
             values.retain(|key, _| !self.fixes_all_of(table) && !fixed.contains(key));
             values
         };

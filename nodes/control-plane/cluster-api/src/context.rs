@@ -160,7 +160,8 @@ impl Context {
         }
         // One entry, also if a reply is lost.
         let at = Timestamp::wall_clock().millis().to_string();
-        let (context, call) = (self.clone(), caller.call().with_key("audit", subject, &at));
+        let context = self.clone();
+        let call = caller.call().with_key("audit", subject, &at);
         let request = RecordOperation { subject: subject.to_owned(), operation };
         tokio::spawn(async move {
             for _ in 0..RECORD_ATTEMPTS {
@@ -178,8 +179,10 @@ impl Context {
 
     fn identity(&self) -> ClusterIdentity {
         let name = self.local.cluster_name().unwrap_or_else(|| "auberge".to_owned());
-        let (epoch, groups) = (self.local.epoch(), self.local.groups());
-        let (single_node, has_processes) = (self.is_single_node(), self.local.has_processes());
+        let epoch = self.local.epoch();
+        let groups = self.local.groups();
+        let single_node = self.is_single_node();
+        let has_processes = self.local.has_processes();
         ClusterIdentity { name, epoch, groups, single_node, has_processes }
     }
 }

@@ -120,7 +120,9 @@ impl GroupsApi {
         if let Some(first) = attempt.first_reply() {
             return Ok(first);
         }
-        let (group, index, view) = (format!("{}/{}", service.0, shard.0), index.0, context.local_view());
+        let group = format!("{}/{}", service.0, shard.0);
+        let index = index.0;
+        let view = context.local_view();
         let mut stopped_at = view.replicas(&group).filter_map(|(_, replica)| replica.poison);
         let poison = stopped_at.find(|poison| poison.index == index);
         let poison = poison
@@ -219,7 +221,8 @@ async fn unrecorded(
 async fn records(context: &Context, caller: &SignedIn, needed: bool) -> Option<State> {
     let call = caller.call();
     let left = call.deadline.saturating_duration_since(tokio::time::Instant::now());
-    let (started_at, timeout) = (Instant::now(), DIRECTORY_MAX.min(left.saturating_sub(RESPONSE_TIME)));
+    let started_at = Instant::now();
+    let timeout = DIRECTORY_MAX.min(left.saturating_sub(RESPONSE_TIME));
     loop {
         match context.state(&call).await {
             Ok(records) => return Some(records),

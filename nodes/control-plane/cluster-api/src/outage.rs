@@ -23,7 +23,8 @@ pub fn outage(groups: &[GroupResponse], is_up: impl Fn(&str) -> bool) -> Option<
         lost.iter().all(|group| group.voters_up + 1 >= needed(group) && away(group).contains(*node))
     };
     let services: BTreeSet<&str> = groups.iter().map(|group| group.service.as_str()).collect();
-    let (mut working, mut not_working) = (Vec::new(), Vec::new());
+    let mut working = Vec::new();
+    let mut not_working = Vec::new();
     for service in services {
         let own = lost.iter().filter(|group| group.service == service);
         match own.clone().count() {

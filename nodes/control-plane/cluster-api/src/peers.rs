@@ -32,9 +32,13 @@ pub enum PeerRequest {
 /// Responds to the requests of other nodes from now on.
 pub fn respond(node: &Arc<Node>, history: &History, backups: &Arc<BackupFiles>, files: &RemoveErasedFiles) {
     let files = Arc::clone(files);
-    let (history, backups, own) = (history.clone(), Arc::clone(backups), Arc::downgrade(node));
+    let history = history.clone();
+    let backups = Arc::clone(backups);
+    let own = Arc::downgrade(node);
     let respond: Respond = Arc::new(move |bytes| {
-        let (history, backups, own) = (history.clone(), Arc::clone(&backups), Weak::clone(&own));
+        let history = history.clone();
+        let backups = Arc::clone(&backups);
+        let own = Weak::clone(&own);
         let files = Arc::clone(&files);
         Box::pin(async move {
             let request = codec::decode(&bytes).map_err(|unreadable| unreadable.to_string())?;

@@ -162,7 +162,8 @@ mod tests {
 
     #[test]
     fn each_refusal_names_its_reason() {
-        let (node, group) = (|| "n2".to_owned(), || "auth/0".to_owned());
+        let node = || "n2".to_owned();
+        let group = || "auth/0".to_owned();
         let at_risk = |live| GroupAtRisk { group: group(), live, voters: 3, needed: 2 };
         let rule = PlacementRule::NeverWith { service: "auth".to_owned(), other: "pdf".to_owned() };
         let table = [

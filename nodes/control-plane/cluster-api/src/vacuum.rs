@@ -45,7 +45,8 @@ impl VacuumApi {
             let answer = answer.map_err(|error| error.to_string());
             (name.clone(), answer.and_then(|bytes| codec::decode(&bytes).map_err(|error| error.to_string())))
         });
-        let (node, files) = (Arc::clone(&context.node), Arc::clone(&context.remove_erased_files));
+        let node = Arc::clone(&context.node);
+        let files = Arc::clone(&context.remove_erased_files);
         let own = tokio::task::spawn_blocking(move || vacuum_now(&node, &files));
         let mut nodes = join_all(asked).await;
         nodes.push((here, own.await.map_err(|error| error.to_string())));

@@ -143,7 +143,8 @@ fn group(name: &str, record: Option<&GroupRecord>, view: &LocalView) -> GroupRes
         .collect();
     replicas.sort_by(|one, other| one.node.cmp(&other.node));
     let voters = || replicas.iter().filter(|replica| replica.role == ReplicaRole::Voter);
-    let (all, up) = (voters().count(), voters().filter(|replica| replica.up).count());
+    let all = voters().count();
+    let up = voters().filter(|replica| replica.up).count();
     let wanted = record.map_or(all, |record| usize::from(record.wanted));
     // A leader that lost its majority may not have noticed yet.
     let leader = leader.filter(|_| up > all / 2);

@@ -26,7 +26,8 @@ pub struct AuditResponse {
 impl From<AuditRecord> for AuditResponse {
     fn from(record: AuditRecord) -> Self {
         let AuditRecord { number, at, by, subject, action } = record;
-        let (verb, detail) = (action.verb().to_owned(), action.to_string());
+        let verb = action.verb().to_owned();
+        let detail = action.to_string();
         Self { number, at: Instant(at), by, verb, subject, detail }
     }
 }

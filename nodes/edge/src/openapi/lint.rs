@@ -50,7 +50,8 @@ pub fn lint_document(document: &Value) -> Vec<String> {
 
 fn check_responses(document: &Value, operation: &Value) -> impl Iterator<Item = String> {
     let mut found = Vec::new();
-    let (mut successes, mut schemas) = (0, BTreeSet::new());
+    let mut successes = 0;
+    let mut schemas = BTreeSet::new();
     for (status, response) in operation["responses"].as_object().into_iter().flatten() {
         let shared = response["$ref"].as_str().and_then(|at| document.pointer(at.trim_start_matches('#')));
         let response = shared.unwrap_or(response);

@@ -75,7 +75,8 @@ impl OpenApiDocuments {
 
     /// Adds the API of a service.
     pub fn add<F: OpenApi>(&mut self, service: &str, title: &str) {
-        let (name, title) = (service.to_owned(), title.to_owned());
+        let name = service.to_owned();
+        let title = title.to_owned();
         self.services.push(ServiceDocument { name, title, generate: service_document::<F> });
     }
 
@@ -100,7 +101,9 @@ impl OpenApiDocuments {
     pub fn combined(&self) -> Value {
         let mut all = json!({ "info": { "title": "Auberge", "version": VERSION } });
         let mut tags = BTreeMap::new();
-        let (mut paths, mut schemas, mut schemes) = (Map::new(), Map::new(), Map::new());
+        let mut paths = Map::new();
+        let mut schemas = Map::new();
+        let mut schemes = Map::new();
         for service in &self.services {
             let document =
                 rename_conflicting_schemas((service.generate)(&service.title), &schemas, &service.name);

@@ -69,7 +69,9 @@ fn members(
     used: Use,
     dictionary: &DataDictionary,
 ) -> Vec<String> {
-    let (mut nullable, mut always, mut notes) = (Vec::new(), Vec::new(), String::new());
+    let mut nullable = Vec::new();
+    let mut always = Vec::new();
+    let mut notes = String::new();
     for (member, property) in
         schema.get_mut("properties").and_then(Value::as_object_mut).into_iter().flatten()
     {
@@ -160,7 +162,8 @@ pub(super) fn value(schema: &mut Value) {
     };
     let mut bound =
         |name: &str, default: i64| schema.entry(name).or_insert(json!(default)).as_i64().unwrap_or(default);
-    let (least, most) = (bound("minimum", least), bound("maximum", most));
+    let least = bound("minimum", least);
+    let most = bound("maximum", most);
     let is_short = i32::try_from(least).is_ok() && i32::try_from(most).is_ok();
     schema.insert("format".to_owned(), json!(if is_short { "int32" } else { "int64" }));
 }

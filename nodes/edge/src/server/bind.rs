@@ -168,7 +168,8 @@ impl BoundServer {
     #[inline(never)]
     fn run_until(self, shutdown: BoxFuture<'static, ()>) -> BoxFuture<'static, ()> {
         Box::pin(async move {
-            let (requests, metrics) = (self.requests, self.metrics.clone());
+            let requests = self.requests;
+            let metrics = self.metrics.clone();
             let housekeeping = tokio::spawn(async move {
                 for round in 1u32.. {
                     tokio::time::sleep(UPKEEP_INTERVAL).await;

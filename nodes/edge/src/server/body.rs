@@ -101,9 +101,11 @@ pub(crate) fn limit(
     if !budget.take(SMALL_BYTES, 0) {
         return Err(busy().into());
     }
-    let (budget, taken) = (Arc::clone(budget), AtomicUsize::new(SMALL_BYTES));
+    let budget = Arc::clone(budget);
+    let taken = AtomicUsize::new(SMALL_BYTES);
     let share = Arc::new(Share { budget, bytes_max, taken, refused: OnceLock::new() });
-    let (counted, mut arrived) = (Arc::clone(&share), 0);
+    let counted = Arc::clone(&share);
+    let mut arrived = 0;
     let chunks = request.take_body().into_bytes_stream().map(move |chunk| {
         let chunk = chunk?;
         arrived += chunk.len();

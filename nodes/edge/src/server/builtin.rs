@@ -47,7 +47,8 @@ pub(crate) fn routes(
     let all = Arc::clone(&documents);
     routes.extend(document("/openapi", move || all.combined()));
     for service in documents.services().map(str::to_owned) {
-        let (path, documents) = (format!("/openapi/{service}"), Arc::clone(&documents));
+        let path = format!("/openapi/{service}");
+        let documents = Arc::clone(&documents);
         routes.extend(document(&path, move || documents.of(&service).unwrap_or_default()));
     }
     routes
@@ -86,7 +87,8 @@ fn file(
     let made: Arc<OnceLock<(crate::ETag, Bytes)>> = Arc::default();
     let make = Arc::new(make);
     let respond = move |_: Request| {
-        let (made, make) = (Arc::clone(&made), Arc::clone(&make));
+        let made = Arc::clone(&made);
+        let make = Arc::clone(&make);
         async move {
             let made = tokio::task::spawn_blocking(move || {
                 let made = made.get_or_init(|| {

@@ -318,7 +318,8 @@ mod tests {
     fn several_requests_of_one_connection_count_as_one() {
         let connections = limited(1, 1);
         let connection = connections.admit(None).unwrap();
-        let (one, two) = (connection.begin_request(), connection.begin_request());
+        let one = connection.begin_request();
+        let two = connection.begin_request();
         drop(one);
         assert!(!connection.is_quiet() && connections.admit(None).is_none());
         drop(two);

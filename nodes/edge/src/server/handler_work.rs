@@ -23,7 +23,8 @@ pub(super) struct HandlerWork {
 impl HandlerWork {
     /// Runs `work`. Work with the same `key` is expected to take about equally long.
     pub async fn run<F: Future>(&self, key: u64, meter: Option<&Meter>, mut work: Pin<&mut F>) -> F::Output {
-        let (average, mut longest) = (self.longest_polls.of(key), Duration::ZERO);
+        let average = self.longest_polls.of(key);
+        let mut longest = Duration::ZERO;
         let mut poll = |context: &mut Context<'_>| {
             let begun = Instant::now();
             let polled = work.as_mut().poll(context);
@@ -63,7 +64,8 @@ mod tests {
     #[tokio::test(flavor = "multi_thread", worker_threads = 1)]
     async fn slow_work_is_charged_and_then_leaves_the_worker_free() {
         let on_worker = tokio::spawn(async {
-            let (work, meter) = (HandlerWork::default(), Meter::new(1));
+            let work = HandlerWork::default();
+            let meter = Meter::new(1);
             work.run(7, Some(&meter), pin!(async { std::thread::sleep(20 * SLOW) })).await;
             assert!(meter.take() >= 20 * SLOW);
             let blocking = async {

@@ -252,7 +252,8 @@ impl<E: Endpoint<Output = Response>> Endpoint for Middleware<E> {
         let conditions = Negotiation::of(request.method().clone(), request.headers());
         let origin = self.cors.origin(&request);
         let path = request.uri().path();
-        let (api, versioned) = (is_api(path), path.starts_with("/v1/"));
+        let api = is_api(path);
+        let versioned = path.starts_with("/v1/");
         let error_format = ErrorFormat::of(&request, api);
         let trace = trace_of(request.headers());
         let recorded = OpenSpan::begin(&trace, SpanKind::Server);
@@ -260,7 +261,8 @@ impl<E: Endpoint<Output = Response>> Endpoint for Middleware<E> {
         let version = if versioned { ApiVersion::of(request.headers()) } else { Ok(ApiVersion::LATEST) };
 
         let key = Lane::key((request.method(), path));
-        let (mut meter, mut quota) = (None, None);
+        let mut meter = None;
+        let mut quota = None;
         let response = 'response: {
             if let Some(response) = self.cors.preflight(&request, origin.as_ref()) {
                 break 'response response;
@@ -393,7 +395,8 @@ fn log(
     (request_id, trace): (&str, &TraceContext),
     began: Instant,
 ) {
-    let (status, took) = (response.status(), began.elapsed());
+    let status = response.status();
+    let took = began.elapsed();
     route.record(method, status, took);
     let template = &*route.template;
     let millis = took.as_secs_f64() * 1000.0;
@@ -457,7 +460,8 @@ fn prefers_html(request: &Request) -> bool {
 /// The limit of the first template that a path matches. A segment such as `:id` matches any segment.
 fn body_limit(limits: &BTreeMap<String, usize>, path: &str) -> Option<usize> {
     let matches = |template: &str| {
-        let (mut template, mut path) = (template.split('/'), path.split('/'));
+        let mut template = template.split('/');
+        let mut path = path.split('/');
         loop {
             match (template.next(), path.next()) {
                 (None, None) => return true,

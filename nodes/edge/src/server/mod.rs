@@ -398,7 +398,8 @@ impl Server {
             FastRoute::new(&template, inputs, fast_path)
         });
         let fast_routes = fast_routes.collect();
-        let (mut route, mut operations_only) = (Route::new(), Route::new());
+        let mut route = Route::new();
+        let mut operations_only = Route::new();
         for (path, methods) in self.apis {
             let template = self.path_templates.get(&path).cloned();
             let documented = template.as_deref().unwrap_or(&path).to_owned();

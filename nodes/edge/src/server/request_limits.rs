@@ -165,7 +165,8 @@ struct Buckets<K: Hash + Eq + Clone> {
 impl<K: Hash + Eq + Clone> Buckets<K> {
     fn new(name: &'static str, rate: Rate) -> Self {
         // A full bucket, and the time in which an empty one is full again.
-        let (quota, window) = (rate.burst.max(1), rate.burst.div_ceil(rate.per_second.max(1)).max(1));
+        let quota = rate.burst.max(1);
+        let window = rate.burst.div_ceil(rate.per_second.max(1)).max(1);
         let policy = HeaderValue::try_from(format!("\"{name}\";q={quota};w={window}"));
         Self {
             name,
@@ -237,7 +238,8 @@ mod tests {
         let key = SigningKey::generate();
         let verifier = Verifier::new(ISSUER, &ClusterKey::random());
         verifier.replace_keys([key.public().clone()].into_iter().collect());
-        let (few, many) = (Rate { per_second: 1, burst: 4 }, Rate { per_second: 1, burst: 40 });
+        let few = Rate { per_second: 1, burst: 4 };
+        let many = Rate { per_second: 1, burst: 40 };
         let settings = Settings { requests: few, client_requests: many, ..Settings::default() };
         let limits = RequestLimits::new(&settings, Some(Arc::new(verifier)), Arc::new(|_| None));
         let at = |ip: &str| ClientAddress { ip: ip.parse().ok(), local: false };
@@ -255,7 +257,8 @@ mod tests {
         };
         let of = |policy: &str, limit: &str| (policy.to_owned(), limit.to_owned());
         let partner = token(&key, "cli_1", "cli_1");
-        let (ann, bob) = (token(&key, "usr_ann", "cli_2"), token(&key, "usr_bob", "cli_2"));
+        let ann = token(&key, "usr_ann", "cli_2");
+        let bob = token(&key, "usr_bob", "cli_2");
         let forged = token(&SigningKey::generate(), "cli_1", "cli_1");
 
         let partners = "\"client\";q=40;w=40";

@@ -59,7 +59,8 @@ impl Serving {
                         let address = serving.limited_address(&remote);
                         match serving.connections.admit(address) {
                             Some(connection) => {
-                                let (serving, addresses) = (Arc::clone(&serving), (local, remote, scheme));
+                                let serving = Arc::clone(&serving);
+                                let addresses = (local, remote, scheme);
                                 tasks.spawn(serving.connection(io, addresses, connection, shutdown.clone()));
                             }
                             None => {
@@ -98,13 +99,15 @@ impl Serving {
     ) where
         T: tokio::io::AsyncRead + tokio::io::AsyncWrite + Send + Unpin + 'static,
     {
-        let (endpoint, unsent) = (Arc::clone(&self.endpoint), Arc::clone(&self.unsent));
+        let endpoint = Arc::clone(&self.endpoint);
+        let unsent = Arc::clone(&self.unsent);
         let requests = connection.clone();
         let service = hyper::service::service_fn(move |request: hyper::Request<Incoming>| {
             let guard = requests.begin_request();
             let (local, remote, scheme) = addresses.clone();
-            let (endpoint, unsent, connection) =
-                (Arc::clone(&endpoint), Arc::clone(&unsent), requests.clone());
+            let endpoint = Arc::clone(&endpoint);
+            let unsent = Arc::clone(&unsent);
+            let connection = requests.clone();
             async move {
                 let response = endpoint.get_response((request, local, remote, scheme).into()).await;
                 let response: hyper::Response<http_body_util::combinators::BoxBody<_, _>> = response.into();

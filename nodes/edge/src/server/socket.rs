@@ -31,7 +31,8 @@ pub(crate) struct Socket<T> {
 impl<T: AsyncRead + AsyncWrite + Unpin> Socket<T> {
     pub(crate) fn new(inner: T, connection: Connection, write_timeout: Duration) -> Self {
         let stalled = Box::pin(tokio::time::sleep(write_timeout));
-        let (replacement, written) = (Vec::new(), 0);
+        let replacement = Vec::new();
+        let written = 0;
         Self { inner, connection, write_timeout, stalled, is_stalled: false, replacement, written }
     }
 

@@ -68,7 +68,8 @@ impl Tls {
 
     pub(super) fn read(&self) -> Result<Pair, CertificateError> {
         let read = |path| std::fs::read(path).map_err(unreadable);
-        let (certificate, key) = (read(&self.certificate)?, read(&self.key)?);
+        let certificate = read(&self.certificate)?;
+        let key = read(&self.key)?;
         let chain: Vec<_> =
             CertificateDer::pem_slice_iter(&certificate).collect::<Result<_, _>>().map_err(unreadable)?;
         let leaf = chain.first().ok_or_else(|| unreadable("the file has no certificate"))?;

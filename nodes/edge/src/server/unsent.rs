@@ -120,7 +120,8 @@ mod tests {
 
     #[tokio::test]
     async fn the_oldest_unread_response_loses_its_connection() {
-        let (unsent, connections) = (Arc::<Unsent>::default(), Connections::new(ConnectionLimits::default()));
+        let unsent = Arc::<Unsent>::default();
+        let connections = Connections::new(ConnectionLimits::default());
         let bytes = Bytes::from(vec![7; COUNTED_BYTES_MAX]);
         let respond = async || {
             let connection = connections.admit(None).unwrap();

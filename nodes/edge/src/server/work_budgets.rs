@@ -63,7 +63,8 @@ mod tests {
 
     #[test]
     fn a_caller_waits_until_its_budget_has_made_up_for_its_work() {
-        let (budgets, begun) = (WorkBudgets::new(250), Instant::now());
+        let budgets = WorkBudgets::new(250);
+        let begun = Instant::now();
         for (second, caller, work_secs, expected) in [
             (0, "ann", 5, Ok(())),
             (0, "ann", 1, Ok(())),

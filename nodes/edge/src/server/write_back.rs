@@ -104,7 +104,8 @@ impl WriteBack {
         let stored = response.take_body().into_bytes().await.unwrap_or_default();
         let Ok(present) = serde_json::from_slice::<Value>(&stored) else { return Ok(None) };
 
-        let (mut rest, mut errors) = (sent.clone(), Vec::new());
+        let mut rest = sent.clone();
+        let mut errors = Vec::new();
         members.remove_read_only(&mut rest, Some(&present), "", &mut errors);
         if !errors.is_empty() {
             errors.truncate(ERRORS_MAX);

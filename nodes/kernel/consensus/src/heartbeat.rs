@@ -40,8 +40,10 @@ pub(crate) async fn run(
     mut elections_from: Option<Instant>,
 ) {
     let mut server = raft.server_metrics();
-    let (hibernation, heartbeat) = (&peers.shared.hibernation, settings.heartbeat());
-    let (mut quiet_heartbeats, mut leaderless_heartbeats) = (0, 0_u32);
+    let hibernation = &peers.shared.hibernation;
+    let heartbeat = settings.heartbeat();
+    let mut quiet_heartbeats = 0;
+    let mut leaderless_heartbeats = 0_u32;
     loop {
         let now = Instant::now();
         elections_from = elections_from.filter(|from| *from > now);

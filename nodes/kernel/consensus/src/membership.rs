@@ -27,8 +27,10 @@ impl Replica {
     /// runs as expected, on a node that can be reached. The group hibernates only while all do. Once this was called, it must be called
     /// again at least twice per lease.
     pub fn confirm_members(&self, is_live: impl Fn(ExpectedMember<'_>) -> bool) {
-        let (own, server) = (self.inner.id, self.inner.server.borrow_watched());
-        let (members, term) = (&server.membership_config, server.vote.leader_id.term);
+        let own = self.inner.id;
+        let server = self.inner.server.borrow_watched();
+        let members = &server.membership_config;
+        let term = server.vote.leader_id.term;
         let confirm = |id: u64, leads: bool| {
             let member = members.membership().get_node(&id);
             member.is_some_and(|member| is_live(ExpectedMember { id, node: &member.node, term, leads }))

@@ -265,7 +265,9 @@ impl RaftNetworkV2<Types> for Peer {
         let index = meta.last_log_id.map_or(0, |last| last.index);
         let _transfer = OutgoingSnapshot::begin(&self.peers.shared.outgoing, self.target, index);
         let rows = OutgoingRows::of(snapshot).map_err(|error| local_error(&error))?;
-        let (end, mut reading, mut number) = (SnapshotEnd::new(vote, meta), rows.next_part(), 0);
+        let end = SnapshotEnd::new(vote, meta);
+        let mut reading = rows.next_part();
+        let mut number = 0;
         loop {
             let part = reading.await.map_err(|panic| local_error(&panic))?;
             let (bytes, is_last) = part.map_err(|fault| local_error(&fault))?;

@@ -57,7 +57,8 @@ impl Ages {
 /// Purges the log periodically until the replica has stopped.
 pub(crate) async fn purge_periodically(raft: Raft<Types, Applier>, shared: Arc<Shared>, keep: Keep) {
     let mut metrics = raft.metrics();
-    let (mut is_quiet, mut ages) = (false, Ages::default());
+    let mut is_quiet = false;
+    let mut ages = Ages::default();
     loop {
         // There is nothing to purge until the log or the state has changed.
         if is_quiet && metrics.changed().await.is_err() {
@@ -124,7 +125,8 @@ mod tests {
 
     #[test]
     fn entries_are_old_enough_some_time_after_they_were_applied() {
-        let (start, mut ages) = (Instant::now(), Ages::default());
+        let start = Instant::now();
+        let mut ages = Ages::default();
         for (secs, applied, old) in [(0, 10, 0), (5, 20, 0), (60, 20, 10), (64, 30, 10), (200, 30, 30)] {
             ages.note(start + Duration::from_secs(secs), applied, Duration::from_secs(60));
             assert_eq!(ages.old, old, "after {secs} s");
@@ -147,7 +149,8 @@ mod tests {
             (near, &[(1, near), (2, near - 10)], &[(2, near - 900_000)], Some(near - 100)),
         ];
         for (snapshot, matched, outgoing, expected) in cases {
-            let (matched, outgoing) = (matched.iter().copied().collect(), outgoing.iter().copied().collect());
+            let matched = matched.iter().copied().collect();
+            let outgoing = outgoing.iter().copied().collect();
             assert_eq!(
                 purge_index(snapshot, snapshot - 100, &matched, &outgoing),
                 expected,

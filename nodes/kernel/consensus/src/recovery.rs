@@ -84,7 +84,8 @@ pub async fn recover_as_sole_voter(
     own.write(batch_record(index, &entries).map_err(store_error)?).await.map_err(store_error)?;
     // The log is written first: a state with the new id but without the log entries would wait for peers that it does
     // not have.
-    let (state, name) = (Arc::clone(state), group.to_string());
+    let state = Arc::clone(state);
+    let name = group.to_string();
     let written = crate::blocking::spawn(move || {
         let mut batch = Batch::default();
         let (key, value) = new_identity_row(&name, id);

@@ -28,7 +28,8 @@ pub fn replay_as_sole_voter<E: From<StateError>>(
                 continue;
             }
             let entry = entry.into_log_entry().map_err(StateError::from)?;
-            let (mut payloads, mut metadata) = (Vec::new(), vec![applied_row(entry.log_id)]);
+            let mut payloads = Vec::new();
+            let mut metadata = vec![applied_row(entry.log_id)];
             match &entry.payload {
                 EntryPayload::Blank => {}
                 EntryPayload::Normal(all) => payloads.extend(all.0.iter().map(|payload| &*payload.0)),

@@ -128,7 +128,8 @@ impl Shared {
     /// and else every [`LITTLE_WAITS`] of these.
     pub(crate) async fn flush_periodically(&self, every: Duration) -> Fault {
         // Entries replayed at start-up are not flushed either.
-        let (mut flushed, mut flushed_at) = (None, Instant::now());
+        let mut flushed = None;
+        let mut flushed_at = Instant::now();
         loop {
             let _ = tokio::time::timeout(every, self.full.notified()).await;
             let applied = self.applied_next.load(Ordering::Acquire);

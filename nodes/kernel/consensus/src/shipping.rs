@@ -50,7 +50,8 @@ impl Replica {
         if first.or(log.purged()?).map(position) != Some(after) {
             return Ok(None);
         }
-        let (mut read, mut bytes) = (Committed { payloads: Vec::new(), last: after }, 0);
+        let mut read = Committed { payloads: Vec::new(), last: after };
+        let mut bytes = 0;
         while read.last.index < upto && bytes <= bytes_max {
             let Some(entry) = entries.next_if(|entry| entry.log_id.index == read.last.index + 1) else {
                 return Ok(None);

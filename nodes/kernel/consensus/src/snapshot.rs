@@ -85,9 +85,11 @@ impl OutgoingRows {
 
     /// Begins to read the next part, and returns it with whether it is the last.
     pub(crate) fn next_part(&self) -> JoinHandle<Result<(Bytes, bool), Fault>> {
-        let (state, pin) = (Arc::clone(&self.state), Arc::clone(&self.pin));
+        let state = Arc::clone(&self.state);
+        let pin = Arc::clone(&self.pin);
         blocking::spawn(move || {
-            let (mut part, mut bytes) = (Vec::<SentRow>::new(), 0);
+            let mut part = Vec::<SentRow>::new();
+            let mut bytes = 0;
             while bytes < PART_BYTES
                 && let Some(rows) = state.pinned(&pin, PINNED_ROWS)?
             {

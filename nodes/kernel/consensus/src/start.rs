@@ -144,7 +144,9 @@ impl Replica {
         let watched = role.subscribe();
         let role_task = tokio::spawn(track_role(raft.clone(), Arc::clone(&shared), role));
         let flush_task = {
-            let (raft, shared, every) = (raft.clone(), Arc::clone(&shared), settings.flush_every());
+            let raft = raft.clone();
+            let shared = Arc::clone(&shared);
+            let every = settings.flush_every();
             tokio::spawn(async move {
                 let fault = shared.flush_periodically(every).await;
                 shared.stop(StopReason::Store(fault.to_string()));

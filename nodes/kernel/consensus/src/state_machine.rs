@@ -157,7 +157,8 @@ impl RaftStateMachine<Types> for Applier {
             match entry.payload {
                 EntryPayload::Blank => {}
                 EntryPayload::Normal(payloads) => {
-                    let (index, term) = (entry.log_id.index, entry.log_id.leader_id.term);
+                    let index = entry.log_id.index;
+                    let term = entry.log_id.leader_id.term;
                     let awaited = responder.is_some();
                     let entry =
                         |payload: &Bytes| Entry { index, term, payload: Arc::clone(&payload.0), awaited };

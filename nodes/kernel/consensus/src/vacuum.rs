@@ -56,7 +56,8 @@ impl Replica {
         // The state on disk must not get ahead of the log on disk.
         shared.flush().await?;
         while shared.stop_reason().is_none() {
-            let (permit, begun) = (shared.write_permits.acquire().await, Instant::now());
+            let permit = shared.write_permits.acquire().await;
+            let begun = Instant::now();
             if !shared.write(permit, move |state| state.vacuum(is_first_step)).await? {
                 return Ok(());
             }

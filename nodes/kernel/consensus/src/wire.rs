@@ -64,8 +64,8 @@ impl RpcHandler {
             }
             Request::Append(append) => self.append(append).await,
             Request::Pipelined(append) => {
-                let (previous, mut appended) =
-                    (append.previous.map_or(0, |id| id.index), self.shared.appended.subscribe());
+                let previous = append.previous.map_or(0, |id| id.index);
+                let mut appended = self.shared.appended.subscribe();
                 let _ =
                     tokio::time::timeout(OVERTAKEN_MAX, appended.wait_for(|last| *last >= previous)).await;
                 self.append(append).await

@@ -73,7 +73,8 @@ pub(crate) struct Rows<'a> {
 impl<'a> Rows<'a> {
     /// All of them, or those that the scan reaches after a key.
     pub fn new(source: Source<'a>, prefix: Vec<u8>, after: Option<Vec<u8>>, reverse: bool) -> Self {
-        let (end, chunk) = (after_prefix(&prefix), Vec::new().into_iter());
+        let end = after_prefix(&prefix);
+        let chunk = Vec::new().into_iter();
         let mut rows =
             Self { source, keys: prefix..end, reverse, remaining: usize::MAX, chunk, next_chunk_rows: 1 };
         if let Some(after) = after {

@@ -126,7 +126,8 @@ impl CertificateAuthority {
     /// # Errors
     /// If it does not exist or cannot be read.
     pub fn open(dir: &Path) -> Result<Self, CertificateError> {
-        let (certificate_path, key_path) = (dir.join("ca.pem"), dir.join("ca.key"));
+        let certificate_path = dir.join("ca.pem");
+        let key_path = dir.join("ca.key");
         let certificate = read(&certificate_path)?;
         let unreadable =
             |path: &PathBuf, why: String| CertificateError::Unreadable { path: path.clone(), why };

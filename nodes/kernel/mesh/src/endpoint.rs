@@ -139,7 +139,8 @@ impl Dispatcher {
             let _ = reply.send(encode(&Response::Busy, &[]));
             return;
         };
-        let (dispatcher, session) = (Arc::clone(self), Arc::clone(session));
+        let dispatcher = Arc::clone(self);
+        let session = Arc::clone(session);
         tokio::spawn(async move {
             let _permit = permit;
             let deadline = Instant::now() + Duration::from_micros(call.left_micros);

@@ -28,7 +28,9 @@ const PING_EVERY: u32 = 20;
 pub(crate) async fn watch(table: &PeerTable, session: &Arc<Session>, limits: &Limits) {
     let mut ticks = tokio::time::interval(limits.ping_every);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    let (mut received, mut missed, mut since_ping) = (session.bytes_in(), 0, PING_EVERY);
+    let mut received = session.bytes_in();
+    let mut missed = 0;
+    let mut since_ping = PING_EVERY;
     let in_flight = Arc::new(AtomicBool::new(false));
     let (measured, mut measurements) = tokio::sync::mpsc::channel(1);
     loop {
@@ -52,7 +54,9 @@ pub(crate) async fn watch(table: &PeerTable, session: &Arc<Session>, limits: &Li
                 }
                 since_ping = 0;
                 if !in_flight.swap(true, Ordering::AcqRel) {
-                    let (session, in_flight, measured) = (Arc::clone(session), Arc::clone(&in_flight), measured.clone());
+                    let session = Arc::clone(session);
+                    let in_flight = Arc::clone(&in_flight);
+                    let measured = measured.clone();
                     let deadline = Instant::now() + limits.ping_every * (limits.missed_pings_max + 1);
                     tokio::spawn(async move {
                         let sent = Instant::now();

@@ -202,10 +202,8 @@ impl Session {
         name.name.clone_from(&own.node);
         name.connection_string.clone_from(&own.node);
         // Both tokens were exchanged over TLS, so the pair is a shared secret.
-        let (low, high) = (
-            self.negotiated.peer_token.min(self.negotiated.own_token),
-            self.negotiated.peer_token.max(self.negotiated.own_token),
-        );
+        let low = self.negotiated.peer_token.min(self.negotiated.own_token);
+        let high = self.negotiated.peer_token.max(self.negotiated.own_token);
         let session = NodeSession::new(
             self.number,
             !self.negotiated.dialled,

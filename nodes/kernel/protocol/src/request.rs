@@ -279,7 +279,8 @@ mod tests {
 
     #[test]
     fn route_access_consistency_and_version_are_those_of_the_request() {
-        let (add, get) = (Command::from(Add { amount: 7 }), Query::from(GetTotal));
+        let add = Command::from(Add { amount: 7 });
+        let get = Query::from(GetTotal);
         assert_eq!((Adder::SERVICE, Adder::route_command(&add)), ("adder", Route::SINGLE));
         assert_eq!(Adder::command_access(&add), Access::scopes(&["adder:write"]));
         assert_eq!((Adder::route_query(&get), Adder::query_access(&get)), (Route::AllShards, Access::ANYONE));

@@ -31,7 +31,8 @@ impl Table {
 
     /// `wanted`, and then all wider scopes: the list and its length. Constant, for access rules.
     pub const fn granting(self, wanted: &[&'static str]) -> ([&'static str; SCOPES_MAX], usize) {
-        let (mut found, mut count) = ([""; SCOPES_MAX], 0);
+        let mut found = [""; SCOPES_MAX];
+        let mut count = 0;
         while count < wanted.len() {
             found[count] = wanted[count];
             count += 1;

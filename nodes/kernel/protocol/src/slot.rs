@@ -72,7 +72,8 @@ mod tests {
             for slot in 0..SLOTS {
                 count[usize::from(Slot(slot).shard(shards))] += 1;
             }
-            let (least, most) = (count.iter().min().unwrap(), count.iter().max().unwrap());
+            let least = count.iter().min().unwrap();
+            let most = count.iter().max().unwrap();
             assert!(most - least <= 1, "{shards}: {least}..{most}");
             assert!(Slot::of_each_shard(shards).map(|slot| slot.shard(shards)).eq(0..shards), "{shards}");
         }

@@ -87,7 +87,9 @@ mod tests {
 
     #[test]
     fn a_meter_counts_neither_waiting_nor_the_work_of_another_meter() {
-        let (outer, inner, long) = (CpuMeter::default(), CpuMeter::default(), Duration::from_millis(50));
+        let outer = CpuMeter::default();
+        let inner = CpuMeter::default();
+        let long = Duration::from_millis(50);
         outer.run(|| {
             std::thread::sleep(long);
             inner.run(|| {

@@ -55,7 +55,9 @@ mod tests {
 
     #[test]
     fn the_work_for_a_command_belongs_to_its_trace() {
-        let (traces, one, two) = (Traces::default(), TraceContext::start(), TraceContext::start());
+        let traces = Traces::default();
+        let one = TraceContext::start();
+        let two = TraceContext::start();
         traces.proposed(1, Some(&one));
         traces.proposed(2, Some(&two));
         traces.proposed(3, None);

@@ -13,7 +13,8 @@ pub(crate) fn merge(
     lower: impl Iterator<Item = Found>,
     reverse: bool,
 ) -> impl Iterator<Item = Found> {
-    let (mut upper, mut lower) = (upper.peekable(), lower.peekable());
+    let mut upper = upper.peekable();
+    let mut lower = lower.peekable();
     std::iter::from_fn(move || {
         let order = match (upper.peek(), lower.peek()) {
             (Some(Ok((one, _))), Some(Ok((other, _)))) if reverse => other.cmp(one),

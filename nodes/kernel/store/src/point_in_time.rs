@@ -80,7 +80,8 @@ impl State for PointInTime {
         reverse: bool,
     ) -> Result<Vec<Row>, Fault> {
         let mut found = Vec::new();
-        let (mut from, mut to) = (from.map(<[u8]>::to_vec), to.map(<[u8]>::to_vec));
+        let mut from = from.map(<[u8]>::to_vec);
+        let mut to = to.map(<[u8]>::to_vec);
         while found.len() < limit {
             let range = (from.as_ref().map(Vec::as_slice), to.as_ref().map(Vec::as_slice));
             let rows_max = SCAN_ROWS.min(limit - found.len());

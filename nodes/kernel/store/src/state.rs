@@ -110,7 +110,9 @@ pub trait State: Send + Sync + 'static {
     /// # Errors
     /// Also the first one that `rows` yields.
     fn replace(&self, rows: &mut dyn Iterator<Item = Result<Row, Fault>>) -> Result<(), Fault> {
-        let (mut staged, mut part, mut bytes) = (self.stage()?, Vec::new(), 0);
+        let mut staged = self.stage()?;
+        let mut part = Vec::new();
+        let mut bytes = 0;
         for row in rows {
             let row = row?;
             bytes += row.0.len() + row.1.len();

@@ -273,7 +273,8 @@ mod tests {
 
     #[test]
     fn numbers_select_plurals_and_are_formatted() {
-        let (catalogue, english) = (catalogue(), Locale::DEFAULT);
+        let catalogue = catalogue();
+        let english = Locale::DEFAULT;
         for (nights, expected) in
             [(1, "1 night at Inn"), (2, "2 nights at Inn"), (1_200, "1,200 nights at Inn")]
         {

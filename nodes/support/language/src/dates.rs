@@ -70,7 +70,8 @@ pub(crate) fn gregorian(date: civil::Date) -> Date<Gregorian> {
 
 /// Formats a date.
 pub fn date(locale: Locale, date: civil::Date, style: DateStyle) -> String {
-    let (formatters, date) = (&FORMATTERS[locale.index()], gregorian(date));
+    let formatters = &FORMATTERS[locale.index()];
+    let date = gregorian(date);
     match style {
         DateStyle::Long => formatters.long.format(&date).to_string(),
         DateStyle::Short => formatters.short.format(&date).to_string(),

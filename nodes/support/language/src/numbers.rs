@@ -102,7 +102,8 @@ fn affixes(locale: Locale, code: CurrencyType, sign: i64) -> Option<Affixes> {
     let found = formatter.and_then(|formatter| {
         let sample = formatter.format_fixed_decimal(&Decimal::from(sign)).to_string();
         let is_digit = |letter: char| letter.is_ascii_digit();
-        let (first, last) = (sample.find(is_digit)?, sample.rfind(is_digit)?);
+        let first = sample.find(is_digit)?;
+        let last = sample.rfind(is_digit)?;
         Some(Affixes { before: sample[..first].to_owned(), after: sample[last + 1..].to_owned() })
     });
     let mut known = KNOWN.write().unwrap_or_else(PoisonError::into_inner);

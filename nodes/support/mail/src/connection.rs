@@ -45,7 +45,8 @@ impl Connection {
 
     /// Connects without signing in.
     pub async fn greet(server: &Server) -> Result<Self, Failure> {
-        let (name, timeout) = (&server.hello_name, server.timeout);
+        let name = &server.hello_name;
+        let timeout = server.timeout;
         let tls = server.implicit_tls.clone();
         // With a timeout of its own for each address of the host, so that the next one is tried.
         let connecting =

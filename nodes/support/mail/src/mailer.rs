@@ -130,7 +130,8 @@ impl Mailer {
         match &*self.backend {
             Backend::Smtp(transport) => transport.send(&built).await?,
             Backend::Directory(directory) => {
-                let (directory, id) = (Arc::clone(directory), message.message_id.clone());
+                let directory = Arc::clone(directory);
+                let id = message.message_id.clone();
                 let written = move || directory.write(&id, &built.formatted());
                 let written = tokio::task::spawn_blocking(written).await;
                 let failed = |error: &dyn std::fmt::Display| {

@@ -85,7 +85,8 @@ pub fn format_instant(
     let zone =
         if zone == "UTC" { TimeZone::UTC } else { TimeZone::get(zone).map_err(|_| "no such time zone")? };
     let local = instant.to_zoned_datetime(zone);
-    let (date, time) = (style.format(locale, local.date()), local.time());
+    let date = style.format(locale, local.date());
+    let time = local.time();
     let time =
         locale.map_or_else(|| time.strftime("%H:%M").to_string(), |locale| language::time(locale, time));
     let separator = match locale.map(|locale| locale.language) {

@@ -181,7 +181,8 @@ mod tests {
 
     #[test]
     fn wrapped_bytes_unwrap_only_for_the_same_purpose_and_cluster() {
-        let (cluster, other) = (ClusterKey::random(), ClusterKey::random());
+        let cluster = ClusterKey::random();
+        let other = ClusterKey::random();
         let wrapped = cluster.wrap("totp", b"\x00secret\xff");
         assert_eq!(cluster.unwrap("totp", &wrapped).unwrap().as_slice(), b"\x00secret\xff");
         assert!(cluster.unwrap("signing key", &wrapped).is_none());

@@ -97,13 +97,15 @@ mod tests {
 
     #[test]
     fn a_token_verifies_with_the_published_key_only() {
-        let (key, other) = (IdTokenKey::generate(), IdTokenKey::generate());
+        let key = IdTokenKey::generate();
+        let other = IdTokenKey::generate();
         let token = key.sign(&json!({"sub": "usr_1"}));
         let parts: Vec<&str> = token.split('.').collect();
         let bytes = |text: &str| BASE64URL_NOPAD.decode(text.as_bytes()).unwrap();
         assert_eq!(bytes(parts[1]), br#"{"sub":"usr_1"}"#);
         let verifies = |public: &IdTokenPublicKey, signed: &str| {
-            let (n, e) = (bytes(&public.n), bytes(&public.e));
+            let n = bytes(&public.n);
+            let e = bytes(&public.e);
             let key = RsaPublicKeyComponents { n: &n, e: &e };
             key.verify(&RSA_PKCS1_2048_8192_SHA256, signed.as_bytes(), &bytes(parts[2])).is_ok()
         };
@@ -125,7 +127,8 @@ mod tests {
 
     #[test]
     fn a_key_is_stored_encrypted() {
-        let (cluster, key) = (ClusterKey::random(), IdTokenKey::generate());
+        let cluster = ClusterKey::random();
+        let key = IdTokenKey::generate();
         let wrapped = cluster.wrap_id_token_key(&key);
         assert_eq!(cluster.unwrap_id_token_key(&wrapped).unwrap().public(), key.public());
         assert!(ClusterKey::random().unwrap_id_token_key(&wrapped).is_none());

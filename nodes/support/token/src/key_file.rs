@@ -85,7 +85,8 @@ impl ClusterKey {
                 #[cfg(unix)]
                 {
                     use std::os::unix::fs::{MetadataExt, chown};
-                    let (before, now) = (fs::metadata(&path)?, fs::metadata(draft)?);
+                    let before = fs::metadata(&path)?;
+                    let now = fs::metadata(draft)?;
                     if before.uid() != now.uid() {
                         chown(draft, Some(before.uid()), Some(before.gid()))?;
                     }

@@ -173,7 +173,9 @@ mod tests {
         let der: PublicKeyX509Der<'_> = pair.public_key().as_der().unwrap();
         let key = PasskeyPublicKey { algorithm: -7, der: der.as_ref().to_vec() };
         let credential = [&[0; 16][..], &[0, 3], b"abc", &[0xa5]].concat();
-        let (site, origin, all) = (site(), "https://inn.example", USER_PRESENT | USER_VERIFIED);
+        let site = site();
+        let origin = "https://inn.example";
+        let all = USER_PRESENT | USER_VERIFIED;
         let created = response("webauthn.create", "inn.example", origin, all | HAS_CREDENTIAL, &credential);
         assert_eq!(site.registered(CHALLENGE, &created, &key), Some(b"abc".to_vec()));
         assert_eq!(site.registered("another", &created, &key), None);

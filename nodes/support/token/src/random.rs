@@ -19,7 +19,8 @@ mod tests {
 
     #[test]
     fn secrets_have_the_expected_length_and_differ() {
-        let (one, two) = (random_secret("rt_"), random_secret("rt_"));
+        let one = random_secret("rt_");
+        let two = random_secret("rt_");
         assert_eq!(one.len(), 46);
         assert!(one.starts_with("rt_"));
         assert_ne!(one, two);

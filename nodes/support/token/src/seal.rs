@@ -175,7 +175,8 @@ mod tests {
 
     #[test]
     fn a_packed_value_opens_only_as_its_own_kind() {
-        let (cluster, kind) = (ClusterKey::random(), Packed::named("offer"));
+        let cluster = ClusterKey::random();
+        let kind = Packed::named("offer");
         let seal = cluster.seal("offers");
         let packed = seal.pack(&kind, &offer());
         assert_eq!(seal.unpack(&kind, &packed), Some(offer()));

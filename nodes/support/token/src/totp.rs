@@ -103,7 +103,8 @@ mod tests {
 
     #[test]
     fn a_secret_is_stored_encrypted() {
-        let (cluster, secret) = (ClusterKey::random(), TotpSecret::generate());
+        let cluster = ClusterKey::random();
+        let secret = TotpSecret::generate();
         let wrapped = cluster.wrap_totp_secret(&secret);
         assert!(!wrapped.contains(&secret.base32()));
         assert_eq!(cluster.unwrap_totp_secret(&wrapped), Some(secret));

@@ -21,7 +21,8 @@ pub(super) fn request(url: &str, (method, path): (&str, &str), operation: &Value
     let mut address = format!("{url}{path}");
     let mut separator = '?';
     for parameter in parameters() {
-        let (name, value) = (text(&parameter["name"]), example(parameter));
+        let name = text(&parameter["name"]);
+        let value = example(parameter);
         match text(&parameter["in"]) {
             "path" => address = address.replace(&format!("{{{name}}}"), &encode(&value)),
             "query" if parameter["required"] == true => {

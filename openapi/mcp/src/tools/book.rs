@@ -105,8 +105,8 @@ impl ReserveRoom {
 
     /// The reservation that an earlier call has made, if its room is still held: assistants repeat calls whose result was lost.
     async fn held_before(&self, visit: &Visit, offers: &[OfferId]) -> Result<Option<Stored>, Failed> {
-        let (offer, sum) =
-            (&offers[0], |of: fn(&OfferId) -> u16| offers.iter().map(of).fold(0, u16::saturating_add));
+        let offer = &offers[0];
+        let sum = |of: fn(&OfferId) -> u16| offers.iter().map(of).fold(0, u16::saturating_add);
         let first = [
             ("status", "held".to_owned()),
             ("check_in_from", offer.check_in.clone()),

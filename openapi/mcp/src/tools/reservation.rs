@@ -294,7 +294,8 @@ impl Call for CancelReservation {
     async fn call(self, visit: &Visit) -> Result<Reservation, Failed> {
         let stored = read(visit, &self.reservation_id).await?;
         if stored.can_be_cancelled() && stored.refund_now() != self.refund.trim() {
-            let (paid, refund) = (stored.paid.text(), stored.refund_now());
+            let paid = stored.paid.text();
+            let refund = stored.refund_now();
             return Err(Failed::new(
                 format!("Nothing was cancelled. The guest has paid {paid} and would get back {refund}."),
                 "Tell the guest this amount. If they still want to cancel, call the tool again with it as `refund`.",

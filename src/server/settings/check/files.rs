@@ -154,7 +154,8 @@ fn certificate_errors(settings: &Settings, name: &str, folder: &Path) -> Vec<Str
     }
     match read_certificate(&folder.join("node.pem")) {
         Ok(found) if found.identity.cluster != settings.cluster.name => {
-            let (theirs, ours) = (&found.identity.cluster, &settings.cluster.name);
+            let theirs = &found.identity.cluster;
+            let ours = &settings.cluster.name;
             errors.push(format!("has a certificate of the cluster {theirs}, not of {ours}"));
         }
         Ok(found) if found.identity.node != name => {
@@ -214,7 +215,8 @@ mod tests {
             let node = Node { certificates: Some(dir.path().join(name)), ..Node::default() };
             settings.nodes.insert(name.to_owned(), node);
         }
-        let (first, second) = (dir.path().join("n1/cluster.key"), dir.path().join("n2/cluster.key"));
+        let first = dir.path().join("n1/cluster.key");
+        let second = dir.path().join("n2/cluster.key");
         let missing = texts(&settings, Place::default());
         assert_eq!(missing.len(), 2, "{missing:?}");
         assert!(missing[0].contains("has no cluster key"), "{missing:?}");

@@ -236,8 +236,9 @@ fn check_payments(settings: &Settings, findings: &mut Findings<'_>) {
         }
     }
     let set = |value: &'_ Option<String>| value.clone().filter(|value| !value.trim().is_empty());
-    let (url, secret, publishable) =
-        (set(&payments.base_url), set(&payments.secret_key), set(&payments.publishable_key));
+    let url = set(&payments.base_url);
+    let secret = set(&payments.secret_key);
+    let publishable = set(&payments.publishable_key);
     let mode = |key: &Option<String>| key.as_deref().and_then(mode);
     if let Some(url) = &url {
         let host = url.split_once("://").map(|(_, rest)| rest.split(['/', ':']).next().unwrap_or_default());

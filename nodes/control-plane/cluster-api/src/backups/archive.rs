@@ -25,7 +25,8 @@ impl Archive {
     pub fn new(context: Context, id: String, bytes: u64) -> Self {
         let of = id.clone();
         let parts = stream::try_unfold(0, move |at| {
-            let (context, id) = (context.clone(), of.clone());
+            let context = context.clone();
+            let id = of.clone();
             async move {
                 let part = context.read_backup(&id, at).await?;
                 let next = at + part.len() as u64;

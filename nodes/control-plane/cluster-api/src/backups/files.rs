@@ -96,7 +96,9 @@ impl BackupFiles {
             // Somebody may have removed the file.
             _ => Some(length(self.file(id))?),
         };
-        let (id, node, bytes) = (id.to_owned(), node.to_owned(), bytes.unwrap_or_default());
+        let id = id.to_owned();
+        let node = node.to_owned();
+        let bytes = bytes.unwrap_or_default();
         Some(BackupResponse { id, node, created_at, state, bytes, problem })
     }
 
@@ -146,7 +148,8 @@ impl BackupFiles {
             return Some(found);
         }
         self.set(id, BackupState::Verifying, None);
-        let (files, id) = (Arc::clone(self), id.to_owned());
+        let files = Arc::clone(self);
+        let id = id.to_owned();
         let state = self.get(&id);
         tokio::task::spawn_blocking(move || {
             let read = File::open(files.file(&id))

@@ -186,7 +186,8 @@ async fn write(context: Context, by: Principal, id: String) {
         }
     };
     let writing = {
-        let (files, id) = (Arc::clone(&files), id.clone());
+        let files = Arc::clone(&files);
+        let id = id.clone();
         tokio::task::spawn_blocking(move || files.write(&id, &snapshot, &omitted))
     };
     if writing.await.is_err() {
@@ -243,7 +244,8 @@ impl Context {
     pub(crate) async fn read_backup(&self, id: &str, at: u64) -> io::Result<Vec<u8>> {
         let (_, node) = files::parse_id(id).ok_or(io::ErrorKind::NotFound)?;
         if node == self.local.name() {
-            let (files, id) = (Arc::clone(&self.backups), id.to_owned());
+            let files = Arc::clone(&self.backups);
+            let id = id.to_owned();
             return tokio::task::spawn_blocking(move || files.read(&id, at)).await?;
         }
         let request = codec::encode(&PeerRequest::ReadBackup { id: id.to_owned(), at });

@@ -77,7 +77,8 @@ impl Durations {
             return None;
         }
         let rank = share * total;
-        let (mut lower, mut below) = (0.0, 0.0);
+        let mut lower = 0.0;
+        let mut below = 0.0;
         for (bound, count) in &self.0 {
             if *count >= rank {
                 // Longer durations than the last bound are shown as that bound.
@@ -121,7 +122,8 @@ process_resident_memory_bytes 12345678
 
     #[test]
     fn only_new_durations_count() {
-        let (before, mut now) = (Totals::read(TEXT).latency, Totals::read(TEXT).latency);
+        let before = Totals::read(TEXT).latency;
+        let mut now = Totals::read(TEXT).latency;
         assert_eq!(now.since(&before).quantile(0.5), None);
         for bound in ["0.002", "+Inf"] {
             now.add(bound, 2.0);

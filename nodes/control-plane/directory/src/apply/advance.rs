@@ -83,7 +83,9 @@ pub(crate) fn advance(
     if record.phase.is_final() {
         close(&record, &mut group, now);
         move_ended(&record, &mut group, now);
-        let (group, phase, abort) = (record.group.clone(), record.phase, record.abort.clone());
+        let group = record.group.clone();
+        let phase = record.phase;
+        let abort = record.abort.clone();
         audit(turn, &id.to_string(), AuditAction::MoveEnded { group, phase, abort });
     }
     put_group(turn, &mut group);

@@ -58,7 +58,8 @@ pub(crate) fn balance(
 
 /// Updates a group's pins and cooldowns after one of its moves has ended.
 pub(super) fn move_ended(record: &MoveRecord, group: &mut GroupRecord, now: Timestamp) {
-    let (from, to) = (record.from().map(str::to_owned), record.to().map(str::to_owned));
+    let from = record.from().map(str::to_owned);
+    let to = record.to().map(str::to_owned);
     match (record.cause, record.phase) {
         (MoveCause::Operator, MovePhase::Done) if record.leader_only => group.pins.leader = to,
         (MoveCause::Operator, MovePhase::Done) | (MoveCause::Balancing(_), MovePhase::Cancelled) => {

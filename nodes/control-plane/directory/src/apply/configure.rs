@@ -95,7 +95,8 @@ impl Settings {
         };
         let names = self.services.keys().chain(asked.services.keys());
         for service in names.filter(|service| *service != SERVICE) {
-            let (have, asked) = (shards(self, service), shards(asked, service));
+            let have = shards(self, service);
+            let asked = shards(asked, service);
             if have != asked && have != 0 {
                 let number = |shards: u16| SettingValue::Number(shards.into());
                 return fixed(Setting::Shards { service: service.clone() }, number(have), number(asked));

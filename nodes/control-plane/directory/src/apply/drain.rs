@@ -32,7 +32,8 @@ pub(crate) fn drain(
         turn,
         &NodeRecord { lifecycle: Lifecycle::Draining, lifecycle_since: turn.now(), forced: *force, ..known },
     );
-    let (moves, remaining) = (plan.moves.len() as u32, plan.remaining.len() as u32);
+    let moves = plan.moves.len() as u32;
+    let remaining = plan.remaining.len() as u32;
     audit(turn, node, AuditAction::Drain { moves, remaining, forced: plan.groups_at_risk() });
     let moves = begin_all(turn, &state, &plan);
     Ok(StartedMoves { plan, moves })

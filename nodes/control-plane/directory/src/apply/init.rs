@@ -43,7 +43,8 @@ pub(crate) fn init(
         }
         put_group(turn, group);
     }
-    let (nodes, groups) = (state.nodes.len() as u32, state.groups.len() as u32);
+    let nodes = state.nodes.len() as u32;
+    let groups = state.groups.len() as u32;
     audit(turn, &state.cluster.name, AuditAction::Found { nodes, groups });
     Ok(())
 }

@@ -14,7 +14,8 @@ pub(crate) fn node_up(
     let cluster = turn.cluster().ok_or(Refusal::NotInitialized)?;
     let profile = *profile;
     check_profile(&profile)?;
-    let (name, address) = (profile.name.clone(), profile.address.clone());
+    let name = profile.name.clone();
+    let address = profile.address.clone();
     let denied = |(fingerprint, _): &(String, String)| *fingerprint == profile.fingerprint;
     if !profile.fingerprint.is_empty() && cluster.denied.iter().any(denied) {
         return Err(Refusal::Decommissioned { node: name });

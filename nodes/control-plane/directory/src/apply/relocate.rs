@@ -14,7 +14,8 @@ pub(crate) fn relocate(
     CreateMove { group, from, to, leader_only }: &CreateMove,
 ) -> Result<Box<MoveRecord>, Refusal> {
     let state = turn.load()?;
-    let (from, leader_only) = (from.as_deref(), *leader_only);
+    let from = from.as_deref();
+    let leader_only = *leader_only;
     let same = |record: &&MoveRecord| {
         record.cause == MoveCause::Operator
             && record.group == *group

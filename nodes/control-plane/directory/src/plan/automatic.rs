@@ -71,7 +71,8 @@ pub fn next_automatic(state: &State, samples: &[Load]) -> Option<PlannedMove> {
 
 /// The move that returns a group's leadership to where an operator has put it.
 fn to_pinned_leader(state: &State, group: &GroupRecord) -> Option<PlannedMove> {
-    let (from, to) = (group.leader.as_deref()?, group.pins.leader.as_deref()?);
+    let from = group.leader.as_deref()?;
+    let to = group.pins.leader.as_deref()?;
     if from == to
         || !group.is_on(to)
         || is_cooling_down(state, &Candidate { group, from, to, leader_only: true })

@@ -100,7 +100,8 @@ impl<'a> Balancer<'a> {
 
     /// Adds a move of one replica, or of leadership. Its group is not moved again.
     pub fn apply(&mut self, planned: &PlannedMove) {
-        let (group, to) = (&self.state.groups[&planned.group], planned.to[0].as_str());
+        let group = &self.state.groups[&planned.group];
+        let to = planned.to[0].as_str();
         let mut from = group.leader.as_deref().unwrap_or_default();
         if let Some(location) = planned.remove.first() {
             from = &location.node;
@@ -167,8 +168,10 @@ impl<'a> Balancer<'a> {
 
     /// `shards_excess` is how many more shards of the group's service its node has than the new one.
     fn rank(&self, candidate: &Candidate<'_>, shards_excess: i64) -> Option<(Rank, Imbalance)> {
-        let (from, to) = (self.nodes[candidate.from], self.nodes[candidate.to]);
-        let (gap, shift) = (from.millicores - to.millicores, candidate.shift(self.load));
+        let from = self.nodes[candidate.from];
+        let to = self.nodes[candidate.to];
+        let gap = from.millicores - to.millicores;
+        let shift = candidate.shift(self.load);
         // The new node has to stay well below the old one's load. Otherwise the two would only swap places.
         if gap > self.tolerance && shift >= BUSY_MILLICORES && gap - shift > self.tolerance / 2 {
             // The fall in the sum of the loads' squares. It counts double if no data is copied.

@@ -24,7 +24,8 @@ pub fn drain(state: &State, node: &str) -> Result<Plan, Refusal> {
     let mut projection = Projection::new(state);
     let mut plan = Plan::default();
     for group in groups_with_voter_on(state, node) {
-        let (now, without) = (quorum_status(state, group, None), quorum_status(state, group, Some(node)));
+        let now = quorum_status(state, group, None);
+        let without = quorum_status(state, group, Some(node));
         if group.moving.is_some() {
             plan.remaining.push(without.remaining(&group.group, Some(StayReason::Moving)));
             continue;

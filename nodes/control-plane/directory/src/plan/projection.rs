@@ -140,12 +140,14 @@ impl<'a> Projection<'a> {
         }
         let supported = node.profile.versions.get(&group.service).copied().unwrap_or_default();
         if !supported.includes(group.version) {
-            let (service, active) = (group.service.clone(), group.version);
+            let service = group.service.clone();
+            let active = group.version;
             return Err(broken(PlacementRule::OldProgram { service, supported, active }));
         }
         let labelled = |label: &String| node.profile.labels.contains(label);
         if !settings.only_on.is_empty() && !settings.only_on.iter().any(labelled) {
-            let (service, labels) = (group.service.clone(), settings.only_on);
+            let service = group.service.clone();
+            let labels = settings.only_on;
             return Err(broken(PlacementRule::OnlyOn { service, labels }));
         }
         for other in self.groups_on(node.name()) {

@@ -85,14 +85,13 @@ impl Settings {
         differ(Setting::ReplaceAfter, replace_after(self), replace_after(asked));
         let names: BTreeSet<&String> = self.services.keys().chain(asked.services.keys()).collect();
         for service in names.into_iter().cloned() {
-            let (from, to) = (self.of(&service), asked.of(&service));
+            let from = self.of(&service);
+            let to = asked.of(&service);
             let number = |number: u32| SettingValue::Number(number);
             // The order in a settings file has no meaning.
             let set = |names: Vec<String>| names.into_iter().collect();
-            let (shards, replicas) = (
-                Setting::Shards { service: service.clone() },
-                Setting::Replicas { service: service.clone() },
-            );
+            let shards = Setting::Shards { service: service.clone() };
+            let replicas = Setting::Replicas { service: service.clone() };
             // The directory need not be listed.
             let unlisted = u32::from(service == SERVICE);
             let shards_of =

@@ -254,7 +254,8 @@ mod tests {
 
     #[test]
     fn work_on_another_node_is_charged_to_the_caller() {
-        let (meter, work) = (Meter::new(7), Duration::from_millis(260));
+        let meter = Meter::new(7);
+        let work = Duration::from_millis(260);
         let call = Call { meter: Some(meter.clone()), ..call() };
         let codecs: ResultCodecs<u8, u8> = (&Codec::NEW, &Codec::NEW);
         for result in [Ok(1), Err(Failure::Refused(2)), Err(Unavailable::new(Why::Deadline).into())] {

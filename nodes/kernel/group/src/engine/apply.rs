@@ -220,7 +220,8 @@ impl<S: Service> Engine<S> {
         if !batch.turns.begin(self.skipped()) {
             return Err(Dropped::Skipped);
         }
-        let (now, is_stale) = (batch.meta.clock.max(stamp.now), caller.is_stale);
+        let now = batch.meta.clock.max(stamp.now);
+        let is_stale = caller.is_stale;
         let context = self.context(batch, caller, now, stamp.entropy);
         let mut turn = Turn::new(&**self.state(), &batch.overlay, context);
         let result = run(&mut turn, self.service());
@@ -251,7 +252,8 @@ impl<S: Service> Engine<S> {
         now: Timestamp,
         entropy: u128,
     ) -> TurnContext<'_> {
-        let (version, generation) = (batch.meta.version.service, batch.meta.generation);
+        let version = batch.meta.version.service;
+        let generation = batch.meta.generation;
         TurnContext {
             caller,
             now,

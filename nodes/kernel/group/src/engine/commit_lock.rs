@@ -46,7 +46,8 @@ mod tests {
     /// Whether the only worker of a runtime runs another task while `wait` waits for the lock that is `held`.
     fn worker_stays_free<G>(lock: &Arc<CommitLock>, held: G, wait: fn(&CommitLock)) -> bool {
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).build().unwrap();
-        let (lock, (sender, progress)) = (Arc::clone(lock), mpsc::channel());
+        let lock = Arc::clone(lock);
+        let (sender, progress) = mpsc::channel();
         let other = sender.clone();
         runtime.spawn(async move {
             sender.send(()).unwrap();

@@ -54,7 +54,8 @@ impl Contents {
                 self.received.insert((group.to_owned(), source.to_owned()), seen);
             }
         } else if is_of(key, &PARKED) {
-            let (row, parked) = (PARKED.decode_key(key)?, PARKED.decode_value(value)?);
+            let row = PARKED.decode_key(key)?;
+            let parked = PARKED.decode_value(value)?;
             self.parked.entry(group.to_owned()).or_default().insert(row, parked.outgoing);
         }
         Ok(())
@@ -179,7 +180,8 @@ impl<'a> Division<'a> {
             let (hour, _) = BUCKETS.decode_key(&key)?;
             to_each(&heirs, &BUCKETS.key(&(hour, self.next_row())), &value, put)?;
         } else if is_of(&key, &OUTBOX) {
-            let (row, outgoing) = (OUTBOX.decode_key(&key)?, OUTBOX.decode_value(&value)?);
+            let row = OUTBOX.decode_key(&key)?;
+            let outgoing = OUTBOX.decode_value(&value)?;
             if !self.contents.is_delivered(&format!("{}/{of}", self.service), row, &outgoing) {
                 self.number_parked(of, row);
                 let shard = self.shard_of(&outgoing)?;
@@ -241,7 +243,9 @@ impl<'a> Division<'a> {
     /// The rows that complete a shard, for the time after all others were read. Its effects wait for an operator.
     pub fn complete(&self, shard: u16) -> Vec<Row> {
         let last = &self.last[usize::from(shard)];
-        let (clock, version, generation) = (last.clock, last.version, last.generation + 1);
+        let clock = last.clock;
+        let version = last.version;
+        let generation = last.generation + 1;
         let meta = Meta { clock, next_row: self.last_row, version, generation };
         let mut rows = vec![(META.key(&0), codec::encode(&meta)), (EFFECTS_HELD.key(&0), codec::encode(&()))];
         rows.extend(last.combined.clone());

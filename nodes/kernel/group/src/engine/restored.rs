@@ -65,7 +65,8 @@ mod tests {
     #[test]
     fn rows_in_transit_are_known_in_the_new_epoch_and_those_of_older_epochs_are_dropped() {
         let state = Memory::default();
-        let (key, seen) = (INBOX.key(&"2/till/0".to_owned()), codec::encode(&Seen::default()));
+        let key = INBOX.key(&"2/till/0".to_owned());
+        let seen = codec::encode(&Seen::default());
         let mut batch = Batch::default();
         batch.put(key.clone(), seen.clone());
         batch.put(INBOX.key(&"1/till/0".to_owned()), seen.clone());

@@ -98,7 +98,8 @@ mod tests {
 
     #[test]
     fn a_group_uses_what_all_members_support() {
-        let (old, new) = (Version { engine: 1, service: 3 }, Version { engine: 2, service: 2 });
+        let old = Version { engine: 1, service: 3 };
+        let new = Version { engine: 2, service: 2 };
         assert_eq!(old.common(new), Version { engine: 1, service: 2 });
         assert_eq!(old.latest(new), Version { engine: 2, service: 3 });
         assert!(new.includes(old.common(new)) && !new.includes(old) && !old.includes(new));

@@ -111,7 +111,8 @@ impl<S: Service> Bench<S> {
     /// Whether a command is dropped because of a sensitive effect, for the caller with a sign-in that is not recent. Otherwise it
     /// is applied or refused.
     pub fn needs_recent_sign_in(&self, caller: &Principal, command: impl Into<Command<S>>) -> bool {
-        let (stamp, caller) = (self.stamp(), Principal { is_stale: true, ..caller.clone() });
+        let stamp = self.stamp();
+        let caller = Principal { is_stale: true, ..caller.clone() };
         let entry =
             Entry::Command(CommandHead { id: stamp.entropy, digest: 1, caller, stamp }, command.into());
         matches!(self.apply(&entry), EntryResult::Dropped(crate::engine::Dropped::StaleSignIn))

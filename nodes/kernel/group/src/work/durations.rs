@@ -53,9 +53,11 @@ mod tests {
 
     #[test]
     fn a_kind_of_work_is_slow_while_it_takes_long_on_average() {
-        let (durations, short, limit) =
-            (Durations::default(), Duration::from_micros(20), Duration::from_millis(2));
-        let (small, large) = (durations.of(("GetOffers", 1)), durations.of(("GetOffers", 2)));
+        let durations = Durations::default();
+        let short = Duration::from_micros(20);
+        let limit = Duration::from_millis(2);
+        let small = durations.of(("GetOffers", 1));
+        let large = durations.of(("GetOffers", 2));
         for _ in 0..1000 {
             // Every hundredth is preempted.
             small.record(Duration::from_millis(20));

@@ -131,7 +131,8 @@ mod tests {
 
     /// The second in which each job starts, unless it is refused. Each has a caller and a lane, and takes a second.
     async fn starts(jobs: &[(u64, Lane)], timeout_secs: u32) -> Vec<Option<u64>> {
-        let (queue, begun) = (&FairQueue::new(2, 4), Instant::now());
+        let queue = &FairQueue::new(2, 4);
+        let begun = Instant::now();
         let jobs = jobs.iter().map(|&(caller, lane)| async move {
             let _permit =
                 queue.enter_by(Some(&Meter::new(caller)), lane, begun + timeout_secs * SECOND).await?;
@@ -144,7 +145,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_job_passes_the_backlog_of_others() {
-        let (search, hotel) = (Lane::Common(0), |number: u64| Lane::Own(1000 + number));
+        let search = Lane::Common(0);
+        let hotel = |number: u64| Lane::Own(1000 + number);
         let backlog = |job: &dyn Fn(u64) -> (u64, Lane)| (0..20).map(job).collect::<Vec<_>>();
         for (name, mut jobs, lane, start) in [
             ("one visitor's searches", backlog(&|_| (1, search)), search, 0),

@@ -45,7 +45,8 @@ fn implement(input: &DeriveInput) -> syn::Result<TokenStream> {
     let (Some(reply), Some(route), Some(access)) = (reply, route, access) else {
         return Err(Error::new(name.span(), "expected `#[request(reply = …, route = …, access = …)]`"));
     };
-    let (consistency, since) = (consistency.iter(), since.iter());
+    let consistency = consistency.iter();
+    let since = since.iter();
     let implementation = quote! {
         impl ::protocol::Request for #name {
             type Reply = #reply;

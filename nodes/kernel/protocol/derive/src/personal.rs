@@ -16,7 +16,8 @@ pub(crate) fn implement(input: &DeriveInput) -> syn::Result<TokenStream> {
     };
     let mut arms = Vec::new();
     for (path, attributes, fields) in variants {
-        let (mut patterns, mut steps) = (Vec::new(), Vec::new());
+        let mut patterns = Vec::new();
+        let mut steps = Vec::new();
         for (index, field) in fields.iter().enumerate() {
             if is_impersonal(attributes) || is_impersonal(&field.attrs) {
                 continue;
@@ -52,7 +53,8 @@ fn is_impersonal(attributes: &[Attribute]) -> bool {
 
 /// `kept` and `erased` of `#[personal(…)]`.
 fn options(attributes: &[Attribute]) -> syn::Result<(bool, Option<Expr>)> {
-    let (mut is_kept, mut erased) = (false, None::<Expr>);
+    let mut is_kept = false;
+    let mut erased = None::<Expr>;
     for attribute in attributes.iter().filter(|attribute| attribute.path().is_ident("personal")) {
         attribute.parse_nested_meta(|key| {
             match key.path.require_ident()?.to_string().as_str() {

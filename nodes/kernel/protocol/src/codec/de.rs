@@ -126,7 +126,8 @@ impl<'de> de::Deserializer<'de> for &mut Deserializer<'de> {
         _: &'static [&'static str],
         visitor: V,
     ) -> Read<V::Value> {
-        let (count, was_omitted) = (self.read::<u8>()?, self.omitted);
+        let count = self.read::<u8>()?;
+        let was_omitted = self.omitted;
         let mut left = count;
         let value = visitor.visit_seq(Fields { left: &mut left, from: &mut *self });
         self.omitted = was_omitted;

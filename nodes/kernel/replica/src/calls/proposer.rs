@@ -117,7 +117,8 @@ impl Actor for Proposer {
             let place = tokio::time::timeout(WAIT_MAX, Arc::clone(&state.in_flight).acquire_owned()).await;
             // Whoever locks the gate waits until the entry is applied.
             let gate = Arc::clone(&core.gate).read_owned().await;
-            let (mut proposals, mut bytes) = (Vec::new(), 0);
+            let mut proposals = Vec::new();
+            let mut bytes = 0;
             while bytes < ENTRY_BYTES
                 && let Ok(proposal) = state.queue.try_recv()
             {

@@ -27,7 +27,8 @@ pub(super) async fn answer<S: Service>(
     let core = &open.core;
     let consistency = S::Contract::query_consistency(&query);
     wait_until_recent(core, consistency).await?;
-    let (cost, slot) = (S::cost(&query), slot_of(S::Contract::route_query(&query)));
+    let cost = S::cost(&query);
+    let slot = slot_of(S::Contract::route_query(&query));
     let kind = (S::Contract::query_name(&query), slot);
     // A burst of wide searches would occupy the workers with its attempts alone.
     if cost == Cost::Memory && !call.meter.as_ref().is_some_and(|meter| open.heavy.has_jobs_of(meter)) {
@@ -52,7 +53,9 @@ pub(super) async fn answer<S: Service>(
     // A caller that stops waiting drops this future, and no work is done for it.
     let permit = Box::pin(open.heavy.enter_by(call.meter.as_ref(), lane, call.deadline)).await;
     let permit = permit.ok_or_else(|| Unavailable::new(Why::TooMuchWork))?;
-    let (core, caller, meter) = (Arc::clone(core), Arc::clone(caller), call.meter.clone());
+    let core = Arc::clone(core);
+    let caller = Arc::clone(caller);
+    let meter = call.meter.clone();
     let running = blocking::spawn(move || {
         let _permit = permit;
         Meter::time(meter.as_ref(), || answer(&core, &caller))

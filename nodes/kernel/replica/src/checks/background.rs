@@ -39,7 +39,8 @@ impl BackgroundReader {
     /// # Errors
     /// If the state cannot be read.
     pub fn checksum(&self) -> Result<(u64, u128), Fault> {
-        let (mut count, mut sum) = (0, 0_u128);
+        let mut count = 0;
+        let mut sum = 0_u128;
         let mut last: Option<Vec<u8>> = None;
         loop {
             let from = last.as_deref().map_or(Bound::Included(REPLICATED_FROM), Bound::Excluded);

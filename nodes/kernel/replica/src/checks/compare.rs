@@ -45,7 +45,8 @@ pub(crate) fn is_incomplete(replicas: &[Checked]) -> bool {
 /// The result of the group from those of its replicas.
 pub(crate) fn compare(replicas: Vec<Checked>) -> GroupCheck {
     let mut check = GroupCheck::default();
-    let (mut states, mut invariants) = (Vec::new(), false);
+    let mut states = Vec::new();
+    let mut invariants = false;
     for Checked { node, result } in replicas {
         match result {
             Ok(found) => {

@@ -140,7 +140,8 @@ pub(crate) async fn check_queued(
     while let Some(checkpoint) = queue.recv().await {
         let Some(run) = checks.find(checkpoint.id) else { continue };
         let permit = checks.permit.acquire(&run.rows).await;
-        let (engine, stop) = (Arc::clone(&engine), Arc::clone(&stop.0));
+        let engine = Arc::clone(&engine);
+        let stop = Arc::clone(&stop.0);
         let checking = blocking::spawn(move || {
             let _permit = permit;
             let result = check(checkpoint, &*engine, replica, Arc::clone(&run.rows), stop);
@@ -215,7 +216,8 @@ mod tests {
     async fn a_check_that_waits_shows_the_progress_of_the_one_before_it() {
         let permit = Arc::new(ReadPermit::default());
         let [(large, first), (small, second)] = [(); 2].map(|()| {
-            let (checks, run) = (ReplicaChecks::new(Arc::clone(&permit)), Arc::new(Run::default()));
+            let checks = ReplicaChecks::new(Arc::clone(&permit));
+            let run = Arc::new(Run::default());
             checks.last().push_back((1, Arc::clone(&run)));
             (checks, run)
         });

@@ -112,7 +112,8 @@ impl Batcher {
     fn take(&self, key: &(String, Lane)) -> Option<Vec<Waiting>> {
         let mut queues = self.queues();
         let queue = queues.get_mut(key)?;
-        let (mut batch, mut bytes) = (Vec::new(), 0);
+        let mut batch = Vec::new();
+        let mut bytes = 0;
         while bytes < BATCH_BYTES
             && let Some(waiting) = queue.waiting.pop_front()
         {

@@ -178,7 +178,8 @@ impl Coordinator {
         steps: impl Iterator<Item = (&'a String, Step)>,
     ) -> Result<Vec<(&'a String, StepOutput)>, AttemptError> {
         let running = steps.map(|(node, step)| async move { (node, self.step(node, step, STEP_MAX).await) });
-        let (mut done, mut failed) = (Vec::new(), None);
+        let mut done = Vec::new();
+        let mut failed = None;
         for (node, output) in join_all(running).await {
             match output {
                 Ok(output) => done.push((node, output)),

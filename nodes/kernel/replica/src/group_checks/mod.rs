@@ -182,7 +182,9 @@ impl Check {
 
     /// Waits for the result of the replica on `node`; `None` is this node.
     async fn collect(&self, id: u128, node: Option<&str>, entry: u64) -> Result<CheckedReplica, Failure> {
-        let (mut pause, mut last, mut changed) = (POLL.0, None, Instant::now());
+        let mut pause = POLL.0;
+        let mut last = None;
+        let mut changed = Instant::now();
         loop {
             if node.is_some_and(|node| !self.is_live(node)) {
                 return Err(Failure::Absent("it cannot be reached".to_owned()));

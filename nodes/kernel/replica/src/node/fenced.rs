@@ -39,11 +39,13 @@ impl Node {
     /// `timeout`. To be called before [`Node::reopen_all`], so that no fenced replica is opened.
     pub async fn sync_fenced_replicas(&self, timeout: Duration) {
         let Some(cluster) = self.cluster.get() else { return };
-        let (mut peers, mut synced) = (cluster.mesh.peers(), cluster.fencing_sync.synced.subscribe());
+        let mut peers = cluster.mesh.peers();
+        let mut synced = cluster.fencing_sync.synced.subscribe();
         let all = async {
             loop {
                 let pending = {
-                    let (peers, synced) = (peers.borrow_and_update(), synced.borrow_and_update());
+                    let peers = peers.borrow_and_update();
+                    let synced = synced.borrow_and_update();
                     peers.iter().any(|peer| match &peer.state {
                         PeerState::Up => !synced.contains(&peer.name),
                         PeerState::Connecting => true,

@@ -64,8 +64,8 @@ impl Node {
     /// Deletes all that a closed replica has on the disk, and its record last.
     pub(super) async fn delete_files(&self, group: &str) -> Result<(), HostError> {
         // Renamed first, so that a crash does not leave a part of the store under the group's name.
-        let (path, trash) =
-            (self.path_of(group), self.groups_dir().join(format!(".gone-{:016x}", generate_id())));
+        let path = self.path_of(group);
+        let trash = self.groups_dir().join(format!(".gone-{:016x}", generate_id()));
         let volume = Arc::clone(&self.options.volume);
         let deleted = blocking::spawn(move || match volume.rename(&path, &trash) {
             Ok(()) => volume.remove(&trash),
@@ -98,8 +98,9 @@ impl Node {
         group: &str,
         is_finished: IsFinished,
     ) -> Result<Arc<dyn State>, HostError> {
-        let (volume, path, cache_bytes) =
-            (Arc::clone(&self.options.volume), self.path_of(group), self.options.cache_bytes);
+        let volume = Arc::clone(&self.options.volume);
+        let path = self.path_of(group);
+        let cache_bytes = self.options.cache_bytes;
         let _permit = self.opening.acquire().await;
         let opened = blocking::spawn(move || volume.open_state(&path, cache_bytes, is_finished)).await;
         let opened = opened.unwrap_or_else(|_| Err(panicked()));
@@ -127,7 +128,8 @@ impl Node {
         group: &str,
         replica: Option<StoredReplica>,
     ) -> Result<(), HostError> {
-        let (stored, name) = (Arc::clone(&self.stored), group.to_owned());
+        let stored = Arc::clone(&self.stored);
+        let name = group.to_owned();
         let written = blocking::spawn(move || stored.set(&name, replica)).await;
         let written = written.unwrap_or_else(|error| Err(std::io::Error::other(error)));
         written.map_err(|error| HostError::io(group, &error))

@@ -71,7 +71,8 @@ impl Node {
         T: Send + 'static,
         F: Future<Output = Result<T, HostError>> + Send,
     {
-        let (node, group) = (Arc::clone(self), group.to_owned());
+        let node = Arc::clone(self);
+        let group = group.to_owned();
         let name = group.clone();
         let changing = tokio::spawn(async move {
             let lock = node.group_lock(&group);
@@ -173,7 +174,9 @@ impl Node {
 
     /// A replica that did not open has no supervisor that would try again.
     fn retry_opening(self: &Arc<Self>, group: &str) {
-        let (node, group, pause) = (Arc::downgrade(self), group.to_owned(), self.options.limits.backoff_max);
+        let node = Arc::downgrade(self);
+        let group = group.to_owned();
+        let pause = self.options.limits.backoff_max;
         tokio::spawn(async move {
             loop {
                 tokio::time::sleep(pause).await;

@@ -89,11 +89,13 @@ impl LaunchOptions {
 
 async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) -> Result<(), HostError> {
     let LaunchOptions { options, state, network, bootstrap } = options;
-    let (group, id) = (options.group.to_string(), options.id);
+    let group = options.group.to_string();
+    let id = options.id;
     let failed = |why: String| HostError::Start { group: group.clone(), why };
     let limits = node.options.limits.clone();
     let service = launcher.service;
-    let (verifier, changes) = (Arc::clone(&node.options.verifier), Arc::clone(&node.changes));
+    let verifier = Arc::clone(&node.options.verifier);
+    let changes = Arc::clone(&node.changes);
     let mut endpoint = ReplicaEndpoint::new(service, verifier, limits, changes);
     endpoint.pause = Arc::clone(&node.delivery_pause);
     let endpoint = Arc::new(endpoint);
@@ -122,7 +124,8 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
         outbox: Arc::clone(&outbox),
         crash_files: node.crash_files.clone(),
         skipped_turns: {
-            let (stored, group) = (Arc::clone(&node.stored), group.clone());
+            let stored = Arc::clone(&node.stored);
+            let group = group.clone();
             Box::new(move || Ok(stored.skipped()?.remove(&group).into_iter().flatten().collect()))
         },
     };

@@ -83,7 +83,9 @@ async fn announce(node: Arc<Node>) {
     let mut changes = node.changes.subscribe();
     let mut interval = tokio::time::interval(TICK);
     interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    let (mut sequence, mut ticks, mut disk_free_bytes) = (0, 0, 0);
+    let mut sequence = 0;
+    let mut ticks = 0;
+    let mut disk_free_bytes = 0;
     let mut cpu_micros = Rate::default();
     let mut announced: Option<(Instant, Arc<NodeStatus>)> = None;
     loop {

@@ -135,7 +135,8 @@ impl Placement for Node {
     }
 
     fn changed(&self) -> BoxFuture<'static, ()> {
-        let (mut routes, mut status) = (self.route_changes.subscribe(), self.changes.subscribe());
+        let mut routes = self.route_changes.subscribe();
+        let mut status = self.changes.subscribe();
         Box::pin(async move {
             let changed = tokio::select! {
                 changed = routes.changed() => changed,

@@ -32,7 +32,8 @@ impl Node {
         if more.is_empty() {
             return Ok(());
         }
-        let (stored, groups) = (Arc::clone(&self.stored), Vec::from_iter(more.keys().cloned()));
+        let stored = Arc::clone(&self.stored);
+        let groups = Vec::from_iter(more.keys().cloned());
         if blocking::spawn(move || stored.add_skipped(&more)).await?? {
             groups.iter().filter_map(|group| self.handle(group)).for_each(|handle| handle.retry_now());
             if let Some(cluster) = self.cluster.get() {

@@ -144,7 +144,8 @@ impl Node {
             .collect();
         // Together, because each leader may wait for a node that is down.
         let purged = join_all(lacking.iter().map(|(_, _, consensus)| consensus.purge_whole_log())).await;
-        let (mut rewritten, mut result) = (Vec::new(), Ok(()));
+        let mut rewritten = Vec::new();
+        let mut result = Ok(());
         for ((group, known, consensus), purged) in lacking.into_iter().zip(purged) {
             match if purged.is_ok() { consensus.vacuum_state().await } else { purged } {
                 Ok(()) => rewritten.push((group, known)),
@@ -159,7 +160,8 @@ impl Node {
             *log_is_due = false;
         }
         for (group, known) in rewritten {
-            let (path, text) = (self.path_of(group).join(DONE_FILE), known.vacuum.latest.to_string());
+            let path = self.path_of(group).join(DONE_FILE);
+            let text = known.vacuum.latest.to_string();
             blocking::in_place(|| self.options.volume.create(&path)?.write_to(0, text.as_bytes()))
                 .map_err(|error| format!("{group}: {error}"))?;
             known.done = known.vacuum.latest;
@@ -170,8 +172,10 @@ impl Node {
 }
 
 async fn run(weak: Weak<Node>) {
-    let (mut known, mut log_is_due) = (BTreeMap::new(), false);
-    let (mut log_vacuumed_at, mut failed_at) = (Instant::now(), None::<Instant>);
+    let mut known = BTreeMap::new();
+    let mut log_is_due = false;
+    let mut log_vacuumed_at = Instant::now();
+    let mut failed_at = None::<Instant>;
     loop {
         let Some(wake) = weak.upgrade().map(|node| Arc::clone(&node.vacuums.wake)) else { return };
         let _ = tokio::time::timeout(EVERY, wake.notified()).await;

@@ -75,7 +75,8 @@ impl CrashGuard {
             _ => tokio::time::timeout(QUEUE_MAX, self.files.repeating.lock()).await.ok(),
         };
         lock(&self.running).insert(row);
-        let (dir, file) = (self.files.dir.clone(), self.file(row));
+        let dir = self.files.dir.clone();
+        let file = self.file(row);
         let write = move || fs::create_dir_all(dir).and_then(|()| fs::write(file, (deaths + 1).to_string()));
         let _ = blocking::spawn(write).await;
         let outcome = attempt.await;

@@ -267,7 +267,8 @@ impl OutboxState {
         loop {
             let numbered = engine.last_row();
             let rows = engine.outbox(after, PAGE)?;
-            let (count, last) = (rows.len(), rows.last().map_or(after, |(row, _)| *row));
+            let count = rows.len();
+            let last = rows.last().map_or(after, |(row, _)| *row);
             self.enqueue(rows, Source::Store);
             if count < PAGE {
                 let end = numbered.max(last);
@@ -344,7 +345,8 @@ impl OutboxState {
         let delivery_pause = &self.context.delivery_pause;
         for (name, stream) in &mut self.streams {
             if let Some(pause) = stream.linger(|| work::linger(&self.context, name)) {
-                let (to, term) = (name.clone(), self.term);
+                let to = name.clone();
+                let term = self.term;
                 myself.send_after(pause, move || OutboxMessage::RetryDelivery { to, term });
             }
             let Some(in_flight) = delivery_pause.begin(Work::Delivery) else { return };

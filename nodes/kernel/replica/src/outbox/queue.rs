@@ -330,7 +330,8 @@ mod tests {
 
     #[test]
     fn only_the_first_row_of_an_idle_stream_waits_for_others() {
-        let (mut stream, pause) = (Stream::new(Window::default()), || Duration::from_millis(8));
+        let mut stream = Stream::new(Window::default());
+        let pause = || Duration::from_millis(8);
         stream.push(1, 7, None);
         assert_eq!((stream.linger(pause), rows(stream.next(2))), (Some(pause()), None));
         stream.push(2, 7, None);

@@ -56,7 +56,8 @@ mod tests {
 
     #[test]
     fn tasks_that_wait_for_an_entry_share_the_next_one() {
-        let (done, proposed) = (DoneRows::default(), Mutex::new(Vec::new()));
+        let done = DoneRows::default();
+        let proposed = Mutex::new(Vec::new());
         let (committed, first_entry) = oneshot::channel();
         let propose = |rows: Vec<u64>| {
             proposed.lock().unwrap().push(rows);
@@ -67,10 +68,8 @@ mod tests {
             first_entry.map(|result| result.unwrap())
         }));
         assert_eq!(first.as_mut().now_or_never(), None);
-        let (mut second, mut third) = (
-            Box::pin(done.remove(&[9], Duration::ZERO, propose)),
-            Box::pin(done.remove(&[7], Duration::ZERO, propose)),
-        );
+        let mut second = Box::pin(done.remove(&[9], Duration::ZERO, propose));
+        let mut third = Box::pin(done.remove(&[7], Duration::ZERO, propose));
         assert_eq!((second.as_mut().now_or_never(), third.as_mut().now_or_never()), (None, None));
         committed.send(Ok::<_, ()>(())).unwrap();
         for task in [first.now_or_never(), second.now_or_never(), third.now_or_never()] {

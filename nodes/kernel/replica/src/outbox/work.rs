@@ -137,7 +137,8 @@ struct Contents {
 
 /// Reads the contents that are not in memory. Rows that would make the delivery too large are left for the next one.
 fn contents(core: &Core, rows: Vec<Waiting>) -> Result<Contents, Halt> {
-    let (mut contents, mut bytes) = (Contents::default(), 0);
+    let mut contents = Contents::default();
+    let mut bytes = 0;
     for (row, content) in rows {
         match content_of(core, row, content)? {
             Some(content) => {

@@ -187,7 +187,8 @@ impl Actor for Supervisor {
 
 impl SupervisorState {
     async fn open(&mut self, myself: &ActorRef<SupervisorMessage>) -> Result<(), ActorProcessingErr> {
-        let (log, state) = (Arc::clone(&self.plan.log), Arc::clone(&self.plan.state));
+        let log = Arc::clone(&self.plan.log);
+        let state = Arc::clone(&self.plan.state);
         // After a failure of the disk. Does nothing else.
         blocking::spawn(move || log.reopen().and_then(|()| state.reopen())).await??;
         let plan = &self.plan;
@@ -200,7 +201,8 @@ impl SupervisorState {
             // Fails only when the replica is closed.
             let _ = committed.send(fresh);
         });
-        let (open_engine, state) = (Arc::clone(&plan.open), Arc::clone(&plan.state));
+        let open_engine = Arc::clone(&plan.open);
+        let state = Arc::clone(&plan.state);
         let permit = plan.opening.acquire().await;
         let engine = blocking::spawn(move || open_engine(state, listener)).await??;
         drop(permit);
@@ -208,7 +210,9 @@ impl SupervisorState {
         engine.set_shard(plan.shard);
         let crash_guard = match plan.crash_files.clone() {
             Some(files) => {
-                let (name, epoch, engine) = (Arc::clone(&plan.name), plan.epoch, Arc::clone(&engine));
+                let name = Arc::clone(&plan.name);
+                let epoch = plan.epoch;
+                let engine = Arc::clone(&engine);
                 Some(blocking::spawn(move || files.open(&name, epoch, &*engine)).await?)
             }
             None => None,

@@ -37,7 +37,8 @@ impl Disk {
         let mut writer = lock(&self.writer);
         let current = self.current()?;
         let Some(changes) = self.write_overlay().begin_flush() else { return Ok(()) };
-        let (number, begun) = (writer.last + 1, Instant::now());
+        let number = writer.last + 1;
+        let begun = Instant::now();
         let written = writer.journal.write(number, &changes).and_then(|()| {
             // Earlier reads may expect these rows unchanged in the generation.
             self.readers.wait_for_earlier();
@@ -69,10 +70,12 @@ pub(super) fn open(
     private_dir(path)?;
     // A killed process may have made a generation current without syncing its name.
     sync_dir(path).map_err(|error| io_fault(path, &error))?;
-    let (number, numbers) = (replace::current_number(path)?, Generation::numbers(path)?);
+    let number = replace::current_number(path)?;
+    let numbers = Generation::numbers(path)?;
     let open = if number == 0 && numbers.is_empty() { Generation::create } else { Generation::open };
     let current = open(path, number, cache_bytes, is_finished)?;
-    let (flushes, journal) = (current.flushes()?, Journal::open(path)?);
+    let flushes = current.flushes()?;
+    let journal = Journal::open(path)?;
     let last = match to_repeat(flushes, journal.read()?).map_err(|what| current.database.damaged(what))? {
         None => flushes.completed,
         Some((number, changes)) => {

@@ -117,7 +117,8 @@ impl Journal {
         if crc32fast::hash(&head[4..]).to_le_bytes() != head[..4] || head[4..12] != *MAGIC {
             return Ok(Content::Unreadable(None));
         }
-        let (number, length) = (field(&head[12..20]), field(&head[20..28]));
+        let number = field(&head[12..20]);
+        let length = field(&head[20..28]);
         if end[4..] == number.to_le_bytes() && end[..4] == crc32fast::hash(&end[4..]).to_le_bytes() {
             return Ok(Content::Completed(number));
         }

@@ -103,7 +103,8 @@ mod tests {
     type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
     fn scan(overlay: &Overlay, tree: &Model, from: u8, to: u8, limit: usize, reverse: bool) -> Vec<u8> {
-        let (from, to) = ([from], [to]);
+        let from = [from];
+        let to = [to];
         let bounds: (Bound<&[u8]>, Bound<&[u8]>) = (Bound::Included(&from), Bound::Excluded(&to));
         let rows = tree.range::<[u8], _>(bounds).map(|(key, value)| Ok((key.clone(), Some(value.clone()))));
         let overlay = overlay.excerpt(bounds, limit, reverse);
@@ -121,7 +122,9 @@ mod tests {
             (from, to, limit) in (0..10u8, 10..21u8, 0..12usize),
             reverse in any::<bool>(),
         ) {
-            let (mut overlay, mut tree, mut model) = (Overlay::default(), Model::new(), Model::new());
+            let mut overlay = Overlay::default();
+            let mut tree = Model::new();
+            let mut model = Model::new();
             for (step, changes) in steps {
                 let rows: Vec<_> =
                     changes.iter().map(|(key, value)| (vec![*key], value.map(|value| vec![value]))).collect();

@@ -100,7 +100,8 @@ impl Disk {
             Some(vacuum) => vacuum,
             None => Vacuum { next: self.next(&mut writer)?, last: None },
         };
-        let (mut rows, mut bytes) = (Vec::new(), 0);
+        let mut rows = Vec::new();
+        let mut bytes = 0;
         let from = vacuum.last.as_deref().map_or(Unbounded, Excluded);
         for row in self.current()?.range((from, Unbounded), false, |_| false) {
             let (key, value) = row?;

@@ -100,7 +100,8 @@ impl Flusher {
         let current = |candidate: Candidate| state.index.current(&candidate.live).map(|now| (candidate, now));
         let relocated: Vec<_> = self.candidates.drain(..).filter_map(current).collect();
         let moving: Vec<LiveRecord> = relocated.iter().map(|(candidate, _)| candidate.live.clone()).collect();
-        let (row, tail) = (state.index.next_row(), state.index.tail_without(&moving));
+        let row = state.index.next_row();
+        let tail = state.index.tail_without(&moving);
         let is_vacuuming = state.index.row_range().0 < state.relocated_before;
         self.begun = Some((Flush { row, tail, jobs, relocated, is_vacuuming }, callbacks));
         true
@@ -109,7 +110,8 @@ impl Flusher {
     /// Writes and syncs the row that is begun, and calls its callbacks.
     pub fn finish(&mut self, shared: &Shared) {
         let Some((flush, callbacks)) = self.begun.take() else { return };
-        let (row, tail) = (flush.row, flush.tail);
+        let row = flush.row;
+        let tail = flush.tail;
         let written = match write(shared, flush) {
             Ok(written) => written,
             Err(fault) => {
@@ -130,7 +132,8 @@ impl Flusher {
             }
             self.dead.extend(state.index.remove_before_tail(tail));
         }
-        let (floor, step) = (shared.settings.compaction_floor_bytes, shared.settings.compaction_step_bytes);
+        let floor = shared.settings.compaction_floor_bytes;
+        let step = shared.settings.compaction_step_bytes;
         let records = state.index.compaction_candidates(floor, step, state.relocated_before);
         drop(state);
         callbacks.call(&Ok(()));
@@ -215,7 +218,8 @@ fn write(shared: &Shared, Flush { row, tail, jobs, relocated, is_vacuuming }: Fl
         };
         placed.push(Placed { group, key, sequence, span });
     }
-    let (length, records) = (writer.len(), u64::from(writer.records()));
+    let length = writer.len();
+    let records = u64::from(writer.records());
     let bytes = writer.finish(tail);
     let begun = Instant::now();
     let result = shared.storage.put(row, bytes).and_then(|()| shared.storage.sync());

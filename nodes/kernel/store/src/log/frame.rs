@@ -32,7 +32,9 @@ impl Frame {
     pub(super) fn read(bytes: &[u8]) -> Option<(Self, u64)> {
         let (head, rest) = bytes.split_first_chunk::<FRAME_BYTES>()?;
         let field = |at: usize| u64::from_le_bytes(head[at..at + 8].try_into().expect("eight bytes"));
-        let (length, log, number) = (field(8), field(16), field(24));
+        let length = field(8);
+        let log = field(16);
+        let number = field(24);
         if head[5] != VERSION || head[6..8] != [0; 2] {
             return None;
         }

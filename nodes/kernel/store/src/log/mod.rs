@@ -233,7 +233,8 @@ impl NodeLog {
     /// # Errors
     /// As [`NodeLog::open`].
     pub fn stepped(storage: Arc<dyn LogStorage>, settings: LogSettings) -> Result<Arc<Self>, Fault> {
-        let (shared, steps) = (Shared::open(storage, settings)?, Some(Mutex::default()));
+        let shared = Shared::open(storage, settings)?;
+        let steps = Some(Mutex::default());
         Ok(Arc::new(Self { shared, flusher: Mutex::default(), steps, reopening: Mutex::default() }))
     }
 

@@ -163,7 +163,8 @@ fn allocate(volume: &dyn Volume, path: &Path) -> io::Result<Arc<dyn VolumeFile>>
 impl Segments {
     /// Reads the segments in `dir`.
     fn read(volume: &dyn Volume, dir: &Path) -> Result<Self, Fault> {
-        let (mut found, mut newest) = (Vec::new(), None);
+        let mut found = Vec::new();
+        let mut newest = None;
         for path in volume.list(dir).map_err(|error| io_fault(dir, &error))? {
             let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
             if let Some(first) = name.strip_suffix(".rows") {

@@ -300,7 +300,8 @@ pub(super) fn missing(row: u64) -> Fault {
 }
 
 pub(super) fn part(row: &[u8], offset: u32, length: u32) -> Result<Vec<u8>, Fault> {
-    let (offset, length) = (offset as usize, length as usize);
+    let offset = offset as usize;
+    let length = length as usize;
     let part = row.get(offset..).and_then(|rest| rest.get(..length));
     part.map(<[u8]>::to_vec).ok_or_else(|| Fault::Corrupt("a row of the log is truncated".to_owned()))
 }

@@ -30,7 +30,8 @@ impl NodeLog {
 
     /// Flushes until no row before `before` is needed. Returns the oldest row that is.
     fn flush_until(&self, before: u64) -> Result<u64, Fault> {
-        let (mut known, mut idle) = (0, 0);
+        let mut known = 0;
+        let mut idle = 0;
         loop {
             let (tail, _) = self.shared.lock().index.row_range();
             if tail >= before {

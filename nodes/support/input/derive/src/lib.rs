@@ -43,7 +43,8 @@ struct Options {
 
 impl Options {
     fn of(attributes: &[Attribute]) -> syn::Result<Self> {
-        let (mut options, mut lines) = (Self::default(), Vec::new());
+        let mut options = Self::default();
+        let mut lines = Vec::new();
         for attribute in attributes {
             if attribute.path().is_ident("input") {
                 attribute.parse_args_with(|tokens: ParseStream<'_>| options.parse(tokens))?;
@@ -86,7 +87,9 @@ impl Options {
 fn record(this: &Ident, options: &Options, data: &DataStruct) -> syn::Result<TokenStream> {
     let [mut members, mut blanks, mut sets, mut writes, mut checks] = [(); 5].map(|()| TokenStream::new());
     for field in &data.fields {
-        let (own, id, kind) = (Options::of(&field.attrs)?, &field.ident, &field.ty);
+        let own = Options::of(&field.attrs)?;
+        let id = &field.ident;
+        let kind = &field.ty;
         let rule = own.rule.as_ref().unwrap_or(kind);
         let input = quote!(<#rule as ::input::Input<#kind>>);
         let blank = match &own.default {
@@ -108,8 +111,9 @@ fn record(this: &Ident, options: &Options, data: &DataStruct) -> syn::Result<Tok
                 (false, true) => quote!(Default(#input::write(&#blank))),
                 (false, false) => quote!(Required),
             };
-            let (doc, [is_kept, is_fixed, is_shown, is_read_only]) =
-                (&own.doc, ["kept", "fixed", "shown", "read_only"].map(|flag| own.has(flag)));
+            let doc = &own.doc;
+            let [is_kept, is_fixed, is_shown, is_read_only] =
+                ["kept", "fixed", "shown", "read_only"].map(|flag| own.has(flag));
             members.extend(quote!(members.push(::input::Member {
                 name: #name, doc: #doc, shape: #input::shape(), presence: ::input::Presence::#presence,
                 is_kept: #is_kept, is_fixed: #is_fixed, is_shown: #is_shown, is_read_only: #is_read_only,
@@ -121,7 +125,8 @@ fn record(this: &Ident, options: &Options, data: &DataStruct) -> syn::Result<Tok
         }
     }
     checks.extend(options.check.iter().map(|check| quote!(#check(self, faults);)));
-    let (name, doc) = (options.name.clone().unwrap_or_else(|| this.to_string()), &options.doc);
+    let name = options.name.clone().unwrap_or_else(|| this.to_string());
+    let doc = &options.doc;
     Ok(quote! {
         impl ::input::Input for #this {
             fn shape() -> ::input::Shape {
@@ -154,11 +159,13 @@ fn choice(this: &Ident, options: &Options, data: &DataEnum) -> syn::Result<Token
         }
         name
     };
-    let (mut values, first) = (Vec::new(), variants.first());
+    let mut values = Vec::new();
+    let first = variants.first();
     for variant in &data.variants {
         values.push(Options::of(&variant.attrs)?.name.unwrap_or_else(|| snake_case(&variant.ident)));
     }
-    let (name, doc) = (options.name.clone().unwrap_or_else(|| this.to_string()), &options.doc);
+    let name = options.name.clone().unwrap_or_else(|| this.to_string());
+    let doc = &options.doc;
     Ok(quote! {
         impl ::input::Input for #this {
             fn shape() -> ::input::Shape { ::input::Shape::Choice { name: #name, doc: #doc, values: &[#(#values),*] } }

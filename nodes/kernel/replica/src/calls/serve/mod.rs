@@ -24,7 +24,8 @@ impl<S: Service> Serve for TypedEndpoint<S> {
     fn serve(&self, bytes: Vec<u8>, deadline: Instant) -> BoxFuture<'_, Result<Vec<u8>, DecodeError>> {
         Box::pin(self.cpu.clone().track(async move {
             let request = wire::decode(bytes, deadline)?;
-            let (call, codecs) = (&request.call, S::Contract::codecs());
+            let call = &request.call;
+            let codecs = S::Contract::codecs();
             // The caller's node may run a newer program, whose requests this one does not know.
             let unknown = || codec::encode(&Err::<(), Failure<()>>(upgrading().into()));
             Ok(match request.kind {
