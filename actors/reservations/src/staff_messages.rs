@@ -12,7 +12,7 @@ use group::Turn;
 
 use crate::access::require_version;
 use crate::booking::{find, find_with_scope, require_guest};
-use crate::state::{COMPANIES, GUESTS, INVOICES};
+use crate::state::{COMPANIES, GUESTS, INVOICES, RESERVATIONS};
 use crate::{Effect, Reservations, clock};
 
 /// SMTP's limit on the length of an address.

@@ -7,7 +7,7 @@ use protocol::{Timestamp, codec};
 
 use crate::access::require_version;
 use crate::booking::{find_visible, require_guest};
-use crate::state::ROOM_TYPES;
+use crate::state::{RESERVATIONS, ROOM_TYPES};
 use crate::{Reservations, access, clock, zone};
 
 pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay) -> Result<(), Refusal> {
