@@ -1,4 +1,4 @@
-//! The reference at `/docs`: links, size, and what it says about every problem type.
+//! The documentation at `/docs`: links, size, the policy of the viewer, and the page of every problem type.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -7,13 +7,17 @@ use test_support::{Caller, TestServer};
 
 /// The most that a browser loads for the first page, in bytes.
 const FIRST_LOAD_MAX: usize = 200_000;
+/// The reference of operations and schemas, which a script draws. `tests/browser/reference.mjs` uses it.
+const VIEWER: &str = "/docs/api";
+/// The most that a browser loads for the viewer, without the OpenAPI document, in bytes.
+const VIEWER_LOAD_MAX: usize = 1_700_000;
 
 struct Page {
     html: String,
     ids: BTreeSet<String>,
 }
 
-/// All pages below `/docs` that links lead to, by path.
+/// All pages below `/docs` that links lead to, by path, except the viewer.
 async fn crawl(anyone: &Caller) -> BTreeMap<String, Page> {
     let id = Regex::new(r#" id="([^"]+)""#).unwrap();
     let (mut pages, mut next) = (BTreeMap::new(), VecDeque::from(["/docs".to_owned()]));
@@ -40,7 +44,23 @@ fn without_anchor(link: &str) -> String {
 
 fn is_page(path: &str) -> bool {
     let below = path == "/docs" || path.starts_with("/docs/");
-    below && !path.ends_with(".md") && !path.starts_with("/docs/assets/") && path != "/docs/search"
+    below && !path.ends_with(".md") && !path.starts_with("/docs/assets/") && path != VIEWER
+}
+
+/// The anchors of all operations in the viewer, such as `tag/front-desk/checkInStay`.
+async fn operation_anchors(anyone: &Caller) -> BTreeSet<String> {
+    let document = anyone.get("/openapi.json").await.expect(200).json();
+    let mut anchors = BTreeSet::new();
+    for methods in document["paths"].as_object().unwrap().values() {
+        for operation in methods.as_object().unwrap().values() {
+            let tag = operation["tags"][0].as_str().unwrap();
+            // Scalar has rules of its own for other characters.
+            assert!(tag.chars().all(|letter| letter.is_ascii_alphabetic() || letter == ' '), "{tag}");
+            let tag = tag.to_lowercase().replace(' ', "-");
+            anchors.insert(format!("tag/{tag}/{}", operation["operationId"].as_str().unwrap()));
+        }
+    }
+    anchors
 }
 
 /// The size of a file as a browser gets it.
@@ -54,6 +74,8 @@ async fn pages_have_live_links_no_foreign_content_and_a_small_size() {
     let anyone = server.anyone();
     let pages = crawl(&anyone).await;
     assert!(pages.len() > 90, "{} pages", pages.len());
+    let operations = operation_anchors(&anyone).await;
+    let mut operation_links = 0;
     let mut sizes = BTreeMap::new();
     for (path, page) in &pages {
         let mut first_load = size(&anyone, path).await;
@@ -63,6 +85,10 @@ async fn pages_have_live_links_no_foreign_content_and_a_small_size() {
             if let Some(there) = pages.get(target) {
                 assert!(anchor.is_empty() || there.ids.contains(anchor), "{path}: {link} leads nowhere");
                 continue;
+            }
+            if target == VIEWER && !anchor.is_empty() {
+                assert!(operations.contains(anchor), "{path}: {link} leads to no operation");
+                operation_links += 1;
             }
             assert!(target.starts_with('/'), "{path} refers to another host: {target}");
             if !sizes.contains_key(target) {
@@ -77,6 +103,27 @@ async fn pages_have_live_links_no_foreign_content_and_a_small_size() {
         assert_eq!(markdown.header("content-type"), "text/markdown; charset=utf-8");
         assert!(markdown.text().starts_with("# "), "{path}.md has no title");
     }
+    assert!(operation_links > 100, "{operation_links} links to operations");
+}
+
+#[tokio::test]
+async fn the_viewer_comes_from_the_server_and_may_only_add_inline_styles() {
+    let server = TestServer::plan().hotels(vec![]).open().await;
+    let anyone = server.anyone();
+    let home = anyone.get("/docs").await.expect(200);
+    let viewer = anyone.get(VIEWER).await.expect(200);
+    let policy = viewer.header("content-security-policy").replace(" style-src 'self' 'unsafe-inline';", "");
+    assert_eq!(policy, home.header("content-security-policy"));
+
+    let mut load = 0;
+    for link in links(&viewer.text()) {
+        assert!(link.starts_with('/'), "the viewer refers to another host: {link}");
+        let bytes = size(&anyone, &link).await;
+        if link.ends_with(".js") || link.ends_with(".css") {
+            load += bytes;
+        }
+    }
+    assert!((FIRST_LOAD_MAX..VIEWER_LOAD_MAX).contains(&load), "the viewer has {load} bytes");
 }
 
 #[tokio::test]
@@ -108,7 +155,7 @@ async fn llms_txt_lists_pages_that_exist() {
     let link = Regex::new(r"(?m)^- \[[^\]]+\]\((http://[^/]+)(/[^)]+)\): .+$").unwrap();
     let links: Vec<_> = link.captures_iter(&text).collect();
     assert_eq!(links.len(), text.lines().filter(|line| line.starts_with("- ")).count(), "{text}");
-    assert!(links.len() > 20, "{text}");
+    assert!(links.len() >= 20, "{text}");
     for found in links {
         anyone.get(&found[2]).await.expect(200);
     }

@@ -1,4 +1,4 @@
-//! Style sheet, script and fonts. Palette and type are those of the guests' pages.
+//! Style sheets, scripts and fonts. Palette and type are those of the guests' pages.
 
 use edge::assets::Assets;
 use rust_embed::RustEmbed;
@@ -23,6 +23,8 @@ pub(crate) struct AssetUrls {
     css: String,
     js: String,
     icon: String,
+    viewer_css: String,
+    viewer_js: String,
 }
 
 /// The files, and their URLs.
@@ -33,6 +35,8 @@ pub(crate) fn assets() -> (Assets, AssetUrls) {
     let mut css: String = sheets.map(|sheet| String::from_utf8_lossy(&sheet).into_owned()).collect();
     let mut assets = Assets::new(PREFIX)
         .file("reference.js", own("reference.js"))
+        .file("viewer.css", own("viewer.css"))
+        .file("viewer.js", own("viewer.js"))
         .file("icon.svg", shared("icons/icon.svg"));
     for path in Shared::iter().filter(|path| path.ends_with(".woff2")) {
         let name = path.trim_start_matches("fonts/");
@@ -44,6 +48,8 @@ pub(crate) fn assets() -> (Assets, AssetUrls) {
         css: assets.url("reference.css"),
         js: assets.url("reference.js"),
         icon: assets.url("icon.svg"),
+        viewer_css: assets.url("viewer.css"),
+        viewer_js: assets.url("viewer.js"),
     };
     (assets, urls)
 }

@@ -2,22 +2,6 @@
 
 use std::fmt::Write;
 
-use serde::Serialize;
-
-/// A piece of code.
-#[derive(Debug, Serialize)]
-pub(crate) struct Code {
-    pub text: String,
-    pub language: &'static str,
-    pub html: String,
-}
-
-impl Code {
-    pub fn new(text: String, language: &'static str) -> Self {
-        Self { html: block(&text, language), text, language }
-    }
-}
-
 /// A code block as HTML.
 pub(crate) fn block(source: &str, language: &str) -> String {
     let source = source.trim_end();

@@ -3,7 +3,7 @@
 use rust_embed::RustEmbed;
 use serde::Serialize;
 
-use crate::markdown::{Heading, Text, convert};
+use crate::markdown::{Text, to_html};
 
 #[derive(RustEmbed)]
 #[folder = "$CARGO_MANIFEST_DIR/../guides"]
@@ -43,7 +43,6 @@ pub(crate) struct Guide {
     pub summary: Text,
     pub markdown: String,
     pub html: String,
-    pub headings: Vec<Heading>,
 }
 
 /// All guides, for a server with this URL.
@@ -73,8 +72,8 @@ impl Guide {
         let title = title.and_then(|text| text.lines().next()).unwrap_or(&name).to_owned();
         let summary = paragraphs.find(|text| !text.starts_with(['#', '`', '|', '-'])).unwrap_or_default();
         let summary = Text::new(&summary.replace('\n', " "));
-        let (html, headings) = convert(&markdown);
-        Self { name, title, summary, markdown, html, headings }
+        let html = to_html(&markdown);
+        Self { name, title, summary, markdown, html }
     }
 }
 
@@ -86,7 +85,7 @@ mod tests {
     fn a_guide_has_a_title_and_a_summary() {
         let guide = Guide::of("x".into(), "# Paging\n\nLists have\npages.\n\n## Next\n\nMore.".into());
         assert_eq!((guide.title.as_str(), guide.summary.markdown.as_str()), ("Paging", "Lists have pages."));
-        assert_eq!(guide.headings[0].anchor, "next");
+        assert!(guide.html.contains("<h2 id=\"next\">"), "{}", guide.html);
     }
 
     #[test]

@@ -1,14 +1,14 @@
-//! The API reference at `/docs`: a page for each group of operations, guides, and a page for each problem type.
+//! The documentation of the API at `/docs`: guides, a page for each problem type, and the reference of operations and schemas.
 //!
-//! - [`mount`] adds the pages to a server, after all its APIs. They are generated from the OpenAPI documents that the same server
-//!   serves, so that they cannot be out of date;
-//! - the texts are in `openapi/guides` and `openapi/problems.toml`;
-//! - each page is also available as Markdown: `/docs/api/reservations.md`. `/llms.txt` lists them.
+//! - [`mount`] adds the pages to a server, after all its APIs;
+//! - the texts are in `openapi/guides` and `openapi/problems.toml`. Their pages are also available as Markdown:
+//!   `/docs/guides/errors.md`. `/llms.txt` lists them;
+//! - the reference at `/docs/api` is Scalar, a third-party viewer. It shows the OpenAPI document that the same server serves, so
+//!   that it cannot be out of date.
 //!
 //! Invariants:
-//! - pages work without JavaScript, and have no inline scripts and no inline styles;
-//! - nothing is loaded from another host;
-//! - each operation has its `operationId` as an anchor, and each schema its name.
+//! - nothing is loaded from another host, and no page has inline scripts;
+//! - all pages but the reference work without JavaScript, and have no inline styles.
 //!
 //! Deliberately absent: forms that send requests. An access token does not belong in a page.
 
@@ -16,12 +16,12 @@ mod assets;
 mod code;
 mod guides;
 mod markdown;
-mod model;
+mod operations;
 mod plain;
 mod problems;
 mod routes;
-mod search;
 mod site;
+mod viewer;
 
 pub use routes::mount;
 

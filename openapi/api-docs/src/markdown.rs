@@ -1,12 +1,12 @@
-//! Markdown to HTML: guides, and the descriptions in the OpenAPI documents.
+//! Markdown to HTML: guides, and the texts of problem types.
 
-use pulldown_cmark::{CodeBlockKind, CowStr, Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
+use pulldown_cmark::{CodeBlockKind, CowStr, Event, Options, Parser, Tag, TagEnd, html};
 use serde::Serialize;
 
 use crate::code;
 
 /// A text in both forms.
-#[derive(Debug, Clone, Default, Serialize)]
+#[derive(Debug, Serialize)]
 pub(crate) struct Text {
     pub markdown: String,
     pub html: String,
@@ -18,27 +18,10 @@ impl Text {
         let html = to_html(&markdown);
         Self { markdown, html }
     }
-
-    pub fn is_empty(&self) -> bool {
-        self.markdown.is_empty()
-    }
 }
 
-/// A heading of a guide, for its table of contents.
-#[derive(Debug, Clone, Serialize)]
-pub(crate) struct Heading {
-    pub anchor: String,
-    pub title: String,
-}
-
-/// Converts Markdown. HTML in it is shown as text.
+/// Converts Markdown. Headings get anchors, code blocks are coloured, and HTML is shown as text.
 pub(crate) fn to_html(markdown: &str) -> String {
-    convert(markdown).0
-}
-
-/// Converts Markdown, and returns the headings of the second level. Headings get anchors, and code blocks are coloured.
-pub(crate) fn convert(markdown: &str) -> (String, Vec<Heading>) {
-    let mut headings: Vec<Heading> = Vec::new();
     let mut events = Vec::new();
     let mut parser = Parser::new_ext(markdown, Options::ENABLE_TABLES);
     while let Some(event) = parser.next() {
@@ -64,9 +47,6 @@ pub(crate) fn convert(markdown: &str) -> (String, Vec<Heading>) {
                 events.push(Event::Html(format!("<{level} id=\"{anchor}\">").into()));
                 events.extend(inner);
                 events.push(Event::Html(format!("</{level}>\n").into()));
-                if level == HeadingLevel::H2 {
-                    headings.push(Heading { anchor, title });
-                }
             }
             // A wide table is scrolled by itself, also with the keyboard.
             Event::Start(Tag::Table(_)) => {
@@ -84,7 +64,7 @@ pub(crate) fn convert(markdown: &str) -> (String, Vec<Heading>) {
     }
     let mut out = String::with_capacity(markdown.len() * 2);
     html::push_html(&mut out, events.into_iter());
-    (out, headings)
+    out
 }
 
 fn text_of(event: Event<'_>) -> Option<String> {
@@ -113,9 +93,7 @@ mod tests {
 
     #[test]
     fn headings_have_anchors() {
-        let (html, headings) = convert("# Top\n\n## Test `cards`\n\ntext");
+        let html = to_html("# Top\n\n## Test `cards`\n\ntext");
         assert!(html.contains("<h2 id=\"test-cards\">Test <code>cards</code></h2>"), "{html}");
-        assert_eq!(headings.len(), 1);
-        assert_eq!((headings[0].anchor.as_str(), headings[0].title.as_str()), ("test-cards", "Test cards"));
     }
 }

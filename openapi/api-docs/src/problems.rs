@@ -6,7 +6,7 @@ use edge::ProblemType;
 use serde::{Deserialize, Serialize};
 
 use crate::markdown::Text;
-use crate::model::{Api, Operation};
+use crate::operations::Operation;
 
 const SOURCE: &str = include_str!("../../problems.toml");
 
@@ -25,7 +25,7 @@ struct Explanation {
 }
 
 /// Operations that return a problem type because of their inputs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Clone, Copy, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum Every {
     Operation,
@@ -51,19 +51,6 @@ impl Every {
             Self::IfMatch => "Every operation that takes an `If-Match`.",
         }
     }
-
-    fn includes(self, operation: &Operation) -> bool {
-        match self {
-            Self::Operation => true,
-            Self::AccessToken => operation.access.token,
-            Self::Scope => !operation.access.scopes.is_empty(),
-            Self::IdInPath => operation.path.contains('{'),
-            Self::Body => operation.body.is_some(),
-            Self::Cursor => operation.takes("cursor"),
-            Self::IdempotencyKey => operation.takes("Idempotency-Key"),
-            Self::IfMatch => operation.takes("If-Match"),
-        }
-    }
 }
 
 /// A problem type with its explanation.
@@ -77,31 +64,23 @@ pub(crate) struct Problem {
     /// The kind of operations that answer it.
     pub every: Option<Text>,
     /// The operations that answer it.
-    pub operations: Vec<String>,
-    #[serde(skip)]
-    rule: Option<Every>,
-}
-
-/// The problem types that an operation answers.
-#[derive(Debug, Serialize)]
-pub(crate) struct Answered<'a> {
-    /// Those of this operation.
-    pub own: Vec<&'a Problem>,
-    /// Those of all operations that take the same. Without those of any operation.
-    pub common: Vec<&'a Problem>,
+    pub operations: Vec<Operation>,
 }
 
 /// Explains problem types, in the order of their statuses and names.
 ///
 /// # Errors
 /// The types that have no entry in `openapi/problems.toml`, and operations in it that do not exist.
-pub(crate) fn explain(kinds: &[&'static ProblemType], api: &Api) -> (Vec<Problem>, Vec<String>) {
+pub(crate) fn explain(
+    kinds: &[&'static ProblemType],
+    operations: &[Operation],
+) -> (Vec<Problem>, Vec<String>) {
     let mut complaints = Vec::new();
     let explanations: BTreeMap<String, Explanation> = toml::from_str(SOURCE).unwrap_or_else(|error| {
         complaints.push(format!("openapi/problems.toml: {error}"));
         BTreeMap::new()
     });
-    let exists = |id: &String| api.operations().any(|(_, operation)| operation.id == *id);
+    let exists = |id: &String| operations.iter().any(|operation| operation.id == *id);
     let mut problems = Vec::new();
     for kind in kinds {
         let Some(explanation) = explanations.get(kind.slug) else {
@@ -113,6 +92,7 @@ pub(crate) fn explain(kinds: &[&'static ProblemType], api: &Api) -> (Vec<Problem
         if explanation.operations.is_empty() && explanation.every.is_none() {
             complaints.push(format!("`{}` names no operation that answers it", kind.slug));
         }
+        let named = operations.iter().filter(|operation| explanation.operations.contains(&operation.id));
         problems.push(Problem {
             slug: kind.slug,
             title: kind.title,
@@ -120,22 +100,9 @@ pub(crate) fn explain(kinds: &[&'static ProblemType], api: &Api) -> (Vec<Problem
             means: Text::new(&explanation.means),
             advice: Text::new(&explanation.advice),
             every: explanation.every.map(|every| Text::new(every.words())),
-            operations: explanation.operations.iter().filter(|id| exists(id)).cloned().collect(),
-            rule: explanation.every,
+            operations: named.cloned().collect(),
         });
     }
     problems.sort_by_key(|problem| (problem.status, problem.slug));
     (problems, complaints)
-}
-
-/// The problem types that an operation answers.
-pub(crate) fn answered<'a>(problems: &'a [Problem], operation: &Operation) -> Answered<'a> {
-    let (own, others): (Vec<_>, Vec<_>) =
-        problems.iter().partition(|problem| problem.operations.contains(&operation.id));
-    let common = others.into_iter().filter(|problem| {
-        let documented = operation.errors.contains(&problem.status);
-        let rule = problem.rule.filter(|rule| *rule != Every::Operation);
-        documented && rule.is_some_and(|rule| rule.includes(operation))
-    });
-    Answered { own, common: common.collect() }
 }

@@ -1,16 +1,20 @@
 //! The routes of the pages.
 
 use std::collections::BTreeMap;
+use std::fmt::Display;
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use edge::{ApiError, ETag, OpenApiDocuments, ProblemType};
-use poem::http::{HeaderValue, StatusCode, header};
+use poem::http::{HeaderName, StatusCode, header};
 use poem::{Request, Response, Route};
 use render::{RenderError, Renderer};
 
 use crate::assets::{PREFIX, assets};
 use crate::plain::llms_txt;
 use crate::site::{Page, Site, renderer};
+use crate::viewer;
+
+const HTML: &str = "text/html; charset=utf-8";
 
 /// Adds `/docs`, `/llms.txt`, and the URIs of problem types. Mount the APIs first: the pages describe the mounted APIs.
 ///
@@ -57,13 +61,37 @@ struct Reference {
 /// A rendered page.
 struct Made {
     media_type: &'static str,
+    /// A header that only this page has.
+    header: Option<(HeaderName, &'static str)>,
     /// Shared by all responses: a client that does not read keeps its response in memory.
-    text: edge::Bytes,
+    body: edge::Bytes,
     etag: ETag,
 }
 
+impl Made {
+    fn new(media_type: &'static str, body: impl Into<edge::Bytes>) -> Self {
+        let body: edge::Bytes = body.into();
+        Self { media_type, header: None, etag: ETag::of_bytes(&body), body }
+    }
+
+    fn with_header(self, name: HeaderName, value: &'static str) -> Self {
+        Self { header: Some((name, value)), ..self }
+    }
+
+    fn response(&self) -> Response {
+        let mut response = Response::builder()
+            .content_type(self.media_type)
+            .header(header::CACHE_CONTROL, "public, no-cache")
+            .header(header::ETAG, self.etag.as_str());
+        if let Some((name, value)) = &self.header {
+            response = response.header(name.clone(), *value);
+        }
+        response.body(self.body.clone())
+    }
+}
+
 async fn respond(reference: Arc<Reference>, request: Request) -> poem::Result<Response> {
-    // Rendering the largest page takes tens of milliseconds, and the first one reads all documents.
+    // The first page reads all documents, and the viewer's script is compressed on first use.
     let answer = tokio::task::spawn_blocking(move || reference.respond(&request)).await;
     answer.map_err(|_| poem::Error::from_status(StatusCode::INTERNAL_SERVER_ERROR))?
 }
@@ -74,14 +102,7 @@ impl Reference {
         if let Some(slug) = path.strip_prefix("/problems/") {
             return self.explanation(slug);
         }
-        if path == "/docs/search" {
-            return self.search(request.uri().query().unwrap_or_default());
-        }
-        let made = self.made(path)?;
-        let mut response = answer(made.media_type, made.text.clone());
-        let etag = HeaderValue::from_str(made.etag.as_str());
-        response.headers_mut().extend(etag.map(|etag| (header::ETAG, etag)));
-        Ok(response)
+        Ok(self.made(path)?.response())
     }
 
     /// Leads from the URI of a problem type to its page.
@@ -91,47 +112,43 @@ impl Reference {
         Ok(response.header(header::LOCATION, Page::Problem(problem).path()).finish())
     }
 
-    fn search(&self, parameters: &str) -> poem::Result<Response> {
-        let mut parameters = form_urlencoded::parse(parameters.as_bytes());
-        let query = parameters.find(|(name, _)| name == "q").map(|(_, query)| query).unwrap_or_default();
-        let page = self.site.search(&self.renderer, &query).map_err(failed)?;
-        Ok(answer("text/html; charset=utf-8", page))
-    }
-
     /// The page at a path, rendered once.
     fn made(&self, path: &str) -> poem::Result<Arc<Made>> {
         let made = || self.made.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(made) = made().get(path) {
             return Ok(Arc::clone(made));
         }
-        let (media_type, text) = self.render(path)?;
-        let page = Arc::new(Made { media_type, etag: ETag::of_bytes(text.as_bytes()), text: text.into() });
+        let page = Arc::new(self.render(path)?);
         made().insert(path.to_owned(), Arc::clone(&page));
         Ok(page)
     }
 
-    fn render(&self, path: &str) -> poem::Result<(&'static str, String)> {
+    fn render(&self, path: &str) -> poem::Result<Made> {
+        if path == viewer::PAGE {
+            let html = self.renderer.render("viewer.html", &serde_json::json!({})).map_err(failed)?;
+            return Ok(Made::new(HTML, html).with_header(header::CONTENT_SECURITY_POLICY, viewer::POLICY));
+        }
+        if path == viewer::SCRIPT {
+            let script = viewer::gzipped_script().map_err(failed)?;
+            let made = Made::new("text/javascript; charset=utf-8", script);
+            return Ok(made.with_header(header::CONTENT_ENCODING, "gzip"));
+        }
         if path == "/llms.txt" {
-            return Ok(("text/plain; charset=utf-8", llms_txt(&self.site)));
+            return Ok(Made::new("text/plain; charset=utf-8", llms_txt(&self.site)));
         }
         if let Some(page) = path.strip_suffix(".md").and_then(|path| self.site.page(path)) {
-            return Ok(("text/markdown; charset=utf-8", self.site.markdown(page)));
+            return Ok(Made::new("text/markdown; charset=utf-8", self.site.markdown(page)));
         }
         let page = self.site.page(path).ok_or_else(missing)?;
-        Ok(("text/html; charset=utf-8", self.site.html(&self.renderer, page).map_err(failed)?))
+        Ok(Made::new(HTML, self.site.html(&self.renderer, page).map_err(failed)?))
     }
-}
-
-fn answer(media_type: &'static str, text: impl Into<poem::Body>) -> Response {
-    let response = Response::builder().content_type(media_type);
-    response.header(header::CACHE_CONTROL, "public, no-cache").body(text)
 }
 
 fn missing() -> poem::Error {
     ApiError::not_found("There is no such page in the reference.").into()
 }
 
-fn failed(error: RenderError) -> poem::Error {
+fn failed(error: impl Display) -> poem::Error {
     tracing::error!(%error, "a page of the reference cannot be rendered");
     poem::Error::from_status(StatusCode::INTERNAL_SERVER_ERROR)
 }

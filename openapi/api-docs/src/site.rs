@@ -9,10 +9,9 @@ use serde_json::Value;
 use crate::assets::AssetUrls;
 use crate::guides::{Guide, guides};
 use crate::markdown::Text;
-use crate::model::{Api, Operation, Resource};
-use crate::plain;
-use crate::problems::{self, Answered, Problem};
-use crate::search::{Entry, Index};
+use crate::operations::{operations, text};
+use crate::problems::{self, Problem};
+use crate::{plain, viewer};
 
 #[derive(RustEmbed)]
 #[folder = "$CARGO_MANIFEST_DIR/templates"]
@@ -31,19 +30,20 @@ pub(crate) fn renderer(assets: &AssetUrls) -> Result<Renderer, RenderError> {
 
 /// The content of all pages.
 pub(crate) struct Site {
-    pub api: Api,
+    /// The server's URL, without a slash at its end.
+    pub url: String,
+    /// The version of the API.
+    version: String,
+    pub description: Text,
     pub guides: Vec<Guide>,
     pub problems: Vec<Problem>,
-    index: Index,
 }
 
-/// A page.
+/// A page that is available as HTML and as Markdown.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Page<'a> {
     Home,
     Guide(&'a Guide),
-    Resource(&'a Resource),
-    Schemas,
     Problems,
     Problem(&'a Problem),
 }
@@ -60,8 +60,6 @@ struct Link<'a> {
     title: &'a str,
     url: String,
     here: bool,
-    /// The operations of the page that is shown: anchor and title.
-    parts: Vec<(&'a str, &'a str)>,
 }
 
 /// The data of a template.
@@ -70,9 +68,8 @@ struct Data<'a, T> {
     title: &'a str,
     summary: &'a str,
     /// The address of the page as Markdown.
-    markdown_url: Option<String>,
+    markdown_url: String,
     navigation: Vec<Section<'a>>,
-    query: &'a str,
     /// The version of the API.
     version: &'a str,
     content: T,
@@ -83,39 +80,32 @@ struct Data<'a, T> {
 struct Home<'a> {
     url: &'a str,
     description: &'a Text,
-    /// Address, title and summary of each page.
+    /// Address, title and summary of each guide.
     guides: Vec<(String, &'a str, &'a str)>,
-    resources: Vec<(String, &'a str, &'a str)>,
 }
 
 impl Site {
     /// The content for a combined OpenAPI document and the problem types of the server. The second value has what is missing or
     /// wrong in the texts of problem types.
     pub fn of(document: &Value, kinds: &[&'static ProblemType]) -> (Self, Vec<String>) {
-        let api = Api::of(document);
-        let guides = guides(&api.url);
-        let (problems, complaints) = problems::explain(kinds, &api);
-        let index = Index::of(&api, &guides, &problems);
-        (Self { api, guides, problems, index }, complaints)
+        let url = text(&document["servers"][0]["url"]).trim_end_matches('/').to_owned();
+        let version = text(&document["info"]["version"]).to_owned();
+        let description = Text::new(text(&document["info"]["description"]));
+        let guides = guides(&url);
+        let (problems, complaints) = problems::explain(kinds, &operations(document));
+        (Self { url, version, description, guides, problems }, complaints)
     }
 
-    /// All pages, in the order of the navigation.
+    /// All pages.
     pub fn pages(&self) -> impl Iterator<Item = Page<'_>> {
         let guides = self.guides.iter().map(Page::Guide);
-        let resources = self.api.resources.iter().map(Page::Resource);
         let problems = self.problems.iter().map(Page::Problem);
-        let others = [Page::Schemas, Page::Problems];
-        [Page::Home].into_iter().chain(guides).chain(resources).chain(others).chain(problems)
+        [Page::Home].into_iter().chain(guides).chain([Page::Problems]).chain(problems)
     }
 
     /// The page at a path.
     pub fn page(&self, path: &str) -> Option<Page<'_>> {
         self.pages().find(|page| page.path() == path)
-    }
-
-    /// The problem types that an operation answers.
-    pub fn answered(&self, operation: &Operation) -> Answered<'_> {
-        problems::answered(&self.problems, operation)
     }
 
     /// A page as HTML.
@@ -127,64 +117,21 @@ impl Site {
             Page::Home => {
                 let guides = self.guides.iter();
                 let home = Home {
-                    url: &self.api.url,
-                    description: &self.api.description,
+                    url: &self.url,
+                    description: &self.description,
                     guides: guides.map(|guide| (guide.path(), &*guide.title, &*guide.summary.html)).collect(),
-                    resources: self
-                        .api
-                        .resources
-                        .iter()
-                        .map(|of| (of.path(), &*of.name, &*of.summary))
-                        .collect(),
                 };
                 self.render(renderer, "home.html", page, home)
             }
             Page::Guide(guide) => self.render(renderer, "guide.html", page, &guide.html),
-            Page::Resource(resource) => {
-                let operations = resource.operations.iter();
-                let operations: Vec<_> = operations.map(|one| (one, self.answered(one))).collect();
-                self.render(renderer, "resource.html", page, operations)
-            }
-            Page::Schemas => self.render(renderer, "schemas.html", page, &self.api.schemas),
             Page::Problems => self.render(renderer, "problems.html", page, &self.problems),
-            Page::Problem(problem) => {
-                let operations =
-                    self.api.operations().filter(|(_, one)| problem.operations.contains(&one.id));
-                let operations: Vec<_> = operations
-                    .map(|(resource, operation)| {
-                        (format!("{}#{}", resource.path(), operation.id), &operation.summary)
-                    })
-                    .collect();
-                self.render(renderer, "problem.html", page, (problem, operations))
-            }
+            Page::Problem(problem) => self.render(renderer, "problem.html", page, problem),
         }
     }
 
     /// A page as Markdown.
     pub fn markdown(&self, page: Page<'_>) -> String {
         plain::page(self, page)
-    }
-
-    /// The entries that contain all words of a query, best first.
-    pub fn found(&self, query: &str) -> Vec<&Entry> {
-        self.index.find(query)
-    }
-
-    /// The page with the results of a search.
-    ///
-    /// # Errors
-    /// When its template fails.
-    pub fn search(&self, renderer: &Renderer, query: &str) -> Result<String, RenderError> {
-        let data = Data {
-            title: "Search",
-            summary: "",
-            markdown_url: None,
-            navigation: self.navigation(None),
-            query,
-            version: &self.api.version,
-            content: self.found(query),
-        };
-        renderer.render("search.html", &data)
     }
 
     fn render<T: Serialize>(
@@ -197,38 +144,23 @@ impl Site {
         let data = Data {
             title: page.title(),
             summary: page.summary(),
-            markdown_url: Some(page.markdown_path()),
-            navigation: self.navigation(Some(page)),
-            query: "",
-            version: &self.api.version,
+            markdown_url: page.markdown_path(),
+            navigation: self.navigation(page),
+            version: &self.version,
             content,
         };
         renderer.render(template, &data)
     }
 
-    fn navigation(&self, here: Option<Page<'_>>) -> Vec<Section<'_>> {
-        let here = here.map(|page| page.path()).unwrap_or_default();
-        let link = |page: Page<'_>, title| {
-            let url = page.path();
-            Link { title, here: url == here, url, parts: Vec::new() }
-        };
-        let guides = self.guides.iter().map(|guide| link(Page::Guide(guide), guide.title.as_str())).collect();
-        let mut sections = vec![Section { title: "Guides", links: guides }];
-        for resource in &self.api.resources {
-            let mut entry = link(Page::Resource(resource), resource.name.as_str());
-            if entry.here {
-                let parts = resource.operations.iter();
-                entry.parts =
-                    parts.map(|operation| (operation.id.as_str(), operation.summary.as_str())).collect();
-            }
-            match sections.iter_mut().find(|section| section.title == resource.group) {
-                Some(section) => section.links.push(entry),
-                None => sections.push(Section { title: resource.group, links: vec![entry] }),
-            }
-        }
-        let links = vec![link(Page::Problems, "Problem types"), link(Page::Schemas, "Schemas")];
-        sections.push(Section { title: "Lists", links });
-        sections
+    fn navigation(&self, here: Page<'_>) -> Vec<Section<'_>> {
+        let here = here.path();
+        let link = |title, url: String| Link { title, here: url == here, url };
+        let reference = vec![
+            link("Operations and schemas", viewer::PAGE.to_owned()),
+            link("Problem types", Page::Problems.path()),
+        ];
+        let guides = self.guides.iter().map(|guide| link(guide.title.as_str(), guide.path())).collect();
+        vec![Section { title: "Reference", links: reference }, Section { title: "Guides", links: guides }]
     }
 }
 
@@ -238,8 +170,6 @@ impl Page<'_> {
         match self {
             Self::Home => "/docs".to_owned(),
             Self::Guide(guide) => guide.path(),
-            Self::Resource(resource) => resource.path(),
-            Self::Schemas => "/docs/schemas".to_owned(),
             Self::Problems => "/docs/problems".to_owned(),
             Self::Problem(problem) => format!("/docs/problems/{}", problem.slug),
         }
@@ -252,10 +182,8 @@ impl Page<'_> {
 
     pub fn title(&self) -> &str {
         match self {
-            Self::Home => "API reference",
+            Self::Home => "API documentation",
             Self::Guide(guide) => &guide.title,
-            Self::Resource(resource) => &resource.name,
-            Self::Schemas => "Schemas",
             Self::Problems => "Problem types",
             Self::Problem(problem) => problem.title,
         }
@@ -266,8 +194,6 @@ impl Page<'_> {
         match self {
             Self::Home => "Guides and the reference of the API.",
             Self::Guide(guide) => &guide.summary.markdown,
-            Self::Resource(resource) => &resource.summary,
-            Self::Schemas => "The members of all requests and responses.",
             Self::Problems => "What each error means, and what to do.",
             Self::Problem(problem) => &problem.means.markdown,
         }

@@ -8,7 +8,7 @@ use render::Renderer;
 use serde_json::Value;
 
 use crate::assets::assets;
-use crate::site::{Page, Site, renderer};
+use crate::site::{Site, renderer};
 
 struct Fixture {
     document: Value,
@@ -39,19 +39,6 @@ fn every_problem_type_is_explained() {
 }
 
 #[test]
-fn every_operation_and_schema_has_an_anchor() {
-    let Fixture { document, site, renderer, .. } = fixture();
-    let pages: String = site.pages().map(|page| site.html(renderer, page).unwrap()).collect();
-    let operations =
-        document["paths"].as_object().unwrap().values().flat_map(|path| path.as_object().unwrap().values());
-    let ids = operations.map(|operation| operation["operationId"].as_str().unwrap());
-    let schemas = document["components"]["schemas"].as_object().unwrap().keys().map(String::as_str);
-    let missing: Vec<&str> =
-        ids.chain(schemas).filter(|id| !pages.contains(&format!("id=\"{id}\""))).collect();
-    assert_eq!(missing, Vec::<&str>::new());
-}
-
-#[test]
 fn ids_on_a_page_are_unique() {
     let Fixture { site, renderer, .. } = fixture();
     for page in site.pages() {
@@ -64,33 +51,14 @@ fn ids_on_a_page_are_unique() {
 }
 
 #[test]
-fn the_markdown_of_an_operation_says_what_its_page_says() {
-    let site = &fixture().site;
-    let Some(Page::Resource(resource)) = site.page("/docs/api/reservations") else { panic!("no such page") };
-    let markdown = site.markdown(Page::Resource(resource));
-    for part in [
-        "`POST /v1/reservations` (`createReservation`)",
-        "scope `reservations:write`",
-        "- `offer` (string, required",
-        "  - `email` (string, required",
-        "curl http://127.0.0.1:8080/v1/reservations",
-        "\"status\": \"held\"",
-        "[sold-out](/docs/problems/sold-out.md)",
-    ] {
-        assert!(markdown.contains(part), "{part} is missing in {markdown}");
-    }
-}
-
-#[test]
-fn the_best_result_comes_first() {
-    let site = &fixture().site;
-    let first = |query: &str| site.found(query).first().map(|entry| entry.url.clone()).unwrap_or_default();
-    assert_eq!(first("sold-out"), "/docs/problems/sold-out");
-    assert_eq!(first("Create a reservation"), "/docs/api/reservations#createReservation");
-    assert_eq!(first("createReservation"), "/docs/api/reservations#createReservation");
-    assert_eq!(first("reservationcreate"), "/docs/schemas#ReservationCreate");
-    assert_eq!(first("nothing has these words"), "");
-    assert_eq!(site.found("   "), Vec::<&crate::search::Entry>::new());
+fn the_page_of_a_problem_type_names_its_operations() {
+    let Fixture { site, renderer, .. } = fixture();
+    let page = site.page("/docs/problems/sold-out").unwrap();
+    let html = site.html(renderer, page).unwrap().replace("&#x2f;", "/");
+    let link = "<a href=\"/docs/api#tag/reservations/createReservation\">Create a reservation</a>";
+    assert!(html.contains(link), "{html}");
+    let markdown = site.markdown(page);
+    assert!(markdown.contains("`POST /v1/reservations` (`createReservation`)"), "{markdown}");
 }
 
 #[test]

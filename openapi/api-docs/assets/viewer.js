@@ -1,0 +1,24 @@
+// Starts Scalar. Options: https://github.com/scalar/scalar/blob/main/documentation/configuration.md
+"use strict";
+
+// Scalar's validator would try `eval`, which the content security policy forbids. This must be set before Scalar runs.
+globalThis.__zod_globalConfig = { jitless: true };
+
+document.addEventListener("DOMContentLoaded", () => {
+  Scalar.createApiReference("#viewer", {
+    url: "/openapi.json",
+    documentDownloadType: "direct",
+    showOperationId: true,
+    // The links of operations.rs rely on these anchors.
+    generateOperationSlug: ({ operationId }) => operationId,
+    // No forms that send requests: an access token does not belong in a page.
+    hideClientButton: true,
+    hideTestRequestButton: true,
+    // These would use other hosts.
+    withDefaultFonts: false,
+    telemetry: false,
+    agent: { disabled: true },
+    mcp: { disabled: true },
+    showDeveloperTools: "never",
+  });
+});
