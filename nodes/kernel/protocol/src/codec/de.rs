@@ -1,4 +1,7 @@
 //! Reads values in the format that [`super`] describes.
+//!
+//! With `#[inline(never)]`, the code for a type is compiled once: it is not copied into the code of each type that contains it, and
+//! a later crate uses the instance of an earlier one.
 
 use serde::de::{self, DeserializeSeed, Error as _, IntoDeserializer, Visitor};
 
@@ -10,6 +13,7 @@ use super::{CONFIG, DecodeError};
 pub(super) struct Error(pub Box<DecodeError>);
 
 impl de::Error for Error {
+    #[inline(never)]
     fn custom<T: std::fmt::Display>(message: T) -> Self {
         Self(Box::new(DecodeError::Malformed(message.to_string())))
     }
@@ -29,6 +33,7 @@ impl<'de> Deserializer<'de> {
         Self { rest: bytes, omitted: false }
     }
 
+    #[inline(never)]
     fn read<T: bincode::Decode<()> + Default>(&mut self) -> Read<T> {
         if self.omitted {
             return Ok(T::default());
@@ -38,11 +43,13 @@ impl<'de> Deserializer<'de> {
         Ok(value)
     }
 
+    #[inline(never)]
     fn bytes(&mut self) -> Read<&'de [u8]> {
         let length = self.read()?;
         self.rest.split_off(..length).ok_or_else(|| Error::custom("the value ends early"))
     }
 
+    #[inline(never)]
     fn text(&mut self) -> Read<&'de str> {
         str::from_utf8(self.bytes()?).map_err(Error::custom)
     }
@@ -99,10 +106,12 @@ impl<'de> de::Deserializer<'de> for &mut Deserializer<'de> {
         visitor.visit_newtype_struct(self)
     }
 
+    #[inline(never)]
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Read<V::Value> {
         visitor.visit_seq(Elements { left: self.read()?, from: self })
     }
 
+    #[inline(never)]
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Read<V::Value> {
         visitor.visit_map(Elements { left: self.read()?, from: self })
     }
@@ -120,6 +129,7 @@ impl<'de> de::Deserializer<'de> for &mut Deserializer<'de> {
         self.deserialize_tuple(length, visitor)
     }
 
+    #[inline(never)]
     fn deserialize_struct<V: Visitor<'de>>(
         self,
         name: &'static str,
@@ -134,6 +144,7 @@ impl<'de> de::Deserializer<'de> for &mut Deserializer<'de> {
         if left > 0 && value.is_ok() { Err(unknown("field", count.into(), name)) } else { value }
     }
 
+    #[inline(never)]
     fn deserialize_enum<V: Visitor<'de>>(
         self,
         name: &'static str,

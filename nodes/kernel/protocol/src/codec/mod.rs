@@ -65,8 +65,9 @@ pub fn encode_with(append: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
 ///
 /// # Panics
 /// See [`encode`].
+#[inline(never)]
 pub fn encode_into<T: Serialize + ?Sized>(bytes: &mut Vec<u8>, value: &T) {
-    value.serialize(&mut ser::Serializer(bytes)).expect(SERIALISES);
+    let Ok(()) = value.serialize(&mut ser::Serializer(bytes));
 }
 
 /// Decodes what [`encode`] returned.
@@ -98,6 +99,7 @@ fn without_format(bytes: &[u8]) -> Result<&[u8], DecodeError> {
 ///
 /// # Errors
 /// When the bytes are no `T`.
+#[inline(never)]
 pub fn decode_prefix<T: DeserializeOwned>(bytes: &[u8]) -> Result<(T, usize), DecodeError> {
     let mut deserializer = de::Deserializer::new(bytes);
     let value = T::deserialize(&mut deserializer).map_err(|error| *error.0)?;

@@ -1,25 +1,38 @@
 //! Writes values in the format that [`super`] describes.
+//!
+//! Contracts have a thousand types, and `#[inline(never)]` keeps the code of each one small: a field is one call.
 
-use bincode::error::EncodeError;
 use serde::Serialize;
 use serde::ser::{self, Error as _};
 
-use super::CONFIG;
+use super::{CONFIG, SERIALISES};
 
 /// The greatest number that bincode writes as one byte.
 const FIELDS_MAX: u8 = 250;
 
-type Written = Result<(), EncodeError>;
+/// Has no values, so the derived code needs no branches for errors. A type that cannot be written is a programming error, and
+/// panics.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum Never {}
+
+impl ser::Error for Never {
+    fn custom<T: std::fmt::Display>(message: T) -> Self {
+        panic!("{SERIALISES}: {message}")
+    }
+}
+
+type Written = Result<(), Never>;
 
 pub(super) struct Serializer<'a>(pub &'a mut Vec<u8>);
 
 impl Serializer<'_> {
+    #[inline(never)]
     fn write(&mut self, value: impl bincode::Encode) -> Written {
-        bincode::encode_into_std_write(value, self.0, CONFIG).map(drop)
+        bincode::encode_into_std_write(value, self.0, CONFIG).map(drop).map_err(Never::custom)
     }
 
     fn length(&mut self, length: Option<usize>) -> Written {
-        self.write(length.ok_or_else(|| EncodeError::custom("a collection of unknown length"))?)
+        self.write(length.ok_or_else(|| Never::custom("a collection of unknown length"))?)
     }
 }
 
@@ -34,6 +47,7 @@ pub(super) struct Fields<'a> {
 }
 
 impl<'a> Fields<'a> {
+    #[inline(never)]
     fn begin(bytes: &'a mut Vec<u8>) -> Self {
         let count_at = bytes.len();
         bytes.push(0);
@@ -41,6 +55,7 @@ impl<'a> Fields<'a> {
     }
 
     /// Counts the field that begins at `start`. Not generic, so that it is compiled once.
+    #[inline(never)]
     fn count(&mut self, start: usize) {
         assert!(self.written < FIELDS_MAX, "a struct has at most {FIELDS_MAX} fields");
         self.written += 1;
@@ -61,7 +76,7 @@ macro_rules! primitives {
 
 impl<'a> ser::Serializer for &'a mut Serializer<'_> {
     type Ok = ();
-    type Error = EncodeError;
+    type Error = Never;
     type SerializeSeq = Self;
     type SerializeTuple = Self;
     type SerializeTupleStruct = Self;
@@ -114,19 +129,19 @@ impl<'a> ser::Serializer for &'a mut Serializer<'_> {
         value.serialize(self)
     }
 
-    fn serialize_seq(self, length: Option<usize>) -> Result<Self, EncodeError> {
+    fn serialize_seq(self, length: Option<usize>) -> Result<Self, Never> {
         self.length(length).map(|()| self)
     }
 
-    fn serialize_map(self, length: Option<usize>) -> Result<Self, EncodeError> {
+    fn serialize_map(self, length: Option<usize>) -> Result<Self, Never> {
         self.length(length).map(|()| self)
     }
 
-    fn serialize_tuple(self, _: usize) -> Result<Self, EncodeError> {
+    fn serialize_tuple(self, _: usize) -> Result<Self, Never> {
         Ok(self)
     }
 
-    fn serialize_tuple_struct(self, _: &'static str, _: usize) -> Result<Self, EncodeError> {
+    fn serialize_tuple_struct(self, _: &'static str, _: usize) -> Result<Self, Never> {
         Ok(self)
     }
 
@@ -136,11 +151,11 @@ impl<'a> ser::Serializer for &'a mut Serializer<'_> {
         index: u32,
         _: &'static str,
         _: usize,
-    ) -> Result<Self, EncodeError> {
+    ) -> Result<Self, Never> {
         self.write(index).map(|()| self)
     }
 
-    fn serialize_struct(self, _: &'static str, _: usize) -> Result<Fields<'a>, EncodeError> {
+    fn serialize_struct(self, _: &'static str, _: usize) -> Result<Fields<'a>, Never> {
         Ok(Fields::begin(self.0))
     }
 
@@ -150,7 +165,7 @@ impl<'a> ser::Serializer for &'a mut Serializer<'_> {
         index: u32,
         _: &'static str,
         _: usize,
-    ) -> Result<Fields<'a>, EncodeError> {
+    ) -> Result<Fields<'a>, Never> {
         self.write(index)?;
         Ok(Fields::begin(self.0))
     }
@@ -165,7 +180,7 @@ macro_rules! elements {
     ($($trait:ident($($method:ident),*)),*) => {$(
         impl ser::$trait for &mut Serializer<'_> {
             type Ok = ();
-            type Error = EncodeError;
+            type Error = Never;
 
             $(fn $method<T: Serialize + ?Sized>(&mut self, value: &T) -> Written {
                 value.serialize(&mut **self)
@@ -187,8 +202,9 @@ macro_rules! fields {
     ($($trait:ident),*) => {$(
         impl ser::$trait for Fields<'_> {
             type Ok = ();
-            type Error = EncodeError;
+            type Error = Never;
 
+            #[inline(never)]
             fn serialize_field<T: Serialize + ?Sized>(&mut self, _: &'static str, value: &T) -> Written {
                 let start = self.bytes.len();
                 value.serialize(&mut Serializer(self.bytes))?;
@@ -198,7 +214,7 @@ macro_rules! fields {
 
             /// The following fields would be read in its place.
             fn skip_field(&mut self, name: &'static str) -> Written {
-                Err(EncodeError::custom(format_args!("`{name}` has `skip_serializing_if`")))
+                Err(Never::custom(format_args!("`{name}` has `skip_serializing_if`")))
             }
 
             fn end(self) -> Written {
