@@ -27,6 +27,7 @@ mod store_limit;
 pub mod testing;
 mod tree;
 mod turn;
+mod turn_rows;
 mod view;
 pub mod work;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::distribution::Distribution;
 use crate::scan::Rows;
 use crate::source::{Source, sound};
-use crate::turn::Overlay;
+use crate::turn_rows::Overlay;
 
 /// One of the shards of a service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -75,7 +75,7 @@ pub struct ReplicaStatus {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PoisonEntry {
     pub index: u64,
-    /// The id for [`Engine::skip_turns`](crate::engine::Engine::skip_turns).
+    /// The id for [`EngineCore::skip_turns`](crate::engine::EngineCore::skip_turns).
     pub turn: u64,
 }
 

@@ -1,22 +1,16 @@
 //! The application of one command: its reads, and the writes, messages, effects and timers that are committed together
 //! or not at all.
 
-use std::collections::BTreeMap;
-use std::ops::Bound;
-
 use jiff::tz::TimeZone;
 use protocol::{Contract, Principal, RequestMessage, Slot, Timestamp, Variant, codec};
 use serde::{Deserialize, Serialize};
 use store::State;
 
 use crate::engine::{SERVICES, TIME_ZONES, TimeZoneCache, VACUUM};
-use crate::scan::Rows;
 use crate::service::Service;
-use crate::source::{RowsRead, Source};
+use crate::source::RowsRead;
 use crate::tree::{Key, Tree, Value};
-
-/// Written keys and their new values; `None` removes the key.
-pub(crate) type Overlay = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
+use crate::turn_rows::{Overlay, TurnRows};
 
 /// A row of the outbox: the leader processes it after the turn is committed, at least once, in order for each key.
 #[derive(Debug, Clone, Serialize, Deserialize, PartialEq, Eq)]
@@ -82,27 +76,16 @@ impl Outgoing {
     }
 }
 
-/// A turn's output other than its writes.
-pub(crate) struct TurnOutput<S: Service> {
+/// A turn's output other than its writes and notes.
+#[derive(Default)]
+pub(crate) struct TurnOutput {
     pub outgoing: Vec<Outgoing>,
-    pub timers: Vec<(Timestamp, S::Timer)>,
-    pub notes: Vec<S::Note>,
+    /// Encoded.
+    pub timers: Vec<(Timestamp, Vec<u8>)>,
     /// The ids from [`Turn::fresh_id`].
     pub created: Vec<u128>,
     /// See [`Turn::audit`].
     pub is_sensitive: bool,
-}
-
-impl<S: Service> Default for TurnOutput<S> {
-    fn default() -> Self {
-        Self {
-            outgoing: Vec::new(),
-            timers: Vec::new(),
-            notes: Vec::new(),
-            created: Vec::new(),
-            is_sensitive: false,
-        }
-    }
 }
 
 /// A turn's inputs from the engine, other than the state.
@@ -119,10 +102,9 @@ pub(crate) struct TurnContext<'a> {
 
 /// The application of one command, timer or event.
 pub struct Turn<'a, S: Service> {
-    state: &'a dyn State,
-    earlier: &'a Overlay,
-    pub(crate) writes: Overlay,
-    pub(crate) output: TurnOutput<S>,
+    pub(crate) rows: TurnRows<'a>,
+    pub(crate) output: TurnOutput,
+    pub(crate) notes: Vec<S::Note>,
     context: TurnContext<'a>,
     generated: u64,
 }
@@ -130,7 +112,13 @@ pub struct Turn<'a, S: Service> {
 impl<'a, S: Service> Turn<'a, S> {
     /// `earlier`: the writes of earlier turns of the same batch, which are not in `state` yet.
     pub(crate) fn new(state: &'a dyn State, earlier: &'a Overlay, context: TurnContext<'a>) -> Self {
-        Self { state, earlier, writes: Overlay::new(), output: TurnOutput::default(), context, generated: 0 }
+        Self {
+            rows: TurnRows::new(state, earlier, context.rows_read),
+            notes: Vec::new(),
+            output: TurnOutput::default(),
+            context,
+            generated: 0,
+        }
     }
 
     /// The verified sender of the command, which the contract allows to send it. The service checks ownership.
@@ -194,22 +182,22 @@ impl<'a, S: Service> Turn<'a, S> {
 
     /// The value under `key`, including this turn's writes.
     pub fn get<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> Option<V> {
-        self.bytes(self.source(tree), &tree.key(key)).map(|bytes| tree.read_value(&bytes))
+        self.rows.get(tree, key)
     }
 
     /// Whether there is a value under `key`.
     pub fn has<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> bool {
-        self.bytes(self.source(tree), &tree.key(key)).is_some()
+        self.rows.has(tree, key)
     }
 
     /// Sets the value under `key`.
     pub fn put<K: Key, V: Value>(&mut self, tree: &Tree<K, V>, key: &K, value: &V) {
-        self.writes.insert(tree.key(key), Some(codec::encode(value)));
+        self.rows.writes.insert(tree.key(key), Some(codec::encode(value)));
     }
 
     /// Removes the value under `key`, if there is one.
     pub fn remove<K: Key, V: Value>(&mut self, tree: &Tree<K, V>, key: &K) {
-        self.writes.insert(tree.key(key), None);
+        self.rows.writes.insert(tree.key(key), None);
     }
 
     /// At most `limit` rows whose key begins with `part`, in key order, including this turn's writes.
@@ -219,9 +207,7 @@ impl<'a, S: Service> Turn<'a, S> {
         part: &P,
         limit: usize,
     ) -> Vec<(K, V)> {
-        self.merged(self.source(tree), tree.prefixed(part), None, limit, |key, value| {
-            Some((tree.read_key(key), tree.read_value(value)))
-        })
+        self.rows.scan(tree, part, limit)
     }
 
     /// As [`Turn::scan`], of the rows whose key comes after `after`.
@@ -232,48 +218,12 @@ impl<'a, S: Service> Turn<'a, S> {
         after: &K,
         limit: usize,
     ) -> Vec<(K, V)> {
-        self.merged(self.source(tree), tree.prefixed(part), Some(tree.key(after)), limit, |key, value| {
-            Some((tree.read_key(key), tree.read_value(value)))
-        })
+        self.rows.scan_after(tree, part, after, limit)
     }
 
     /// At most `limit` first rows of a tree, in key order, including this turn's writes.
     pub fn first<K: Key, V: Value>(&self, tree: &Tree<K, V>, limit: usize) -> Vec<(K, V)> {
-        self.merged(self.source(tree), tree.whole(), None, limit, |key, value| {
-            Some((tree.read_key(key), tree.read_value(value)))
-        })
-    }
-
-    /// The keys of at most `limit` first rows of a tree, in order, including this turn's writes.
-    pub(crate) fn first_keys<K: Key, V: Value>(&self, tree: &Tree<K, V>, limit: usize) -> Vec<K> {
-        self.merged(self.source(tree), tree.whole(), None, limit, |key, _| Some(tree.read_key(key)))
-    }
-
-    /// At most `limit` rows of a tree after a key, with their values as they are stored.
-    pub(crate) fn encoded_after<K: Key, V: Value>(
-        &self,
-        tree: &Tree<K, V>,
-        after: Option<&K>,
-        limit: usize,
-    ) -> Vec<(K, Vec<u8>)> {
-        self.merged(
-            self.source(tree),
-            tree.whole(),
-            after.map(|after| tree.key(after)),
-            limit,
-            |key, value| Some((tree.read_key(key), value.to_vec())),
-        )
-    }
-
-    /// The rows of a tree that `matches` accepts, in key order, including this turn's writes. Others are not kept in memory.
-    pub(crate) fn matching<K: Key, V: Value>(
-        &self,
-        tree: &Tree<K, V>,
-        matches: impl Fn(&K, &V) -> bool,
-    ) -> Vec<(K, V)> {
-        self.merged(self.source(tree), tree.whole(), None, usize::MAX, |key, value| {
-            Some((tree.read_key(key), tree.read_value(value))).filter(|(key, value)| matches(key, value))
-        })
+        self.rows.first(tree, limit)
     }
 
     /// Sends a command to another service after this turn is committed. Commands with one `key` to one service arrive in
@@ -305,7 +255,7 @@ impl<'a, S: Service> Turn<'a, S> {
 
     /// Sets a timer that fires at `at` or soon after.
     pub fn schedule(&mut self, at: Timestamp, timer: S::Timer) {
-        self.output.timers.push((at, timer));
+        self.output.timers.push((at, codec::encode(&timer)));
     }
 
     /// Has the earlier versions of all rows removed from every replica's files and log, within a day. For turns that erase personal
@@ -317,62 +267,6 @@ impl<'a, S: Service> Turn<'a, S> {
 
     /// Passes a note to [`Service::summarise`], and to [`Service::committed`] once this turn is committed.
     pub fn note(&mut self, note: S::Note) {
-        self.output.notes.push(note);
-    }
-
-    fn source<K: Key, V: Value>(&self, tree: &Tree<K, V>) -> Source<'a> {
-        Source::new(self.state, self.context.rows_read, tree)
-    }
-
-    fn bytes(&self, source: Source<'_>, key: &[u8]) -> Option<Vec<u8>> {
-        match self.writes.get(key).or_else(|| self.earlier.get(key)) {
-            Some(written) => written.clone(),
-            None => source.get(key),
-        }
-    }
-
-    fn merged<T>(
-        &self,
-        source: Source<'_>,
-        prefix: Vec<u8>,
-        after: Option<Vec<u8>>,
-        limit: usize,
-        read: impl Fn(&[u8], &[u8]) -> Option<T>,
-    ) -> Vec<T> {
-        let mut recent: BTreeMap<&[u8], Option<&[u8]>> = BTreeMap::new();
-        let from = after.clone().map_or(Bound::Included(prefix.clone()), Bound::Excluded);
-        for overlay in [self.earlier, &self.writes] {
-            for (key, value) in overlay
-                .range((from.clone(), Bound::Unbounded))
-                .take_while(|(key, _)| key.starts_with(&prefix))
-            {
-                recent.insert(key, value.as_deref());
-            }
-        }
-        let mut stored = Rows::new(source, prefix, after, false);
-        let mut recent = recent.into_iter().peekable();
-        let mut found = Vec::new();
-        while found.len() < limit {
-            stored.expect(limit - found.len());
-            let written_first = match (stored.peek(), recent.peek()) {
-                (None, None) => break,
-                (Some(stored), Some((written, _))) => *written <= stored,
-                (None, Some(_)) => true,
-                (Some(_), None) => false,
-            };
-            if written_first {
-                let (key, value) = recent.next().expect("peeked");
-                if stored.peek() == Some(key) {
-                    stored.next();
-                }
-                if let Some(value) = value {
-                    found.extend(read(key, value));
-                }
-            } else {
-                let (key, value) = stored.next().expect("peeked");
-                found.extend(read(&key, &value));
-            }
-        }
-        found
+        self.notes.push(note);
     }
 }

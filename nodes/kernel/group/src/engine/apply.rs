@@ -4,19 +4,20 @@ use std::sync::atomic::Ordering;
 
 use protocol::codec::DecodeError;
 use protocol::{Contract, Principal, Timestamp, codec};
-use store::{Batch, Row};
+use store::Row;
 
 use super::batch::PendingBatch;
 use super::recent::{is_recent, may_be_recent};
-use super::rows::{EFFECTS_HELD, LAST_CHECK, META, ParkReason, RECENT_REPLIES, REPLIES, StoredReply, TIMERS};
+use super::rows::{EFFECTS_HELD, LAST_CHECK, ParkReason, RECENT_REPLIES, REPLIES, StoredReply, TIMERS};
 use super::skip::Turns;
 use super::{
-    CommandHead, Dropped, Engine, Entry, EntryResult, Halt, LogEntry, ReportHead, Stamp, check_supported,
-    guarded, lock, service_name,
+    CommandHead, Dropped, Engine, EngineCore, Entry, EntryResult, Halt, LogEntry, ReportHead, Stamp, guarded,
+    lock, service_name,
 };
 use crate::service::{Command, Refusal, Reply, Service};
 use crate::store_limit::StoreLimit;
-use crate::turn::{Turn, TurnContext};
+use crate::turn::{Turn, TurnContext, TurnOutput};
+use crate::turn_rows::{Overlay, TurnRows};
 
 /// Timers that one entry fires, at most.
 const FIRED_MAX: usize = 256;
@@ -33,40 +34,36 @@ impl<S: Service> Engine<S> {
     pub fn apply(&self, entries: &[LogEntry<'_>], marks: Vec<Row>) -> Result<Vec<Option<Applied<S>>>, Halt> {
         let mut meta = lock(&self.meta);
         let mut batch = PendingBatch::new(*meta);
+        let mut notes = Vec::new();
         let mut results = Vec::with_capacity(entries.len());
         // The payloads of one index are never divided between batches, so every replica gets the same summaries.
         for payloads in entries.chunk_by(|one, next| one.index == next.index) {
-            let earlier_notes = batch.notes.len();
+            let earlier_notes = notes.len();
             for entry in payloads {
                 batch.turns = Turns::of(entry, self.skipped());
-                let mut applied = guarded(entry.index, || self.apply_one(&mut batch, entry));
+                let mut applied = guarded(entry.index, || self.apply_one(&mut batch, &mut notes, entry));
                 if let Err(Halt::Poison { turn, .. }) = &mut applied {
                     *turn = batch.turns.interrupted(entry);
                 }
                 results.push(applied??);
             }
-            for summary in S::summarise(&batch.notes[earlier_notes..]) {
+            for summary in S::summarise(&notes[earlier_notes..]) {
                 batch.enqueue(summary);
             }
         }
-        let PendingBatch { mut overlay, meta: changed, notes, committed, .. } = batch;
-        if changed != *meta {
-            overlay.insert(META.key(&0), Some(codec::encode(&changed)));
-        }
-        let rows = marks.into_iter().map(|(key, value)| (key, Some(value))).chain(overlay).collect();
-        self.commit(Batch { rows }, notes, changed)?;
-        *meta = changed;
-        if !committed.is_empty() {
-            (self.listener)(committed);
-        }
-        self.batches.send_modify(|batches| *batches += 1);
+        self.commit(&mut meta, batch, marks, &mut || {
+            if !notes.is_empty() {
+                self.service().committed(std::mem::take(&mut notes));
+            }
+        })?;
         Ok(results)
     }
 
     /// Fails if this program does not know the entry. The log's own checksums exclude damage, so a newer program wrote it.
     fn apply_one(
         &self,
-        batch: &mut PendingBatch<S>,
+        batch: &mut PendingBatch,
+        notes: &mut Vec<S::Note>,
         entry: &LogEntry<'_>,
     ) -> Result<Option<Applied<S>>, Halt> {
         let state = &**self.state();
@@ -79,13 +76,14 @@ impl<S: Service> Engine<S> {
         let command = || codecs.command.decode_tail(command).map_err(unsupported);
         let result = match decoded {
             Entry::Command(head, ()) => {
-                return Ok(self.apply_command(batch, head, command()?, entry.awaited));
+                return Ok(self.apply_command(batch, notes, head, command()?, entry.awaited));
             }
             Entry::Deliver { source, floor, rows, caller, stamp } => {
-                let received = self.receive(batch, &source, floor, rows, (&caller, stamp), entry.awaited);
+                let received =
+                    self.receive(batch, notes, (&source, floor), rows, (&caller, stamp), entry.awaited);
                 EntryResult::Delivered(received.map_err(unsupported)?)
             }
-            Entry::Fire { stamp } => EntryResult::More(self.fire(batch, stamp)),
+            Entry::Fire { stamp } => EntryResult::More(self.fire(batch, notes, stamp)),
             Entry::Settle { done, parked } => {
                 let parked = parked.into_iter().map(|(row, why)| (row, ParkReason::Reported(why)));
                 batch.settle(state, &done, parked.collect());
@@ -98,7 +96,7 @@ impl<S: Service> Engine<S> {
                     let caller = Principal::service(service_name::<S>());
                     batch.cause = entry.awaited.then_some(row.into());
                     let applied =
-                        self.turn(batch, caller, stamp, |turn, service| service.apply(turn, command));
+                        self.turn(batch, notes, caller, stamp, |turn, service| service.apply(turn, command));
                     batch.cause = None;
                     let parked = match applied {
                         Ok(Ok(_)) => Vec::new(),
@@ -128,7 +126,7 @@ impl<S: Service> Engine<S> {
                 EntryResult::Done
             }
             Entry::Activate { version, services } => {
-                check_supported::<S>(version)?;
+                self.check_supported(version)?;
                 batch.activate(state, version, services);
                 EntryResult::Done
             }
@@ -137,7 +135,7 @@ impl<S: Service> Engine<S> {
                 EntryResult::Done
             }
             Entry::ResetClock { stamp } => {
-                self.reset_clock(batch, stamp);
+                self.reset_clock(batch, notes, stamp);
                 EntryResult::Done
             }
             Entry::Check { id, invariants_on } => {
@@ -155,7 +153,8 @@ impl<S: Service> Engine<S> {
 
     fn apply_command(
         &self,
-        batch: &mut PendingBatch<S>,
+        batch: &mut PendingBatch,
+        notes: &mut Vec<S::Note>,
         CommandHead { id, digest, caller, stamp }: CommandHead,
         command: Command<S>,
         awaited: bool,
@@ -178,10 +177,10 @@ impl<S: Service> Engine<S> {
         let needs_audit = self.checks_audits.load(Ordering::Relaxed)
             && caller.as_service().is_none()
             && S::Contract::command_access(&command).is_sensitive;
-        let result = self.turn(batch, caller, stamp, |turn, service| {
+        let result = self.turn(batch, notes, caller, stamp, |turn, service| {
             let result = service.apply(turn, command);
             if needs_audit && result.is_ok() && !turn.output.is_sensitive {
-                let is_idle = turn.writes.is_empty() && turn.output.outgoing.is_empty();
+                let is_idle = turn.rows.writes.is_empty() && turn.output.outgoing.is_empty();
                 assert!(is_idle, "a sensitive command changed something without `Turn::audit`");
             }
             result
@@ -212,7 +211,8 @@ impl<S: Service> Engine<S> {
     /// Runs one turn on top of the earlier ones of the batch. A turn that is refused or dropped leaves nothing.
     pub(super) fn turn<T, E>(
         &self,
-        batch: &mut PendingBatch<S>,
+        batch: &mut PendingBatch,
+        notes: &mut Vec<S::Note>,
         caller: Principal,
         stamp: Stamp,
         run: impl FnOnce(&mut Turn<'_, S>, &S) -> Result<T, E>,
@@ -225,29 +225,53 @@ impl<S: Service> Engine<S> {
         let context = self.context(batch, caller, now, stamp.entropy);
         let mut turn = Turn::new(&**self.state(), &batch.overlay, context);
         let result = run(&mut turn, self.service());
-        let Turn { writes, output, .. } = turn;
+        let Turn { rows: TurnRows { writes, .. }, output, notes: noted, .. } = turn;
         batch.turns.end();
         if result.is_ok() {
-            // Dropped rather than refused: the same idempotency key must work after the next sign-in.
-            if output.is_sensitive && is_stale {
-                return Err(Dropped::StaleSignIn);
-            }
-            let rows = writes.iter().map(|(key, value)| (key.len(), value.as_ref().map_or(0, Vec::len)));
-            let outgoing = output.outgoing.iter().map(|outgoing| (0, outgoing.content().len()));
-            StoreLimit::check(rows.chain(outgoing)).map_err(Dropped::TooLarge)?;
-            if let Some(tree) = self.ownership.get().and_then(|ownership| ownership.foreign_write(&writes)) {
-                tracing::error!(service = service_name::<S>(), tree, "a turn wrote a row of another shard");
-                return Err(Dropped::TooLarge(StoreLimit::Shard));
-            }
+            self.check_turn(&writes, &output, is_stale)?;
             batch.add(now, writes, output);
+            notes.extend(noted);
         }
         Ok(result)
     }
 
+    /// Fires one timer.
+    pub(super) fn fire_one(
+        &self,
+        batch: &mut PendingBatch,
+        notes: &mut Vec<S::Note>,
+        key: (Timestamp, u64),
+        timer: S::Timer,
+        stamp: Stamp,
+    ) {
+        batch.overlay.insert(TIMERS.key(&key), None);
+        let caller = Principal::service(service_name::<S>());
+        let fired = self.turn(batch, notes, caller, stamp, |turn, service| {
+            service.fire(turn, timer);
+            Ok::<_, std::convert::Infallible>(())
+        });
+        if let Err(why) = fired {
+            tracing::error!(service = service_name::<S>(), %why, "a timer was dropped");
+        }
+    }
+
+    /// Fires the timers that are due. Returns whether there are more.
+    fn fire(&self, batch: &mut PendingBatch, notes: &mut Vec<S::Note>, stamp: Stamp) -> bool {
+        let now = batch.meta.clock.max(stamp.now);
+        let due = batch.due_timers(&**self.state(), now, FIRED_MAX + 1);
+        let more = due.len() > FIRED_MAX;
+        for (nth, (key, timer)) in due.into_iter().take(FIRED_MAX).enumerate() {
+            self.fire_one(batch, notes, key, decode_timer::<S>(&timer), stamp.nth(nth as u64));
+        }
+        more
+    }
+}
+
+impl EngineCore {
     /// The context of a turn on top of `batch`.
     pub(super) fn context(
         &self,
-        batch: &PendingBatch<S>,
+        batch: &PendingBatch,
         caller: Principal,
         now: Timestamp,
         entropy: u128,
@@ -265,34 +289,20 @@ impl<S: Service> Engine<S> {
         }
     }
 
-    /// Fires one timer.
-    pub(super) fn fire_one(
-        &self,
-        batch: &mut PendingBatch<S>,
-        key: (Timestamp, u64),
-        timer: S::Timer,
-        stamp: Stamp,
-    ) {
-        batch.overlay.insert(TIMERS.key(&key), None);
-        let caller = Principal::service(service_name::<S>());
-        let fired = self.turn(batch, caller, stamp, |turn, service| {
-            service.fire(turn, timer);
-            Ok::<_, std::convert::Infallible>(())
-        });
-        if let Err(why) = fired {
-            tracing::error!(service = service_name::<S>(), %why, "a timer was dropped");
+    /// Fails if a turn that was not refused must be dropped. `is_stale`: the caller's sign-in is not recent.
+    fn check_turn(&self, writes: &Overlay, output: &TurnOutput, is_stale: bool) -> Result<(), Dropped> {
+        // Dropped rather than refused: the same idempotency key must work after the next sign-in.
+        if output.is_sensitive && is_stale {
+            return Err(Dropped::StaleSignIn);
         }
-    }
-
-    /// Fires the timers that are due. Returns whether there are more.
-    fn fire(&self, batch: &mut PendingBatch<S>, stamp: Stamp) -> bool {
-        let now = batch.meta.clock.max(stamp.now);
-        let due = batch.due_timers(&**self.state(), now, FIRED_MAX + 1);
-        let more = due.len() > FIRED_MAX;
-        for (nth, (key, timer)) in due.into_iter().take(FIRED_MAX).enumerate() {
-            self.fire_one(batch, key, decode_timer::<S>(&timer), stamp.nth(nth as u64));
+        let rows = writes.iter().map(|(key, value)| (key.len(), value.as_ref().map_or(0, Vec::len)));
+        let outgoing = output.outgoing.iter().map(|outgoing| (0, outgoing.content().len()));
+        StoreLimit::check(rows.chain(outgoing)).map_err(Dropped::TooLarge)?;
+        if let Some(tree) = self.ownership.get().and_then(|ownership| ownership.foreign_write(writes)) {
+            tracing::error!(service = self.facts.name, tree, "a turn wrote a row of another shard");
+            return Err(Dropped::TooLarge(StoreLimit::Shard));
         }
-        more
+        Ok(())
     }
 }
 

@@ -10,28 +10,27 @@ use super::rows::{
 use super::skip::Turns;
 use super::version::Version;
 use crate::service::Service;
-use crate::turn::{Outgoing, Overlay, Turn, TurnContext, TurnOutput};
+use crate::turn::{Outgoing, Turn, TurnContext, TurnOutput};
+use crate::turn_rows::{Overlay, TurnRows};
 
 /// Idempotency keys in one row of [`BUCKETS`], at most.
 const BUCKET_KEYS_MAX: usize = 32;
 
 /// The effects of the entries applied so far, before the batch is committed.
-pub(super) struct PendingBatch<S: Service> {
+pub(super) struct PendingBatch {
     pub overlay: Overlay,
     pub meta: Meta,
-    pub notes: Vec<S::Note>,
     pub committed: Committed,
     /// The id of the awaited command that is being applied.
     pub cause: Option<u128>,
     pub turns: Turns,
 }
 
-impl<S: Service> PendingBatch<S> {
+impl PendingBatch {
     pub fn new(meta: Meta) -> Self {
         Self {
             overlay: Overlay::new(),
             meta,
-            notes: Vec::new(),
             committed: Committed::default(),
             cause: None,
             turns: Turns::default(),
@@ -50,10 +49,9 @@ impl<S: Service> PendingBatch<S> {
     }
 
     /// Adds a turn's writes and outputs.
-    pub fn add(&mut self, now: Timestamp, writes: Overlay, output: TurnOutput<S>) {
+    pub fn add(&mut self, now: Timestamp, writes: Overlay, output: TurnOutput) {
         self.meta.clock = now;
         self.overlay.extend(writes);
-        self.notes.extend(output.notes);
         if let Some(id) = self.cause {
             let effects =
                 output.outgoing.iter().filter(|outgoing| matches!(outgoing, Outgoing::Effect { .. }));
@@ -65,7 +63,7 @@ impl<S: Service> PendingBatch<S> {
         }
         for (at, timer) in output.timers {
             let row = self.meta.next_row();
-            self.overlay.insert(TIMERS.key(&(at, row)), Some(codec::encode(&codec::encode(&timer))));
+            self.overlay.insert(TIMERS.key(&(at, row)), Some(codec::encode(&timer)));
             let earliest = &mut self.committed.earliest_timer;
             *earliest = Some(earliest.map_or(at, |earliest| earliest.min(at)));
         }
@@ -178,7 +176,12 @@ impl<S: Service> PendingBatch<S> {
     }
 
     /// Reads the state including what earlier entries of the batch have written.
-    pub fn reader<'a>(&'a self, state: &'a dyn State) -> Turn<'a, S> {
+    pub fn reader<'a>(&'a self, state: &'a dyn State) -> TurnRows<'a> {
+        TurnRows::new(state, &self.overlay, None)
+    }
+
+    /// As [`Self::reader`], for a service's code.
+    pub fn reading_turn<'a, S: Service>(&'a self, state: &'a dyn State) -> Turn<'a, S> {
         let context = TurnContext {
             caller: Principal::default(),
             now: self.meta.clock,

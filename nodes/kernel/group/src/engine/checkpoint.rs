@@ -7,7 +7,7 @@ use store::{PointInTime, State};
 
 use super::batch::PendingBatch;
 use super::rows::{LAST_CHECK, META};
-use super::{Engine, Halt, guarded};
+use super::{Engine, EngineCore, Halt, guarded};
 use crate::replica::LastCheck;
 use crate::service::Service;
 
@@ -29,11 +29,11 @@ pub struct Checkpoint {
     pub state: PointInTime,
 }
 
-impl<S: Service> Engine<S> {
+impl EngineCore {
     /// The state as of an entry whose batch is not committed yet.
     pub(super) fn checkpoint(
         &self,
-        batch: &PendingBatch<S>,
+        batch: &PendingBatch,
         entry: u64,
         id: u128,
         invariants_on: u64,
@@ -45,6 +45,16 @@ impl<S: Service> Engine<S> {
         Some(Checkpoint { id, entry, invariants_on, clock: batch.meta.clock, state })
     }
 
+    /// The result of the last check.
+    ///
+    /// # Errors
+    /// When the state cannot be read.
+    pub fn last_check(&self) -> Result<Option<LastCheck>, Halt> {
+        self.read(Timestamp::default(), |view| view.get(&LAST_CHECK, &0))
+    }
+}
+
+impl<S: Service> Engine<S> {
     /// Checks the service's invariants on `state`, which may be an earlier version of this engine's state.
     ///
     /// # Errors
@@ -59,13 +69,5 @@ impl<S: Service> Engine<S> {
     /// When the state cannot be read.
     pub fn memory_violations(&self, part: usize) -> Result<Option<Vec<String>>, Halt> {
         self.between_commits(|view| self.service.memory_violations(view, part))
-    }
-
-    /// The result of the last check.
-    ///
-    /// # Errors
-    /// When the state cannot be read.
-    pub fn last_check(&self) -> Result<Option<LastCheck>, Halt> {
-        self.read(Timestamp::default(), |view| view.get(&LAST_CHECK, &0))
     }
 }

@@ -75,9 +75,9 @@ impl<S: Service> Engine<S> {
     /// first that is refused: the later rows may have to wait behind it, which depends on their keys.
     pub(super) fn receive(
         &self,
-        batch: &mut PendingBatch<S>,
-        source: &String,
-        floor: u64,
+        batch: &mut PendingBatch,
+        notes: &mut Vec<S::Note>,
+        (source, floor): (&String, u64),
         rows: Vec<(u64, Vec<u8>)>,
         (caller, stamp): (&Principal, Stamp),
         awaited: bool,
@@ -90,7 +90,8 @@ impl<S: Service> Engine<S> {
         let mut results = Vec::with_capacity(rows.len());
         for (row, command) in rows {
             if !seen.has(row) {
-                let refused = self.receive_one(batch, &command, caller, stamp.nth(row), awaited)?.err();
+                let refused =
+                    self.receive_one(batch, notes, &command, caller, stamp.nth(row), awaited)?.err();
                 // A refusal is final as well: if an operator releases the row, it is sent under a new number.
                 seen.above.push(row);
                 seen.refused.extend(refused.map(|why| (row, why)));
@@ -110,7 +111,8 @@ impl<S: Service> Engine<S> {
 
     fn receive_one(
         &self,
-        batch: &mut PendingBatch<S>,
+        batch: &mut PendingBatch,
+        notes: &mut Vec<S::Note>,
         command: &[u8],
         caller: &Principal,
         stamp: Stamp,
@@ -122,7 +124,8 @@ impl<S: Service> Engine<S> {
             return Ok(Err(RowRefusal::Forbidden));
         }
         batch.cause = awaited.then_some(stamp.entropy);
-        let applied = self.turn(batch, caller.clone(), stamp, |turn, service| service.apply(turn, command));
+        let applied =
+            self.turn(batch, notes, caller.clone(), stamp, |turn, service| service.apply(turn, command));
         batch.cause = None;
         Ok(match applied {
             Ok(Ok(_)) => Ok(()),

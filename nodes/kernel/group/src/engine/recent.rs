@@ -9,9 +9,8 @@ use store::State;
 
 use super::batch::PendingBatch;
 use super::rows::RECENT_REPLIES;
-use super::{Engine, Halt};
+use super::{EngineCore, Halt};
 use crate::client::REPEATED_MAX;
-use crate::service::Service;
 
 /// The digest of commands without a key.
 const NO_DIGEST: u64 = 0;
@@ -35,7 +34,7 @@ pub(super) fn may_be_recent(digest: u64) -> bool {
     digest == NO_DIGEST
 }
 
-impl<S: Service> PendingBatch<S> {
+impl PendingBatch {
     /// Removes at most `rows_max` replies to commands whose ids are of before `before`. Returns whether there may be more.
     pub fn forget_recent(&mut self, state: &dyn State, before: Timestamp, rows_max: u16) -> bool {
         let limit = usize::from(rows_max);
@@ -56,7 +55,7 @@ impl<S: Service> PendingBatch<S> {
     }
 }
 
-impl<S: Service> Engine<S> {
+impl EngineCore {
     /// Before which time the ids of commands have to be, so that their replies can be removed at `now`. `None` if there are no such
     /// replies.
     ///

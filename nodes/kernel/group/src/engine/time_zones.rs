@@ -1,7 +1,7 @@
 //! Time zone rules as part of the replicated state.
 //!
 //! Governments change time zones, so each program ships with different rules. A turn that used its program's rules could have a
-//! different result on each node during an upgrade. Groups of services that need local time ([`Service::TIME_ZONES`]) store the
+//! different result on each node during an upgrade. Groups of services that need local time ([`Service::TIME_ZONES`](crate::Service::TIME_ZONES)) store the
 //! rules instead; the leader replaces them by an entry when its program has newer ones.
 
 use std::collections::HashMap;
@@ -13,8 +13,7 @@ use protocol::{Timestamp, codec};
 
 use super::batch::PendingBatch;
 use super::rows::{TIME_ZONE_RELEASE, TIME_ZONES};
-use super::{Engine, Entry, Halt};
-use crate::service::Service;
+use super::{EngineCore, Entry, Halt};
 
 /// The time zones that turns have used, parsed.
 #[derive(Debug, Default)]
@@ -44,14 +43,14 @@ impl TimeZoneCache {
     }
 }
 
-impl<S: Service> Engine<S> {
+impl EngineCore {
     /// The entry that stores the time zone rules of this program, if they are newer than those of the group. `None` for
     /// services without local time.
     ///
     /// # Errors
     /// When the state cannot be read.
     pub fn newer_time_zones(&self) -> Result<Option<Entry<()>>, Halt> {
-        if !S::TIME_ZONES {
+        if !self.facts.has_time_zones {
             return Ok(None);
         }
         self.read(Timestamp::default(), |view| {
@@ -71,13 +70,13 @@ impl<S: Service> Engine<S> {
 
     /// Whether turns can use local time, if they need it. Before that, no command may be proposed.
     pub fn has_time_zones(&self) -> bool {
-        !S::TIME_ZONES || self.time_zones.stored.load(Ordering::Acquire)
+        !self.facts.has_time_zones || self.time_zones.stored.load(Ordering::Acquire)
     }
 
     /// Applies [`Entry::TimeZones`]. Rules that are older than the stored ones are ignored.
     pub(super) fn store_time_zones(
         &self,
-        batch: &mut PendingBatch<S>,
+        batch: &mut PendingBatch,
         release: &String,
         changed: Vec<(String, Vec<u8>)>,
     ) {

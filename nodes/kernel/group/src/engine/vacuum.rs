@@ -61,7 +61,7 @@ impl Vacuum {
 
 impl<S: Service> Engine<S> {
     /// Applies a step of a vacuum. Returns whether there is another.
-    pub(super) fn vacuum(&self, batch: &mut PendingBatch<S>, stamp: Stamp) -> bool {
+    pub(super) fn vacuum(&self, batch: &mut PendingBatch, stamp: Stamp) -> bool {
         let mut vacuum = batch.reader(&**self.state()).get(&VACUUM, &0).unwrap_or_default();
         let Some(position) =
             vacuum.position.or_else(|| vacuum.requested_at.take().map(|_| Position::default()))
@@ -78,10 +78,10 @@ impl<S: Service> Engine<S> {
     }
 
     /// Returns where to continue.
-    fn redact_replies(&self, batch: &mut PendingBatch<S>, position: Position) -> Option<Position> {
+    fn redact_replies(&self, batch: &mut PendingBatch, position: Position) -> Option<Position> {
         let tree = if position.is_recent { &RECENT_REPLIES } else { &REPLIES };
-        let reader = batch.reader(&**self.state());
-        let rows = reader.encoded_after(tree, position.after.as_ref(), REPLIES_PER_ENTRY);
+        let reader = batch.reading_turn(&**self.state());
+        let rows = reader.rows.encoded_after(tree, position.after.as_ref(), REPLIES_PER_ENTRY);
         let redacted = rows.iter().filter_map(|(id, bytes)| {
             let mut stored = StoredReply::<S::Contract>::read(bytes);
             self.service().redact(&reader, stored.result.as_mut().ok()?);
@@ -96,17 +96,17 @@ impl<S: Service> Engine<S> {
         }
     }
 
-    fn drop_erased_effects(&self, batch: &mut PendingBatch<S>) {
+    fn drop_erased_effects(&self, batch: &mut PendingBatch) {
         let state = &**self.state();
-        let reader = batch.reader(state);
+        let reader = batch.reading_turn(state);
         let is_erased = |outgoing: &Outgoing| match outgoing {
             Outgoing::Effect { effect, .. } => {
                 codec::decode(effect).is_ok_and(|effect| self.service().is_erased(&reader, &effect))
             }
             Outgoing::Event { .. } => false,
         };
-        let waiting = reader.matching(&OUTBOX, |_, outgoing| is_erased(outgoing));
-        let parked = reader.matching(&PARKED, |_, parked| is_erased(&parked.outgoing));
+        let waiting = reader.rows.matching(&OUTBOX, |_, outgoing| is_erased(outgoing));
+        let parked = reader.rows.matching(&PARKED, |_, parked| is_erased(&parked.outgoing));
         batch.overlay.extend(waiting.iter().map(|(row, _)| (OUTBOX.key(row), None)));
         for (row, _) in parked {
             batch.release(state, row, false);

@@ -9,8 +9,8 @@
 use protocol::Contract;
 use serde::{Deserialize, Serialize};
 
-use super::Engine;
 use super::rows::SERVICES;
+use super::{Engine, EngineCore};
 use crate::service::Service;
 
 /// The version of the engine: of its entry types and its own stored rows. Raised with each change after
@@ -64,6 +64,32 @@ impl Version {
 }
 
 impl<S: Service> Engine<S> {
+    /// The name of an encoded command if the group accepts it now: this program can read it, and the version that introduced it
+    /// is active.
+    pub fn accepted(&self, command: &[u8]) -> Option<&'static str> {
+        let command = S::Contract::codecs().command.decode(command).ok()?;
+        let active = S::Contract::command_since(&command) <= self.version().service;
+        active.then(|| S::Contract::command_name(&command))
+    }
+}
+
+impl EngineCore {
+    /// The version that this program supports.
+    pub fn supported(&self) -> Version {
+        self.facts.supported
+    }
+
+    /// Fails if this program lacks a version that the group has activated.
+    pub(super) fn check_supported(&self, active: Version) -> Result<(), super::Halt> {
+        let supported = self.supported();
+        if supported.includes(active) {
+            return Ok(());
+        }
+        Err(super::Halt::Unsupported {
+            what: format!("version {active} of the group's state machine (it has version {supported})"),
+        })
+    }
+
     /// The version that the group has activated.
     pub fn version(&self) -> Version {
         let packed = self.version.load(std::sync::atomic::Ordering::Acquire);
@@ -73,14 +99,6 @@ impl<S: Service> Engine<S> {
     pub(super) fn set_version(&self, Version { engine, service }: Version) {
         let packed = u64::from(engine) << 32 | u64::from(service);
         self.version.store(packed, std::sync::atomic::Ordering::Release);
-    }
-
-    /// The name of an encoded command if the group accepts it now: this program can read it, and the version that introduced it
-    /// is active.
-    pub fn accepted(&self, command: &[u8]) -> Option<&'static str> {
-        let command = S::Contract::codecs().command.decode(command).ok()?;
-        let active = S::Contract::command_since(&command) <= self.version().service;
-        active.then(|| S::Contract::command_name(&command))
     }
 
     /// The versions of other services that this group has recorded, for [`Turn::accepts`](crate::Turn::accepts).

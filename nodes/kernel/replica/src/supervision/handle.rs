@@ -373,7 +373,7 @@ impl Operations {
         let state = Arc::clone(core.engine.state());
         // Both under the engine's lock, so that no entry is applied between them.
         let mut pinned = Err("the state was not read".to_owned());
-        let read = core.engine.between_commits(&mut |_| {
+        let read = core.engine.between_commits(|_| {
             let applied = consensus::applied_index(&*state).map_err(|fault| fault.to_string());
             pinned = applied.and_then(|applied| {
                 let pin = state.pin(Bound::Included(KERNEL_ROWS)).ok_or("the store does not support pins")?;

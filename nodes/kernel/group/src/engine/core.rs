@@ -1,0 +1,274 @@
+//! The part of an engine that runs no code of its service. It is compiled once, whereas [`Engine`](super::Engine) is compiled for each
+//! service.
+
+use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, OnceLock};
+
+use parking_lot::RwLockReadGuard;
+use protocol::{Timestamp, codec};
+use store::{Batch, Fault, PointInTime, Row, State};
+use tokio::sync::watch;
+
+use super::batch::PendingBatch;
+use super::changes::{self, AwaitedRows};
+use super::commit_lock::CommitLock;
+use super::rows::{BUCKETS, EFFECTS_HELD, META, OUTBOX, PARKED, ParkReason, TIME_ZONE_RELEASE, TIMERS};
+use super::{Halt, Listener, Meta, Parked, TimeZoneCache, Version, guarded, lock};
+use crate::ownership::Ownership;
+use crate::source::RowsRead;
+use crate::turn::Outgoing;
+use crate::view::View;
+
+/// The memory for rows that change during a read, in bytes. The read fails if more change.
+const READ_BYTES_MAX: usize = 64 << 20;
+
+/// The constants of a service.
+pub(super) struct ServiceFacts {
+    pub name: &'static str,
+    pub supported: Version,
+    /// See [`Service::TIME_ZONES`](crate::Service::TIME_ZONES).
+    pub has_time_zones: bool,
+    /// Puts an encoded refusal into words.
+    pub refusal_text: fn(&[u8]) -> String,
+}
+
+/// The state of a service with the kernel's rows in it, and the locks that keep reads consistent.
+pub struct EngineCore {
+    pub(super) facts: ServiceFacts,
+    pub(super) state: Arc<dyn State>,
+    /// Locked for writing while a batch is committed, for reading while a read pins the state.
+    pub(super) commits: CommitLock,
+    /// `commits` is locked for longer than a commit takes: readers do not wait for it.
+    pub(super) replacing: AtomicBool,
+    pub(super) meta: Mutex<Meta>,
+    /// The clock of `meta` (milliseconds) for readers, which do not wait for the batch in progress.
+    pub(super) clock: AtomicI64,
+    /// The version of `meta` for readers: see [`EngineCore::version`].
+    pub(super) version: AtomicU64,
+    /// For turns.
+    pub(super) time_zones: TimeZoneCache,
+    /// The number of batches applied.
+    pub(super) batches: watch::Sender<u64>,
+    pub(super) awaited_rows: AwaitedRows,
+    /// By queries and turns.
+    pub(super) rows_read: RowsRead,
+    pub(super) listener: Listener,
+    /// See [`EngineCore::skip_turns`].
+    pub(super) skipped: OnceLock<Vec<u64>>,
+    /// See [`Engine::set_shard`](super::Engine::set_shard). Unset while the engine owns all rows.
+    pub(super) ownership: OnceLock<Ownership>,
+    /// Set by the test benches: a sensitive command that changes something without [`Turn::audit`](crate::Turn::audit) panics.
+    pub(crate) checks_audits: AtomicBool,
+}
+
+impl EngineCore {
+    pub(super) fn new(facts: ServiceFacts, state: Arc<dyn State>, listener: Listener) -> Self {
+        Self {
+            state,
+            commits: CommitLock::default(),
+            replacing: AtomicBool::new(false),
+            meta: Mutex::new(Meta::default()),
+            clock: AtomicI64::default(),
+            version: AtomicU64::default(),
+            time_zones: TimeZoneCache::default(),
+            batches: watch::Sender::new(0),
+            awaited_rows: AwaitedRows::default(),
+            rows_read: RowsRead::new(facts.name),
+            listener,
+            skipped: OnceLock::new(),
+            ownership: OnceLock::new(),
+            checks_audits: AtomicBool::new(false),
+            facts,
+        }
+    }
+
+    /// See [`Engine::replace`](super::Engine::replace). `opened` rebuilds the service's in-memory data.
+    pub(super) fn replace_state(
+        &self,
+        replace: &mut dyn FnMut() -> Result<(), Fault>,
+        opened: &dyn Fn(&View<'_>),
+    ) -> Result<(), Halt> {
+        self.replacing.store(true, Ordering::Release);
+        let replaced = {
+            let _commits = self.commits.write();
+            replace().map_err(Halt::Store).and_then(|()| self.read_again(opened))
+        };
+        self.replacing.store(false, Ordering::Release);
+        self.batches.send_modify(|batches| *batches += 1);
+        changes::wake(&self.awaited_rows.all());
+        replaced
+    }
+
+    fn read_again(&self, opened: &dyn Fn(&View<'_>)) -> Result<(), Halt> {
+        let meta = guarded(0, || {
+            let view = View::new(&*self.state, Timestamp::default());
+            let meta = view.get(&META, &0).unwrap_or_default();
+            self.check_supported(meta.version)?;
+            self.time_zones.reset(view.has(&TIME_ZONE_RELEASE, &0));
+            opened(&View::new(&*self.state, meta.clock));
+            Ok::<_, Halt>(meta)
+        })??;
+        self.clock.store(meta.clock.millis(), Ordering::Release);
+        self.set_version(meta.version);
+        *lock(&self.meta) = meta;
+        Ok(())
+    }
+
+    /// Commits a batch with `marks`, and calls `notify` before any read begins. `meta` is the locked value of the field.
+    pub(super) fn commit(
+        &self,
+        meta: &mut Meta,
+        batch: PendingBatch,
+        marks: Vec<Row>,
+        notify: &mut dyn FnMut(),
+    ) -> Result<(), Halt> {
+        let PendingBatch { mut overlay, meta: changed, committed, .. } = batch;
+        if changed != *meta {
+            overlay.insert(META.key(&0), Some(codec::encode(&changed)));
+        }
+        let rows = marks.into_iter().map(|(key, value)| (key, Some(value))).chain(overlay).collect();
+        let batch = Batch { rows };
+        let waiting = self.awaited_rows.changed_by(&batch);
+        let commits = self.commits.write();
+        self.state.commit(batch)?;
+        guarded(0, notify)?;
+        self.clock.store(changed.clock.millis(), Ordering::Release);
+        self.set_version(changed.version);
+        drop(commits);
+        changes::wake(&waiting);
+        *meta = changed;
+        if !committed.is_empty() {
+            (self.listener)(committed);
+        }
+        self.batches.send_modify(|batches| *batches += 1);
+        Ok(())
+    }
+
+    /// Waits for a commit, but not for the replacement of the state.
+    fn exclude_commits(&self) -> Result<RwLockReadGuard<'_, ()>, Halt> {
+        match self.commits.try_read() {
+            Some(commits) => Ok(commits),
+            None if self.replacing.load(Ordering::Acquire) => Err(Halt::Replacing),
+            None => Ok(self.commits.read()),
+        }
+    }
+
+    /// Sets the turns that are not run, by their ids from [`Halt::Poison`]. To be called once, before the first entry is applied,
+    /// and with the same ids on all replicas.
+    pub fn skip_turns(&self, ids: Vec<u64>) {
+        let _ = self.skipped.set(ids);
+    }
+
+    pub(super) fn skipped(&self) -> &[u64] {
+        self.skipped.get().map_or(&[], Vec::as_slice)
+    }
+
+    /// The state of the service.
+    pub fn state(&self) -> &Arc<dyn State> {
+        &self.state
+    }
+
+    /// Changes after each applied batch.
+    pub fn batches(&self) -> watch::Receiver<u64> {
+        self.batches.subscribe()
+    }
+
+    /// Reads one consistent version of the state. Commits continue meanwhile.
+    ///
+    /// # Errors
+    /// When the state cannot be read, is replaced, or too much of it changes meanwhile.
+    pub fn read<T>(&self, now: Timestamp, read: impl FnOnce(&View<'_>) -> T) -> Result<T, Halt> {
+        let (state, now) = self.pin(now)?;
+        let result = guarded(0, || read(&View::new(&state, now)));
+        if state.is_replaced() { Err(Halt::Replacing) } else { result }
+    }
+
+    /// The present state, and the time of a reader of it.
+    fn pin(&self, now: Timestamp) -> Result<(PointInTime, Timestamp), Halt> {
+        let _commits = self.exclude_commits()?;
+        Ok((PointInTime::new(Arc::clone(&self.state), READ_BYTES_MAX)?, self.time_of_read(now)))
+    }
+
+    /// Reads the state while commits wait: to compare it with the service's in-memory data, or to pin it at a known entry.
+    ///
+    /// # Errors
+    /// When the state cannot be read.
+    pub fn between_commits<T>(&self, read: impl FnOnce(&View<'_>) -> T) -> Result<T, Halt> {
+        let _commits = self.exclude_commits()?;
+        let now = self.clock();
+        guarded(0, || read(&View::new(&*self.state, now)))
+    }
+
+    /// At most `count_max` rows of the outbox, in order, from the one after the row `after`.
+    ///
+    /// # Errors
+    /// When the state cannot be read.
+    pub fn outbox(&self, after: u64, count_max: usize) -> Result<Vec<(u64, Outgoing)>, Halt> {
+        self.read(Timestamp::default(), |view| view.all_after(&OUTBOX, &after).take(count_max).collect())
+    }
+
+    /// A row of the outbox, unless it was removed or parked.
+    ///
+    /// # Errors
+    /// When the state cannot be read.
+    pub fn outgoing(&self, row: u64) -> Result<Option<Outgoing>, Halt> {
+        self.read(Timestamp::default(), |view| view.get(&OUTBOX, &row))
+    }
+
+    /// The number of rows in the outbox, counted up to `count_max`.
+    ///
+    /// # Errors
+    /// When the state cannot be read.
+    pub fn outbox_length(&self, count_max: usize) -> Result<usize, Halt> {
+        self.read(Timestamp::default(), |view| view.all(&OUTBOX).take(count_max).count())
+    }
+
+    /// The highest number that was given to an outbox row, a timer or a row of idempotency keys.
+    pub fn last_row(&self) -> u64 {
+        lock(&self.meta).last_row()
+    }
+
+    /// Whether effects wait until an operator releases them, since this state was restored.
+    ///
+    /// # Errors
+    /// When the state cannot be read.
+    pub fn effects_are_held(&self) -> Result<bool, Halt> {
+        self.read(Timestamp::default(), |view| view.get(&EFFECTS_HELD, &0).is_some())
+    }
+
+    /// At most `count_max` parked rows, in order, from the one after the row `after`.
+    ///
+    /// # Errors
+    /// When the state cannot be read.
+    pub fn parked(&self, after: u64, count_max: usize) -> Result<Vec<(u64, Parked)>, Halt> {
+        self.read(Timestamp::default(), |view| {
+            let parked = view.all_after(&PARKED, &after).take(count_max).map(|(row, stored)| {
+                let why = match stored.why {
+                    ParkReason::Reported(why) => why,
+                    ParkReason::Refused(refusal) => {
+                        format!("report refused: {}", (self.facts.refusal_text)(&refusal))
+                    }
+                    ParkReason::Dropped(why) => format!("report dropped: {why}"),
+                };
+                (row, Parked { outgoing: stored.outgoing, why })
+            });
+            parked.collect()
+        })
+    }
+
+    /// When the next timer is due.
+    ///
+    /// # Errors
+    /// When the state cannot be read.
+    pub fn next_timer(&self) -> Result<Option<Timestamp>, Halt> {
+        self.read(Timestamp::default(), |view| view.all(&TIMERS).next().map(|((at, _), _)| at))
+    }
+
+    /// The oldest hour of which idempotency keys are stored.
+    ///
+    /// # Errors
+    /// When the state cannot be read.
+    pub fn oldest_hour(&self) -> Result<Option<u32>, Halt> {
+        self.read(Timestamp::default(), |view| view.all(&BUCKETS).next().map(|((hour, _), _)| hour))
+    }
+}
