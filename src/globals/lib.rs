@@ -8,9 +8,9 @@ use std::os::unix::process::CommandExt;
 use std::process::Command;
 
 use tracing::{Level, Metadata};
-use tracing_subscriber::filter::{FilterExt, filter_fn};
+use tracing_subscriber::Layer;
+use tracing_subscriber::filter::{FilterExt, Targets, filter_fn};
 use tracing_subscriber::prelude::*;
-use tracing_subscriber::{EnvFilter, Layer};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -36,9 +36,10 @@ pub fn allocate_large_blocks_from_system() {
     tracing::debug!(%error, "cannot start with the allocator's option");
 }
 
-/// Starts logging to stderr: text on a terminal, JSON elsewhere. `AUBERGE_LOG` sets the filter.
+/// Starts logging to stderr: text on a terminal, JSON elsewhere. `AUBERGE_LOG` sets the levels, such as `info,mesh=debug`.
 pub fn start_logs() {
-    let requested = EnvFilter::try_from_env("AUBERGE_LOG").unwrap_or_else(|_| EnvFilter::new(DEFAULT_FILTER));
+    let requested = std::env::var("AUBERGE_LOG").ok().and_then(|filter| filter.parse::<Targets>().ok());
+    let requested = requested.unwrap_or_else(|| DEFAULT_FILTER.parse().expect("a valid filter"));
     // Without the level hint every record of the `log` crate (sled has many) would be evaluated.
     let filter = requested.and(filter_fn(may_be_logged).with_max_level_hint(Level::TRACE));
     let to_stderr = tracing_subscriber::fmt::layer().with_writer(std::io::stderr);
