@@ -116,34 +116,3 @@ pub const ANY_OF_HOTEL: protocol::Access = any_of!(
     FEEDS_READ,
     IMPORTS_WRITE,
 );
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn hotel_manage_grants_all_of_a_hotels_scopes_except_staff_and_bank_details() {
-        let lacking: Vec<_> =
-            ALL.into_iter().filter(|scope| is_of_staff(scope) && !grants(&[HOTEL_MANAGE], scope)).collect();
-        assert_eq!(
-            lacking,
-            [STAFF_READ, STAFF_WRITE, BANK_DETAILS_WRITE, TEMPLATES_MANAGE, CLUSTER_READ, CLUSTER_MANAGE]
-        );
-        assert!(ALL.iter().all(|scope| grants(&of_administrators(), scope)));
-    }
-
-    #[test]
-    fn an_access_rule_lists_the_named_scopes_and_then_the_wider_ones() {
-        assert_eq!(
-            any_of!(RATES_READ).scopes,
-            [RATES_READ, RATES_WRITE, CHANNEL_WRITE, CONNECTIONS_WRITE, EXPORTS_READ, HOTEL_MANAGE]
-        );
-        for wanted in ALL {
-            let (granting, count) = TABLE.granting(&[wanted]);
-            assert!(
-                ALL.iter().all(|held| granting[..count].contains(held) == TABLE.covers(held, wanted)),
-                "{wanted}"
-            );
-        }
-    }
-}

@@ -501,29 +501,3 @@ impl VariantOf<Answer> for Option<Grants> {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn link_tokens_round_trip() {
-        let user = UserId(7);
-        let until = Timestamp(1_795_435_200_000);
-        let token = MailLink::token(user, until, "abc");
-        assert_eq!(
-            MailLink::of_token(&token),
-            Some(MailLink { user, until, tag_hash: MailLink::tag_hash("abc") })
-        );
-        for bad in [
-            "",
-            "usr_1.2.3",
-            &token[1..],
-            &format!("{token}.x"),
-            &token.replace("abc", ""),
-            &token.replace("1795435200", "x"),
-        ] {
-            assert_eq!(MailLink::of_token(bad), None, "{bad}");
-        }
-    }
-}

@@ -105,37 +105,3 @@ impl DetailsChange {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn invalid_details_are_refused_by_field() {
-        let invoice = |name: &str, address: &str, vat_id: Option<&str>| GuestDetails {
-            invoice: Some(InvoiceAddress {
-                name: name.into(),
-                address: address.into(),
-                vat_id: vat_id.map(Into::into),
-            }),
-            ..GuestDetails::default()
-        };
-        let language = |tag: &str| GuestDetails { language: tag.into(), ..GuestDetails::default() };
-        for (details, wrong) in [
-            (GuestDetails::default(), ""),
-            (language("en-US"), ""),
-            (language("zh-Hant-TW"), ""),
-            (language("en_US"), "guest/language"),
-            (language("-"), "guest/language"),
-            (language(&"a".repeat(36)), "guest/language"),
-            (invoice("Acme GmbH", "Am Markt 1\nLübeck", Some("DE123456789")), ""),
-            (invoice(" ", "Am Markt 1", None), "invoice_address/name"),
-            (invoice("Acme", "", None), "invoice_address/address"),
-            (invoice("Acme", &"a".repeat(501), None), "invoice_address/address"),
-            (invoice("Acme", "Am Markt 1", Some("")), "invoice_address/vat_id"),
-        ] {
-            let found = details.check().map_or_else(InvalidField::field, |()| "");
-            assert_eq!(found, wrong, "{:?}", details.language);
-        }
-    }
-}

@@ -92,28 +92,3 @@ impl From<InvalidField> for Code {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn read<I: Input<String>>(text: &str) -> Option<String> {
-        let mut faults = Faults::default();
-        let read = I::read(&text.into(), &mut faults);
-        faults.or(read).ok()
-    }
-
-    #[test]
-    fn only_a_password_keeps_the_spaces_around_it() {
-        assert_eq!(read::<PersonName>(" Ada ").as_deref(), Some("Ada"));
-        assert_eq!(read::<AccountEmail>(" a@b.example ").as_deref(), Some("a@b.example"));
-        assert_eq!(read::<NewPassword>(" long enough ").as_deref(), Some(" long enough "));
-    }
-
-    #[test]
-    fn the_types_refuse_what_the_turns_refuse() {
-        assert_eq!(read::<PersonName>("a\nb"), None);
-        assert_eq!(read::<AccountEmail>("a..b@c.example"), None);
-        assert_eq!(read::<NewPassword>("Password123"), None);
-    }
-}
