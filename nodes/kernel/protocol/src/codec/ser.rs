@@ -214,7 +214,7 @@ macro_rules! fields {
 
             /// The following fields would be read in its place.
             fn skip_field(&mut self, name: &'static str) -> Written {
-                Err(Never::custom(format_args!("`{name}` has `skip_serializing_if`")))
+                panic!("{SERIALISES}: `{name}` has `skip_serializing_if`")
             }
 
             fn end(self) -> Written {
