@@ -29,21 +29,21 @@ pub(crate) enum Nulls {
 
 /// The errors of `value` by the schema of `T`. Members that the schema does not name are errors, too.
 pub(crate) fn against_schema<T: Type>(value: &Value, nulls: Nulls) -> Vec<FieldError> {
-    let mut check = Check { registry: schemas_of::<T>(), nulls, errors: Vec::new() };
+    let mut check =
+        Check { registry: schemas_of(std::any::type_name::<T>(), T::register), nulls, errors: Vec::new() };
     check.value(&T::schema_ref(), value, &mut String::new(), 0);
     check.errors
 }
 
-/// The schemas of `T` and of the types in it, collected once for each type.
-fn schemas_of<T: Type>() -> &'static Registry {
+/// The schemas of the type `name` and of the types in it, collected once for each type.
+fn schemas_of(name: &'static str, register: fn(&mut Registry)) -> &'static Registry {
     static KNOWN: OnceLock<RwLock<HashMap<&'static str, &'static Registry>>> = OnceLock::new();
     let known = KNOWN.get_or_init(RwLock::default);
-    let name = std::any::type_name::<T>();
     if let Some(registry) = known.read().unwrap_or_else(PoisonError::into_inner).get(name) {
         return registry;
     }
     let mut registry = Registry::new();
-    T::register(&mut registry);
+    register(&mut registry);
     // Leaked on purpose: one for each type of a body, used as long as the program runs.
     known
         .write()

@@ -13,7 +13,6 @@ use language::Language;
 use poem::http::{HeaderValue, Method, StatusCode, Uri, header};
 use poem::{FromRequest, Request, RequestBody, Response};
 use protocol::Timestamp;
-use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::kit::brand::Brand;
@@ -232,21 +231,22 @@ impl PageContext {
     pub fn show<V: View>(&mut self, title: &str, view: &V) -> Result<Response, PageError> {
         // Every page of a signed-in user contains the sign-out form.
         let token = if self.session.user.is_some() { self.form_token() } else { String::new() };
-        self.render(V::TEMPLATE, title, &token, view)
+        self.render(V::TEMPLATE, title, &token, serde_json::to_value(view))
     }
 
     /// A page with forms that change state.
     pub fn show_form<V: View>(&mut self, title: &str, view: &V) -> Result<Response, PageError> {
         let token = self.form_token();
-        self.render(V::TEMPLATE, title, &token, view)
+        self.render(V::TEMPLATE, title, &token, serde_json::to_value(view))
     }
 
+    /// Takes the view as JSON, so that it is compiled once and not for each view.
     fn render(
         &mut self,
         template: &str,
         title: &str,
         csrf: &str,
-        view: impl Serialize,
+        view: serde_json::Result<serde_json::Value>,
     ) -> Result<Response, PageError> {
         let flash = self.session.flash.take();
         if flash.is_some() {
@@ -285,7 +285,9 @@ impl PageContext {
             texts: texts.links(),
             brand: self.brand.clone().or_else(|| self.site.brand.get()),
         };
-        let whole = frame.around(view).map_err(|error| PageError::Internal(error.to_string()))?;
+        let whole = view
+            .and_then(|view| frame.around(view))
+            .map_err(|error| PageError::Internal(error.to_string()))?;
         let html = self.site.renderer(locale).render(template, &whole)?;
         let response = Response::builder()
             .content_type("text/html; charset=utf-8")

@@ -41,9 +41,8 @@ pub(crate) struct LanguageLink {
 }
 
 impl PageFrame<'_> {
-    /// All variables of a template.
-    pub fn around(&self, view: impl Serialize) -> serde_json::Result<serde_json::Value> {
-        let mut whole = serde_json::to_value(view)?;
+    /// All variables of a template: those of its view, and `page`.
+    pub fn around(&self, mut whole: serde_json::Value) -> serde_json::Result<serde_json::Value> {
         if let Some(members) = whole.as_object_mut() {
             members.insert("page".to_owned(), serde_json::to_value(self)?);
         }

@@ -1,4 +1,6 @@
 //! Records: objects with known members. `#[derive(Input)]` implements [`Record`] for a struct.
+//!
+//! There are hundreds of records, so the generic functions leave their work to others that are compiled once.
 
 use serde_json::{Map, Value};
 
@@ -25,37 +27,39 @@ pub trait Record: crate::Input + Sized {
 pub fn read_record<T: Record>(value: &Value, faults: &mut Faults) -> T {
     let mut record = T::blank();
     let Some(object) = object(value, faults) else { return record };
-    let readable = || T::members().iter().filter(|member| !member.is_read_only);
-    refuse_unknown(object, |name| readable().any(|member| member.name == name), faults);
-    assign(&mut record, readable(), object, faults);
+    assign(&mut record, &readable(T::members(), object, faults), object, faults);
     record
 }
 
 /// Replaces some members of a record by those of an object. Those that it lacks get their defaults.
-pub fn assign<'a, T: Record>(
+pub fn assign<T: Record>(
     record: &mut T,
-    members: impl Iterator<Item = &'a Member>,
+    members: &[&Member],
     object: &Map<String, Value>,
     faults: &mut Faults,
+) {
+    set_each(members, object, faults, &mut |name, value, faults| record.set(name, value, faults));
+    record.check(faults);
+}
+
+fn set_each(
+    members: &[&Member],
+    object: &Map<String, Value>,
+    faults: &mut Faults,
+    set: &mut dyn FnMut(&str, &Value, &mut Faults),
 ) {
     for member in members {
         faults.at(member.name, |faults| match object.get(member.name).unwrap_or(&Value::Null) {
             Value::Null if member.presence == Presence::Required => faults.add(Code::new("missing")),
-            value => record.set(member.name, value, faults),
+            value => set(member.name, value, faults),
         });
     }
-    record.check(faults);
 }
 
 /// Applies changes (RFC 7396, with whole members): absent members are unchanged, and null clears those that [can be](Member::is_nullable).
 pub fn patch<T: Record>(record: &mut T, changes: &Value, faults: &mut Faults) {
     let Some(object) = object(changes, faults) else { return };
-    let changeable = || T::members().iter().filter(|member| !member.is_read_only && !member.is_fixed);
-    refuse_unknown(object, |name| changeable().any(|member| member.name == name), faults);
-    for member in changeable().filter(|member| object.get(member.name) == Some(&Value::Null)) {
-        faults.require(member.name, member.is_nullable(), Code::new("null"));
-    }
-    assign(record, changeable().filter(|member| object.contains_key(member.name)), object, faults);
+    assign(record, &changed(T::members(), object, faults), object, faults);
 }
 
 /// Gives a record that was read from `input` the stored values of the [kept](Member::is_kept) members that the input lacks.
@@ -71,7 +75,11 @@ pub fn keep<T: Record>(record: &mut T, stored: &T, input: &Value) {
 pub fn write_record<T: Record>(record: &T) -> Value {
     let mut object = Map::new();
     record.write_members(&mut object);
-    for member in T::members() {
+    without_absent(object, T::members())
+}
+
+fn without_absent(mut object: Map<String, Value>, members: &[Member]) -> Value {
+    for member in members {
         if matches!(&member.presence, Presence::Optional(absent) if object.get(member.name) == Some(absent)) {
             object.remove(member.name);
         }
@@ -112,8 +120,28 @@ fn object<'a>(value: &'a Value, faults: &mut Faults) -> Option<&'a Map<String, V
     value.as_object()
 }
 
+/// The members that can be read. Reports the others that `object` has.
+fn readable<'a>(members: &'a [Member], object: &Map<String, Value>, faults: &mut Faults) -> Vec<&'a Member> {
+    let readable: Vec<_> = members.iter().filter(|member| !member.is_read_only).collect();
+    refuse_unknown(object, &readable, faults);
+    readable
+}
+
+/// The members that `changes` names. Reports those that cannot be changed or cleared.
+fn changed<'a>(members: &'a [Member], changes: &Map<String, Value>, faults: &mut Faults) -> Vec<&'a Member> {
+    let mut changed: Vec<_> =
+        members.iter().filter(|member| !member.is_read_only && !member.is_fixed).collect();
+    refuse_unknown(changes, &changed, faults);
+    changed.retain(|member| changes.contains_key(member.name));
+    for member in changed.iter().filter(|member| changes[member.name].is_null()) {
+        faults.require(member.name, member.is_nullable(), Code::new("null"));
+    }
+    changed
+}
+
 /// An unknown member is more likely a typing error than meant to be ignored.
-fn refuse_unknown(object: &Map<String, Value>, is_known: impl Fn(&str) -> bool, faults: &mut Faults) {
+fn refuse_unknown(object: &Map<String, Value>, known: &[&Member], faults: &mut Faults) {
+    let is_known = |name: &str| known.iter().any(|member| member.name == name);
     let is_plain = |name: &&String| {
         (1..=NAME_BYTES_MAX).contains(&name.len())
             && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.[]$".contains(&byte))

@@ -60,7 +60,7 @@ impl<T: Record + Clone> Form<T> {
     pub fn read(&mut self, fields: &Fields) -> Option<T> {
         let typed = self.state.read(fields);
         let mut faults = Faults::default();
-        input::assign(&mut self.value, self.state.members.iter().copied(), &typed, &mut faults);
+        input::assign(&mut self.value, &self.state.members, &typed, &mut faults);
         self.report(&faults);
         self.is_valid().then(|| self.value.clone())
     }
@@ -141,7 +141,7 @@ impl Fields {
         let members: Vec<_> = T::members().iter().collect();
         let typed = draft::typed_members(&members, "", self, IN_LINKS);
         let typed = draft::json_of_members(&members, &typed, IN_LINKS);
-        input::assign(&mut value, members.into_iter(), &typed, &mut faults);
+        input::assign(&mut value, &members, &typed, &mut faults);
         for member in faults.iter().filter_map(|fault| fault.path.split('/').nth(1)) {
             value.set(member, &Value::Null, &mut Faults::default());
         }
