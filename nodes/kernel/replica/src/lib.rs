@@ -45,6 +45,7 @@ mod node_requests;
 mod outbox;
 mod pins;
 mod requests;
+mod spawn;
 mod supervision;
 mod tasks;
 mod traces;

@@ -1,6 +1,5 @@
 //! Answering queries.
 
-use consensus::blocking;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -11,6 +10,7 @@ use protocol::{Contract, Principal, ReadConsistency, Route, Slot, Timestamp};
 
 use super::core::{Core, unavailable};
 use super::endpoint::OpenReplica;
+use crate::spawn;
 
 /// A follower that has had no contact with its leader (a leader: with a majority) for this long answers no query.
 const NEARBY_SILENCE_MAX: Duration = Duration::from_secs(2);
@@ -56,7 +56,7 @@ pub(super) async fn answer<S: Service>(
     let core = Arc::clone(core);
     let caller = Arc::clone(caller);
     let meter = call.meter.clone();
-    let running = blocking::spawn(move || {
+    let running = spawn::blocking(move || {
         let _permit = permit;
         Meter::time(meter.as_ref(), || answer(&core, &caller))
     });

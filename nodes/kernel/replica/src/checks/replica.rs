@@ -1,6 +1,5 @@
 //! One replica's part in a check, and the results of its latest checks.
 
-use consensus::blocking;
 use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -12,6 +11,7 @@ use tokio::sync::mpsc;
 
 use super::background::BackgroundReader;
 use super::permit::ReadPermit;
+use crate::spawn;
 
 /// Results that are kept.
 const KEPT_MAX: usize = 4;
@@ -142,7 +142,7 @@ pub(crate) async fn check_queued(
         let permit = checks.permit.acquire(&run.rows).await;
         let engine = Arc::clone(&engine);
         let stop = Arc::clone(&stop.0);
-        let checking = blocking::spawn(move || {
+        let checking = spawn::blocking(move || {
             let _permit = permit;
             let result = check(checkpoint, &*engine, replica, Arc::clone(&run.rows), stop);
             run.result().get_or_insert(result);

@@ -13,6 +13,7 @@ use serde_bytes::ByteBuf;
 use tokio::sync::oneshot;
 
 use super::transport::{RAFT_BATCH, count, network_error};
+use crate::spawn;
 
 /// How long the first heartbeat waits for others. All groups send theirs at the same time.
 const COLLECT: Duration = Duration::from_millis(1);
@@ -88,7 +89,7 @@ impl Batcher {
             queue.waiting.push_back(Waiting { message, timeout, respond });
             if !queue.is_collecting && queue.senders < IN_FLIGHT_MAX {
                 (queue.senders, queue.is_collecting) = (queue.senders + 1, true);
-                tokio::spawn(self.clone().drain((node.to_owned(), lane)));
+                spawn::task(self.clone().drain((node.to_owned(), lane)));
             }
         }
         response

@@ -15,6 +15,7 @@ use super::{DIRECTORY, jittered};
 use crate::cluster::transport::SNAPSHOT;
 use crate::node::Node;
 use crate::pins::LEASE_MAX;
+use crate::spawn;
 
 /// How long signing a token may take when an earlier one can be used instead.
 const TOKEN_MAX: Duration = Duration::from_secs(1);
@@ -45,7 +46,7 @@ impl Coordinator {
         let cluster = match self.node.cluster.get() {
             Some(cluster) if node != &*cluster.name => cluster,
             Some(_) | None => {
-                let executing = tokio::spawn(Arc::clone(&self.node).execute_step(self.snapshot, step));
+                let executing = spawn::task(Arc::clone(&self.node).execute_step(self.snapshot, step));
                 let executed = tokio::time::timeout(timeout, executing).await.map_err(|_| late())?;
                 return executed.unwrap_or_else(|_| Err("the step panicked".into()));
             }

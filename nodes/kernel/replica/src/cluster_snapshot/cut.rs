@@ -1,7 +1,6 @@
 //! A consistent cut: the position of every group's log at one time. The entries between two cuts lead from the states of the first to
 //! those of the second.
 
-use consensus::blocking;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -12,6 +11,7 @@ use super::coordinator::Coordinator;
 use super::steps::{Step, StepError, StepOutput};
 use super::{ClusterSnapshot, Extent, PART_MAX, Pinned, SnapshotError, WRONG_OUTPUT};
 use crate::node::Node;
+use crate::spawn;
 
 /// A part ends with the entry that exceeds this size, in bytes.
 const PART_BYTES: usize = 512 << 10;
@@ -95,7 +95,7 @@ impl Node {
     ) -> Result<Option<LogPart>, StepError> {
         let consensus =
             self.handle(group).and_then(|handle| handle.consensus()).ok_or("the replica is closed")?;
-        let read = blocking::spawn(move || {
+        let read = spawn::blocking(move || {
             let Some(committed) = consensus.committed_after(after, upto, PART_BYTES)? else {
                 return Ok(None);
             };

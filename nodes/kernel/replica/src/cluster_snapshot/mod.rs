@@ -35,6 +35,7 @@ use tokio::task::JoinHandle;
 
 use crate::node::Node;
 use crate::pins::PINS_MAX;
+use crate::spawn;
 use attempt::AttemptError;
 use coordinator::Coordinator;
 pub use cut::{Cut, LogPart};
@@ -104,7 +105,7 @@ impl ClusterSnapshot {
     fn new(coordinator: Arc<Coordinator>, groups: BTreeMap<String, Pinned>) -> Self {
         let nodes = nodes_of(&groups);
         let renewer = Arc::clone(&coordinator);
-        let renewing = tokio::spawn(async move {
+        let renewing = spawn::task(async move {
             loop {
                 tokio::time::sleep(RENEW_EVERY).await;
                 renewer.renew(&nodes, RENEW_MAX).await;
@@ -171,7 +172,7 @@ impl Node {
         extent: Extent,
     ) -> Result<ClusterSnapshot, SnapshotError> {
         let node = Arc::clone(self);
-        let taking = tokio::spawn(async move { node.attempts(&groups, extent).await });
+        let taking = spawn::task(async move { node.attempts(&groups, extent).await });
         taking.await.unwrap_or_else(|_| Err(SnapshotError::Failed("taking the snapshot panicked".to_owned())))
     }
 

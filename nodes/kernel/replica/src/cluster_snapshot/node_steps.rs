@@ -1,6 +1,5 @@
 //! A node's part in a cluster snapshot: it pauses its outboxes, blocks proposals and pins states, all under leases.
 
-use consensus::blocking;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Weak};
 use std::time::{Duration, Instant};
@@ -13,6 +12,7 @@ use super::steps::{End, PinnedGroup, StepError};
 use crate::delivery_pause::{PauseError, Work};
 use crate::node::Node;
 use crate::pins::{LEASE_MAX, Pin, PinReader, PinnedReplica};
+use crate::spawn;
 use crate::supervision::ReplicaHandle;
 
 /// How long deliveries in flight may take to end. Longer than the timeout of a delivery.
@@ -43,7 +43,7 @@ impl Node {
             PauseError::Ended => ENDED.into(),
         })?;
         let node = Arc::downgrade(self);
-        tokio::spawn(async move {
+        spawn::task(async move {
             tokio::time::sleep(LEASE_MAX).await;
             if let Some(node) = node.upgrade() {
                 node.end_snapshot(snapshot, End::Resume);
@@ -100,7 +100,7 @@ impl Node {
                 Extent::Positions => (handle.applied(), None),
                 Extent::States => {
                     let replica = handle.clone();
-                    let pinned = blocking::spawn(move || replica.pin()).await;
+                    let pinned = spawn::blocking(move || replica.pin()).await;
                     let (index, state) = pinned.map_err(|_| format!("{group}: pinning panicked"))??;
                     (index, Some(tokio::sync::Mutex::new(PinReader::new(state))))
                 }
@@ -117,7 +117,7 @@ impl Node {
             pinned.push(group);
         }
         let pin = Arc::new(Pin::new(gates, replicas));
-        tokio::spawn(expire(Arc::downgrade(self), snapshot, Arc::downgrade(&pin)));
+        spawn::task(expire(Arc::downgrade(self), snapshot, Arc::downgrade(&pin)));
         self.pins.insert(snapshot, pin);
         // The snapshot may have ended before there was a pin to release.
         self.still_paused(snapshot).inspect_err(|_| self.pins.release(snapshot))?;

@@ -10,6 +10,7 @@ use token::Rejected;
 use super::{DIRECTORY, Extent, LogPart};
 use crate::node::Node;
 use crate::pins::PINS_MAX;
+use crate::spawn;
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct StepRequest {
@@ -114,7 +115,7 @@ impl Node {
     /// Serves a step request. The step runs to its end, also when the coordinator stops waiting.
     pub(crate) async fn serve_snapshot_step(self: &Arc<Self>, bytes: &[u8]) -> Vec<u8> {
         let output = match self.authorize_step(bytes) {
-            Ok((snapshot, step)) => tokio::spawn(Arc::clone(self).execute_step(snapshot, step))
+            Ok((snapshot, step)) => spawn::task(Arc::clone(self).execute_step(snapshot, step))
                 .await
                 .unwrap_or_else(|_| Err("the step panicked".into())),
             Err(why) => Err(why),

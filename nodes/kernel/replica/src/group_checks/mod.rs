@@ -15,6 +15,7 @@ use crate::checks::{
     compare, is_incomplete,
 };
 use crate::node::Node;
+use crate::spawn;
 use crate::supervision::ReplicaHandle;
 use crate::tasks::{Task, TaskError};
 
@@ -88,7 +89,7 @@ impl Node {
     ) -> Result<watch::Receiver<CheckProgress>, TaskError> {
         let started = self.group_checks.start(group, id, |progress, turn| {
             let check = Check { node: Arc::clone(self), group: group.to_owned(), progress };
-            tokio::spawn(check.run(turn));
+            spawn::task(check.run(turn));
         });
         started.ok_or_else(|| TaskError::Refused("too many checks are in progress".to_owned()))
     }

@@ -1,6 +1,5 @@
 //! Checks the groups that this node leads once a day, each at its own time of the day, and new groups soon.
 
-use consensus::blocking;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
@@ -8,6 +7,7 @@ use protocol::{Timestamp, codec};
 
 use crate::checks::{CheckId, CheckProgress};
 use crate::node::Node;
+use crate::spawn;
 
 /// How often a node looks for groups that are due, at most and at least.
 const TICK: (Duration, Duration) = (Duration::from_millis(100), Duration::from_secs(60));
@@ -18,7 +18,7 @@ impl Node {
     /// Starts to check the groups of this node regularly. Has no effect the second time.
     pub(crate) fn schedule_checks(self: &Arc<Self>) {
         if self.checks_scheduled.set(()).is_ok() {
-            tokio::spawn(run(Arc::downgrade(self), self.options.limits.check_every));
+            spawn::task(run(Arc::downgrade(self), self.options.limits.check_every));
         }
     }
 }
@@ -30,7 +30,7 @@ async fn run(node: Weak<Node>, every: Duration) {
         let led: Vec<_> = node.handles().into_iter().filter(|(_, replica)| replica.leads()).collect();
         // One after the other, to keep the load low.
         for (group, replica) in led {
-            let last = blocking::spawn(move || replica.last_check()).await;
+            let last = spawn::blocking(move || replica.last_check()).await;
             let Ok(Ok(last)) = last else { continue };
             if last.is_none_or(|last| is_due(&group, last.at, Timestamp::wall_clock(), every)) {
                 let id = CheckId::random();

@@ -12,7 +12,6 @@
 //! Deliberately absent: protection while every node that has stored the recovery is down. An old majority cannot detect
 //! it.
 
-use consensus::blocking;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
@@ -24,6 +23,7 @@ use super::stored::Lifecycle;
 use super::{HostError, Node};
 use crate::cluster::fenced::{FencedMessage, FencedReplicas};
 use crate::cluster::transport::FENCED_REPLICAS;
+use crate::spawn;
 
 /// Why a fenced replica is not opened.
 pub(super) const REASON: &str =
@@ -84,7 +84,7 @@ impl Node {
     /// Stores the ids that are new. The exchange tasks then send them to the peers.
     async fn add_fenced(&self, more: FencedReplicas) -> std::io::Result<()> {
         let stored = Arc::clone(&self.stored);
-        let all = blocking::spawn(move || stored.add_fenced(&more)).await;
+        let all = spawn::blocking(move || stored.add_fenced(&more)).await;
         let all = all.unwrap_or_else(|error| Err(std::io::Error::other(error)))?;
         if let (Some(all), Some(cluster)) = (all, self.cluster.get()) {
             let all = Arc::new(all);

@@ -1,7 +1,6 @@
 //! A replica's files on this node's disk: its store in `DATA/groups/`, its entries in the shared log, and its record
 //! in `DATA/replicas.json`.
 
-use consensus::blocking;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -11,6 +10,7 @@ use tokio::sync::oneshot;
 
 use super::stored::StoredReplica;
 use super::{HostError, Node};
+use crate::spawn;
 
 /// Ids are below this, so that JSON parsers which read numbers as doubles read them exactly.
 const ID_LIMIT: u64 = 1 << 53;
@@ -46,7 +46,7 @@ impl Node {
         state: &Arc<dyn State>,
     ) -> Result<Option<u64>, HostError> {
         let state = Arc::clone(state);
-        let read = blocking::spawn(move || consensus::replica_id(&*state));
+        let read = spawn::blocking(move || consensus::replica_id(&*state));
         read.await.unwrap_or_else(|_| Err(panicked().into())).map_err(|error| HostError::state(group, error))
     }
 
@@ -56,7 +56,7 @@ impl Node {
             return Ok(false);
         }
         let state = Arc::clone(state);
-        let applied = blocking::spawn(move || consensus::applied_index(&*state)).await;
+        let applied = spawn::blocking(move || consensus::applied_index(&*state)).await;
         let applied = applied.unwrap_or_else(|_| Err(panicked().into()));
         Ok(applied.map_err(|error| HostError::state(group, error))?.is_some())
     }
@@ -67,7 +67,7 @@ impl Node {
         let path = self.path_of(group);
         let trash = self.groups_dir().join(format!(".gone-{:016x}", generate_id()));
         let volume = Arc::clone(&self.options.volume);
-        let deleted = blocking::spawn(move || match volume.rename(&path, &trash) {
+        let deleted = spawn::blocking(move || match volume.rename(&path, &trash) {
             Ok(()) => volume.remove(&trash),
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(()),
             Err(error) => Err(error),
@@ -77,7 +77,7 @@ impl Node {
         if !self.log_is_healthy() {
             // Otherwise supervisors do this, but a drained node has none left.
             let log = Arc::clone(&self.options.log);
-            let reopened = blocking::spawn(move || log.reopen()).await.unwrap_or_else(|_| Err(panicked()));
+            let reopened = spawn::blocking(move || log.reopen()).await.unwrap_or_else(|_| Err(panicked()));
             reopened.map_err(|fault| HostError::store(group, fault))?;
         }
         let (sender, receiver) = oneshot::channel();
@@ -102,7 +102,7 @@ impl Node {
         let path = self.path_of(group);
         let cache_bytes = self.options.cache_bytes;
         let _permit = self.opening.acquire().await;
-        let opened = blocking::spawn(move || volume.open_state(&path, cache_bytes, is_finished)).await;
+        let opened = spawn::blocking(move || volume.open_state(&path, cache_bytes, is_finished)).await;
         let opened = opened.unwrap_or_else(|_| Err(panicked()));
         opened.map_err(|fault| HostError::store(group, fault))
     }
@@ -130,7 +130,7 @@ impl Node {
     ) -> Result<(), HostError> {
         let stored = Arc::clone(&self.stored);
         let name = group.to_owned();
-        let written = blocking::spawn(move || stored.set(&name, replica)).await;
+        let written = spawn::blocking(move || stored.set(&name, replica)).await;
         let written = written.unwrap_or_else(|error| Err(std::io::Error::other(error)));
         written.map_err(|error| HostError::io(group, &error))
     }

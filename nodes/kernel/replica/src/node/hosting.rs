@@ -10,6 +10,7 @@ use super::launch::LaunchOptions;
 use super::stored::{Lifecycle, StoredReplica};
 use super::{HostError, Node, fenced};
 use crate::cluster::transport::MeshTransport;
+use crate::spawn;
 
 /// Why a replica is not opened whose store was removed: as a voter it would break the votes it gave.
 const STATE_MISSING: &str = "its state is missing, and with it the votes it gave";
@@ -74,7 +75,7 @@ impl Node {
         let node = Arc::clone(self);
         let group = group.to_owned();
         let name = group.clone();
-        let changing = tokio::spawn(async move {
+        let changing = spawn::task(async move {
             let lock = node.group_lock(&group);
             let _locked = lock.lock().await;
             change(node, group).await
@@ -177,7 +178,7 @@ impl Node {
         let node = Arc::downgrade(self);
         let group = group.to_owned();
         let pause = self.options.limits.backoff_max;
-        tokio::spawn(async move {
+        spawn::task(async move {
             loop {
                 tokio::time::sleep(pause).await;
                 let Some(node) = node.upgrade().filter(|node| node.is_retried(&group)) else { return };

@@ -8,7 +8,6 @@
 //! replicas are closed and announced as damaged: the directory creates new ones, with new raft ids. On a single machine the
 //! log stays closed, and an operator decides.
 
-use consensus::blocking;
 use std::collections::{BTreeSet, HashMap};
 use std::ops::Bound;
 use std::path::{Path, PathBuf};
@@ -20,6 +19,7 @@ use store::{Fault, LocalVolume};
 
 use super::stored::{Lifecycle, StoredReplica, StoredReplicas};
 use super::{HostError, Node};
+use crate::spawn;
 
 /// Rows of a state that are verified at a time.
 const STATE_ROWS: usize = 128;
@@ -74,7 +74,7 @@ impl Node {
     /// Starts verifying this node's stored data, unless that is already running.
     pub(super) fn start_verifying(self: &Arc<Self>) {
         if !self.verifying.swap(true, Ordering::Relaxed) {
-            tokio::spawn(verify(Arc::downgrade(self)));
+            spawn::task(verify(Arc::downgrade(self)));
         }
     }
 
@@ -89,7 +89,7 @@ impl Node {
         tracing::error!(%fault, "the log is damaged: it is set aside, and all replicas of this node are to be replaced");
         self.lose_all_logs().await?;
         let log = Arc::clone(log);
-        let set_aside = blocking::spawn(move || log.set_aside()).await;
+        let set_aside = spawn::blocking(move || log.set_aside()).await;
         let set_aside =
             set_aside.unwrap_or_else(|_| Err(Fault::Io("setting the log aside panicked".to_owned())));
         set_aside.map_err(|fault| HostError::store("the log", fault))
@@ -145,7 +145,7 @@ async fn verify(node: Weak<Node>) {
             return;
         }
         let Some(log) = node.upgrade().map(|node| Arc::clone(&node.options.log)) else { return };
-        let verified = blocking::spawn(move || log.verify(log_row, LOG_ROWS)).await;
+        let verified = spawn::blocking(move || log.verify(log_row, LOG_ROWS)).await;
         log_row = verified.ok().and_then(Result::ok).flatten().unwrap_or_default();
     }
 }
@@ -156,7 +156,7 @@ async fn verify_state(node: &Weak<Node>, group: &str) -> bool {
     while let Some(start) = pause(node, 1).await.then_some(from) {
         let state = node.upgrade().and_then(|node| node.with_handle(group, |handle| handle.state())?);
         let Some(state) = state else { return false };
-        let verified = blocking::spawn(move || {
+        let verified = spawn::blocking(move || {
             state.scan(start.as_ref().map(Vec::as_slice), Bound::Unbounded, STATE_ROWS, false)
         });
         match verified.await {

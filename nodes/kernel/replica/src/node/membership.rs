@@ -1,6 +1,5 @@
 //! Exchanges node status with the other nodes, and tracks which of them are reachable.
 
-use consensus::blocking;
 use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
@@ -20,6 +19,7 @@ use crate::cluster::status_delta::StatusDelta;
 use crate::cluster::transport::{self, NODE_STATUS, NODE_STATUS_DELTA};
 use crate::cluster::view::{ClusterView, NodeInfo, NodeStatus};
 use crate::cpu::{Rate, process_time};
+use crate::spawn;
 
 /// How often a node checks whether it has something to announce without a notification.
 const TICK: Duration = Duration::from_millis(100);
@@ -46,10 +46,10 @@ impl Node {
         }
         let Some(cluster) = self.cluster.get() else { return };
         cluster.run([
-            tokio::spawn(announce(Arc::clone(self))),
-            tokio::spawn(watch_peers(Arc::clone(self))),
-            tokio::spawn(watch_clock(Arc::clone(self))),
-            tokio::spawn(confirm_periodically(Arc::clone(self))),
+            spawn::task(announce(Arc::clone(self))),
+            spawn::task(watch_peers(Arc::clone(self))),
+            spawn::task(watch_clock(Arc::clone(self))),
+            spawn::task(confirm_periodically(Arc::clone(self))),
         ]);
     }
 
@@ -162,7 +162,7 @@ fn unconnected(mesh: &dyn Link) -> Vec<String> {
 /// Takes the expensive measurements, on a thread that may block. Returns the free bytes on the disk.
 async fn measure(node: &Arc<Node>) -> Option<u64> {
     let node = Arc::clone(node);
-    let measured = blocking::spawn(move || {
+    let measured = spawn::blocking(move || {
         node.measure();
         node.options.volume.free_bytes(&node.options.data).ok()
     });
@@ -216,7 +216,7 @@ async fn watch_peers(node: Arc<Node>) {
                 let latest = cluster.latest_status.subscribe();
                 let statuses = send_statuses(Arc::clone(&cluster.mesh), name.to_owned(), latest);
                 let fenced = exchange_fenced(Arc::clone(&node), name.to_owned());
-                let task = tokio::spawn(async move {
+                let task = spawn::task(async move {
                     tokio::join!(statuses, fenced);
                 });
                 sessions.insert(name.to_owned(), (peer.since, Session(task)));

@@ -7,6 +7,7 @@ use group::engine::Version;
 use tokio::sync::watch;
 
 use super::Node;
+use crate::spawn;
 use crate::supervision::activation::{ActiveServices, Programs};
 
 /// How often a node looks for services whose groups have activated another version.
@@ -40,7 +41,7 @@ impl Node {
     pub(super) fn follow_active_services(self: &Arc<Self>) {
         if self.follows_active_services.set(()).is_ok() {
             let node = Arc::downgrade(self);
-            tokio::spawn(async move {
+            spawn::task(async move {
                 while let Some(node) = node.upgrade() {
                     let now = node.find_active_services();
                     node.active_services.send_if_modified(|known| {

@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 
 use super::Node;
 use crate::health::{FailingChecks, HealthCheck};
+use crate::spawn;
 
 /// Progress is sampled so often within `stall_max`.
 const SAMPLES: u32 = 4;
@@ -48,7 +49,7 @@ impl Node {
     /// Starts checking the disk and the replicas, unless that is already running.
     pub(super) fn watch_progress(self: &Arc<Self>) {
         let every = self.options.limits.stall_max / SAMPLES;
-        self.watches_progress.get_or_init(|| drop(tokio::spawn(watch(Arc::downgrade(self), every))));
+        self.watches_progress.get_or_init(|| drop(spawn::task(watch(Arc::downgrade(self), every))));
     }
 
     fn check_disk(&self) -> Result<(), String> {

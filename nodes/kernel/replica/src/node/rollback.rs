@@ -14,6 +14,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use super::Node;
 use crate::cluster::Cluster;
 use crate::cluster::view::NodeStatus;
+use crate::spawn;
 
 /// The rollbacks that a node knows of.
 #[derive(Debug, Default)]
@@ -50,7 +51,7 @@ impl Node {
         if is_own && !self.rollbacks.is_told.swap(true, Ordering::Relaxed) {
             tracing::error!("this node runs on an older copy of its disk: its replicas are to be replaced");
             let node = Arc::clone(self);
-            tokio::spawn(async move {
+            spawn::task(async move {
                 if let Err(error) = node.lose_all_logs().await {
                     tracing::error!(%error, "the replicas could not be given up");
                     node.rollbacks.is_told.store(false, Ordering::Relaxed);

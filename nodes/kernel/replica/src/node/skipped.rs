@@ -3,12 +3,12 @@
 //! Their ids are stored in `replicas.json` and exchanged together with the fenced replicas, so every node has them: also one that was
 //! down, or that gets a replica of the group later. A replica reads them each time that it is opened.
 
-use consensus::blocking;
 use std::io;
 use std::sync::Arc;
 
 use super::Node;
 use crate::cluster::fenced::SkippedTurns;
+use crate::spawn;
 
 impl Node {
     /// Skips the turn of a [`group::PoisonEntry`] on all replicas of a group, and opens those that it has stopped. The caller has
@@ -34,7 +34,7 @@ impl Node {
         }
         let stored = Arc::clone(&self.stored);
         let groups = Vec::from_iter(more.keys().cloned());
-        if blocking::spawn(move || stored.add_skipped(&more)).await?? {
+        if spawn::blocking(move || stored.add_skipped(&more)).await?? {
             groups.iter().filter_map(|group| self.handle(group)).for_each(|handle| handle.retry_now());
             if let Some(cluster) = self.cluster.get() {
                 // Starts an exchange with each peer.

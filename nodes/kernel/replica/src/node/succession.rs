@@ -6,6 +6,7 @@ use protocol::codec;
 
 use super::Node;
 use crate::cluster::view::unconnected;
+use crate::spawn;
 
 /// How long a replica tries to become the leader, in leases. After that, consensus detects the missing leader by its own timeout.
 const CAMPAIGN_LEASES: u32 = 3;
@@ -47,7 +48,7 @@ impl Node {
                 Ok(position) => lease + STAGGER * position,
             };
             tracing::debug!(group, lost, position, "the leader's node was lost");
-            tokio::spawn(campaign(consensus, lost, wait, lease * CAMPAIGN_LEASES));
+            spawn::task(campaign(consensus, lost, wait, lease * CAMPAIGN_LEASES));
         }
     }
 

@@ -16,6 +16,7 @@ use store::Fault;
 use tokio::sync::Notify;
 
 use super::Node;
+use crate::spawn;
 use crate::supervision::ReplicaHandle;
 
 const EVERY: Duration = Duration::from_secs(2);
@@ -64,7 +65,7 @@ impl Node {
     /// Has no effect the second time.
     pub(super) fn start_vacuums(self: &Arc<Self>) {
         if self.vacuums.started.set(()).is_ok() {
-            tokio::spawn(run(Arc::downgrade(self)));
+            spawn::task(run(Arc::downgrade(self)));
         }
     }
 
@@ -154,7 +155,7 @@ impl Node {
         }
         if *log_is_due || !rewritten.is_empty() {
             let log = Arc::clone(&self.options.log);
-            let vacuumed = blocking::spawn(move || log.vacuum()).await;
+            let vacuumed = spawn::blocking(move || log.vacuum()).await;
             let vacuumed = vacuumed.unwrap_or_else(|error| Err(Fault::Io(error.to_string())));
             vacuumed.map_err(|fault| format!("the log: {fault}"))?;
             *log_is_due = false;
@@ -182,7 +183,7 @@ async fn run(weak: Weak<Node>) {
         let Some(node) = weak.upgrade() else { return };
         let is_urgent = node.vacuums.is_urgent.swap(false, Ordering::AcqRel);
         let reading = Arc::clone(&node);
-        let read = blocking::spawn(move || (reading.read_vacuums(&mut known), known)).await;
+        let read = spawn::blocking(move || (reading.read_vacuums(&mut known), known)).await;
         let Ok((has_left, read)) = read else { return };
         known = read;
         if log_vacuumed_at.elapsed() > LOG_EVERY {

@@ -9,9 +9,10 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use consensus::blocking;
 use group::Outcome;
 use group::engine::AnyEngine;
+
+use crate::spawn;
 
 /// An effect is parked when the process has died so often during it.
 const DEATHS_MAX: u8 = 2;
@@ -78,7 +79,7 @@ impl CrashGuard {
         let dir = self.files.dir.clone();
         let file = self.file(row);
         let write = move || fs::create_dir_all(dir).and_then(|()| fs::write(file, (deaths + 1).to_string()));
-        let _ = blocking::spawn(write).await;
+        let _ = spawn::blocking(write).await;
         let outcome = attempt.await;
         lock(&self.deaths).remove(&row);
         self.remove(vec![row]).await;
@@ -94,7 +95,7 @@ impl CrashGuard {
 
     async fn remove(&self, rows: Vec<u64>) {
         let files: Vec<_> = rows.into_iter().map(|row| self.file(row)).collect();
-        let _ = blocking::spawn(move || files.iter().for_each(|file| drop(fs::remove_file(file)))).await;
+        let _ = spawn::blocking(move || files.iter().for_each(|file| drop(fs::remove_file(file)))).await;
     }
 
     fn file(&self, row: u64) -> PathBuf {

@@ -27,6 +27,7 @@ use ractor::{Actor, ActorProcessingErr, ActorRef};
 use crate::calls::core::Core;
 use crate::delivery_pause::{DeliveryPause, Work};
 use crate::limits::Limits;
+use crate::spawn;
 pub(crate) use crashes::{CrashFiles, CrashGuard};
 pub(crate) use effects::{AnyEffects, TypedEffects};
 use failures::Failures;
@@ -168,7 +169,7 @@ impl Actor for Outbox {
                     let shortest = pause.min(state.context.limits.backoff_min);
                     // The pause ends early when the placement changes: the destination may have a leader again.
                     let changed = state.context.client.changed();
-                    tokio::spawn(async move {
+                    spawn::task(async move {
                         tokio::time::sleep(shortest).await;
                         let _ = tokio::time::timeout(pause.saturating_sub(shortest), changed).await;
                         let _ = myself.cast(OutboxMessage::RetryDelivery { to, term });
@@ -351,7 +352,7 @@ impl OutboxState {
             }
             let Some(in_flight) = delivery_pause.begin(Work::Delivery) else { return };
             if let Some((floor, rows)) = stream.next(self.context.limits.delivery_rows_max) {
-                tokio::spawn(self.context.core.cpu.clone().track(work::deliver(
+                spawn::task(self.context.core.cpu.clone().track(work::deliver(
                     in_flight,
                     Arc::clone(&self.context),
                     myself.clone(),
@@ -369,7 +370,7 @@ impl OutboxState {
             let Some(in_flight) = delivery_pause.begin(Work::Effect) else { return };
             let Some(due) = self.effects.next() else { return };
             let effect = work::perform(in_flight, Arc::clone(&self.context), myself.clone(), self.term, due);
-            tokio::spawn(self.context.core.cpu.clone().track(effect));
+            spawn::task(self.context.core.cpu.clone().track(effect));
         }
     }
 }

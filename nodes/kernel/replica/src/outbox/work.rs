@@ -18,6 +18,7 @@ use super::window::Waiting;
 use super::{OutboxContext, OutboxMessage};
 use crate::calls::core::{Core, unavailable};
 use crate::delivery_pause::InFlight;
+use crate::spawn;
 
 /// The contents that one delivery carries, unless a single row is larger.
 const DELIVERY_BYTES_MAX: usize = 1 << 20;
@@ -70,7 +71,7 @@ pub(super) async fn deliver(
             }
             let parked_rows = parked.iter().map(|(row, _)| *row).collect();
             let settled = if parked.is_empty() {
-                tokio::spawn(remove_delivered(Arc::clone(&context), done.clone()));
+                spawn::task(remove_delivered(Arc::clone(&context), done.clone()));
                 Ok(())
             } else {
                 context.core.propose(&Entry::Settle { done: done.clone(), parked }).await.map(drop)

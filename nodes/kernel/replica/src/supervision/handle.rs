@@ -344,13 +344,7 @@ impl Operations {
 
     /// The group's vacuums, as far as this replica has applied them. `None` unless it is open. May block.
     pub fn vacuum(&self) -> Option<Vacuum> {
-        let mut vacuum = None;
-        self.core()
-            .ok()?
-            .engine
-            .read(Timestamp::default(), &mut |view| vacuum = Some(Vacuum::of(view)))
-            .ok()?;
-        vacuum
+        self.core().ok()?.engine.read(Timestamp::default(), Vacuum::of).ok()
     }
 
     /// Carries out the replicated part of a vacuum, if one is pending.

@@ -3,7 +3,6 @@
 //! is tried again from time to time, because the nodes that run the newer version may be rolled back. A quarantined replica
 //! is tried again from time to time as well, unless its data is damaged: the disk may have been full for a while.
 
-use consensus::blocking;
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -22,6 +21,7 @@ use crate::change_notifier::ChangeNotifier;
 use crate::checks::{ReplicaChecks, check_queued};
 use crate::delivery_pause::DeliveryPause;
 use crate::outbox::{AnyEffects, CrashFiles, OpenOutbox, Outbox, OutboxContext, OutboxMessage};
+use crate::spawn;
 use crate::supervision::activation::{self, Programs};
 use crate::supervision::clock::{Clock, ClockMessage};
 
@@ -190,7 +190,7 @@ impl SupervisorState {
         let log = Arc::clone(&self.plan.log);
         let state = Arc::clone(&self.plan.state);
         // After a failure of the disk. Does nothing else.
-        blocking::spawn(move || log.reopen().and_then(|()| state.reopen())).await??;
+        spawn::blocking(move || log.reopen().and_then(|()| state.reopen())).await??;
         let plan = &self.plan;
         let (committed, commits) = mpsc::unbounded_channel::<Committed>();
         let (to_check, checkpoints) = mpsc::unbounded_channel::<Checkpoint>();
@@ -204,7 +204,7 @@ impl SupervisorState {
         let open_engine = Arc::clone(&plan.open);
         let state = Arc::clone(&plan.state);
         let permit = plan.opening.acquire().await;
-        let engine = blocking::spawn(move || open_engine(state, listener)).await??;
+        let engine = spawn::blocking(move || open_engine(state, listener)).await??;
         drop(permit);
         engine.skip_turns((plan.skipped_turns)()?);
         engine.set_shard(plan.shard);
@@ -213,7 +213,7 @@ impl SupervisorState {
                 let name = Arc::clone(&plan.name);
                 let epoch = plan.epoch;
                 let engine = Arc::clone(&engine);
-                Some(blocking::spawn(move || files.open(&name, epoch, &*engine)).await?)
+                Some(spawn::blocking(move || files.open(&name, epoch, &*engine)).await?)
             }
             None => None,
         };
@@ -261,16 +261,16 @@ impl SupervisorState {
         let outbox = Actor::spawn_linked(None, Outbox, context, me.clone()).await?.0;
         let clock = Actor::spawn_linked(None, Clock, (Arc::clone(&core), limits), me).await?.0;
         let tasks = [
-            tokio::spawn(activation::run(Arc::clone(&core), Arc::clone(&plan.programs))),
-            tokio::spawn(forward_commits(Arc::clone(&core), commits, outbox.clone(), clock.clone())),
-            tokio::spawn(forward_roles(
+            spawn::task(activation::run(Arc::clone(&core), Arc::clone(&plan.programs))),
+            spawn::task(forward_commits(Arc::clone(&core), commits, outbox.clone(), clock.clone())),
+            spawn::task(forward_roles(
                 core.consensus.clone(),
                 outbox.clone(),
                 clock.clone(),
                 myself.clone(),
                 Arc::clone(&plan.endpoint.changes),
             )),
-            tokio::spawn(checking),
+            spawn::task(checking),
         ];
         plan.endpoint.set(ReplicaState::Open(Arc::new(OpenReplica {
             core: Arc::clone(&core),

@@ -13,6 +13,7 @@ use crate::checks::ReplicaCheckProgress;
 use crate::cluster::Cluster;
 use crate::cluster::transport::TASK;
 use crate::node::{HostError, Node};
+use crate::spawn;
 use crate::supervision::ReplicaHandle;
 
 /// The service whose tokens authorize tasks.
@@ -47,7 +48,7 @@ impl Node {
         let cluster = self.cluster()?;
         let deadline = Instant::now() + timeout;
         if node == &*cluster.name {
-            let running = tokio::spawn(Arc::clone(self).execute(task));
+            let running = self.start_task(task);
             let done = tokio::time::timeout(timeout, running).await;
             return done
                 .unwrap_or(Ok(Err(TaskError::Timeout)))
@@ -107,9 +108,7 @@ impl Node {
     /// Serves a task request. The task runs to its end, also when the sender stops waiting.
     pub(crate) async fn serve_task(self: &Arc<Self>, from: &Identity, bytes: &[u8]) -> Vec<u8> {
         let done = match self.authorize(from, bytes) {
-            Ok(task) => tokio::spawn(Arc::clone(self).execute(task))
-                .await
-                .unwrap_or_else(|_| Err(refused("the task panicked"))),
+            Ok(task) => self.start_task(task).await.unwrap_or_else(|_| Err(refused("the task panicked"))),
             Err(error) => Err(error),
         };
         codec::encode(&done)
@@ -128,6 +127,12 @@ impl Node {
             Some("node") if request.task.precedes_tokens() && node_itself() => Ok(request.task),
             Some(_) | None => Err(TaskError::NotAllowed("only the directory may run tasks".to_owned())),
         }
+    }
+
+    /// Not `async`, so that [`Self::execute`] is compiled here and not again in each crate that awaits [`Self::task`].
+    #[inline(never)]
+    fn start_task(self: &Arc<Self>, task: Task) -> tokio::task::JoinHandle<Result<TaskOutput, TaskError>> {
+        spawn::task(Arc::clone(self).execute(task))
     }
 
     async fn execute(self: Arc<Self>, task: Task) -> Result<TaskOutput, TaskError> {
