@@ -33,7 +33,6 @@ impl<'de> Deserializer<'de> {
         Self { rest: bytes, omitted: false }
     }
 
-    #[inline(never)]
     fn read<T: bincode::Decode<()> + Default>(&mut self) -> Read<T> {
         if self.omitted {
             return Ok(T::default());
@@ -45,7 +44,7 @@ impl<'de> Deserializer<'de> {
 
     #[inline(never)]
     fn bytes(&mut self) -> Read<&'de [u8]> {
-        let length = self.read()?;
+        let length = self.usize()?;
         self.rest.split_off(..length).ok_or_else(|| Error::custom("the value ends early"))
     }
 
@@ -54,6 +53,20 @@ impl<'de> Deserializer<'de> {
         str::from_utf8(self.bytes()?).map_err(Error::custom)
     }
 }
+
+/// Functions that are not generic, and so are compiled in this crate with its optimisation.
+macro_rules! readers {
+    ($($type:ident),*) => {
+        impl Deserializer<'_> {$(
+            #[inline(never)]
+            fn $type(&mut self) -> Read<$type> {
+                self.read()
+            }
+        )*}
+    };
+}
+
+readers!(bool, char, u8, u16, u32, u64, u128, usize, i8, i16, i32, i64, i128, f32, f64);
 
 fn unknown(kind: &str, position: usize, name: &str) -> Error {
     Error(Box::new(DecodeError::NewerDefinition(format!("{kind} {position} of `{name}`"))))
@@ -71,12 +84,12 @@ impl<'de> de::Deserializer<'de> for &mut Deserializer<'de> {
     type Error = Error;
 
     primitives! {
-        deserialize_bool => visit_bool(read), deserialize_char => visit_char(read),
-        deserialize_u8 => visit_u8(read), deserialize_u16 => visit_u16(read), deserialize_u32 => visit_u32(read),
-        deserialize_u64 => visit_u64(read), deserialize_u128 => visit_u128(read),
-        deserialize_i8 => visit_i8(read), deserialize_i16 => visit_i16(read), deserialize_i32 => visit_i32(read),
-        deserialize_i64 => visit_i64(read), deserialize_i128 => visit_i128(read),
-        deserialize_f32 => visit_f32(read), deserialize_f64 => visit_f64(read),
+        deserialize_bool => visit_bool(bool), deserialize_char => visit_char(char),
+        deserialize_u8 => visit_u8(u8), deserialize_u16 => visit_u16(u16), deserialize_u32 => visit_u32(u32),
+        deserialize_u64 => visit_u64(u64), deserialize_u128 => visit_u128(u128),
+        deserialize_i8 => visit_i8(i8), deserialize_i16 => visit_i16(i16), deserialize_i32 => visit_i32(i32),
+        deserialize_i64 => visit_i64(i64), deserialize_i128 => visit_i128(i128),
+        deserialize_f32 => visit_f32(f32), deserialize_f64 => visit_f64(f64),
         deserialize_str => visit_borrowed_str(text), deserialize_string => visit_borrowed_str(text),
         deserialize_bytes => visit_borrowed_bytes(bytes), deserialize_byte_buf => visit_borrowed_bytes(bytes)
     }
@@ -88,7 +101,7 @@ impl<'de> de::Deserializer<'de> for &mut Deserializer<'de> {
     }
 
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Read<V::Value> {
-        if self.read()? { visitor.visit_some(self) } else { visitor.visit_none() }
+        if self.bool()? { visitor.visit_some(self) } else { visitor.visit_none() }
     }
 
     fn deserialize_unit<V: Visitor<'de>>(self, visitor: V) -> Read<V::Value> {
@@ -96,7 +109,7 @@ impl<'de> de::Deserializer<'de> for &mut Deserializer<'de> {
     }
 
     fn deserialize_unit_struct<V: Visitor<'de>>(self, name: &'static str, visitor: V) -> Read<V::Value> {
-        match self.read::<u8>()? {
+        match self.u8()? {
             0 => visitor.visit_unit(),
             count => Err(unknown("field", count.into(), name)),
         }
@@ -108,12 +121,12 @@ impl<'de> de::Deserializer<'de> for &mut Deserializer<'de> {
 
     #[inline(never)]
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Read<V::Value> {
-        visitor.visit_seq(Elements { left: self.read()?, from: self })
+        visitor.visit_seq(Elements { left: self.usize()?, from: self })
     }
 
     #[inline(never)]
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Read<V::Value> {
-        visitor.visit_map(Elements { left: self.read()?, from: self })
+        visitor.visit_map(Elements { left: self.usize()?, from: self })
     }
 
     fn deserialize_tuple<V: Visitor<'de>>(self, length: usize, visitor: V) -> Read<V::Value> {
@@ -136,7 +149,7 @@ impl<'de> de::Deserializer<'de> for &mut Deserializer<'de> {
         _: &'static [&'static str],
         visitor: V,
     ) -> Read<V::Value> {
-        let count = self.read::<u8>()?;
+        let count = self.u8()?;
         let was_omitted = self.omitted;
         let mut left = count;
         let value = visitor.visit_seq(Fields { left: &mut left, from: &mut *self });
@@ -151,7 +164,7 @@ impl<'de> de::Deserializer<'de> for &mut Deserializer<'de> {
         variants: &'static [&'static str],
         visitor: V,
     ) -> Read<V::Value> {
-        let index = self.read::<u32>()?;
+        let index = self.u32()?;
         if index as usize >= variants.len() {
             return Err(unknown("variant", index as usize + 1, name));
         }

@@ -26,11 +26,11 @@ type Written = Result<(), Never>;
 pub(super) struct Serializer<'a>(pub &'a mut Vec<u8>);
 
 impl Serializer<'_> {
-    #[inline(never)]
     fn write(&mut self, value: impl bincode::Encode) -> Written {
         bincode::encode_into_std_write(value, self.0, CONFIG).map(drop).map_err(Never::custom)
     }
 
+    #[inline(never)]
     fn length(&mut self, length: Option<usize>) -> Written {
         self.write(length.ok_or_else(|| Never::custom("a collection of unknown length"))?)
     }
@@ -68,6 +68,7 @@ impl<'a> Fields<'a> {
 
 macro_rules! primitives {
     ($($method:ident($type:ty)),*) => {$(
+        #[inline(never)]
         fn $method(self, value: $type) -> Written {
             self.write(value)
         }
@@ -93,11 +94,11 @@ impl<'a> ser::Serializer for &'a mut Serializer<'_> {
     }
 
     fn serialize_none(self) -> Written {
-        self.write(false)
+        self.serialize_bool(false)
     }
 
     fn serialize_some<T: Serialize + ?Sized>(self, value: &T) -> Written {
-        self.write(true)?;
+        self.serialize_bool(true)?;
         value.serialize(self)
     }
 
@@ -107,11 +108,11 @@ impl<'a> ser::Serializer for &'a mut Serializer<'_> {
 
     /// As a struct without fields, so that it can get some.
     fn serialize_unit_struct(self, _: &'static str) -> Written {
-        self.write(0_u8)
+        self.serialize_u8(0)
     }
 
     fn serialize_unit_variant(self, _: &'static str, index: u32, _: &'static str) -> Written {
-        self.write(index)
+        self.serialize_u32(index)
     }
 
     fn serialize_newtype_struct<T: Serialize + ?Sized>(self, _: &'static str, value: &T) -> Written {
@@ -125,7 +126,7 @@ impl<'a> ser::Serializer for &'a mut Serializer<'_> {
         _: &'static str,
         value: &T,
     ) -> Written {
-        self.write(index)?;
+        self.serialize_u32(index)?;
         value.serialize(self)
     }
 
@@ -152,7 +153,7 @@ impl<'a> ser::Serializer for &'a mut Serializer<'_> {
         _: &'static str,
         _: usize,
     ) -> Result<Self, Never> {
-        self.write(index).map(|()| self)
+        self.serialize_u32(index).map(|()| self)
     }
 
     fn serialize_struct(self, _: &'static str, _: usize) -> Result<Fields<'a>, Never> {
@@ -166,7 +167,7 @@ impl<'a> ser::Serializer for &'a mut Serializer<'_> {
         _: &'static str,
         _: usize,
     ) -> Result<Fields<'a>, Never> {
-        self.write(index)?;
+        self.serialize_u32(index)?;
         Ok(Fields::begin(self.0))
     }
 
