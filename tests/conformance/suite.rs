@@ -6,6 +6,7 @@ use std::path::Path;
 use serde_json::Value;
 
 use crate::conformance::cargo;
+use crate::conformance::turns::sources;
 
 /// Each test binary is linked on its own, and a file that `main.rs` does not declare is never run.
 #[test]
@@ -22,6 +23,33 @@ fn each_crate_has_one_test_binary_with_all_its_test_files() {
             assert_eq!(roots, [&main], "the test binaries of {}", package["name"]);
             assert_declared(&main, &folder);
         }
+    }
+}
+
+/// Unit tests and doc tests each compile a library again, so a library without any turns them off. A test that is added to it later
+/// would never run.
+#[test]
+fn a_library_builds_its_tests_if_it_has_any() {
+    let metadata: Value = serde_json::from_str(&cargo("metadata --no-deps --format-version 1")).unwrap();
+    let targets = metadata["packages"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .flat_map(|package| package["targets"].as_array().unwrap());
+    for library in targets.filter(|target| target["kind"][0] == "lib" || target["kind"][0] == "proc-macro") {
+        let folder = Path::new(library["src_path"].as_str().unwrap()).parent().unwrap();
+        let code: String =
+            sources(folder).iter().map(|file| std::fs::read_to_string(file).unwrap()).collect();
+        let has_tests = code.contains("#[test]") || code.contains("#[tokio::test");
+        assert_eq!(library["test"], has_tests, "`test` in the section [lib] of {}", library["name"]);
+        // Every second fence closes a block.
+        let fences = code.lines().filter_map(|line| line.trim_start().get(3..)?.strip_prefix(" ```"));
+        let has_doc_tests = fences.step_by(2).any(|language| !["text", "ignore"].contains(&language));
+        assert_eq!(
+            library["doctest"], has_doc_tests,
+            "`doctest` in the section [lib] of {}",
+            library["name"]
+        );
     }
 }
 

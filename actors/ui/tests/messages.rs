@@ -122,9 +122,12 @@ fn all_messages_are_used() {
     sources.extend(templates());
     let code: String = sources.into_iter().map(|(_, source)| source).collect();
     let english: String = files("locales/en", "ftl").into_iter().map(|(_, source)| source).collect();
+    let quoted: BTreeSet<&str> = code.split('"').collect();
+    let referenced: BTreeSet<&str> =
+        english.split("{ ").skip(1).filter_map(|rest| Some(rest.split_once(" }")?.0)).collect();
     let is_used = |key: &str| {
-        code.contains(&format!("\"{key}\""))
-            || english.contains(&format!("{{ {key} }}"))
+        quoted.contains(key)
+            || referenced.contains(key)
             || FAMILIES.iter().any(|family| key.starts_with(family))
     };
     let catalogue = catalogue();

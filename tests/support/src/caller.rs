@@ -31,7 +31,8 @@ impl Caller {
     /// # Panics
     /// When the HTTP client cannot be created.
     pub fn new(url: impl Into<String>) -> Self {
-        Self::of(reqwest::Client::builder(), url.into())
+        // Reading the system's root certificates would take longer than most requests.
+        Self::of(reqwest::Client::builder().tls_certs_only([]), url.into())
     }
 
     /// The same for a server whose certificate has this root, as PEM. Each request has a new connection, and so sees the current certificate.
