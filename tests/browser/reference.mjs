@@ -50,14 +50,16 @@ async function viewer(page) {
   }), title, { polling: 250 });
 
   await page.setViewportSize({ width: 1440, height: 900 });
-  await page.goto(`${SERVER_URL}/docs/problems/wrong-status`);
-  // The name of this tag has two words.
-  const link = page.locator("main a[href^='/docs/api#tag/front-desk/']").first();
-  const title = await link.textContent();
-  await link.click();
-  await shown(title);
-  // Scalar breaks two rules: some of its colours have too little contrast, and the examples of all operations have one label.
-  await accessible(page, "viewer", { rules: { "color-contrast": { enabled: false }, "landmark-unique": { enabled: false } } });
+  for (const [colorScheme, rules] of [["dark", { runOnly: ["color-contrast"] }], ["light", {}]]) {
+    await page.emulateMedia({ colorScheme });
+    await page.goto(`${SERVER_URL}/docs/problems/wrong-status`);
+    // The name of this tag has two words.
+    const link = page.locator("main a[href^='/docs/api#tag/front-desk/']").first();
+    const title = await link.textContent();
+    await link.click();
+    await shown(title);
+    await accessible(page, `viewer-${colorScheme}`, rules);
+  }
 
   await page.keyboard.press("Control+k");
   await page.getByRole("dialog").getByRole("combobox").fill("Create a reservation");

@@ -21,4 +21,10 @@ document.addEventListener("DOMContentLoaded", () => {
     mcp: { disabled: true },
     showDeveloperTools: "never",
   });
+
+  // Scalar makes each card of example responses a landmark named by its statuses, which many operations share. The operation around
+  // it is a landmark already. Cards are added as the page scrolls.
+  new MutationObserver(() => {
+    for (const card of document.querySelectorAll(".response-card[role=region]")) card.setAttribute("role", "group");
+  }).observe(document.body, { childList: true, subtree: true });
 });
