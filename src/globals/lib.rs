@@ -1,7 +1,7 @@
 //! The allocator and the logger of the process.
 //!
-//! Every request passes through both, and their code is compiled in the crate that installs them. Release builds do not optimise
-//! the command line, so both live in this separate crate.
+//! Every request passes through both, and their code is compiled in the crate that installs them. Release builds optimise the
+//! command line for size, so both live in this separate crate.
 
 use std::io::IsTerminal;
 use std::os::unix::process::CommandExt;
