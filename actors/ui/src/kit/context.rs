@@ -286,7 +286,7 @@ impl PageContext {
             brand: self.brand.clone().or_else(|| self.site.brand.get()),
         };
         let whole = view
-            .and_then(|view| frame.around(view))
+            .and_then(|view| frame.around_json(view))
             .map_err(|error| PageError::Internal(error.to_string()))?;
         let html = self.site.renderer(locale).render(template, &whole)?;
         let response = Response::builder()

@@ -42,7 +42,12 @@ pub(crate) struct LanguageLink {
 
 impl PageFrame<'_> {
     /// All variables of a template: those of its view, and `page`.
-    pub fn around(&self, mut whole: serde_json::Value) -> serde_json::Result<serde_json::Value> {
+    pub fn around(&self, view: impl Serialize) -> serde_json::Result<serde_json::Value> {
+        self.around_json(serde_json::to_value(view)?)
+    }
+
+    /// As [`Self::around`], for a view that is converted already.
+    pub(super) fn around_json(&self, mut whole: serde_json::Value) -> serde_json::Result<serde_json::Value> {
         if let Some(members) = whole.as_object_mut() {
             members.insert("page".to_owned(), serde_json::to_value(self)?);
         }

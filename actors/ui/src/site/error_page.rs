@@ -125,7 +125,6 @@ pub fn error_page(site: &Site, problem: &Problem, request_id: &str) -> String {
     let title = text!(locale, title);
     let test = site.dependencies.bank.test;
     let frame = PageFrame { title: &title, lang: "en", direction: "ltr", test, ..PageFrame::default() };
-    let view = serde_json::to_value(view(text, (status >= 500).then_some(request_id), status == 404));
-    let whole = view.and_then(|view| frame.around(view)).ok();
+    let whole = frame.around(view(text, (status >= 500).then_some(request_id), status == 404)).ok();
     whole.and_then(|whole| site.renderer(locale).render(MessagePage::TEMPLATE, &whole).ok()).unwrap_or(title)
 }
