@@ -42,6 +42,8 @@ export async function reference() {
 // Scalar: a link to an operation, search with the keyboard, a small screen, and no request to another host. Whatever the content
 // security policy blocks is an error of the page.
 async function viewer(page) {
+  // One view of it takes five seconds of a slow core, which other tests share.
+  page.setDefaultTimeout(240_000);
   const foreign = [];
   page.on("request", (request) => request.url().startsWith(`${SERVER_URL}/`) || foreign.push(request.url()));
   const shown = (title) => page.waitForFunction((title) => [...document.querySelectorAll("h3")].some((heading) => {
@@ -59,6 +61,12 @@ async function viewer(page) {
     await link.click();
     await shown(title);
     await accessible(page, `viewer-${colorScheme}`, rules);
+    // A section above it that is drawn late must not push it away.
+    await page.evaluate(() => {
+      document.documentElement.style.overflowAnchor = "none";
+      document.querySelector("main").style.paddingTop = "2000px";
+    });
+    await shown(title);
   }
 
   await page.keyboard.press("Control+k");

@@ -28,3 +28,19 @@ document.addEventListener("DOMContentLoaded", () => {
     for (const card of document.querySelectorAll(".response-card[role=region]")) card.setAttribute("role", "group");
   }).observe(document.body, { childList: true, subtree: true });
 });
+
+// Scalar scrolls to a linked operation once, and draws the sections above it later. On a slow machine they push it out of the window.
+// So it is kept at the top until the reader scrolls, clicks or types.
+document.addEventListener("DOMContentLoaded", () => {
+  let anchor = location.hash.slice(1);
+  new ResizeObserver(() => {
+    if (anchor) document.querySelector(`#viewer [id$="/${CSS.escape(anchor)}"]`)?.scrollIntoView({ behavior: "instant" });
+  }).observe(document.getElementById("viewer"));
+  for (const type of ["wheel", "pointerdown", "keydown"]) {
+    addEventListener(type, () => (anchor = ""), { capture: true, passive: true });
+  }
+  // Scalar's menu and search, and the Back button, lead to a new anchor. Scrolling only replaces it in the address.
+  globalThis.navigation?.addEventListener("navigate", ({ navigationType, destination }) => {
+    if (navigationType !== "replace") anchor = new URL(destination.url).hash.slice(1);
+  });
+});
