@@ -6,16 +6,22 @@
 //! Invariants:
 //! - a turn is committed as a whole or not at all, together with the reply that is stored under its idempotency key;
 //! - a turn writes no row that another shard owns;
+//! - an index is a function of its tree's rows, and no turn writes to it;
 //! - only the leader processes outboxes, timers and effects;
 //! - the receiving group verifies the token of every caller, including callers inside the cluster;
 //! - a command is encoded once; the same bytes are hashed, logged and sent.
 //!
 //! Deliberately absent: hotels, sockets, HTTP, Raft.
 
+mod catalog;
 mod client;
 mod description;
 mod distribution;
 pub mod engine;
+mod index;
+mod index_check;
+mod keyspace;
+mod migration;
 mod ownership;
 mod replica;
 mod row_bytes;
@@ -31,6 +37,7 @@ mod turn_rows;
 mod view;
 pub mod work;
 
+pub use catalog::{Catalog, Declaration};
 pub use client::{
     Attempt, Call, Client, Credentials, Delivery, EffectContext, EncodedCommand, Failure, GroupHandle, Inbox,
     KeyedRequest, Missing, OpenSpan, Partial, Placement, Replayed, Span, SpanKind, SpanRecorder, StateReader,
@@ -38,14 +45,16 @@ pub use client::{
 };
 pub use description::{EffectDescription, EffectKind};
 pub use distribution::Distribution;
+pub use index::{Counter, Index};
+pub use keyspace::{FIRST_PREFIX, Key, Keyspace, RowKey, Value};
+pub use migration::{Migration, Replacement};
 pub use ownership::Shard;
 pub use replica::{LastCheck, PoisonEntry, RaftRole, ReplicaStatus, StartMode};
 pub use scan::Scan;
 pub use service::{
     Answer, Command, Cost, Effects, IsFinal, NoEffects, Outcome, Query, Refusal, Reply, Service,
 };
-pub use store::IsFinished;
 pub use store_limit::StoreLimit;
-pub use tree::{FIRST_PREFIX, Key, RowKey, Tree, Value};
+pub use tree::Tree;
 pub use turn::{Outgoing, Turn};
 pub use view::View;

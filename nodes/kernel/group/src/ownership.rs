@@ -1,10 +1,9 @@
 //! The rows that a shard owns. Requests are routed by their keys, so a row in another shard would be stored but never found.
 
-use std::collections::BTreeMap;
-
-use crate::distribution::Distribution;
+use crate::catalog::Catalog;
 use crate::scan::Rows;
 use crate::source::{Source, sound};
+use crate::tree::{AnyTree, Place};
 use crate::turn_rows::Overlay;
 
 /// One of the shards of a service.
@@ -22,39 +21,26 @@ impl Shard {
         let index = group.rsplit_once('/').and_then(|(_, index)| index.parse().ok());
         Self { index: index.unwrap_or_default(), count }
     }
-}
 
-/// A shard of a service that has several.
-pub(crate) struct Ownership {
-    pub shard: Shard,
-    pub distribution: Distribution,
-}
-
-impl Ownership {
     /// The tree of the first written row that another shard owns. Removing such a row is allowed.
-    pub fn foreign_write(&self, writes: &Overlay) -> Option<&'static str> {
-        writes.iter().filter(|(_, value)| value.is_some()).find_map(|(key, _)| self.foreign(key))
+    pub(crate) fn foreign_write(self, catalog: &Catalog, writes: &Overlay) -> Option<&'static str> {
+        writes.iter().filter(|(_, value)| value.is_some()).find_map(|(key, _)| {
+            let (name, tree) = catalog.tree(*key.first()?)?;
+            self.is_foreign(tree, key).then_some(name)
+        })
     }
 
     /// One line for each tree that has rows of other shards.
-    pub fn violations(&self, state: &dyn store::State) -> Vec<String> {
-        let rows = self
-            .distribution
-            .prefixes()
-            .flat_map(|prefix| Rows::new(Source::uncounted(state), vec![prefix], None, false));
-        let mut counts = BTreeMap::<&str, u64>::new();
-        for tree in rows.filter_map(|(key, _)| self.foreign(&key)) {
-            *counts.entry(tree).or_default() += 1;
-        }
-        counts
-            .iter()
-            .map(|(tree, count)| format!("rows of `{tree}` belong to other shards: {count}"))
-            .collect()
+    pub(crate) fn violations(self, catalog: &Catalog, state: &dyn store::State) -> Vec<String> {
+        let violation = |(prefix, name, tree): (u8, &str, &dyn AnyTree)| {
+            let rows = Rows::new(Source::uncounted(state), vec![prefix], None, false);
+            let count = rows.filter(|(key, _)| self.is_foreign(tree, key)).count();
+            (count > 0).then(|| format!("rows of `{name}` belong to other shards: {count}"))
+        };
+        catalog.trees().filter_map(violation).collect()
     }
 
-    /// The tree of a row, if another shard owns the row.
-    fn foreign(&self, key: &[u8]) -> Option<&'static str> {
-        let (tree, slot) = sound(self.distribution.owner(key))?;
-        (slot.shard(self.shard.count) != self.shard.index).then_some(tree)
+    fn is_foreign(self, tree: &dyn AnyTree, key: &[u8]) -> bool {
+        matches!(sound(tree.place(key)), Place::Owner(slot) if slot.shard(self.count) != self.index)
     }
 }

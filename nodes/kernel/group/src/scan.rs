@@ -2,8 +2,8 @@
 
 use store::{KEY_BYTES_MAX, Row};
 
+use crate::keyspace::{Key, Keyspace, Value};
 use crate::source::Source;
-use crate::tree::{Key, Tree, Value};
 
 /// Rows that a scan fetches at a time, at most.
 const CHUNK_ROWS_MAX: usize = 256;
@@ -16,7 +16,7 @@ const CHUNK_GROWTH: usize = 4;
 /// limit, it fetches one row and then ever longer chunks: up to four times as many rows as the caller reads.
 #[must_use]
 pub struct Scan<'a, K, V> {
-    pub(crate) tree: &'a Tree<K, V>,
+    pub(crate) tree: Keyspace<K, V>,
     pub(crate) rows: Rows<'a>,
 }
 

@@ -3,9 +3,11 @@
 use std::future::Future;
 
 use protocol::{Contract, Message, Principal};
-use store::IsFinished;
 
-use crate::{Distribution, EffectContext, EffectDescription, EffectKind, Outgoing, RowKey, Turn, View};
+use crate::{
+    Declaration, Distribution, EffectContext, EffectDescription, EffectKind, Migration, Outgoing, RowKey,
+    Turn, View,
+};
 
 /// The commands of a service's contract.
 pub type Command<S> = <<S as Service>::Contract as Contract>::Command;
@@ -46,11 +48,14 @@ pub trait Service: Send + Sync + Sized + 'static {
     /// Whether turns need local time: [`Turn::time_zone`].
     const TIME_ZONES: bool = false;
 
-    /// Recognises the stored rows that are not expected to change again, such as past stays: see [`Tree::contains`](crate::Tree::contains).
-    /// They are kept more cheaply than live rows, and so are the service's replies. For services whose state grows without limit.
-    const IS_FINISHED: Option<IsFinished> = None;
+    /// The service's trees and indexes: the `TREES` of each module with a [`trees!`](crate::trees).
+    const TREES: &'static [&'static [Declaration]] = &[];
 
-    /// The shard to which each row belongs. `None` for services with one shard: all their messages go to
+    /// The steps that bring the rows of earlier releases to the present types, oldest first. The list only grows at its end. A
+    /// state runs the steps that it lacks before it is opened, and a new state needs none.
+    const MIGRATIONS: &'static [Migration] = &[];
+
+    /// The shards of timers, effects and replies. `None` for services with one shard: all their messages go to
     /// [`protocol::Route::SINGLE`].
     fn distribution() -> Option<Distribution> {
         None
@@ -144,7 +149,7 @@ pub trait Service: Send + Sync + Sized + 'static {
     /// data may be newer than a query's view, but never older.
     fn committed(&self, _notes: Vec<Self::Note>) {}
 
-    /// Checks the service's invariants; returns one line for each violation. Called by tests, by the simulation and by
+    /// Checks the service's invariants, apart from its indexes; returns one line for each violation. Called by tests, by the simulation and by
     /// `auberge check`. Turns are committed meanwhile: what [`Service::committed`] changes in memory may be newer than
     /// `view`, and is checked by [`Service::memory_violations`].
     fn violations(&self, _view: &View<'_>) -> Vec<String> {

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use metrics::Counter;
 use store::{Fault, Row, State};
 
-use crate::tree::{FIRST_PREFIX, Key, Tree, Value};
+use crate::keyspace::{FIRST_PREFIX, Key, Keyspace, Value};
 
 /// The series of `auberge_rows_read_total` for a service's trees, by prefix.
 pub(crate) struct RowsRead {
@@ -38,7 +38,7 @@ impl<'a> Source<'a> {
     pub fn new<K: Key, V: Value>(
         state: &'a dyn State,
         rows_read: Option<&'a RowsRead>,
-        tree: &Tree<K, V>,
+        tree: &Keyspace<K, V>,
     ) -> Self {
         Self { state, counter: rows_read.and_then(|rows| rows.counter(tree.prefix(), tree.name())) }
     }

@@ -1,37 +1,49 @@
-//! Typed trees over the ordered map of a replica's state. A key is a prefix byte, followed by an encoding that preserves
-//! the order of keys.
+//! Trees: the rows that turns write. A declaration has everything that the kernel must know about them.
 
-use std::marker::PhantomData;
+use std::fmt::Debug;
+use std::ops::Deref;
 
-use protocol::codec::{self, DecodeError};
-use serde::{Serialize, de::DeserializeOwned};
+use protocol::{Slot, codec};
 use store::Fault;
 
-use crate::engine::Halt;
+use crate::catalog::{Declaration, Kind};
+use crate::index::Derivation;
+use crate::keyspace::{Key, Keyspace, Value};
+use crate::migration::{Replacement, Rewrite};
 
-/// A key, encoded by `storekey`.
-pub trait Key: storekey::Encode + storekey::Decode + Clone {}
-impl<T: storekey::Encode + storekey::Decode + Clone> Key for T {}
-
-/// A value, encoded by `protocol::codec`.
-pub trait Value: Serialize + DeserializeOwned {}
-impl<T: Serialize + DeserializeOwned> Value for T {}
-
-/// The first prefix for services; smaller ones belong to the kernel.
-pub const FIRST_PREFIX: u8 = 32;
-
-/// Most keys have fewer bytes, and are allocated once.
-const KEY_BYTES: usize = 48;
-
-/// The encoded key of a row, with the prefix of its tree.
-pub type RowKey = Vec<u8>;
-
-/// A tree of a service's state, declared as a constant in its `state.rs`.
-#[derive(Debug)]
+/// A tree of a service's state, declared as a constant within [`trees!`](crate::trees).
 pub struct Tree<K, V> {
-    prefix: u8,
-    name: &'static str,
-    types: PhantomData<fn() -> (K, V)>,
+    keyspace: Keyspace<K, V>,
+    /// `None` in a service with one shard.
+    sharding: Option<Sharding<K, V>>,
+    finished: Finished<V>,
+}
+
+enum Sharding<K, V> {
+    Owner(fn(&K) -> Slot),
+    Any(fn(&K) -> Slot),
+    Every(fn(V, V) -> V),
+}
+
+/// Which rows are finished, and so move from the live engine to the one that stores them more cheaply.
+pub(crate) enum Finished<V> {
+    Never,
+    Always,
+    If(fn(&V) -> bool),
+}
+
+impl<V: Value> Finished<V> {
+    pub fn includes(&self, value: &[u8]) -> bool {
+        match self {
+            Self::Never => false,
+            Self::Always => true,
+            Self::If(is_finished) => codec::decode(value).is_ok_and(|value| is_finished(&value)),
+        }
+    }
+
+    pub const fn is_possible(&self) -> bool {
+        !matches!(self, Self::Never)
+    }
 }
 
 impl<K: Key, V: Value> Tree<K, V> {
@@ -40,78 +52,134 @@ impl<K: Key, V: Value> Tree<K, V> {
     /// # Panics
     /// At compile time, when the prefix belongs to the kernel.
     pub const fn new(prefix: u8, name: &'static str) -> Self {
-        assert!(prefix >= FIRST_PREFIX, "prefixes below 32 belong to the kernel");
-        Self::kernel(prefix, name)
+        Self { keyspace: Keyspace::of_service(prefix, name), sharding: None, finished: Finished::Never }
     }
 
     pub(crate) const fn kernel(prefix: u8, name: &'static str) -> Self {
-        Self { prefix, name, types: PhantomData }
+        Self { keyspace: Keyspace::of_kernel(prefix, name), sharding: None, finished: Finished::Never }
     }
 
-    /// The tree's name in error messages.
-    pub const fn name(&self) -> &'static str {
-        self.name
+    /// A row belongs to the shard of the slot that `slot` returns. A turn cannot write it in another.
+    #[must_use]
+    pub const fn by_slot(self, slot: fn(&K) -> Slot) -> Self {
+        Self { sharding: Some(Sharding::Owner(slot)), ..self }
     }
 
-    /// The key of a row in the state.
-    pub fn key(&self, key: &K) -> RowKey {
-        self.prefixed(key)
+    /// The rows are only in the shard of [`protocol::Route::SINGLE`].
+    #[must_use]
+    pub const fn in_first_shard(self) -> Self {
+        self.by_slot(|_| Slot::default())
     }
 
-    /// Whether a row of the state is in this tree.
-    pub fn contains(&self, key: &[u8]) -> bool {
-        key.first() == Some(&self.prefix)
+    /// A row may be in any shard. A restore with another number of shards spreads the rows by `slot`.
+    #[must_use]
+    pub const fn in_any_shard(self, slot: fn(&K) -> Slot) -> Self {
+        Self { sharding: Some(Sharding::Any(slot)), ..self }
     }
 
-    /// The value of a row of the state, if it is in this tree and can be read.
-    pub fn value_of(&self, key: &[u8], value: &[u8]) -> Option<V> {
-        self.contains(key).then(|| codec::decode(value).ok())?
+    /// Every shard has the rows. Where several shards become one, `combine` makes one value of two.
+    #[must_use]
+    pub const fn in_every_shard(self, combine: fn(V, V) -> V) -> Self {
+        Self { sharding: Some(Sharding::Every(combine)), ..self }
     }
 
-    /// The prefix of all keys whose first fields are `part`.
-    pub(crate) fn prefixed<P: storekey::Encode>(&self, part: &P) -> Vec<u8> {
-        let mut bytes = Vec::with_capacity(KEY_BYTES);
-        bytes.push(self.prefix);
-        storekey::encode(&mut bytes, part).expect("keys encode into memory");
-        bytes
+    /// The rows are rarely written again, and their number grows without limit. They are stored more cheaply than live rows.
+    #[must_use]
+    pub const fn finished(self) -> Self {
+        Self { finished: Finished::Always, ..self }
     }
 
-    pub(crate) fn whole(&self) -> Vec<u8> {
-        vec![self.prefix]
+    /// As [`Tree::finished`], for the rows with certain values, such as past stays.
+    #[must_use]
+    pub const fn finished_if(self, is_finished: fn(&V) -> bool) -> Self {
+        Self { finished: Finished::If(is_finished), ..self }
     }
 
-    pub(crate) const fn prefix(&self) -> u8 {
-        self.prefix
-    }
-
-    /// As [`Tree::read_key`], for rows outside a running replica.
-    pub(crate) fn decode_key(&self, bytes: &[u8]) -> Result<K, Fault> {
-        storekey::decode(&bytes[1..])
-            .map_err(|error| Fault::Corrupt(format!("a key of `{}` cannot be read: {error}", self.name)))
-    }
-
-    /// As [`Tree::read_value`], for rows outside a running replica.
-    pub(crate) fn decode_value(&self, bytes: &[u8]) -> Result<V, Fault> {
-        codec::decode(bytes)
-            .map_err(|error| Fault::Corrupt(format!("a value of `{}` cannot be read: {error}", self.name)))
-    }
-
-    pub(crate) fn read_key(&self, bytes: &[u8]) -> K {
-        storekey::decode(&bytes[1..])
-            .unwrap_or_else(|error| panic!("a key of `{}` is damaged: {error}", self.name))
-    }
-
-    pub(crate) fn read_value(&self, bytes: &[u8]) -> V {
-        codec::decode(bytes).unwrap_or_else(|error| unreadable(self.name, &error))
+    /// For [`trees!`](crate::trees).
+    pub const fn declaration(&'static self) -> Declaration {
+        Declaration {
+            prefix: self.keyspace.prefix(),
+            name: self.keyspace.name(),
+            can_finish: self.finished.is_possible(),
+            kind: Kind::Tree(self),
+        }
     }
 }
 
-/// Stops the replica. A value that a newer program wrote is not damage: upgrading this program is enough.
-fn unreadable(tree: &str, error: &DecodeError) -> ! {
-    if matches!(error, DecodeError::NewerDefinition(_)) {
-        std::panic::resume_unwind(Box::new(Halt::Unsupported {
-            what: format!("a value of `{tree}` ({error})"),
-        }));
+impl<K: Key + Debug, V: Value> Tree<K, V> {
+    /// The function of an [`Index`](crate::Index) without values: the keys that a row of this tree has in it.
+    pub const fn keys<I: IntoIterator>(self, keys: fn(&K, &V) -> I) -> Derivation<K, V, I, I::Item, ()> {
+        Derivation { source: self.keyspace, items: keys, entry: |key| (key, ()) }
     }
-    panic!("a value of `{tree}` is damaged: {error}")
+
+    /// The function of an [`Index`](crate::Index) or a [`Counter`](crate::Counter): the keys and values that a row of this tree has
+    /// in it.
+    pub const fn entries<I, IndexKey, IndexValue>(
+        self,
+        entries: fn(&K, &V) -> I,
+    ) -> Derivation<K, V, I, IndexKey, IndexValue>
+    where
+        I: IntoIterator<Item = (IndexKey, IndexValue)>,
+    {
+        Derivation { source: self.keyspace, items: entries, entry: |entry| entry }
+    }
+
+    /// The function of a [`Migration`](crate::Migration): it replaces each row of this tree by the rows that it puts. An error
+    /// stops the migration, and is shown with the row's key.
+    pub const fn rewrite(self, step: fn(K, V, &mut Replacement) -> Result<(), String>) -> Rewrite<K, V> {
+        Rewrite { source: self.keyspace, step }
+    }
+}
+
+impl<K, V> Deref for Tree<K, V> {
+    type Target = Keyspace<K, V>;
+
+    fn deref(&self) -> &Keyspace<K, V> {
+        &self.keyspace
+    }
+}
+
+/// The shards that have a row.
+pub(crate) enum Place {
+    /// That of the slot, and no other.
+    Owner(Slot),
+    /// Any one. A restore with another number of shards chooses that of the slot.
+    Any(Slot),
+    Every,
+}
+
+/// A [`Tree`] without its types.
+pub(crate) trait AnyTree: Sync {
+    fn is_finished(&self, value: &[u8]) -> bool;
+
+    fn states_its_shard(&self) -> bool;
+
+    fn place(&self, key: &[u8]) -> Result<Place, Fault>;
+
+    /// One value for two rows of [`Place::Every`] with the same key.
+    fn combine(&self, one: &[u8], other: &[u8]) -> Result<Vec<u8>, Fault>;
+}
+
+impl<K: Key, V: Value> AnyTree for Tree<K, V> {
+    fn is_finished(&self, value: &[u8]) -> bool {
+        self.finished.includes(value)
+    }
+
+    fn states_its_shard(&self) -> bool {
+        self.sharding.is_some()
+    }
+
+    fn place(&self, key: &[u8]) -> Result<Place, Fault> {
+        Ok(match self.sharding {
+            None => Place::Owner(Slot::default()),
+            Some(Sharding::Owner(slot)) => Place::Owner(slot(&self.decode_key(key)?)),
+            Some(Sharding::Any(slot)) => Place::Any(slot(&self.decode_key(key)?)),
+            Some(Sharding::Every(_)) => Place::Every,
+        })
+    }
+
+    fn combine(&self, one: &[u8], other: &[u8]) -> Result<Vec<u8>, Fault> {
+        let Some(Sharding::Every(combine)) = self.sharding else { return Ok(one.to_vec()) };
+        Ok(codec::encode(&combine(self.decode_value(one)?, self.decode_value(other)?)))
+    }
 }

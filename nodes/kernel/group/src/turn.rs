@@ -6,10 +6,12 @@ use protocol::{Contract, Principal, RequestMessage, Slot, Timestamp, Variant, co
 use serde::{Deserialize, Serialize};
 use store::State;
 
+use crate::catalog::Catalog;
 use crate::engine::{SERVICES, TIME_ZONES, TimeZoneCache, VACUUM};
+use crate::keyspace::{Key, Keyspace, Value};
 use crate::service::Service;
 use crate::source::RowsRead;
-use crate::tree::{Key, Tree, Value};
+use crate::tree::Tree;
 use crate::turn_rows::{Overlay, TurnRows};
 
 /// A row of the outbox: the leader processes it after the turn is committed, at least once, in order for each key.
@@ -98,6 +100,8 @@ pub(crate) struct TurnContext<'a> {
     pub generation: u32,
     pub time_zones: Option<&'a TimeZoneCache>,
     pub rows_read: Option<&'a RowsRead>,
+    /// `None` if the turn only reads.
+    pub catalog: Option<&'a Catalog>,
 }
 
 /// The application of one command, timer or event.
@@ -113,7 +117,7 @@ impl<'a, S: Service> Turn<'a, S> {
     /// `earlier`: the writes of earlier turns of the same batch, which are not in `state` yet.
     pub(crate) fn new(state: &'a dyn State, earlier: &'a Overlay, context: TurnContext<'a>) -> Self {
         Self {
-            rows: TurnRows::new(state, earlier, context.rows_read),
+            rows: TurnRows::new(state, earlier, context.rows_read, context.catalog),
             notes: Vec::new(),
             output: TurnOutput::default(),
             context,
@@ -181,29 +185,29 @@ impl<'a, S: Service> Turn<'a, S> {
     }
 
     /// The value under `key`, including this turn's writes.
-    pub fn get<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> Option<V> {
+    pub fn get<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, key: &K) -> Option<V> {
         self.rows.get(tree, key)
     }
 
     /// Whether there is a value under `key`.
-    pub fn has<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> bool {
+    pub fn has<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, key: &K) -> bool {
         self.rows.has(tree, key)
     }
 
-    /// Sets the value under `key`.
+    /// Sets the value under `key`, and updates the tree's indexes.
     pub fn put<K: Key, V: Value>(&mut self, tree: &Tree<K, V>, key: &K, value: &V) {
-        self.rows.writes.insert(tree.key(key), Some(codec::encode(value)));
+        self.rows.write(tree, key, Some(value));
     }
 
-    /// Removes the value under `key`, if there is one.
+    /// Removes the value under `key`, if there is one, and its entries in the tree's indexes.
     pub fn remove<K: Key, V: Value>(&mut self, tree: &Tree<K, V>, key: &K) {
-        self.rows.writes.insert(tree.key(key), None);
+        self.rows.write(tree, key, None);
     }
 
     /// At most `limit` rows whose key begins with `part`, in key order, including this turn's writes.
     pub fn scan<P: storekey::Encode, K: Key, V: Value>(
         &self,
-        tree: &Tree<K, V>,
+        tree: &Keyspace<K, V>,
         part: &P,
         limit: usize,
     ) -> Vec<(K, V)> {
@@ -213,7 +217,7 @@ impl<'a, S: Service> Turn<'a, S> {
     /// As [`Turn::scan`], of the rows whose key comes after `after`.
     pub fn scan_after<P: storekey::Encode, K: Key, V: Value>(
         &self,
-        tree: &Tree<K, V>,
+        tree: &Keyspace<K, V>,
         part: &P,
         after: &K,
         limit: usize,
@@ -222,7 +226,7 @@ impl<'a, S: Service> Turn<'a, S> {
     }
 
     /// At most `limit` first rows of a tree, in key order, including this turn's writes.
-    pub fn first<K: Key, V: Value>(&self, tree: &Tree<K, V>, limit: usize) -> Vec<(K, V)> {
+    pub fn first<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, limit: usize) -> Vec<(K, V)> {
         self.rows.first(tree, limit)
     }
 

@@ -1,13 +1,17 @@
-//! The rows as a turn reads them: its own writes, over those of the batch's earlier turns, over the stored state.
+//! The rows as a turn reads them: its own writes, over those of the batch's earlier turns, over the stored state. Each write
+//! also updates the indexes of its tree.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
-use store::State;
+use protocol::codec;
+use store::{Row, State};
 
+use crate::catalog::Catalog;
+use crate::index::{AnyIndex, DecodedRow, TypedRow, amount};
+use crate::keyspace::{Key, Keyspace, RowKey, Value};
 use crate::scan::Rows;
-use crate::source::{RowsRead, Source};
-use crate::tree::{Key, Tree, Value};
+use crate::source::{RowsRead, Source, sound};
 
 /// Written keys and their new values; `None` removes the key.
 pub(crate) type Overlay = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
@@ -21,25 +25,102 @@ pub(crate) struct TurnRows<'a> {
     earlier: &'a Overlay,
     pub writes: Overlay,
     rows_read: Option<&'a RowsRead>,
+    /// `None` for readers.
+    catalog: Option<&'a Catalog>,
 }
 
 impl<'a> TurnRows<'a> {
     /// `earlier`: the writes of earlier turns of the same batch, which are not in `state` yet.
-    pub fn new(state: &'a dyn State, earlier: &'a Overlay, rows_read: Option<&'a RowsRead>) -> Self {
-        Self { state, earlier, writes: Overlay::new(), rows_read }
+    pub fn new(
+        state: &'a dyn State,
+        earlier: &'a Overlay,
+        rows_read: Option<&'a RowsRead>,
+        catalog: Option<&'a Catalog>,
+    ) -> Self {
+        Self { state, earlier, writes: Overlay::new(), rows_read, catalog }
     }
 
-    pub fn get<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> Option<V> {
+    /// Sets or removes a row.
+    pub fn write<K: Key, V: Value>(&mut self, tree: &Keyspace<K, V>, key: &K, value: Option<&V>) {
+        let typed = value.map(|value| TypedRow { key, value });
+        self.write_encoded(self.source(tree), tree.key(key), value.map(codec::encode), typed);
+    }
+
+    /// Not generic, so that it is compiled once for all trees.
+    fn write_encoded(
+        &mut self,
+        source: Source<'_>,
+        key: RowKey,
+        value: Option<Vec<u8>>,
+        typed: Option<TypedRow<'_>>,
+    ) {
+        let indexes = self.catalog.map_or(&[][..], |catalog| catalog.indexes_of(key[0]));
+        if let Some(first) = indexes.first() {
+            let stored = self.bytes(source, &key);
+            if stored == value {
+                self.writes.insert(key, value);
+                return;
+            }
+            let before = stored.map(|stored| sound(first.source().decode(&key, &stored)));
+            for index in indexes {
+                let entries = |row: Option<TypedRow<'_>>| row.map_or_else(Vec::new, |row| index.entries(row));
+                self.update(*index, entries(before.as_ref().map(DecodedRow::typed)), entries(typed));
+            }
+        }
+        self.writes.insert(key, value);
+    }
+
+    /// Replaces a row's entries in an index. Both lists are in order.
+    fn update(&mut self, index: &dyn AnyIndex, before: Vec<Row>, after: Vec<Row>) {
+        if before == after {
+            return;
+        }
+        if index.is_counter() {
+            return self.update_sums(before, after);
+        }
+        for (key, value) in &before {
+            let is_kept = after.binary_search_by(|(other, _)| other.cmp(key)).is_ok();
+            if !is_kept && !self.is_taken_over(key, value) {
+                self.writes.insert(key.clone(), None);
+            }
+        }
+        for entry in after.into_iter().filter(|entry| before.binary_search(entry).is_err()) {
+            self.writes.insert(entry.0, Some(entry.1));
+        }
+    }
+
+    /// Whether this turn has given the key of an entry to another row. For example, a turn moves the code "ACME" from company 1
+    /// to company 2, and writes company 2 first. Writing company 1 must then not remove the entry, which already points to 2.
+    fn is_taken_over(&self, key: &[u8], value: &[u8]) -> bool {
+        self.writes.get(key).is_some_and(|written| written.as_deref() != Some(value))
+    }
+
+    fn update_sums(&mut self, before: Vec<Row>, after: Vec<Row>) {
+        let mut changes = BTreeMap::<RowKey, i128>::new();
+        for (sign, entries) in [(-1, before), (1, after)] {
+            for (key, value) in entries {
+                *changes.entry(key).or_default() += sign * i128::from(amount(&value));
+            }
+        }
+        for (key, change) in changes.into_iter().filter(|(_, change)| *change != 0) {
+            let stored = self.bytes(Source::uncounted(self.state), &key).map_or(0, |value| amount(&value));
+            // Only a counter that was wrong before can fall below 0. The check reports that, and the group keeps running.
+            let sum = u64::try_from(i128::from(stored) + change).unwrap_or_default();
+            self.writes.insert(key, (sum > 0).then(|| codec::encode(&sum)));
+        }
+    }
+
+    pub fn get<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, key: &K) -> Option<V> {
         self.bytes(self.source(tree), &tree.key(key)).map(|bytes| tree.read_value(&bytes))
     }
 
-    pub fn has<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> bool {
+    pub fn has<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, key: &K) -> bool {
         self.bytes(self.source(tree), &tree.key(key)).is_some()
     }
 
     pub fn scan<P: storekey::Encode, K: Key, V: Value>(
         &self,
-        tree: &Tree<K, V>,
+        tree: &Keyspace<K, V>,
         part: &P,
         limit: usize,
     ) -> Vec<(K, V)> {
@@ -50,7 +131,7 @@ impl<'a> TurnRows<'a> {
 
     pub fn scan_after<P: storekey::Encode, K: Key, V: Value>(
         &self,
-        tree: &Tree<K, V>,
+        tree: &Keyspace<K, V>,
         part: &P,
         after: &K,
         limit: usize,
@@ -60,21 +141,21 @@ impl<'a> TurnRows<'a> {
         })
     }
 
-    pub fn first<K: Key, V: Value>(&self, tree: &Tree<K, V>, limit: usize) -> Vec<(K, V)> {
+    pub fn first<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, limit: usize) -> Vec<(K, V)> {
         self.merged(self.source(tree), tree.whole(), None, limit, |key, value| {
             Some((tree.read_key(key), tree.read_value(value)))
         })
     }
 
     /// The keys of at most `limit` first rows of a tree, in order, including this turn's writes.
-    pub fn first_keys<K: Key, V: Value>(&self, tree: &Tree<K, V>, limit: usize) -> Vec<K> {
+    pub fn first_keys<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, limit: usize) -> Vec<K> {
         self.merged(self.source(tree), tree.whole(), None, limit, |key, _| Some(tree.read_key(key)))
     }
 
     /// At most `limit` rows of a tree after a key, with their values as they are stored.
     pub fn encoded_after<K: Key, V: Value>(
         &self,
-        tree: &Tree<K, V>,
+        tree: &Keyspace<K, V>,
         after: Option<&K>,
         limit: usize,
     ) -> Vec<(K, Vec<u8>)> {
@@ -90,7 +171,7 @@ impl<'a> TurnRows<'a> {
     /// The rows of a tree that `matches` accepts, in key order, including this turn's writes. Others are not kept in memory.
     pub fn matching<K: Key, V: Value>(
         &self,
-        tree: &Tree<K, V>,
+        tree: &Keyspace<K, V>,
         matches: impl Fn(&K, &V) -> bool,
     ) -> Vec<(K, V)> {
         self.merged(self.source(tree), tree.whole(), None, usize::MAX, |key, value| {
@@ -98,7 +179,7 @@ impl<'a> TurnRows<'a> {
         })
     }
 
-    fn source<K: Key, V: Value>(&self, tree: &Tree<K, V>) -> Source<'a> {
+    fn source<K: Key, V: Value>(&self, tree: &Keyspace<K, V>) -> Source<'a> {
         Source::new(self.state, self.rows_read, tree)
     }
 

@@ -3,9 +3,9 @@
 use protocol::Timestamp;
 use store::State;
 
+use crate::keyspace::{Key, Keyspace, Value};
 use crate::scan::{Rows, Scan};
 use crate::source::{RowsRead, Source};
-use crate::tree::{Key, Tree, Value};
 
 /// A consistent version of a replica's state. Later commits keep the rows that they replace in memory for it, so use it for a
 /// bounded time.
@@ -37,34 +37,34 @@ impl<'a> View<'a> {
     }
 
     /// The value under `key`.
-    pub fn get<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> Option<V> {
+    pub fn get<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, key: &K) -> Option<V> {
         self.source(tree).get(&tree.key(key)).map(|bytes| tree.read_value(&bytes))
     }
 
     /// Whether there is a value under `key`.
-    pub fn has<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> bool {
+    pub fn has<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, key: &K) -> bool {
         self.source(tree).get(&tree.key(key)).is_some()
     }
 
     /// All rows of a tree, in key order.
-    pub fn all<K: Key, V: Value>(&self, tree: &'a Tree<K, V>) -> Scan<'a, K, V> {
+    pub fn all<K: Key, V: Value>(&self, tree: &Keyspace<K, V>) -> Scan<'a, K, V> {
         self.rows(tree, tree.whole(), None, false)
     }
 
     /// The first key of a tree.
-    pub(crate) fn first_key<K: Key, V: Value>(&self, tree: &Tree<K, V>) -> Option<K> {
+    pub(crate) fn first_key<K: Key, V: Value>(&self, tree: &Keyspace<K, V>) -> Option<K> {
         Rows::new(self.source(tree), tree.whole(), None, false).peek().map(|key| tree.read_key(key))
     }
 
     /// The rows of a tree whose key comes after `after`, in key order.
-    pub fn all_after<K: Key, V: Value>(&self, tree: &'a Tree<K, V>, after: &K) -> Scan<'a, K, V> {
+    pub fn all_after<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, after: &K) -> Scan<'a, K, V> {
         self.rows(tree, tree.whole(), Some(tree.key(after)), false)
     }
 
     /// The rows whose key begins with `part` (a prefix of the key's tuple), in key order.
     pub fn scan<P: storekey::Encode, K: Key, V: Value>(
         &self,
-        tree: &'a Tree<K, V>,
+        tree: &Keyspace<K, V>,
         part: &P,
     ) -> Scan<'a, K, V> {
         self.rows(tree, tree.prefixed(part), None, false)
@@ -73,7 +73,7 @@ impl<'a> View<'a> {
     /// As [`View::scan`], from the greatest key down.
     pub fn scan_back<P: storekey::Encode, K: Key, V: Value>(
         &self,
-        tree: &'a Tree<K, V>,
+        tree: &Keyspace<K, V>,
         part: &P,
     ) -> Scan<'a, K, V> {
         self.rows(tree, tree.prefixed(part), None, true)
@@ -82,7 +82,7 @@ impl<'a> View<'a> {
     /// The rows whose key begins with `part` and comes after `after`, in key order or in reverse: the next page.
     pub fn scan_after<P: storekey::Encode, K: Key, V: Value>(
         &self,
-        tree: &'a Tree<K, V>,
+        tree: &Keyspace<K, V>,
         part: &P,
         after: &K,
         reverse: bool,
@@ -92,15 +92,15 @@ impl<'a> View<'a> {
 
     fn rows<K: Key, V: Value>(
         &self,
-        tree: &'a Tree<K, V>,
+        tree: &Keyspace<K, V>,
         prefix: Vec<u8>,
         after: Option<Vec<u8>>,
         reverse: bool,
     ) -> Scan<'a, K, V> {
-        Scan { tree, rows: Rows::new(self.source(tree), prefix, after, reverse) }
+        Scan { tree: *tree, rows: Rows::new(self.source(tree), prefix, after, reverse) }
     }
 
-    fn source<K: Key, V: Value>(&self, tree: &Tree<K, V>) -> Source<'a> {
+    fn source<K: Key, V: Value>(&self, tree: &Keyspace<K, V>) -> Source<'a> {
         Source::new(self.state, self.rows_read, tree)
     }
 }

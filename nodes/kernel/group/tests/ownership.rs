@@ -8,8 +8,11 @@ use group::{Distribution, Service, Shard, StoreLimit, Tree, Turn, View};
 use protocol::{Principal, SLOTS, Slot, Timestamp, codec};
 use store::Memory;
 
-const SEEN: Tree<u64, ()> = Tree::new(32, "seen");
-const LAST: Tree<u8, u64> = Tree::new(33, "last");
+group::trees!(
+    const SEEN: Tree<u64, ()> = Tree::new(32, "seen").by_slot(|number| Slot::of(u128::from(*number) << 112));
+    const LAST: Tree<u8, u64> = Tree::new(33, "last").in_every_shard(u64::max);
+);
+
 /// The first slot of the second of two shards.
 const HALF: u64 = SLOTS as u64 / 2;
 
@@ -22,10 +25,10 @@ impl Service for Numbers {
     type Timer = ();
     type Note = ();
 
+    const TREES: &[&[group::Declaration]] = &[TREES];
+
     fn distribution() -> Option<Distribution> {
-        let distribution = Distribution::new::<Self>(|()| Slot::default(), |()| Slot::default());
-        let distribution = distribution.by_slot(SEEN, |number| Slot::of(u128::from(*number) << 112));
-        Some(distribution.in_every_shard(LAST, u64::max))
+        Some(Distribution::new::<Self>(|()| Slot::default(), |()| Slot::default()))
     }
 
     fn apply(&self, turn: &mut Turn<'_, Self>, number: u64) -> Result<u64, Zero> {

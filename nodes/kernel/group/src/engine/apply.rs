@@ -33,7 +33,7 @@ impl<S: Service> Engine<S> {
     /// When the store fails or a turn panics; nothing of the batch is committed then.
     pub fn apply(&self, entries: &[LogEntry<'_>], marks: Vec<Row>) -> Result<Vec<Option<Applied<S>>>, Halt> {
         let mut meta = lock(&self.meta);
-        let mut batch = PendingBatch::new(*meta);
+        let mut batch = self.begin_batch(*meta);
         let mut notes = Vec::new();
         let mut results = Vec::with_capacity(entries.len());
         // The payloads of one index are never divided between batches, so every replica gets the same summaries.
@@ -286,6 +286,7 @@ impl EngineCore {
             generation,
             time_zones: Some(&self.time_zones),
             rows_read: Some(&self.rows_read),
+            catalog: Some(&self.facts.catalog),
         }
     }
 
@@ -298,7 +299,9 @@ impl EngineCore {
         let rows = writes.iter().map(|(key, value)| (key.len(), value.as_ref().map_or(0, Vec::len)));
         let outgoing = output.outgoing.iter().map(|outgoing| (0, outgoing.content().len()));
         StoreLimit::check(rows.chain(outgoing)).map_err(Dropped::TooLarge)?;
-        if let Some(tree) = self.ownership.get().and_then(|ownership| ownership.foreign_write(writes)) {
+        if let Some(tree) =
+            self.shard.get().and_then(|shard| shard.foreign_write(&self.facts.catalog, writes))
+        {
             tracing::error!(service = self.facts.name, tree, "a turn wrote a row of another shard");
             return Err(Dropped::TooLarge(StoreLimit::Shard));
         }

@@ -177,7 +177,7 @@ impl PendingBatch {
 
     /// Reads the state including what earlier entries of the batch have written.
     pub fn reader<'a>(&'a self, state: &'a dyn State) -> TurnRows<'a> {
-        TurnRows::new(state, &self.overlay, None)
+        TurnRows::new(state, &self.overlay, None, None)
     }
 
     /// As [`Self::reader`], for a service's code.
@@ -190,6 +190,7 @@ impl PendingBatch {
             generation: self.meta.generation,
             time_zones: None,
             rows_read: None,
+            catalog: None,
         };
         Turn::new(state, &self.overlay, context)
     }

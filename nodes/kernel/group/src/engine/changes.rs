@@ -7,7 +7,7 @@ use std::sync::{Mutex, PoisonError};
 use store::Batch;
 use tokio::sync::watch;
 
-use crate::tree::RowKey;
+use crate::keyspace::RowKey;
 
 /// The rows that long polls wait for.
 #[derive(Default)]

@@ -6,15 +6,17 @@ use std::sync::{Arc, Mutex, OnceLock};
 
 use parking_lot::RwLockReadGuard;
 use protocol::{Timestamp, codec};
-use store::{Batch, Fault, PointInTime, Row, State};
+use store::{Batch, PointInTime, Row, State};
 use tokio::sync::watch;
 
 use super::batch::PendingBatch;
 use super::changes::{self, AwaitedRows};
 use super::commit_lock::CommitLock;
+use super::migrate::{Migrator, Status, layout_row, status};
 use super::rows::{BUCKETS, EFFECTS_HELD, META, OUTBOX, PARKED, ParkReason, TIME_ZONE_RELEASE, TIMERS};
 use super::{Halt, Listener, Meta, Parked, TimeZoneCache, Version, guarded, lock};
-use crate::ownership::Ownership;
+use crate::catalog::Catalog;
+use crate::ownership::Shard;
 use crate::source::RowsRead;
 use crate::turn::Outgoing;
 use crate::view::View;
@@ -26,6 +28,7 @@ const READ_BYTES_MAX: usize = 64 << 20;
 pub(super) struct ServiceFacts {
     pub name: &'static str,
     pub supported: Version,
+    pub catalog: Catalog,
     /// See [`Service::TIME_ZONES`](crate::Service::TIME_ZONES).
     pub has_time_zones: bool,
     /// Puts an encoded refusal into words.
@@ -56,7 +59,9 @@ pub struct EngineCore {
     /// See [`EngineCore::skip_turns`].
     pub(super) skipped: OnceLock<Vec<u64>>,
     /// See [`Engine::set_shard`](super::Engine::set_shard). Unset while the engine owns all rows.
-    pub(super) ownership: OnceLock<Ownership>,
+    pub(super) shard: OnceLock<Shard>,
+    /// Whether the state has yet to record its layout.
+    is_new: AtomicBool,
     /// Set by the test benches: a sensitive command that changes something without [`Turn::audit`](crate::Turn::audit) panics.
     pub(crate) checks_audits: AtomicBool,
 }
@@ -76,7 +81,8 @@ impl EngineCore {
             rows_read: RowsRead::new(facts.name),
             listener,
             skipped: OnceLock::new(),
-            ownership: OnceLock::new(),
+            shard: OnceLock::new(),
+            is_new: AtomicBool::new(false),
             checks_audits: AtomicBool::new(false),
             facts,
         }
@@ -85,13 +91,13 @@ impl EngineCore {
     /// See [`Engine::replace`](super::Engine::replace). `opened` rebuilds the service's in-memory data.
     pub(super) fn replace_state(
         &self,
-        replace: &mut dyn FnMut() -> Result<(), Fault>,
+        replace: &mut dyn FnMut() -> Result<(), Halt>,
         opened: &dyn Fn(&View<'_>),
     ) -> Result<(), Halt> {
         self.replacing.store(true, Ordering::Release);
         let replaced = {
             let _commits = self.commits.write();
-            replace().map_err(Halt::Store).and_then(|()| self.read_again(opened))
+            replace().and_then(|()| self.read_again(opened))
         };
         self.replacing.store(false, Ordering::Release);
         self.batches.send_modify(|batches| *batches += 1);
@@ -100,6 +106,13 @@ impl EngineCore {
     }
 
     fn read_again(&self, opened: &dyn Fn(&View<'_>)) -> Result<(), Halt> {
+        let status = status(&self.facts.catalog, &*self.state)?;
+        if let Status::Outdated(stored) = &status {
+            // Fails if the layout is that of a later release.
+            Migrator::new(&self.facts.catalog, stored)?;
+            return Err(Halt::Outdated);
+        }
+        self.is_new.store(matches!(status, Status::New), Ordering::Release);
         let meta = guarded(0, || {
             let view = View::new(&*self.state, Timestamp::default());
             let meta = view.get(&META, &0).unwrap_or_default();
@@ -112,6 +125,16 @@ impl EngineCore {
         self.set_version(meta.version);
         *lock(&self.meta) = meta;
         Ok(())
+    }
+
+    /// The first batch of a new state records its layout. That comes before the batch's entries, so that the state after an entry
+    /// does not depend on where a replica's batches end.
+    pub(super) fn begin_batch(&self, meta: Meta) -> PendingBatch {
+        let mut batch = PendingBatch::new(meta);
+        if self.is_new.load(Ordering::Acquire) {
+            batch.overlay.extend(layout_row(&self.facts.catalog).map(|(key, value)| (key, Some(value))));
+        }
+        batch
     }
 
     /// Commits a batch with `marks`, and calls `notify` before any read begins. `meta` is the locked value of the field.
@@ -131,6 +154,7 @@ impl EngineCore {
         let waiting = self.awaited_rows.changed_by(&batch);
         let commits = self.commits.write();
         self.state.commit(batch)?;
+        self.is_new.store(false, Ordering::Release);
         guarded(0, notify)?;
         self.clock.store(changed.clock.millis(), Ordering::Release);
         self.set_version(changed.version);

@@ -13,14 +13,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use protocol::{SLOTS, Slot, Timestamp, codec};
 use store::{Fault, Row};
 
+use super::Halt;
 use super::inbox::Seen;
+use super::migrate::{Indexer, Migrator, layout_row};
 use super::rows::{
-    BUCKETS, EFFECTS_HELD, INBOX, LAST_CHECK, META, Meta, OPEN_BUCKET, OUTBOX, PARKED, RECENT_REPLIES,
-    REPLIES, SERVICES, TIME_ZONE_RELEASE, TIME_ZONES, TIMERS, VACUUM,
+    BUCKETS, EFFECTS_HELD, INBOX, LAST_CHECK, LAYOUT, META, Meta, OPEN_BUCKET, OUTBOX, PARKED,
+    RECENT_REPLIES, REPLIES, SERVICES, TIME_ZONE_RELEASE, TIME_ZONES, TIMERS, VACUUM,
 };
 use super::version::Version;
-use crate::distribution::{Distribution, Rule};
-use crate::tree::{FIRST_PREFIX, Tree};
+use crate::catalog::Layout;
+use crate::distribution::Distribution;
+use crate::keyspace::FIRST_PREFIX;
+use crate::tree::{Place, Tree};
 use crate::turn::Outgoing;
 
 /// The result of the first pass.
@@ -100,18 +104,21 @@ pub struct Division<'a> {
     last_row: u64,
     /// The old and the new numbers of parked rows of the group that is being read.
     parked: BTreeMap<u64, u64>,
+    /// The layout of that group. Like all rows of the kernel, it is read before those of the service.
+    layout: Layout,
+    /// For that layout, from the service's first row on.
+    migrator: Option<Migrator>,
 }
 
 /// The summary of a new shard after all rows have been read.
-#[derive(Debug, Default, Clone)]
+#[derive(Clone)]
 struct Last {
     clock: Timestamp,
     version: Version,
     generation: u32,
     /// Rows that are combined from those of several shards.
     combined: BTreeMap<Vec<u8>, Vec<u8>>,
-    /// Prefix of a tree → its number of rows.
-    counts: BTreeMap<u8, u32>,
+    indexer: Indexer,
 }
 
 impl<'a> Division<'a> {
@@ -122,21 +129,32 @@ impl<'a> Division<'a> {
         for slot in (0..SLOTS).map(slot_of_number) {
             heirs[usize::from(slot.shard(before))].insert(slot.shard(shards));
         }
+        let last = Last {
+            clock: Timestamp::default(),
+            version: Version::default(),
+            generation: 0,
+            combined: BTreeMap::new(),
+            indexer: Indexer::new(distribution.catalog.layout().indexes.into_keys()),
+        };
         Self {
             contents,
             distribution,
             service: service.to_owned(),
             shards,
             heirs: heirs.into_iter().map(|heirs| heirs.into_iter().collect()).collect(),
-            last: vec![Last::default(); shards.into()],
+            last: vec![last; shards.into()],
             last_row: 0,
             parked: BTreeMap::new(),
+            layout: Layout::default(),
+            migrator: None,
         }
     }
 
     /// Begins with the rows of an old shard, which follow in the order of their keys.
     pub fn begin(&mut self) {
         self.parked.clear();
+        self.layout = Layout::default();
+        self.migrator = None;
     }
 
     /// Passes a row of the old shard `of` to `put`, with each shard that gets it and its new key.
@@ -167,6 +185,8 @@ impl<'a> Division<'a> {
                 Some(slot) => put(slot.shard(self.shards), (key, value))?,
                 None => to_each(&heirs, &key, &value, put)?,
             }
+        } else if is_of(&key, &LAYOUT) {
+            self.layout = LAYOUT.decode_value(&value)?;
         } else if is_of(&key, &VACUUM) {
             // The new shards have no old bytes, but their stored replies may lack a redaction.
             if VACUUM.decode_value(&value)?.is_pending() {
@@ -209,52 +229,65 @@ impl<'a> Division<'a> {
         Ok(())
     }
 
+    /// Migrates a row, and passes it on with its entries in the indexes. The old entries are dropped: a counter's sum cannot
+    /// be divided.
     fn divide_row_of_service(
         &mut self,
         heirs: &[u16],
-        (key, value): Row,
+        row: Row,
         put: &mut dyn FnMut(u16, Row) -> Result<(), Fault>,
     ) -> Result<(), Fault> {
-        let prefix = key[0];
-        match self.distribution.rule(prefix) {
-            Some(Rule::Slot { slot, .. }) => {
-                let shard = slot(&key)?.shard(self.shards);
-                *self.last[usize::from(shard)].counts.entry(prefix).or_default() += 1;
-                put(shard, (key, value))
-            }
-            Some(Rule::EveryShard(combine)) => {
-                for heir in heirs {
-                    let combined = &mut self.last[usize::from(*heir)].combined;
-                    let value = match combined.get(&key) {
-                        Some(other) => combine(other, &value)?,
-                        None => value.clone(),
-                    };
-                    combined.insert(key.clone(), value);
+        let catalog = &self.distribution.catalog;
+        let migrator = match &mut self.migrator {
+            Some(migrator) => migrator,
+            none => none.insert(Migrator::without_indexes(catalog, &self.layout).map_err(as_fault)?),
+        };
+        for (key, value) in migrator.rewrite(row).map_err(as_fault)? {
+            let prefix = key[0];
+            let Some((_, tree)) = catalog.tree(prefix) else {
+                return Err(Fault::Corrupt(format!(
+                    "this program does not know to which shard rows of the kind {prefix} belong"
+                )));
+            };
+            match tree.place(&key)? {
+                Place::Owner(slot) | Place::Any(slot) => {
+                    let shard = slot.shard(self.shards);
+                    let row = (key, value);
+                    let entries = self.last[usize::from(shard)].indexer.entries(catalog, &row)?;
+                    entries.into_iter().chain([row]).try_for_each(|row| put(shard, row))?;
                 }
-                Ok(())
+                Place::Every => {
+                    for heir in heirs {
+                        let combined = &mut self.last[usize::from(*heir)].combined;
+                        let value = match combined.get(&key) {
+                            Some(other) => tree.combine(other, &value)?,
+                            None => value.clone(),
+                        };
+                        combined.insert(key.clone(), value);
+                    }
+                }
             }
-            Some(Rule::Count(_)) => Ok(()),
-            None => Err(Fault::Corrupt(format!(
-                "this program does not know to which shard rows of the kind {prefix} belong"
-            ))),
         }
+        Ok(())
     }
 
     /// The rows that complete a shard, for the time after all others were read. Its effects wait for an operator.
-    pub fn complete(&self, shard: u16) -> Vec<Row> {
-        let last = &self.last[usize::from(shard)];
-        let clock = last.clock;
-        let version = last.version;
-        let generation = last.generation + 1;
-        let meta = Meta { clock, next_row: self.last_row, version, generation };
+    ///
+    /// # Errors
+    /// When a row is damaged.
+    pub fn complete(&self, shard: u16) -> Result<Vec<Row>, Fault> {
+        let catalog = &self.distribution.catalog;
+        let Last { clock, version, generation, combined, mut indexer } =
+            self.last[usize::from(shard)].clone();
+        let meta = Meta { clock, next_row: self.last_row, version, generation: generation + 1 };
         let mut rows = vec![(META.key(&0), codec::encode(&meta)), (EFFECTS_HELD.key(&0), codec::encode(&()))];
-        rows.extend(last.combined.clone());
-        for (count, of) in self.distribution.counted() {
-            if let Some(number) = last.counts.get(&of) {
-                rows.push((Tree::<u8, u32>::kernel(count, "count").key(&0), codec::encode(number)));
-            }
+        for row in combined {
+            rows.extend(indexer.entries(catalog, &row)?);
+            rows.push(row);
         }
-        rows
+        rows.extend(indexer.sums());
+        rows.extend(layout_row(catalog));
+        Ok(rows)
     }
 
     /// The shard of a row of an outbox. The first bits of an event's key are the slot of the object that it is about; where they
@@ -283,6 +316,13 @@ impl<'a> Division<'a> {
     fn next_row(&mut self) -> u64 {
         self.last_row += 1;
         self.last_row
+    }
+}
+
+fn as_fault(halt: Halt) -> Fault {
+    match halt {
+        Halt::Store(fault) => fault,
+        halt => Fault::Io(halt.to_string()),
     }
 }
 
@@ -370,7 +410,7 @@ mod tests {
         // 3 is the number of the parked row: rows queued behind it come after it.
         assert_eq!(sent.collect::<Vec<_>>(), [(1, 1), (2, 4), (4, 7)]);
         assert!(rows.contains_key(&PARKED.key(&3)));
-        let last: BTreeMap<_, _> = division.complete(0).into_iter().collect();
+        let last: BTreeMap<_, _> = division.complete(0).unwrap().into_iter().collect();
         let meta = META.decode_value(&last[&META.key(&0)]).unwrap();
         assert_eq!((meta.clock, meta.last_row(), meta.generation), (Timestamp(8), 4, 1));
         assert!(last.contains_key(&EFFECTS_HELD.key(&0)));

@@ -12,6 +12,7 @@ mod core;
 mod divided;
 mod entry;
 mod inbox;
+mod migrate;
 mod poll;
 mod recent;
 mod restored;
@@ -35,6 +36,7 @@ pub use checkpoint::Checkpoint;
 pub use clock::AHEAD_MAX_MILLIS;
 pub use divided::{Contents, Division};
 pub use entry::{CommandHead, Dropped, Entry, EntryResult, ReportHead, Stamp};
+pub use migrate::migrate;
 pub use poll::poll;
 pub use restored::{begin_epoch, hold_effects, release_effects};
 pub(crate) use rows::{META, SERVICES, StoredReply, TIME_ZONES, VACUUM};
@@ -44,7 +46,9 @@ pub use vacuum::Vacuum;
 pub use version::Version;
 
 use self::core::ServiceFacts;
-use crate::ownership::{Ownership, Shard};
+use crate::catalog::{Catalog, Declaration};
+use crate::index_check;
+use crate::ownership::Shard;
 use crate::service::{Answer, Query, Refusal, Service};
 use crate::turn::Outgoing;
 use crate::view::View;
@@ -106,6 +110,14 @@ pub enum Halt {
     /// A newer program wrote the entry or the state. Replicas that run such a program go on.
     #[error("this program does not support {what}: upgrade it")]
     Unsupported { what: String },
+    /// The state was opened without [`migrate()`].
+    #[error("an earlier release wrote this data: start the server to migrate it")]
+    Outdated,
+    /// A migration has failed, and has changed nothing.
+    #[error(
+        "the migration \"{name}\" failed at {row}: {why}. The data is unchanged, and the previous release can still open it"
+    )]
+    Migration { name: &'static str, row: String, why: String },
 }
 
 /// A service on its state. The methods that do not run the service's code are those of [`EngineCore`].
@@ -123,14 +135,15 @@ impl<S: Service> Deref for Engine<S> {
 }
 
 impl<S: Service> Engine<S> {
-    /// Opens the service on a state and has it rebuild its in-memory data.
+    /// Opens the service on a state and has it rebuild its in-memory data. It writes nothing.
     ///
     /// # Errors
-    /// When the state cannot be read.
+    /// When the state cannot be read, or needs [`migrate()`].
     pub fn open(service: S, state: Arc<dyn State>, listener: Listener) -> Result<Self, Halt> {
         let facts = ServiceFacts {
             name: service_name::<S>(),
             supported: Version::supported::<S>(),
+            catalog: Catalog::of::<S>(),
             has_time_zones: S::TIME_ZONES,
             refusal_text: refusal_text::<S>,
         };
@@ -144,30 +157,37 @@ impl<S: Service> Engine<S> {
     /// # Errors
     /// When the state cannot be read.
     pub fn reopen(&self) -> Result<(), Halt> {
-        self.replace(&mut || Ok(()))
+        self.replace_state(&mut || Ok(()), &|view| self.service.opened(view))
     }
 
-    /// Calls `replace` to replace the state, and reads it again. Reads fail with [`Halt::Replacing`] meanwhile, so that
+    /// Calls `replace` to replace the state, migrates it if need be, and reads it again. Reads fail with [`Halt::Replacing`] meanwhile, so that
     /// no reader sees rows of both states, or new rows with the service's memory of the old ones. The caller makes sure
     /// that nothing is applied at the same time.
     ///
     /// # Errors
     /// The error of `replace`, or that the new state cannot be read.
     pub fn replace(&self, replace: &mut dyn FnMut() -> Result<(), Fault>) -> Result<(), Halt> {
-        self.replace_state(replace, &|view| self.service.opened(view))
+        let mut replace = || {
+            replace()?;
+            migrate(&self.facts.catalog, &*self.state, &mut |_| {}).map(drop)
+        };
+        self.replace_state(&mut replace, &|view| self.service.opened(view))
     }
 
     /// Limits turns to the rows that this shard owns. To be called once, before the first entry is applied.
     pub fn set_shard(&self, shard: Shard) {
-        if let Some(distribution) = S::distribution().filter(|_| shard.count > 1) {
-            let _ = self.ownership.set(Ownership { shard, distribution });
+        if shard.count > 1 && S::distribution().is_some() {
+            let _ = self.shard.set(shard);
         }
     }
 
-    /// The violations of the service's invariants in `state`, and its rows that other shards own.
+    /// The violations of the service's invariants in `state`, its wrong indexes, and its rows that other shards own.
     fn stored_violations(&self, state: &dyn State, now: Timestamp) -> Vec<String> {
-        let foreign = self.ownership.get().map(|ownership| ownership.violations(state));
-        [self.service.violations(&View::new(state, now)), foreign.unwrap_or_default()].concat()
+        let catalog = &self.facts.catalog;
+        let mut violations = self.service.violations(&View::new(state, now));
+        violations.extend(index_check::violations(catalog, state));
+        violations.extend(self.shard.get().into_iter().flat_map(|shard| shard.violations(catalog, state)));
+        violations
     }
 
     /// The service.
@@ -209,9 +229,19 @@ impl<S: Service> Engine<S> {
     }
 }
 
-/// Whether a row of a service's state is finished: see [`Service::IS_FINISHED`].
+/// Whether a row of a service's state is finished: see [`Tree::finished`](crate::Tree::finished).
 pub fn is_finished<S: Service>(key: &[u8], value: &[u8]) -> bool {
-    S::IS_FINISHED.is_some_and(|is_finished| rows::REPLIES.contains(key) || is_finished(key, value))
+    is_finished_in(S::TREES, key, value)
+}
+
+fn is_finished_in(modules: &[&[Declaration]], key: &[u8], value: &[u8]) -> bool {
+    let mut declarations = modules.iter().copied().flatten();
+    // A service without finished rows never opens the second engine, not even for its replies.
+    if rows::REPLIES.contains(key) {
+        return declarations.any(|declaration| declaration.can_finish);
+    }
+    let declaration = declarations.find(|declaration| key.first() == Some(&declaration.prefix));
+    declaration.is_some_and(|declaration| declaration.is_finished(value))
 }
 
 /// The name of a service, from its contract.

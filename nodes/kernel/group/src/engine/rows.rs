@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::entry::Dropped;
 use super::version::Version;
+use crate::catalog::Layout;
 use crate::replica::LastCheck;
 use crate::tree::Tree;
 use crate::turn::Outgoing;
@@ -45,6 +46,8 @@ pub(super) const LAST_CHECK: Tree<u8, LastCheck> = Tree::kernel(13, "last check"
 pub(super) const RECENT_REPLIES: Tree<u128, ()> = Tree::kernel(14, "recent replies");
 /// `0` → the group's vacuums. Absent until a turn has asked for one.
 pub(crate) const VACUUM: Tree<u8, super::Vacuum> = Tree::kernel(15, "vacuum");
+/// `0` → the migrations that have run, and the indexes that are built. Absent if there are none.
+pub(super) const LAYOUT: Tree<u8, Layout> = Tree::kernel(16, "layout");
 
 /// The engine's metadata about the group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Default)]

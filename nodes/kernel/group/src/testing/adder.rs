@@ -3,8 +3,9 @@
 use protocol::{Access, Contract, Principal, ReadConsistency, Route};
 use serde::{Deserialize, Serialize};
 
+use crate::keyspace::RowKey;
 use crate::service::{IsFinal, Service};
-use crate::tree::{RowKey, Tree};
+use crate::tree::Tree;
 use crate::turn::Turn;
 use crate::view::View;
 
