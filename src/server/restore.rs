@@ -220,7 +220,7 @@ impl Archive<'_> {
         self.begin(1)?;
         let (mut opened, _) = self.open()?;
         for group in &head.groups {
-            fill(&mut store::RowReader::new(&mut opened), group, data)?;
+            fill(&mut store::RowReader::new(&mut opened), group, data, self.progress)?;
         }
         read_to_end(&mut opened)?;
         replay::replay(self.source, head, &head.groups, self.key, data, self.progress)?;
@@ -245,7 +245,7 @@ impl Archive<'_> {
                     let kept = row.and_then(|row| Ok(contents.keeps(group, &row)?.then_some(row)));
                     kept.transpose()
                 });
-                begin_epoch(&fill(&mut { rows }, group, data)?, group, head)?;
+                begin_epoch(&fill(&mut { rows }, group, data, self.progress)?, group, head)?;
             }
         }
         read_to_end(&mut opened)
@@ -265,15 +265,22 @@ pub(crate) fn open_store(data: &Path, group: &str) -> anyhow::Result<store::Disk
         .map_err(|fault| anyhow::anyhow!("{group}: {fault}"))
 }
 
-/// Writes the store of a group.
+/// Writes the store of a group, and migrates it if an earlier release made the backup.
 fn fill(
     rows: &mut dyn Iterator<Item = Result<store::Row, store::Fault>>,
     group: &str,
     data: &Path,
+    progress: &ProgressBar,
 ) -> anyhow::Result<store::Disk> {
     let disk = open_store(data, group)?;
     let filled = store::State::replace(&disk, rows).and_then(|()| store::State::flush(&disk));
-    filled.map(|()| disk).map_err(|fault| anyhow::anyhow!("{group}: {fault}"))
+    filled.map_err(|fault| anyhow::anyhow!("{group}: {fault}"))?;
+    if let Some(service) = services::stored(service_of(group)) {
+        let progress = &mut |percent| progress.println(format!("Migrating {group}: {percent} %"));
+        let migrated = group::engine::migrate(&service.catalog, &disk, progress);
+        migrated.map_err(|halt| anyhow::anyhow!("{group}: {halt}"))?;
+    }
+    Ok(disk)
 }
 
 fn begin_epoch(disk: &store::Disk, group: &str, head: &Head) -> anyhow::Result<()> {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use group::engine::{AnyEngine, Engine, Halt};
-use group::{Distribution, Service, Shard};
+use group::{Catalog, Distribution, Service, Shard};
 use store::State;
 use token::ClusterKey;
 
@@ -16,6 +16,7 @@ pub struct StoredService {
     /// How its rows are distributed over shards. `None` if it always has one shard.
     pub distribution: Option<Distribution>,
     pub is_finished: store::IsFinished,
+    pub catalog: Catalog,
     open: Box<dyn FnOnce(Arc<dyn State>) -> Opened>,
 }
 
@@ -25,6 +26,7 @@ impl StoredService {
         Self {
             distribution: S::distribution(),
             is_finished: group::engine::is_finished::<S>,
+            catalog: Catalog::of::<S>(),
             open: Box::new(open),
         }
     }

@@ -98,7 +98,10 @@ pub(super) fn divide(
         }
     }
     for (shard, store) in (0..shards).zip(stores) {
-        store.complete(division.complete(shard)).with_context(|| format!("{service}/{shard}"))?;
+        division
+            .complete(shard)
+            .and_then(|rows| store.complete(rows))
+            .with_context(|| format!("{service}/{shard}"))?;
     }
     Ok(())
 }

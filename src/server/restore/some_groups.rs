@@ -38,7 +38,7 @@ pub(crate) fn groups(
     for group in &head.groups {
         let mut rows = store::RowReader::new(&mut opened);
         if groups.contains(group) {
-            fill(&mut rows, group, folder)?;
+            fill(&mut rows, group, folder, &progress)?;
         } else {
             rows.try_for_each(|row| row.map(drop)).map_err(|fault| anyhow!("{group}: {fault}"))?;
         }

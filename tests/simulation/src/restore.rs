@@ -171,7 +171,7 @@ fn divided(archive: &Archive, epoch: u64, shards: &Shards) -> Result<Archive, Fa
                     }
                 }
                 for (shard, memory) in (0..*shards).zip(new) {
-                    division.complete(shard).into_iter().try_for_each(|row| put(&memory, row))?;
+                    division.complete(shard)?.into_iter().try_for_each(|row| put(&memory, row))?;
                     restored.insert(format!("{service}/{shard}"), rows_of(&memory));
                 }
             }

@@ -88,7 +88,9 @@ impl Core {
         tracing::error!(group = %self.name, %halt, "the state cannot be read");
         Unavailable::new(match halt {
             Halt::Store(fault) => Why::Store(fault.to_string()),
-            Halt::Poison { .. } | Halt::Unsupported { .. } => Why::Quarantined,
+            Halt::Poison { .. } | Halt::Unsupported { .. } | Halt::Outdated | Halt::Migration { .. } => {
+                Why::Quarantined
+            }
             Halt::Replacing => Why::NoLeader,
         })
     }
@@ -167,6 +169,9 @@ impl StateMachine for EngineStateMachine {
 fn state_error(halt: Halt) -> StateError {
     StateError::Store(match halt {
         Halt::Unsupported { what } => return StateError::Unsupported(what),
+        Halt::Outdated | Halt::Migration { .. } => {
+            return StateError::Unsupported(format!("this state ({halt})"));
+        }
         Halt::Store(fault) => fault,
         poison @ Halt::Poison { .. } => Fault::Corrupt(poison.to_string()),
         replacing @ Halt::Replacing => Fault::Io(replacing.to_string()),

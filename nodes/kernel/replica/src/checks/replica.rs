@@ -201,7 +201,9 @@ impl From<Halt> for ReplicaCheckFailure {
     fn from(halt: Halt) -> Self {
         match halt {
             Halt::Store(Fault::Io(why)) => Self::Interrupted(why),
-            Halt::Replacing | Halt::Unsupported { .. } => Self::Interrupted(halt.to_string()),
+            Halt::Replacing | Halt::Unsupported { .. } | Halt::Outdated | Halt::Migration { .. } => {
+                Self::Interrupted(halt.to_string())
+            }
             Halt::Store(Fault::Corrupt(_)) => Self::Damaged(halt.to_string()),
             Halt::Poison { why, .. } => Self::Damaged(why),
         }

@@ -5,9 +5,12 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use consensus::StateError;
+use group::Catalog;
+use group::engine::Halt;
 use store::{Fault, IsFinished, Record, State};
 use tokio::sync::oneshot;
 
+use super::launch::Launcher;
 use super::stored::StoredReplica;
 use super::{HostError, Node};
 use crate::spawn;
@@ -32,7 +35,7 @@ impl Node {
         if !self.has_state(group) {
             return Ok(Unlisted::Nothing);
         }
-        let state = self.open_state(group, |_, _| false).await?;
+        let state = self.open_state(group, None).await?;
         Ok(match self.identity(group, &state).await? {
             Some(_) => Unlisted::Replica,
             None => Unlisted::RestoredRows,
@@ -93,18 +96,27 @@ impl Node {
         Ok(())
     }
 
+    /// Opens the store of a group. With its service, also migrates it, which may take longer than a replica has to start.
     pub(super) async fn open_state(
         &self,
         group: &str,
-        is_finished: IsFinished,
+        service: Option<&Launcher>,
     ) -> Result<Arc<dyn State>, HostError> {
         let volume = Arc::clone(&self.options.volume);
         let path = self.path_of(group);
         let cache_bytes = self.options.cache_bytes;
+        let is_finished: IsFinished = service.map_or(|_, _| false, |service| service.is_finished);
+        let catalog = service.map(|service| service.catalog);
+        let name = group.to_owned();
         let _permit = self.opening.acquire().await;
-        let opened = spawn::blocking(move || volume.open_state(&path, cache_bytes, is_finished)).await;
-        let opened = opened.unwrap_or_else(|_| Err(panicked()));
-        opened.map_err(|fault| HostError::store(group, fault))
+        let opened = spawn::blocking(move || {
+            let state = volume.open_state(&path, cache_bytes, is_finished)?;
+            catalog.map_or(Ok(()), |catalog| migrate(&name, &catalog(), &*state)).map(|()| state)
+        });
+        opened.await.unwrap_or_else(|_| Err(panicked().into())).map_err(|halt| match halt {
+            Halt::Store(fault) => HostError::store(group, fault),
+            halt => HostError::Start { group: group.to_owned(), why: halt.to_string() },
+        })
     }
 
     pub(super) fn has_state(&self, group: &str) -> bool {
@@ -160,4 +172,13 @@ pub(super) fn generate_id() -> u64 {
 
 fn panicked() -> Fault {
     Fault::Io("opening a store panicked".to_owned())
+}
+
+fn migrate(group: &str, catalog: &Catalog, state: &dyn State) -> Result<(), Halt> {
+    let progress = &mut |percent| tracing::info!(group, percent, "migrating the data of an earlier release");
+    let steps = group::engine::migrate(catalog, state, progress)?;
+    if !steps.is_empty() {
+        tracing::info!(group, steps = steps.join(", "), "the data was migrated");
+    }
+    Ok(())
 }

@@ -208,7 +208,7 @@ impl Node {
         if stored.lifecycle == Lifecycle::Active && !self.has_state(group) {
             return Err(damaged(STATE_MISSING));
         }
-        let state = self.open_state(group, launcher.is_finished).await?;
+        let state = self.open_state(group, Some(&launcher)).await?;
         match stored.lifecycle {
             Lifecycle::Creating | Lifecycle::Deleting | Lifecycle::LogLost => {}
             // An empty store must not be taken for that of the old voter, which has given votes.

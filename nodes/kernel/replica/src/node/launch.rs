@@ -29,6 +29,7 @@ const START_MAX: Duration = Duration::from_secs(60);
 pub struct Launcher {
     service: &'static str,
     pub(super) is_finished: store::IsFinished,
+    pub(super) catalog: fn() -> group::Catalog,
     open: Arc<OpenEngine>,
     effects: Arc<dyn AnyEffects>,
     calls: fn(Arc<ReplicaEndpoint>) -> TypedCalls,
@@ -40,6 +41,7 @@ impl Launcher {
         Self {
             service: S::Contract::SERVICE,
             is_finished: group::engine::is_finished::<S>,
+            catalog: group::Catalog::of::<S>,
             open: Arc::new(move |state, listener| Ok(Arc::new(Engine::open(make(), state, listener)?))),
             effects: Arc::new(TypedEffects::<S, E>::new(Arc::new(effects))),
             calls: TypedCalls::new::<S>,
@@ -82,7 +84,7 @@ impl LaunchOptions {
             let missing = format!("{} is missing", node.path_of(group).display());
             return Err(HostError::store(group, store::Fault::Corrupt(missing)));
         }
-        let state = node.open_state(group, launcher.is_finished).await?;
+        let state = node.open_state(group, Some(launcher)).await?;
         Ok(Self { options, state, network: Arc::clone(&node.options.network), bootstrap })
     }
 }
