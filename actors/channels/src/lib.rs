@@ -65,6 +65,8 @@ impl Service for Channels {
     type Timer = Timer;
     type Note = ();
 
+    const TREES: &[&[group::Declaration]] = &[state::TREES];
+
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         match command {
             Command::AddFeed(request) => return feeds::add(turn, request).map(Reply::from),

@@ -71,6 +71,8 @@ pub(crate) struct Link {
     pub exchanged_at: Option<Timestamp>,
     pub compared_at: Option<Timestamp>,
     pub differences_omitted: u32,
+    /// Whether a difference in the calendar keeps returning, as of the last exchange. Commands that clear `failure` clear it too.
+    pub has_persistent_difference: bool,
 }
 
 /// The exchange in the outbox.

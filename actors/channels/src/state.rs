@@ -2,33 +2,78 @@
 
 use std::collections::BTreeMap;
 
-use contracts::channels::{Difference, FailureKind, RemoteProperty, SeenBooking, SentNight};
-use domain::HotelId;
-use group::Tree;
+use contracts::channels::{Difference, FailureKind, Feed, RemoteProperty, SeenBooking, SentNight};
+use domain::{ChannelMessageId, Date, FeedId, HotelId};
+use group::{Index, Tree};
 
-/// The calendar feeds that a hotel reads from portals.
-pub(crate) const FEEDS: Tree<(HotelId, domain::FeedId), contracts::channels::Feed> = Tree::new(32, "feeds");
+use crate::link::Link;
 
-/// A hotel's connection to a channel manager.
-pub(crate) const LINKS: Tree<HotelId, crate::link::Link> = Tree::new(50, "connections");
-/// The properties of its account there, as they were last read.
-pub(crate) const PROPERTIES: Tree<HotelId, Vec<RemoteProperty>> = Tree::new(51, "remote properties");
-/// The hotel that is mapped to a property of a provider.
-pub(crate) const PROPERTY_HOTELS: Tree<(u8, String), HotelId> = Tree::new(52, "hotels of remote properties");
-/// The known values of a room at the channel manager, by its id there.
-pub(crate) const SENT: Tree<(HotelId, String), BTreeMap<domain::Date, SentNight>> =
-    Tree::new(53, "sent nights");
-/// The last version read of each of its bookings, by `booking_key`, until a week after the departure.
-pub(crate) const SEEN: Tree<(HotelId, u128), SeenBooking> = Tree::new(54, "seen bookings");
-/// The key in [`SEEN`] of each part of those bookings, by the part's id.
-pub(crate) const SEEN_PARTS: Tree<(HotelId, String), u128> = Tree::new(59, "seen parts of bookings");
-/// The latest differences of a connection.
-pub(crate) const DIFFERENCES: Tree<HotelId, Vec<Difference>> = Tree::new(55, "differences");
-/// The connections that are on and fail. `None`: a difference keeps returning.
-pub(crate) const FAILING: Tree<HotelId, Option<FailureKind>> = Tree::new(56, "failing connections");
+group::trees!(
+    /// The calendar feeds that a hotel reads from portals.
+    pub(crate) const FEEDS: Tree<(HotelId, FeedId), Feed> = Tree::new(32, "feeds");
 
-/// The latest message about each booking, by its [key](contracts::channels::booking_key).
-pub(crate) const MESSAGES: Tree<(HotelId, u128), StoredMessage> = Tree::new(40, "messages");
+    /// A hotel's connection to a channel manager.
+    pub(crate) const LINKS: Tree<HotelId, Link> = Tree::new(50, "connections");
+    /// The hotel that is mapped to a property of a provider. A second one is refused.
+    pub(crate) const PROPERTY_HOTELS: Index<(u8, String), HotelId> = Index::new(
+        52,
+        "hotels of remote properties",
+        &LINKS.entries(|hotel, link| {
+            link.mapping.as_ref().map(|mapping| ((link.provider as u8, mapping.property.clone()), *hotel))
+        }),
+    );
+    /// The connections that are on and fail. `None`: a difference keeps returning.
+    pub(crate) const FAILING: Index<HotelId, Option<FailureKind>> = Index::new(
+        56,
+        "failing connections",
+        &LINKS.entries(|hotel, link| {
+            let kind = link.failure.as_ref().map(|failure| failure.kind);
+            (link.is_on && (kind.is_some() || link.has_persistent_difference)).then_some((*hotel, kind))
+        }),
+    );
+
+    /// The properties of a hotel's account at its channel manager, as they were last read.
+    pub(crate) const PROPERTIES: Tree<HotelId, Vec<RemoteProperty>> = Tree::new(51, "remote properties");
+    /// The known values of a room at the channel manager, by its id there.
+    pub(crate) const SENT: Tree<(HotelId, String), BTreeMap<Date, SentNight>> = Tree::new(53, "sent nights");
+    /// The latest differences of a connection.
+    pub(crate) const DIFFERENCES: Tree<HotelId, Vec<Difference>> = Tree::new(55, "differences");
+
+    /// The last version read of each booking at the channel manager, by `booking_key`, until a week after the departure.
+    pub(crate) const SEEN: Tree<(HotelId, u128), SeenBooking> = Tree::new(54, "seen bookings");
+    /// The parts of those bookings: hotel, the part's id, the key in [`SEEN`]. A part can be in two bookings if its number
+    /// changes between two requests of the poll that first reads it.
+    pub(crate) const SEEN_PARTS: Index<(HotelId, String, u128)> = Index::new(
+        59,
+        "seen parts of bookings",
+        &SEEN.keys(|(hotel, key), seen| {
+            seen.parts.iter().map(|part| (*hotel, part.id.clone(), *key)).collect::<Vec<_>>()
+        }),
+    );
+
+    /// The latest message about each booking, by its [key](contracts::channels::booking_key).
+    pub(crate) const MESSAGES: Tree<(HotelId, u128), StoredMessage> = Tree::new(40, "messages");
+    /// The keys of the bookings in [`MESSAGES`]. A hotel's ids are in the order of time.
+    pub(crate) const MESSAGE_KEYS: Index<(HotelId, ChannelMessageId), u128> = Index::new(
+        41,
+        "messages by id",
+        &MESSAGES.entries(|(hotel, key), stored| [((*hotel, stored.message.id), *key)]),
+    );
+    /// The same by status.
+    pub(crate) const MESSAGES_BY_STATUS: Index<(HotelId, u8, ChannelMessageId), u128> = Index::new(
+        42,
+        "messages by status",
+        &MESSAGES.entries(|(hotel, key), stored| {
+            [((*hotel, stored.message.status as u8, stored.message.id), *key)]
+        }),
+    );
+    /// The messages of all hotels that can have personal data, with their keys in [`MESSAGES`].
+    pub(crate) const OPEN_MESSAGES: Index<ChannelMessageId, (HotelId, u128)> = Index::new(
+        43,
+        "open messages",
+        &MESSAGES.entries(|key, stored| stored.message.status.is_open().then_some((stored.message.id, *key))),
+    );
+);
 
 /// A row of [`MESSAGES`].
 #[derive(serde::Serialize, serde::Deserialize)]
@@ -41,15 +86,3 @@ pub(crate) struct StoredMessage {
     /// When it was last sent to `reservations`.
     pub sent_at: protocol::Timestamp,
 }
-
-/// The keys of the bookings in [`MESSAGES`]. A hotel's ids are in the order of time.
-pub(crate) const MESSAGE_KEYS: Tree<(HotelId, domain::ChannelMessageId), u128> =
-    Tree::new(41, "messages by id");
-
-/// The same by status.
-pub(crate) const MESSAGES_BY_STATUS: Tree<(HotelId, u8, domain::ChannelMessageId), u128> =
-    Tree::new(42, "messages by status");
-
-/// The messages of all hotels that can have personal data, with their keys in [`MESSAGES`].
-pub(crate) const OPEN_MESSAGES: Tree<domain::ChannelMessageId, (HotelId, u128)> =
-    Tree::new(43, "open messages");

@@ -30,6 +30,8 @@ pub(crate) struct Account {
     pub failures: u32,
     /// Why the last of them failed.
     pub problem: Option<String>,
+    /// When this row was last written.
+    pub saved_at: Timestamp,
 }
 
 pub(crate) fn list(view: &View<'_>, caller: &Principal, hotel: HotelId) -> Result<Vec<BankAccount>, Refusal> {
@@ -71,8 +73,7 @@ pub(crate) fn attention(view: &View<'_>) -> Vec<String> {
     lines.collect()
 }
 
-/// Checks that each hotel has at most one current account, that every account has the store's mode, and that
-/// only failing accounts are listed as failing.
+/// Checks that each hotel has at most one current account, and that every account has the store's mode.
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     let mut found = Vec::new();
     let mut current = BTreeSet::new();
@@ -83,11 +84,6 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
         }
         if bank.is_some_and(|bank| bank != account.secrets.keys.mode) {
             found.push(format!("{hotel}: {id} is of another mode than the store"));
-        }
-    }
-    for (id, ()) in view.all(&FAILING_ACCOUNTS) {
-        if view.get(&ACCOUNTS, &id).is_none_or(|account| account.problem.is_none()) {
-            found.push(format!("{}: {} is listed as failing, and is not", id.0, id.1));
         }
     }
     found

@@ -78,12 +78,12 @@ pub(crate) fn list_captured(view: &View<'_>, request: &ListCaptured) -> Vec<Capt
 
 /// One page of the findings that the caller may see, newest first.
 pub(crate) fn list_findings(view: &View<'_>, caller: &Principal, request: &ListFindings) -> Vec<Finding> {
-    let tree = if request.open { &OPEN_FINDINGS } else { &FINDINGS_BY_TIME };
+    let index = if request.open { &OPEN_FINDINGS } else { &FINDINGS_BY_TIME };
     let after = request
         .after
         .map_or((Timestamp(i64::MAX), PaymentId(u128::MAX)), |after| (after.created_at, after.payment));
     let may = |finding: &Finding| access::may(caller, finding.hotel, scope::PAYMENTS_READ);
-    let rows = view.scan_after(tree, &(), &after, true);
+    let rows = view.scan_after(index, &(), &after, true);
     let findings = rows.filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment)).filter(may);
     findings.take(request.limit.min(PAGE_MAX + 1) as usize).collect()
 }
@@ -167,9 +167,4 @@ fn sentence(finding: &Finding) -> String {
             "the bank has charged {payment} of {reservation} twice: refund the second charge at the bank, and resolve the finding"
         ),
     }
-}
-
-/// Whether the payment is indexed under the time of its last change.
-pub(crate) fn is_listed_by_change(view: &View<'_>, record: &Record) -> bool {
-    view.has(&BY_CHANGE, &(record.changed_at, record.id))
 }

@@ -174,7 +174,7 @@ impl Service for Payments {
     type Timer = Timer;
     type Note = ();
 
-    const IS_FINISHED: Option<group::IsFinished> = Some(state::is_finished);
+    const TREES: &[&[group::Declaration]] = &[state::TREES];
 
     fn distribution() -> Option<Distribution> {
         Some(shards::distribution())

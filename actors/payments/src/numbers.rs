@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 pub(crate) use domain::DocumentNumber as Number;
 use domain::{HotelId, PaymentId};
-use group::{Service, Tree, Turn, View};
+use group::{Index, Service, Tree, Turn, View};
 use serde::{Deserialize, Serialize};
 
 /// A hotel's last number, with the [generation](Turn::generation) that issued it.
@@ -15,40 +15,35 @@ pub(crate) struct LastNumber {
 }
 
 /// Hotel, series and position → the payment of the document.
-pub(crate) type Documents = Tree<(HotelId, i64, u64), PaymentId>;
+pub(crate) type Documents = Index<(HotelId, i64, u64), PaymentId>;
 
-/// Issues the next number for a document of `payment`.
+/// Issues a hotel's next number. The caller stores it in the payment.
 pub(crate) fn issue<S: Service>(
     turn: &mut Turn<'_, S>,
-    (documents, last_numbers): (&Documents, &Tree<HotelId, LastNumber>),
+    last_numbers: &Tree<HotelId, LastNumber>,
     hotel: HotelId,
-    payment: PaymentId,
 ) -> Number {
     let last = turn.get(last_numbers, &hotel).unwrap_or_default();
     let generation = turn.generation();
     let number = last.number.next(last.generation != generation, turn.now());
     turn.put(last_numbers, &hotel, &LastNumber { number, generation });
-    turn.put(documents, &(hotel, number.series, number.position), &payment);
     number
 }
 
-/// Checks that no series has a gap and that each number `belongs` to its payment, and returns the violations.
+/// Checks that no series has a gap, and returns the violations.
 pub(crate) fn have_no_gap(
     view: &View<'_>,
-    (documents, last_numbers): (&Documents, &Tree<HotelId, LastNumber>),
+    documents: &Documents,
+    last_numbers: &Tree<HotelId, LastNumber>,
     name: &str,
-    belongs: impl Fn(PaymentId, Number) -> bool,
 ) -> Vec<String> {
     let mut found = Vec::new();
     let mut last: BTreeMap<HotelId, Number> = BTreeMap::new();
-    for ((hotel, series, position), payment) in view.all(documents) {
+    for ((hotel, series, position), _) in view.all(documents) {
         let number = Number { series, position };
         let before = last.insert(hotel, number).unwrap_or_default();
         if !number.follows(before) {
             found.push(format!("{hotel}: {name} {number} follows {name} {before}"));
-        }
-        if !belongs(payment, number) {
-            found.push(format!("{hotel}: {name} {number} is not one of {payment}"));
         }
     }
     for (hotel, LastNumber { number, .. }) in view.all(last_numbers) {

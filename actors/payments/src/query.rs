@@ -8,7 +8,7 @@ use contracts::payments::{
 use contracts::privacy::Scanned;
 use contracts::{hotels_of, scope};
 use domain::{HotelId, PaymentId};
-use group::{Tree, View};
+use group::{Keyspace, View};
 use protocol::{Principal, Timestamp};
 
 use crate::access;
@@ -171,14 +171,14 @@ fn list_payments(
     }
     if needs_attention {
         // Few payments need attention, so one index serves all callers.
-        of_tree(view, &ATTENTION, after, &mut take);
+        of_index(view, &ATTENTION, after, &mut take);
         return Ok(page(found, stopped));
     }
     match hotel {
         Some(hotel) if access::may(caller, Some(hotel), scope::PAYMENTS_READ) => {
             of_hotel(view, hotel, after, &mut take);
         }
-        None if access::may(caller, None, scope::PAYMENTS_READ) => of_tree(view, &BY_TIME, after, &mut take),
+        None if access::may(caller, None, scope::PAYMENTS_READ) => of_index(view, &BY_TIME, after, &mut take),
         Some(_) => of_owner(view, caller.effective_subject(), after, &mut take),
         None => {
             of_owner(view, caller.effective_subject(), after, &mut take);
@@ -199,18 +199,18 @@ fn page(found: Vec<(Row, Record)>, stopped: Option<Row>) -> PaymentPage {
     PaymentPage { items, scanned_to }
 }
 
-/// A tree whose keys begin with [`ALL`].
-fn of_tree(
+/// An index whose keys begin with [`ALL`].
+fn of_index(
     view: &View<'_>,
-    tree: &Tree<(u8, Timestamp, PaymentId), ()>,
+    index: &Keyspace<(u8, Timestamp, PaymentId), ()>,
     after: Option<Row>,
     take: &mut Take<'_>,
 ) {
     match after {
         Some((at, id)) => {
-            take(&mut view.scan_after(tree, &ALL, &(ALL, at, id), true).map(|((_, at, id), ())| (at, id)));
+            take(&mut view.scan_after(index, &ALL, &(ALL, at, id), true).map(|((_, at, id), ())| (at, id)));
         }
-        None => take(&mut view.scan_back(tree, &ALL).map(|((_, at, id), ())| (at, id))),
+        None => take(&mut view.scan_back(index, &ALL).map(|((_, at, id), ())| (at, id))),
     }
 }
 

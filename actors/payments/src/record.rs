@@ -121,13 +121,6 @@ impl Record {
             || self.payable.as_ref().is_some_and(|payable| address.matches(&payable.guest_email))
     }
 
-    /// Its rows in [`crate::state::BY_ADDRESS`].
-    pub fn address_rows(&self) -> std::collections::BTreeSet<(u64, PaymentId)> {
-        let own = self.payable.iter().filter(|payable| !payable.guest_email.is_empty());
-        let own = own.map(|payable| contracts::privacy::AddressHash::of(&payable.guest_email));
-        own.chain(self.address_at_bank).map(|address| (address.key(), self.id)).collect()
-    }
-
     pub fn amount(&self) -> Option<Money> {
         self.payable.as_ref().map(|payable| payable.amount)
     }

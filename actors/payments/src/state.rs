@@ -1,74 +1,163 @@
 //! The trees of the store: key, value and meaning.
 
 use contracts::payments::{
-    BankCard, BankMode, Failure, Finding, Pass, Payable, Reconciled, ReconciliationHealth, RefundReason,
-    RefundStatus,
+    BankCard, BankMode, Failure, Finding, Pass, Payable, PaymentStatus, Reconciled, ReconciliationHealth,
+    RefundReason, RefundStatus,
 };
+use contracts::privacy::AddressHash;
 use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
-use group::Tree;
-use protocol::{Personal, Timestamp};
+use group::{Counter, Index, Tree};
+use protocol::{Personal, Slot, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
+use crate::accounts::Account;
 use crate::numbers::{Documents, LastNumber, Number};
 
-/// All payments.
-pub(crate) const PAYMENTS: Tree<PaymentId, Record> = Tree::new(32, "payments");
-/// The payments of a reservation, in the order of their creation.
-pub(crate) const OF_RESERVATION: Tree<(ReservationId, PaymentId), ()> =
-    Tree::new(33, "payments of a reservation");
-/// The open payment of a reservation. A second one is refused.
-pub(crate) const OPEN: Tree<ReservationId, PaymentId> = Tree::new(34, "open payment");
-/// All payments by creation time, for administrators. All keys begin with [`ALL`].
-pub(crate) const BY_TIME: Tree<(u8, Timestamp, PaymentId), ()> = Tree::new(35, "payments by time");
-/// The prefix of the keys of [`BY_TIME`].
+/// The prefix of the keys of [`BY_TIME`] and [`ATTENTION`].
 pub(crate) const ALL: u8 = 0;
-/// The payments of an owner, by creation time.
-pub(crate) const BY_OWNER: Tree<(String, Timestamp, PaymentId), ()> = Tree::new(36, "payments by owner");
-/// The payments to a hotel, by creation time, once reservations has returned the amount.
-pub(crate) const BY_HOTEL: Tree<(HotelId, Timestamp, PaymentId), ()> = Tree::new(37, "payments by hotel");
-/// Payments by the [key](contracts::privacy::AddressHash::key) of each email address that they were made
-/// under. An erasure removes the rows.
-pub(crate) const BY_ADDRESS: Tree<(u64, PaymentId), ()> = Tree::new(170, "payments by address");
-/// The payments by the [`intent_key`] of their intents.
-pub(crate) const BY_INTENT: Tree<(u64, PaymentId), ()> = Tree::new(100, "payments by intent");
-/// Payments by receipt number.
-pub(crate) const RECEIPTS: Documents = Tree::new(38, "receipts");
-/// The last receipt number of a hotel.
-pub(crate) const LAST_RECEIPT: Tree<HotelId, LastNumber> = Tree::new(39, "last receipt of a hotel");
-/// Payments by credit note number.
-pub(crate) const CREDIT_NOTES: Documents = Tree::new(48, "credit notes");
-/// The last credit note number of a hotel.
-pub(crate) const LAST_CREDIT_NOTE: Tree<HotelId, LastNumber> = Tree::new(49, "last credit note of a hotel");
-/// Under key 0: the store's bank mode. It never changes once it is live.
-pub(crate) const BANK: Tree<u8, BankMode> = Tree::new(40, "bank");
-/// Bank events about unknown intents, for operators: time, the bank's id of the event. Bounded by [`limits::PARKED_MAX`].
-pub(crate) const PARKED: Tree<(Timestamp, String), Parked> = Tree::new(41, "parked events");
-/// Under key 0: the number of rows in [`PARKED`].
-pub(crate) const PARKED_COUNT: Tree<u8, u32> = Tree::new(42, "parked events, counted");
 
-/// The payments that need the attention of staff, by creation time. All keys begin with [`ALL`].
-pub(crate) const ATTENTION: Tree<(u8, Timestamp, PaymentId), ()> = Tree::new(50, "payments for staff");
+group::trees!(
+    /// All payments. A payment's id has its reservation's slot, so it stays with the reservation.
+    pub(crate) const PAYMENTS: Tree<PaymentId, Record> =
+        Tree::new(32, "payments").by_slot(|payment| payment.slot()).finished_if(|record: &Record| {
+            !matches!(record.status(), PaymentStatus::Processing | PaymentStatus::RequiresAction)
+        });
+    /// The payments of a reservation, in the order of their creation.
+    pub(crate) const OF_RESERVATION: Index<(ReservationId, PaymentId)> =
+        Index::new(33, "payments of a reservation", &PAYMENTS.keys(|id, record| [(record.reservation, *id)]))
+            .finished();
+    /// The open payment of a reservation. A second one is refused.
+    pub(crate) const OPEN: Index<ReservationId, PaymentId> = Index::new(
+        34,
+        "open payment",
+        &PAYMENTS.entries(|id, record| record.stage.is_open().then_some((record.reservation, *id))),
+    );
+    /// All payments by creation time, for administrators. All keys begin with [`ALL`].
+    pub(crate) const BY_TIME: Index<(u8, Timestamp, PaymentId)> =
+        Index::new(35, "payments by time", &PAYMENTS.keys(|id, record| [(ALL, record.created_at, *id)]))
+            .finished();
+    /// Payments by creation time, under their own owner and under the owner of their reservation.
+    pub(crate) const BY_OWNER: Index<(String, Timestamp, PaymentId)> = Index::new(
+        36,
+        "payments by owner",
+        &PAYMENTS.keys(|id, record| {
+            let owners = std::iter::once(record.owner.as_str()).chain(record.reservation_owner());
+            owners.map(|owner| (owner.to_owned(), record.created_at, *id)).collect::<Vec<_>>()
+        }),
+    )
+    .finished();
+    /// The payments to a hotel, by creation time.
+    pub(crate) const BY_HOTEL: Index<(HotelId, Timestamp, PaymentId)> = Index::new(
+        37,
+        "payments by hotel",
+        &PAYMENTS.keys(|id, record| record.hotel().map(|hotel| (hotel, record.created_at, *id))),
+    )
+    .finished();
+    /// Payments by the [key](AddressHash::key) of each email address that they were made under, until an erasure.
+    pub(crate) const BY_ADDRESS: Index<(u64, PaymentId)> = Index::new(
+        170,
+        "payments by address",
+        &PAYMENTS.keys(|id, record| {
+            let payable = record.payable.iter().filter(|payable| !payable.guest_email.is_empty());
+            let own = payable.map(|payable| AddressHash::of(&payable.guest_email));
+            own.chain(record.address_at_bank).map(|address| (address.key(), *id)).collect::<Vec<_>>()
+        }),
+    )
+    .finished();
+    /// The payments by the [`intent_key`] of their intents.
+    pub(crate) const BY_INTENT: Index<(u64, PaymentId)> = Index::new(
+        100,
+        "payments by intent",
+        &PAYMENTS.keys(|id, record| record.intent.as_deref().map(|intent| (intent_key(intent), *id))),
+    )
+    .finished();
+    /// The payments that need the attention of staff, by creation time. All keys begin with [`ALL`].
+    pub(crate) const ATTENTION: Index<(u8, Timestamp, PaymentId)> = Index::new(
+        50,
+        "payments for staff",
+        &PAYMENTS
+            .keys(|id, record| (!record.attention().is_empty()).then_some((ALL, record.created_at, *id))),
+    );
+    /// The payments by the time of their last change. Those whose money was captured are compared with reservations.
+    pub(crate) const BY_CHANGE: Index<(Timestamp, PaymentId)> =
+        Index::new(52, "payments by change", &PAYMENTS.keys(|id, record| [(record.changed_at, *id)]))
+            .finished();
+    /// Payments by receipt number.
+    pub(crate) const RECEIPTS: Documents = Index::new(
+        38,
+        "receipts",
+        &PAYMENTS.entries(|id, record| {
+            let receipt = record.hotel().zip(record.receipt);
+            receipt.map(|(hotel, number)| ((hotel, number.series, number.position), *id))
+        }),
+    )
+    .finished();
+    /// Payments by credit note number.
+    pub(crate) const CREDIT_NOTES: Documents = Index::new(
+        48,
+        "credit notes",
+        &PAYMENTS.entries(|id, record| {
+            let notes = record.credit_notes.iter().filter_map(|note| Some((record.hotel()?, note.number)));
+            notes.map(|(hotel, number)| ((hotel, number.series, number.position), *id)).collect::<Vec<_>>()
+        }),
+    )
+    .finished();
 
-/// The payments by the time of their last change. Those whose money was captured are compared with reservations.
-pub(crate) const BY_CHANGE: Tree<(Timestamp, PaymentId), ()> = Tree::new(52, "payments by change");
-/// Under key 0: the progress of the reconciliation; only in the shard of [`protocol::Route::SINGLE`].
-pub(crate) const RECONCILIATION: Tree<u8, Progress> = Tree::new(53, "reconciliation");
-/// Under key 0: the time up to which this shard has been reconciled.
-pub(crate) const RECONCILED: Tree<u8, Reconciled> = Tree::new(54, "reconciled");
-/// Under key 0: when this instance of the store took over; only in the shard of [`protocol::Route::SINGLE`].
-pub(crate) const EPOCH: Tree<u8, Timestamp> = Tree::new(47, "epoch");
-/// Discrepancies between the bank, this service and `reservations`, at most one per payment.
-pub(crate) const FINDINGS: Tree<PaymentId, Finding> = Tree::new(55, "findings");
-/// All [`FINDINGS`], by the time at which they were found.
-pub(crate) const FINDINGS_BY_TIME: Tree<(Timestamp, PaymentId), ()> = Tree::new(56, "findings by time");
-/// Open findings, by the time at which they were found.
-pub(crate) const OPEN_FINDINGS: Tree<(Timestamp, PaymentId), ()> = Tree::new(57, "open findings by time");
+    /// The last receipt number of a hotel.
+    pub(crate) const LAST_RECEIPT: Tree<HotelId, LastNumber> =
+        Tree::new(39, "last receipt of a hotel").by_slot(|hotel| hotel.slot());
+    /// The last credit note number of a hotel.
+    pub(crate) const LAST_CREDIT_NOTE: Tree<HotelId, LastNumber> =
+        Tree::new(49, "last credit note of a hotel").by_slot(|hotel| hotel.slot());
+    /// Under key 0: the store's bank mode. It never changes once it is live.
+    pub(crate) const BANK: Tree<u8, BankMode> = Tree::new(40, "bank").in_every_shard(|mode, _| mode);
 
-/// Hotels' own accounts at the bank, current and earlier, with their sealed keys and reconciliation state.
-pub(crate) const ACCOUNTS: Tree<(HotelId, String), crate::accounts::Account> =
-    Tree::new(110, "bank accounts");
-/// The [`ACCOUNTS`] whose last pass failed, except accounts replaced or removed long ago.
-pub(crate) const FAILING_ACCOUNTS: Tree<(HotelId, String), ()> = Tree::new(111, "failing bank accounts");
+    /// Bank events about unknown intents, for operators: time, the bank's id of the event. Bounded by [`limits::PARKED_MAX`].
+    /// They have no payment, so they can be in any shard.
+    pub(crate) const PARKED: Tree<(Timestamp, String), Parked> = Tree::new(41, "parked events")
+        .in_any_shard(|(_, event)| Slot::of(codec::hash128(&[event.as_bytes()])));
+    /// Under key 0: the number of rows in [`PARKED`].
+    pub(crate) const PARKED_COUNT: Counter<u8> =
+        Index::counter(42, "parked events, counted", &PARKED.entries(|_, _| [(0_u8, 1_u64)]));
+
+    /// Under key 0: the progress of the reconciliation.
+    pub(crate) const RECONCILIATION: Tree<u8, Progress> = Tree::new(53, "reconciliation").in_first_shard();
+    /// Under key 0: the time up to which this shard has been reconciled.
+    pub(crate) const RECONCILED: Tree<u8, Reconciled> =
+        Tree::new(54, "reconciled").in_every_shard(|one, other| one.common(other));
+    /// Under key 0: when this instance of the store took over.
+    pub(crate) const EPOCH: Tree<u8, Timestamp> = Tree::new(47, "epoch").in_first_shard();
+
+    /// Discrepancies between the bank, this service and `reservations`, at most one per payment.
+    pub(crate) const FINDINGS: Tree<PaymentId, Finding> =
+        Tree::new(55, "findings").by_slot(|payment| payment.slot());
+    /// All [`FINDINGS`], by the time at which they were found.
+    pub(crate) const FINDINGS_BY_TIME: Index<(Timestamp, PaymentId)> =
+        Index::new(56, "findings by time", &FINDINGS.keys(|payment, finding| [(finding.found_at, *payment)]));
+    /// Open findings, by the time at which they were found.
+    pub(crate) const OPEN_FINDINGS: Index<(Timestamp, PaymentId)> = Index::new(
+        57,
+        "open findings by time",
+        &FINDINGS.keys(|payment, finding| finding.outcome.is_none().then_some((finding.found_at, *payment))),
+    );
+
+    /// Hotels' own accounts at the bank, current and earlier, with their sealed keys and reconciliation state.
+    pub(crate) const ACCOUNTS: Tree<(HotelId, String), Account> =
+        Tree::new(110, "bank accounts").by_slot(|(hotel, _)| hotel.slot());
+    /// The [`ACCOUNTS`] whose last pass failed, except accounts replaced or removed long ago.
+    pub(crate) const FAILING_ACCOUNTS: Index<(HotelId, String)> = Index::new(
+        111,
+        "failing bank accounts",
+        &ACCOUNTS.keys(|id, account| {
+            let is_recent = account.ended_at.is_none_or(|at| account.saved_at < at.plus_secs(NOTICE_SECS));
+            (account.problem.is_some() && is_recent).then(|| id.clone())
+        }),
+    );
+);
+
+/// How long a replaced or removed account's failures still appear in the status and on the desk's home page,
+/// in seconds.
+const NOTICE_SECS: i64 = 180 * 24 * 3600;
 
 /// See [`RECONCILIATION`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -176,7 +265,7 @@ pub(crate) struct Record {
     /// The hash of the guest's email address in the intent's metadata, so that an erasure finds a restored
     /// payment.
     #[personal(erased = None)]
-    pub address_at_bank: Option<contracts::privacy::AddressHash>,
+    pub address_at_bank: Option<AddressHash>,
     /// Whether its guest and its documents were anonymised.
     pub is_erased: bool,
     /// The card that it has saved, or the saved card that it charges.
@@ -358,7 +447,7 @@ impl std::fmt::Display for TimelineEvent {
 
 /// A hash of the bank's id of an intent.
 pub(crate) fn intent_key(intent: &str) -> u64 {
-    protocol::codec::hash128(&[intent.as_bytes()]) as u64
+    codec::hash128(&[intent.as_bytes()]) as u64
 }
 
 /// The receipt number in its printed form.
@@ -371,28 +460,9 @@ pub(crate) fn credit_note_number(number: Number) -> String {
     format!("CN-{number}")
 }
 
-/// Whether a row is finished: a payment with an outcome, an issued document, or an index entry.
-pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
-    use contracts::payments::PaymentStatus::{Processing, RequiresAction};
-    PAYMENTS
-        .value_of(key, value)
-        .is_some_and(|record| !matches!(record.status(), Processing | RequiresAction))
-        || OF_RESERVATION.contains(key)
-        || BY_TIME.contains(key)
-        || BY_OWNER.contains(key)
-        || BY_HOTEL.contains(key)
-        || BY_ADDRESS.contains(key)
-        || BY_INTENT.contains(key)
-        || BY_CHANGE.contains(key)
-        || RECEIPTS.contains(key)
-        || CREDIT_NOTES.contains(key)
-}
-
 #[cfg(test)]
 mod tests {
-    use contracts::payments::PaymentStatus;
     use domain::{Currency, Date};
-    use protocol::codec;
 
     use super::*;
 
@@ -470,7 +540,7 @@ mod tests {
             changed_at: Timestamp(8),
             unmatched: true,
             hotel_at_bank: Some(HotelId(3)),
-            address_at_bank: Some(contracts::privacy::AddressHash(9)),
+            address_at_bank: Some(AddressHash(9)),
             is_erased: true,
             card: Some(BankCard {
                 customer: "cus_1".into(),

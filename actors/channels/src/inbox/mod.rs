@@ -16,7 +16,7 @@ use domain::{ChannelMessageId, HotelId};
 use group::{Turn, View};
 use protocol::{Personal, Timestamp, codec};
 
-use crate::state::{MESSAGE_KEYS, MESSAGES, MESSAGES_BY_STATUS, OPEN_MESSAGES, StoredMessage};
+use crate::state::{MESSAGE_KEYS, MESSAGES, MESSAGES_BY_STATUS, StoredMessage};
 use crate::{Channels, Timer, access};
 
 /// For this long, a connection's repeats write nothing: its polls overlap.
@@ -125,7 +125,6 @@ pub(crate) fn remove_if_over(turn: &mut Turn<'_, Channels>, hotel: HotelId, id: 
     if message.status.is_open() || turn.now() < over_at(&message).plus_secs(KEPT_SECS) {
         return turn.schedule(turn.now().plus_secs(KEPT_SECS), Timer::RemoveMessage(hotel, id));
     }
-    unlist(turn, &message);
     turn.remove(&MESSAGES, &key(hotel, &message.booking));
 }
 
@@ -154,24 +153,10 @@ fn find(turn: &Turn<'_, Channels>, hotel: HotelId, id: ChannelMessageId) -> Opti
 }
 
 fn write(turn: &mut Turn<'_, Channels>, mut stored: StoredMessage) {
-    let ChannelMessage { id, hotel, status, .. } = stored.message;
-    let key = key(hotel, &stored.message.booking);
-    if let Some(before) = turn.get(&MESSAGES, &key) {
-        unlist(turn, &before.message);
-    }
-    if status.is_open() {
-        turn.put(&OPEN_MESSAGES, &id, &key);
-    } else {
+    let key = key(stored.message.hotel, &stored.message.booking);
+    if !stored.message.status.is_open() {
         // From now on, only the reservation has the guest's data.
         stored.message.erase();
     }
-    turn.put(&MESSAGE_KEYS, &(hotel, id), &key.1);
-    turn.put(&MESSAGES_BY_STATUS, &(hotel, status as u8, id), &key.1);
     turn.put(&MESSAGES, &key, &stored);
-}
-
-fn unlist(turn: &mut Turn<'_, Channels>, message: &ChannelMessage) {
-    turn.remove(&MESSAGE_KEYS, &(message.hotel, message.id));
-    turn.remove(&MESSAGES_BY_STATUS, &(message.hotel, message.status as u8, message.id));
-    turn.remove(&OPEN_MESSAGES, &message.id);
 }

@@ -102,8 +102,8 @@ async fn with_first_numbers(
     }
     let read = context.read(move |view| {
         for part in &mut parts {
-            let key = view.get(&SEEN_PARTS, &(hotel, part.id.clone()));
-            if let Some(seen) = key.and_then(|key| view.get(&SEEN, &(hotel, key))) {
+            let entry = view.scan(&SEEN_PARTS, &(hotel, part.id.clone())).next();
+            if let Some(seen) = entry.and_then(|((_, _, key), ())| view.get(&SEEN, &(hotel, key))) {
                 (part.booking.channel, part.booking.id) = (seen.channel, seen.id);
             }
         }

@@ -13,7 +13,7 @@ use group::Turn;
 
 use super::{schedule, status};
 use crate::link::Link;
-use crate::state::{DIFFERENCES, FAILING, LINKS, PROPERTIES, PROPERTY_HOTELS, SEEN, SENT};
+use crate::state::{DIFFERENCES, LINKS, PROPERTIES, PROPERTY_HOTELS, SEEN, SENT};
 use crate::{Channels, Effect, access};
 
 type T<'a> = Turn<'a, Channels>;
@@ -54,7 +54,7 @@ pub(crate) fn update(turn: &mut T<'_>, request: UpdateConnection) -> Result<Box<
     if is_on {
         return Ok(restart(turn, hotel, link));
     }
-    interrupt(turn, hotel, &mut link);
+    interrupt(turn, &mut link);
     Ok(reply(turn, hotel, link))
 }
 
@@ -68,7 +68,6 @@ pub(crate) fn disconnect(turn: &mut T<'_>, Disconnect { hotel, expect }: Disconn
     forget_property(turn, hotel, &mut link);
     turn.remove(&LINKS, &hotel);
     turn.remove(&PROPERTIES, &hotel);
-    turn.remove(&FAILING, &hotel);
     if link.is_on {
         turn.emit(hotel.0, WatchAri { hotel, is_on: false });
     }
@@ -128,34 +127,31 @@ fn remap(turn: &mut T<'_>, hotel: HotelId, link: &mut Link, mapping: Mapping) {
         mapping.rooms.iter().all(|one| one.room != *room)
             && (link.is_on || turn.has(&SENT, &(hotel, room.clone())))
     });
-    turn.put(&PROPERTY_HOTELS, &(link.provider as u8, mapping.property.clone()), &hotel);
     link.mapping = Some(mapping);
 }
 
 fn forget_property(turn: &mut T<'_>, hotel: HotelId, link: &mut Link) {
     link.rooms().into_iter().for_each(|room| turn.remove(&SENT, &(hotel, room)));
-    for (key, seen) in turn.scan(&SEEN, &hotel, usize::MAX) {
-        super::record::forget_booking(turn, key, seen);
+    for (key, _) in turn.scan(&SEEN, &hotel, usize::MAX) {
+        turn.remove(&SEEN, &key);
     }
     turn.remove(&DIFFERENCES, &hotel);
-    if let Some(mapping) = link.mapping.take() {
-        turn.remove(&PROPERTY_HOTELS, &(link.provider as u8, mapping.property));
-    }
+    link.mapping = None;
     link.retired.clear();
     (link.cursor, link.scan, link.compared_at) = (None, None, None);
 }
 
 /// Makes the running exchange obsolete, unless it redeems an invite code, which works only once.
-fn interrupt(turn: &mut T<'_>, hotel: HotelId, link: &mut Link) {
+fn interrupt(turn: &T<'_>, link: &mut Link) {
     if link.code.is_none() {
         schedule::end(link, 0, turn.now());
     }
     (link.failure, link.failures, link.routine_at) = (None, 0, turn.now());
-    turn.remove(&FAILING, &hotel);
+    link.has_persistent_difference = false;
 }
 
 fn restart(turn: &mut T<'_>, hotel: HotelId, mut link: Link) -> Box<Connection> {
-    interrupt(turn, hotel, &mut link);
+    interrupt(turn, &mut link);
     link.compare_at = turn.now();
     reply(turn, hotel, link)
 }

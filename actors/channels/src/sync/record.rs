@@ -15,7 +15,7 @@ use protocol::Timestamp;
 use super::bookings::ROUTINE_OVERLAP_SECS;
 use super::schedule::{self, RETRY_SECS_MAX, ROUTINE_SECS};
 use crate::link::{Link, Spans, within_horizon};
-use crate::state::{DIFFERENCES, FAILING, LINKS, PROPERTIES, SEEN, SEEN_PARTS, SENT};
+use crate::state::{DIFFERENCES, LINKS, PROPERTIES, SEEN, SENT};
 use crate::{Channels, Effect, inbox};
 
 /// How long a booking is remembered after its last night, and a corrected difference is shown.
@@ -92,22 +92,10 @@ pub(crate) fn exchanged(turn: &mut Turn<'_, Channels>, Exchanged { hotel, exchan
     if differences != before {
         turn.put(&DIFFERENCES, &hotel, &differences);
     }
-    let persists = differences
+    link.has_persistent_difference = differences
         .iter()
         .any(|one| is_of_calendar(one) && !one.is_corrected && one.times >= PERSISTENT_TIMES);
-    if link.is_on && (persists || link.failure.is_some()) {
-        turn.put(&FAILING, &hotel, &link.failure.as_ref().map(|failure| failure.kind));
-    } else if turn.has(&FAILING, &hotel) {
-        turn.remove(&FAILING, &hotel);
-    }
     schedule::advance(turn, hotel, &mut link);
-}
-
-pub(super) fn forget_booking(turn: &mut Turn<'_, Channels>, key: (HotelId, u128), seen: SeenBooking) {
-    turn.remove(&SEEN, &key);
-    for part in seen.parts {
-        turn.remove(&SEEN_PARTS, &(key.0, part.id));
-    }
 }
 
 fn fail(link: &mut Link, kind: FailureKind, detail: String, now: Timestamp) {
@@ -223,9 +211,6 @@ impl Record<'_, '_> {
             } else if booking.is_some() && seen.parts.iter().any(is_missed) {
                 self.note_booking(&seen, DifferenceKind::BookingMissed { channel, id });
             }
-            for part in &seen.parts {
-                self.turn.put(&SEEN_PARTS, &(hotel, part.id.clone()), &key);
-            }
             self.turn.put(&SEEN, &(hotel, key), &SeenBooking { listed_at: now.max(scan.began_at), ..seen });
             if let Some(booking) = booking {
                 inbox::receive(self.turn, hotel, Origin::Connection, booking);
@@ -285,7 +270,7 @@ impl Record<'_, '_> {
         for (key, seen) in self.turn.scan(&SEEN, &self.hotel, usize::MAX) {
             let Some(nights) = nights_of(&seen) else { continue };
             if nights.to.plus_days(KEPT_DAYS) < date {
-                forget_booking(self.turn, key, seen);
+                self.turn.remove(&SEEN, &key);
             } else if seen.is_active && seen.listed_at < began_at && nights.to > date {
                 self.note_booking(
                     &seen,

@@ -10,7 +10,7 @@ use protocol::{Principal, Timestamp};
 
 use crate::access;
 use crate::link::{Link, within_horizon};
-use crate::state::{DIFFERENCES, FAILING, LINKS, PROPERTIES, PROPERTY_HOTELS, SENT};
+use crate::state::{DIFFERENCES, FAILING, LINKS, PROPERTIES, SENT};
 
 /// The most hotels that the cluster's status names.
 const NOTICES_MAX: usize = 5;
@@ -51,10 +51,6 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     for (hotel, link) in view.all(&LINKS) {
         if link.is_on && link.running.is_none() && link.timer_at.is_none() {
             found.push(format!("the connection of {hotel} has neither an exchange nor a timer"));
-        }
-        let key = link.mapping.map(|mapping| (link.provider as u8, mapping.property));
-        if key.is_some_and(|key| view.get(&PROPERTY_HOTELS, &key) != Some(hotel)) {
-            found.push(format!("the mapped property of {hotel} is not in the index"));
         }
     }
     for ((hotel, room), _) in view.all(&SENT) {

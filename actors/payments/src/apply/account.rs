@@ -14,7 +14,7 @@ use protocol::codec;
 
 use super::T;
 use crate::accounts::Account;
-use crate::state::{ACCOUNTS, BANK, FAILING_ACCOUNTS, PAYMENTS, Record};
+use crate::state::{ACCOUNTS, BANK, PAYMENTS, Record};
 use crate::{Effect, Timer, limits};
 
 /// The longest id of an account, in bytes.
@@ -24,9 +24,6 @@ const PASSES_PER_SEC: i64 = 4;
 /// The base delay after a failed pass, in seconds. It doubles with each failure.
 const RETRY_SECS: i64 = 5;
 const RETRY_SECS_MAX: i64 = 3600;
-/// How long a replaced or removed account's failures still appear in the status and on the desk's home page,
-/// in seconds.
-const NOTICE_SECS: i64 = 180 * 24 * 3600;
 
 pub(super) fn set(turn: &mut T<'_>, request: SetBankAccount) -> Result<(), Refusal> {
     let SetBankAccount { hotel, keys, sealed_webhook_secret, only_earlier_payments } = request;
@@ -58,6 +55,7 @@ pub(super) fn set(turn: &mut T<'_>, request: SetBankAccount) -> Result<(), Refus
         reconciled_at: None,
         failures: 0,
         problem: None,
+        saved_at: now,
     });
     if account.secrets.keys != keys {
         // The bank has just accepted the new keys, so earlier failures no longer apply.
@@ -68,7 +66,7 @@ pub(super) fn set(turn: &mut T<'_>, request: SetBankAccount) -> Result<(), Refus
     }
     if !only_earlier_payments {
         if let Some((other, before)) = current.filter(|(other, _)| *other != id) {
-            save(turn, &other, &Account { ended_at: Some(now), ..before });
+            save(turn, &other, Account { ended_at: Some(now), ..before });
         }
         account.ended_at = None;
     }
@@ -83,7 +81,7 @@ pub(super) fn remove(turn: &mut T<'_>, hotel: HotelId) -> Result<(), Refusal> {
     let (id, account) = current.ok_or(Refusal::NoBankAccount)?;
     // No writes above this line, no refusals below it.
     let ended = Account { ended_at: Some(turn.now()), ..account };
-    save(turn, &id, &ended);
+    save(turn, &id, ended);
     audit(turn, hotel);
     Ok(())
 }
@@ -94,7 +92,6 @@ pub(super) fn end_other_modes(turn: &mut T<'_>, mode: BankMode) {
     for (id, account) in turn.first(&ACCOUNTS, usize::MAX) {
         if account.secrets.keys.mode != mode {
             turn.remove(&ACCOUNTS, &id);
-            turn.remove(&FAILING_ACCOUNTS, &id);
         }
     }
 }
@@ -160,7 +157,7 @@ pub(super) fn pass_advanced(turn: &mut T<'_>, request: AccountPassAdvanced) {
     let Some(mut account) = turn.get(&ACCOUNTS, &id).filter(is_running) else { return };
     if !matches!(pass.step, PassStep::Payments { .. }) {
         account.pass = Some((run, pass));
-        save(turn, &id, &account);
+        save(turn, &id, account);
         return proceed(turn, id, run, i64::from(pause_secs).min(RETRY_SECS_MAX));
     }
     if let Some((_, why)) = pass.failed.into_iter().next() {
@@ -177,7 +174,7 @@ pub(super) fn pass_advanced(turn: &mut T<'_>, request: AccountPassAdvanced) {
         problem: None,
         ..account
     };
-    save(turn, &id, &ended);
+    save(turn, &id, ended);
 }
 
 /// Queues the next pages of a pass, now or after a delay. The effect does nothing if the pass has been
@@ -204,18 +201,13 @@ fn begin_pass(turn: &mut T<'_>, id: BankAccountId, account: Account, pause_secs:
         attempts: 0,
         failed: Vec::new(),
     };
-    save(turn, &id, &Account { pass: Some((run, pass)), ..account });
+    save(turn, &id, Account { pass: Some((run, pass)), ..account });
     proceed(turn, id, run, pause_secs);
 }
 
-fn save(turn: &mut T<'_>, id: &BankAccountId, account: &Account) {
-    let is_recent = account.ended_at.is_none_or(|at| turn.now() < at.plus_secs(NOTICE_SECS));
-    if account.problem.is_some() && is_recent {
-        turn.put(&FAILING_ACCOUNTS, id, &());
-    } else if turn.has(&FAILING_ACCOUNTS, id) {
-        turn.remove(&FAILING_ACCOUNTS, id);
-    }
-    turn.put(&ACCOUNTS, id, account);
+fn save(turn: &mut T<'_>, id: &BankAccountId, mut account: Account) {
+    account.saved_at = turn.now();
+    turn.put(&ACCOUNTS, id, &account);
 }
 
 fn require_right(turn: &T<'_>, hotel: HotelId) -> Result<(), Refusal> {

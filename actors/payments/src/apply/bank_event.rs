@@ -63,9 +63,9 @@ pub(super) fn account_event(turn: &mut T<'_>, request: contracts::payments::Acco
 
 fn park(turn: &mut T<'_>, event: String, parked: Parked) {
     let count = turn.get(&PARKED_COUNT, &0).unwrap_or_default();
-    if count < limits::PARKED_MAX {
-        turn.put(&PARKED_COUNT, &0, &(count + 1));
-    } else if let Some((oldest, _)) = turn.first(&PARKED, 1).pop() {
+    if count >= u64::from(limits::PARKED_MAX)
+        && let Some((oldest, _)) = turn.first(&PARKED, 1).pop()
+    {
         turn.remove(&PARKED, &oldest);
     }
     turn.put(&PARKED, &(turn.now(), event), &parked);

@@ -3,7 +3,7 @@
 use contracts::payments::{BeginPayment, CheckOpenPayment, Tender};
 use contracts::reservations::PaymentFailed;
 
-use super::{T, account, enter_intent, fail, pass, save, saved_card, succeed};
+use super::{T, account, fail, pass, save, saved_card, succeed};
 use crate::state::{OPEN, PAYMENTS, Record, Stage, TimelineEvent};
 use crate::{Effect, Timer, limits};
 
@@ -43,7 +43,6 @@ pub(super) fn begin(turn: &mut T<'_>, request: BeginPayment) {
         },
     };
     record.record(now, TimelineEvent::Started);
-    enter_intent::write_indices(turn, &record);
     // Another payment is still open here: `reservations` has either lost it, or abandoned it and the bank has
     // not cancelled it yet.
     if turn.has(&OPEN, &reservation) {
@@ -56,7 +55,6 @@ pub(super) fn begin(turn: &mut T<'_>, request: BeginPayment) {
         return fail::fail(turn, record, "bank_unavailable");
     }
     save(turn, &record);
-    turn.put(&OPEN, &reservation, &payment);
     turn.schedule(now.plus_secs(limits::PAY_WITHIN_SECS), Timer::Expire(payment));
     let payment_method = record.payment_method;
     turn.effect(payment.0, &Effect::CreateIntent { payment, reservation, amount, payment_method });

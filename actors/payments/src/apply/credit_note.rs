@@ -9,7 +9,7 @@ use domain::RefundId;
 
 use super::T;
 use crate::numbers;
-use crate::state::{CREDIT_NOTES, CreditNoteRow, LAST_CREDIT_NOTE, Record};
+use crate::state::{CreditNoteRow, LAST_CREDIT_NOTE, Record};
 
 /// Issues the credit note that the status of this refund requires, if it is missing. Called after each change of a status, before
 /// the payment is saved.
@@ -23,6 +23,6 @@ pub(super) fn issue_if_due(turn: &mut T<'_>, record: &mut Record, id: RefundId) 
         (RefundStatus::Pending | RefundStatus::Failed, Some((number, amount))) => (amount, Some(number)),
         (RefundStatus::Succeeded, Some(_)) | (RefundStatus::Pending | RefundStatus::Failed, None) => return,
     };
-    let number = numbers::issue(turn, (&CREDIT_NOTES, &LAST_CREDIT_NOTE), hotel, record.id);
+    let number = numbers::issue(turn, &LAST_CREDIT_NOTE, hotel);
     record.credit_notes.push(CreditNoteRow { number, refund: id, amount, issued_at: turn.now(), reverses });
 }

@@ -5,9 +5,7 @@ use contracts::reservations::PaymentFailed;
 
 use super::{T, check, finding, intent_reported, save, succeed, unmatched};
 use crate::Effect;
-use crate::state::{
-    ALL, BANK, BY_HOTEL, BY_OWNER, BY_TIME, FINDINGS, OF_RESERVATION, PAYMENTS, Record, Stage, TimelineEvent,
-};
+use crate::state::{BANK, FINDINGS, PAYMENTS, Record, Stage, TimelineEvent};
 
 pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
     if !super::account::may_enter(turn, &request) {
@@ -55,7 +53,6 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
     record.failure = Some(Failure { code: "bank_unavailable".to_owned() });
     record.record(turn.now(), TimelineEvent::EnteredAgain);
     turn.put(&BANK, &0, &mode);
-    write_indices(turn, &record);
     if is_charged {
         let amount =
             record.amount().filter(|amount| intent_reported::matches_payment(&record, *amount, &intent));
@@ -99,24 +96,9 @@ pub(super) fn enter_saved_card(turn: &mut T<'_>, request: EnterSavedCard) {
         record.payable = record.payable.or(payable);
         record.record(turn.now(), TimelineEvent::EnteredAgain);
         turn.put(&BANK, &0, &mode);
-        write_indices(turn, &record);
         save(turn, &record);
     }
     if request.is_booking_lost && !turn.has(&FINDINGS, &payment) {
         finding::found(turn, &record, FindingKind::BookingLost);
-    }
-}
-
-pub(super) fn write_indices(turn: &mut T<'_>, record: &Record) {
-    let id = record.id;
-    let at = record.created_at;
-    turn.put(&OF_RESERVATION, &(record.reservation, id), &());
-    turn.put(&BY_TIME, &(ALL, at, id), &());
-    turn.put(&BY_OWNER, &(record.owner.clone(), at, id), &());
-    if let Some(hotel) = record.hotel() {
-        turn.put(&BY_HOTEL, &(hotel, at, id), &());
-    }
-    if let Some(payable) = &record.payable {
-        turn.put(&BY_OWNER, &(payable.owner.clone(), at, id), &());
     }
 }

@@ -7,7 +7,7 @@ use domain::PaymentId;
 use protocol::Personal;
 
 use super::{T, save};
-use crate::state::{BY_ADDRESS, BY_OWNER, FINDINGS, OF_RESERVATION, PAYMENTS, Record};
+use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS, Record};
 
 pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
     erase_notes(turn, request);
@@ -23,7 +23,7 @@ pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
         anonymise(&mut record, request.keeps_documents);
         // An erasure limited to one address or stay does not change the owner.
         if request.address.is_none() && request.stay.is_none() {
-            disown(turn, &mut record, &request.hotel.to_string());
+            disown(&mut record, &request.hotel.to_string());
         }
         if record != before {
             record.version += 1;
@@ -57,22 +57,13 @@ pub(super) fn anonymise(record: &mut Record, keeps_documents: bool) {
     record.is_erased |= !keeps_documents;
 }
 
-/// Keeps [`BY_ADDRESS`] in step with a payment that is about to be stored.
-pub(super) fn update_index(turn: &mut T<'_>, record: &Record) {
-    let old = turn.get(&PAYMENTS, &record.id).map(|before| before.address_rows()).unwrap_or_default();
-    let new = record.address_rows();
-    old.difference(&new).for_each(|key| turn.remove(&BY_ADDRESS, key));
-    new.difference(&old).for_each(|key| turn.put(&BY_ADDRESS, key, &()));
-}
-
 /// Transfers ownership of a payment from a guest's account or browser session to the hotel. Staff remain the
 /// owners of payments that they recorded.
-fn disown(turn: &mut T<'_>, record: &mut Record, hotel: &str) {
+fn disown(record: &mut Record, hotel: &str) {
     let guest = record.reservation_owner().filter(|owner| owner.starts_with("usr_")).map(str::to_owned);
     let owners =
         std::iter::once(&mut record.owner).chain(record.payable.as_mut().map(|payable| &mut payable.owner));
     for owner in owners.filter(|owner| owner.starts_with("gst_") || guest.as_ref() == Some(owner)) {
-        turn.remove(&BY_OWNER, &(std::mem::replace(owner, hotel.to_owned()), record.created_at, record.id));
-        turn.put(&BY_OWNER, &(hotel.to_owned(), record.created_at, record.id), &());
+        hotel.clone_into(owner);
     }
 }

@@ -4,7 +4,7 @@ use contracts::payments::Failure;
 use contracts::reservations::PaymentFailed;
 
 use super::{T, save};
-use crate::state::{OPEN, Record, Stage, TimelineEvent};
+use crate::state::{Record, Stage, TimelineEvent};
 
 pub(super) fn fail(turn: &mut T<'_>, mut record: Record, code: &str) {
     if !record.stage.is_open() {
@@ -17,9 +17,6 @@ pub(super) fn fail(turn: &mut T<'_>, mut record: Record, code: &str) {
     record.record(turn.now(), TimelineEvent::Failed { code: code.to_owned() });
     let reservation = record.reservation;
     let payment = record.id;
-    if turn.get(&OPEN, &reservation) == Some(payment) {
-        turn.remove(&OPEN, &reservation);
-    }
     save(turn, &record);
     let needs_authentication = record.is_off_session && code == "authentication_required";
     turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication });

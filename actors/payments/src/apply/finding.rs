@@ -11,7 +11,7 @@ use domain::{HotelId, PaymentId, ReservationId};
 
 use super::refund::check_note;
 use super::{T, mail_key, save};
-use crate::state::{FINDINGS, FINDINGS_BY_TIME, OPEN_FINDINGS, PAYMENTS, RECONCILED, Record};
+use crate::state::{FINDINGS, PAYMENTS, RECONCILED, Record};
 use crate::{Effect, Timer, access, limits};
 
 const DAY_SECS: i64 = 24 * 3600;
@@ -147,7 +147,6 @@ pub(super) fn end(turn: &mut T<'_>, payment: PaymentId, outcome: FindingOutcome,
         let now = turn.now();
         // A guest who cancelled must not be told that the booking was lost, or that it still stands.
         finding.guest_affected &= outcome != FindingOutcome::Cancelled;
-        turn.remove(&OPEN_FINDINGS, &(finding.found_at, payment));
         let ended = Finding { outcome: Some(outcome), ended_at: Some(now), note, ..finding };
         turn.put(&FINDINGS, &payment, &ended);
         turn.schedule(now.plus_secs(limits::FINDING_DAYS * DAY_SECS), Timer::ForgetFinding(payment));
@@ -171,10 +170,8 @@ pub(super) fn retry(turn: &mut T<'_>, payment: PaymentId) {
 /// Timer: deletes a closed finding after its retention period.
 pub(super) fn forget(turn: &mut T<'_>, payment: PaymentId) {
     let oldest = turn.now().plus_secs(-limits::FINDING_DAYS * DAY_SECS);
-    let finding = turn.get(&FINDINGS, &payment);
-    if let Some(finding) = finding.filter(|finding| finding.ended_at.is_some_and(|at| at <= oldest)) {
+    if turn.get(&FINDINGS, &payment).and_then(|finding| finding.ended_at).is_some_and(|at| at <= oldest) {
         turn.remove(&FINDINGS, &payment);
-        turn.remove(&FINDINGS_BY_TIME, &(finding.found_at, payment));
     }
 }
 
@@ -194,8 +191,6 @@ fn put(
     let mut guest_affected = kind.affects_guest();
     let mut mailed_at = None;
     if let Some(before) = turn.get(&FINDINGS, &payment) {
-        turn.remove(&FINDINGS_BY_TIME, &(before.found_at, payment));
-        turn.remove(&OPEN_FINDINGS, &(before.found_at, payment));
         // After a lost cancellation or change, the email would wrongly tell the guest that the booking is
         // unchanged.
         guest_affected |=
@@ -218,7 +213,5 @@ fn put(
         guest_affected,
         mailed_at,
     };
-    turn.put(&FINDINGS_BY_TIME, &(found_at, payment), &());
-    turn.put(&OPEN_FINDINGS, &(found_at, payment), &());
     turn.put(&FINDINGS, &payment, &finding);
 }

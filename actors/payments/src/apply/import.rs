@@ -9,7 +9,7 @@ use contracts::payments::{
 use domain::{Money, RefundId};
 use protocol::Timestamp;
 
-use super::{T, disputes_found, enter_intent, refund, save};
+use super::{T, disputes_found, refund, save};
 use crate::state::{PAYMENTS, Record, RefundRow, Stage};
 
 /// The largest amount, in minor units. It is small enough that sums of refunds cannot overflow.
@@ -63,7 +63,6 @@ pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
             settled_with,
         });
     }
-    enter_intent::write_indices(turn, &record);
     save(turn, &record);
 }
 

@@ -6,7 +6,7 @@ use contracts::reservations::PaymentFailed;
 use domain::{Money, RefundId};
 
 use super::{T, refund};
-use crate::state::{OPEN, Record, Stage, TimelineEvent};
+use crate::state::{Record, Stage, TimelineEvent};
 
 /// `record` has an amount, is open or has failed, and its intent succeeded.
 pub(super) fn refund_all(turn: &mut T<'_>, mut record: Record, expected: Money, intent: &IntentSnapshot) {
@@ -25,9 +25,6 @@ pub(super) fn refund_all(turn: &mut T<'_>, mut record: Record, expected: Money, 
     record.captured = captured.amount;
     record.mismatch = Some(captured);
     record.record(now, TimelineEvent::Mismatched { amount: captured });
-    if turn.get(&OPEN, &reservation) == Some(payment) {
-        turn.remove(&OPEN, &reservation);
-    }
     if was_open {
         turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
     }

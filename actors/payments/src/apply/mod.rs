@@ -32,7 +32,7 @@ use domain::PaymentId;
 use group::Turn;
 use protocol::codec;
 
-use crate::state::{ALL, ATTENTION, BY_CHANGE, PAYMENTS, Record};
+use crate::state::{PAYMENTS, Record};
 use crate::{Payments, Timer};
 
 type T<'a> = Turn<'a, Payments>;
@@ -114,33 +114,17 @@ pub(crate) fn fire(turn: &mut T<'_>, timer: Timer) {
     }
 }
 
-/// Writes a payment and updates its indexes.
+/// Writes a payment and publishes its changes.
 fn save(turn: &mut T<'_>, record: &Record) {
-    let now = turn.now();
     events::publish(turn, record);
     unmatched::end_if_refunded(turn, record);
-    let mut stored = Record { changed_at: now, ..record.clone() };
+    let mut stored = Record { changed_at: turn.now(), ..record.clone() };
     if stored.is_erased {
         // Staff may have added text about a refund since the erasure, and no later erasure would find it.
         erase::anonymise(&mut stored, false);
         turn.request_vacuum();
     }
-    erase::update_index(turn, &stored);
     turn.put(&PAYMENTS, &record.id, &stored);
-    if let Some(intent) = &record.intent {
-        turn.put(&crate::state::BY_INTENT, &(crate::state::intent_key(intent), record.id), &());
-    }
-    turn.remove(&BY_CHANGE, &(record.changed_at, record.id));
-    turn.put(&BY_CHANGE, &(now, record.id), &());
-    // Only captured money needs attention.
-    if record.captured > 0 {
-        let key = (ALL, record.created_at, record.id);
-        match (record.attention().is_empty(), turn.has(&ATTENTION, &key)) {
-            (false, false) => turn.put(&ATTENTION, &key, &()),
-            (true, true) => turn.remove(&ATTENTION, &key),
-            (false, true) | (true, false) => {}
-        }
-    }
 }
 
 /// The ordering key of mails. It differs from that of bank effects, so that an unavailable mail server does not delay them.

@@ -25,7 +25,6 @@ pub(super) fn set_up(turn: &mut T<'_>, mut record: Record) {
     record.stage = Stage::CardSaved;
     record.redirect_url = None;
     record.succeeded_at = Some(turn.now());
-    turn.remove(&OPEN, &record.reservation);
     report(turn, &mut record, true);
     save(turn, &record);
 }

@@ -5,7 +5,7 @@ use contracts::reservations::PaymentSucceeded;
 use domain::{Money, RefundId};
 
 use super::{T, mail_key, refund, save, saved_card};
-use crate::state::{LAST_RECEIPT, OPEN, RECEIPTS, Record, Stage, TimelineEvent};
+use crate::state::{LAST_RECEIPT, OPEN, Record, Stage, TimelineEvent};
 use crate::{Effect, numbers};
 
 /// `record` has its amount. It is open, or has failed although its intent succeeded later.
@@ -15,7 +15,6 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
     let now = turn.now();
     issue_receipt(turn, &mut record, amount);
     if turn.get(&OPEN, &reservation).is_none_or(|open| open == payment) {
-        turn.remove(&OPEN, &reservation);
         saved_card::report(turn, &mut record, false);
         save(turn, &record);
         // Reservations accepts it, or requests a refund if it is not due any more.
@@ -45,7 +44,7 @@ pub(super) fn issue_receipt(turn: &mut T<'_>, record: &mut Record, amount: Money
     let Some(hotel) = record.hotel() else { return };
     let payment = record.id;
     let now = turn.now();
-    let number = numbers::issue(turn, (&RECEIPTS, &LAST_RECEIPT), hotel, payment);
+    let number = numbers::issue(turn, &LAST_RECEIPT, hotel);
     record.stage = Stage::Succeeded;
     record.redirect_url = None;
     record.failure = None;
