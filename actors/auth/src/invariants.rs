@@ -1,12 +1,9 @@
 //! Invariants: pure checks over a view, with one line for each violation.
 
-use group::{Tree, View};
+use group::{Keyspace, View};
 
 use crate::limits::{CODE_SECS, REUSE_GRACE_SECS, SESSIONS_PER_USER_MAX, SUCCESSORS_MAX};
-use crate::state::{
-    ATTEMPT_ROWS, ATTEMPTS, BROWSERS, CODES, ID_TOKEN_KEYS, KEYS, Key, REFRESH_TOKENS, SESSIONS,
-    USER_SESSIONS,
-};
+use crate::state::{BROWSERS, CODES, ID_TOKEN_KEYS, KEYS, Key, REFRESH_TOKENS, SESSIONS, USER_SESSIONS};
 
 /// Checks all invariants of this service.
 pub fn all(view: &View<'_>) -> Vec<String> {
@@ -15,7 +12,6 @@ pub fn all(view: &View<'_>) -> Vec<String> {
         sessions_and_refresh_tokens_agree(view),
         a_code_is_used_once_before_it_expires(view),
         exactly_one_key_signs(view),
-        counters_of_attempts_are_counted(view),
     ]
     .concat()
 }
@@ -42,7 +38,7 @@ pub fn a_refresh_token_is_used_once(view: &View<'_>) -> Vec<String> {
     violations
 }
 
-/// Each refresh token belongs to a session that lists it and vice versa, and each session is listed for its user.
+/// Each refresh token belongs to a session that lists it and vice versa, and no user has too many sessions.
 pub fn sessions_and_refresh_tokens_agree(view: &View<'_>) -> Vec<String> {
     let mut violations = Vec::new();
     let mut listed = 0;
@@ -58,9 +54,6 @@ pub fn sessions_and_refresh_tokens_agree(view: &View<'_>) -> Vec<String> {
                 Some(_) => violations.push(format!("session {id:032x} contradicts its refresh token")),
                 None => violations.push(format!("session {id:032x} lists a missing refresh token")),
             }
-        }
-        if !view.has(&USER_SESSIONS, &(session.user, id)) {
-            violations.push(format!("session {id:032x} is not listed for its user"));
         }
         if view.scan(&USER_SESSIONS, &session.user).take(SESSIONS_PER_USER_MAX + 1).count()
             > SESSIONS_PER_USER_MAX
@@ -101,7 +94,7 @@ pub fn a_code_is_used_once_before_it_expires(view: &View<'_>) -> Vec<String> {
 /// their own.
 pub fn exactly_one_key_signs(view: &View<'_>) -> Vec<String> {
     let now = view.now();
-    let check = |tree: &Tree<String, Key>, of: &str| {
+    let check = |tree: &Keyspace<String, Key>, of: &str| {
         let keys: Vec<_> = view.all(tree).map(|(_, key)| key).collect();
         let active = keys.iter().filter(|key| key.is_active(now)).count();
         let not_retired = keys.iter().filter(|key| key.retired_at.is_none()).count();
@@ -113,14 +106,4 @@ pub fn exactly_one_key_signs(view: &View<'_>) -> Vec<String> {
         }
     };
     [check(&KEYS, "access tokens"), check(&ID_TOKEN_KEYS, "ID tokens")].into_iter().flatten().collect()
-}
-
-/// The stored number of counters limits them, so it must be right.
-pub fn counters_of_attempts_are_counted(view: &View<'_>) -> Vec<String> {
-    let stored = view.all(&ATTEMPTS).count() as u64;
-    let counted = view.get(&ATTEMPT_ROWS, &0).unwrap_or_default();
-    if stored == counted {
-        return Vec::new();
-    }
-    vec![format!("{stored} counters of attempts are stored, {counted} are counted")]
 }

@@ -46,7 +46,7 @@ pub(crate) const DEVICE_SECS: i64 = 600;
 pub(crate) const DEVICE_INTERVAL_SECS: u32 = 5;
 
 /// Pending device authorizations of one client.
-pub(crate) const DEVICES_MAX: usize = 10_000;
+pub(crate) const DEVICES_MAX: u64 = 10_000;
 
 /// Redirect URIs of one client.
 pub(crate) const REDIRECTS_MAX: usize = 10;

@@ -3,12 +3,12 @@
 use std::sync::{Arc, Mutex, PoisonError};
 
 use contracts::auth::{self, Answer, Command, Query, Refusal, Reply};
-use group::{Service, Turn, View};
+use group::{Declaration, Service, Turn, View};
 use protocol::Principal;
 use serde::{Deserialize, Serialize};
 use token::{ClusterKey, IdTokenKey, SigningKey};
 
-use crate::{Effect, apply, invariants, query};
+use crate::{Effect, apply, invariants, query, state};
 
 /// The service. Opened signing keys are in the replica's memory only.
 pub struct Auth {
@@ -85,6 +85,8 @@ impl Service for Auth {
     type Effect = Effect;
     type Timer = Timer;
     type Note = ();
+
+    const TREES: &[&[Declaration]] = &[state::TREES];
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         match command {

@@ -5,62 +5,76 @@ use contracts::auth::{
 };
 use contracts::users::Grants;
 use domain::UserId;
-use group::Tree;
+use group::{Counter, Index, Tree};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-/// Signing keys by id (`k4.pid.…`): the active one, possibly an announced one, and retired ones whose tokens may still
-/// be valid.
-pub(crate) const KEYS: Tree<String, Key> = Tree::new(32, "keys");
+group::trees!(
+    /// Signing keys by id (`k4.pid.…`): the active one, possibly an announced one, and retired ones whose tokens may still
+    /// be valid.
+    pub(crate) const KEYS: Tree<String, Key> = Tree::new(32, "keys");
 
-/// Clients by id. Revoked clients stay, so that their ids are never reused.
-pub(crate) const CLIENTS: Tree<String, Client> = Tree::new(33, "clients");
+    /// Clients by id. Revoked clients stay, so that their ids are never reused.
+    pub(crate) const CLIENTS: Tree<String, Client> = Tree::new(33, "clients");
 
-/// Authorization codes by hash, until the code and the first access token issued for it have expired.
-pub(crate) const CODES: Tree<[u8; 32], AuthorizationCode> = Tree::new(34, "authorization codes");
+    /// Authorization codes by hash, until the code and the first access token issued for it have expired.
+    pub(crate) const CODES: Tree<[u8; 32], AuthorizationCode> = Tree::new(34, "authorization codes");
 
-/// Active sessions (families of refresh tokens) by id.
-pub(crate) const SESSIONS: Tree<u128, Session> = Tree::new(35, "sessions");
+    /// Active sessions (families of refresh tokens) by id.
+    pub(crate) const SESSIONS: Tree<u128, Session> = Tree::new(35, "sessions");
 
-/// Refresh tokens of active sessions by hash, unused and used.
-pub(crate) const REFRESH_TOKENS: Tree<[u8; 32], RefreshToken> = Tree::new(36, "refresh tokens");
+    /// Sessions by user. Ids grow with time, so the first is the oldest.
+    pub(crate) const USER_SESSIONS: Index<(UserId, u128)> =
+        Index::new(37, "sessions of users", &SESSIONS.keys(|id, session| [(session.user, *id)]));
 
-/// Sessions by user. Ids grow with time, so the first is the oldest.
-pub(crate) const USER_SESSIONS: Tree<(UserId, u128), ()> = Tree::new(37, "sessions of users");
+    /// Refresh tokens of active sessions by hash, unused and used. Not an index, because each row records the uses of its token,
+    /// and the session has only the hashes.
+    pub(crate) const REFRESH_TOKENS: Tree<[u8; 32], RefreshToken> = Tree::new(36, "refresh tokens");
 
-/// The first valid epoch of a user. Users without any change have no entry.
-pub(crate) const EPOCHS: Tree<UserId, u32> = Tree::new(38, "epochs");
+    /// The first valid epoch of a user. Users without any change have no entry.
+    pub(crate) const EPOCHS: Tree<UserId, u32> = Tree::new(38, "epochs");
 
-/// Revocations by kind (see [`revoked`]) and id, for as long as an access token that they affect can be valid.
-pub(crate) const REVOKED: Tree<(u8, String), Revoked> = Tree::new(39, "revoked");
+    /// Revocations by kind (see [`revoked`]) and id, for as long as an access token that they affect can be valid.
+    pub(crate) const REVOKED: Tree<(u8, String), Revoked> = Tree::new(39, "revoked");
 
-/// Pending and decided device authorizations by the hash of the device code.
-pub(crate) const DEVICES: Tree<[u8; 32], DeviceAuthorization> = Tree::new(40, "device authorizations");
+    /// Pending and decided device authorizations by the hash of the device code.
+    pub(crate) const DEVICES: Tree<[u8; 32], DeviceAuthorization> = Tree::new(40, "device authorizations");
 
-/// Hashes of device codes by the keyed tag of the user code.
-pub(crate) const USER_CODES: Tree<String, [u8; 32]> = Tree::new(41, "user codes");
+    /// Hashes of device codes by the keyed tag of the user code, until the user has decided.
+    pub(crate) const USER_CODES: Index<String, [u8; 32]> = Index::new(
+        41,
+        "user codes",
+        &DEVICES.entries(|hash, device| {
+            (device.decision == Decision::Pending).then(|| (device.user_code_tag.clone(), *hash))
+        }),
+    );
 
-/// Device authorizations by client, to count them.
-pub(crate) const CLIENT_DEVICES: Tree<(String, [u8; 32]), ()> =
-    Tree::new(42, "device authorizations of clients");
+    /// The number of device authorizations of each client.
+    pub(crate) const CLIENT_DEVICES: Counter<String> = Index::counter(
+        42,
+        "device authorizations of clients",
+        &DEVICES.entries(|_, device| [(device.client_id.clone(), 1_u64)]),
+    );
 
-/// Under key 0: sessions started at or before this time cannot be refreshed.
-pub(crate) const SESSIONS_REVOKED_UNTIL: Tree<u8, Timestamp> = Tree::new(43, "sessions revoked until");
+    /// Under key 0: sessions started at or before this time cannot be refreshed.
+    pub(crate) const SESSIONS_REVOKED_UNTIL: Tree<u8, Timestamp> = Tree::new(43, "sessions revoked until");
 
-/// Counters of attempts by keyed hash, until nothing depends on them.
-pub(crate) const ATTEMPTS: Tree<u128, AttemptRow> = Tree::new(44, "attempts");
+    /// Counters of attempts by keyed hash, until nothing depends on them.
+    pub(crate) const ATTEMPTS: Tree<u128, AttemptRow> = Tree::new(44, "attempts");
 
-/// Under key 0: the number of rows in [`ATTEMPTS`].
-pub(crate) const ATTEMPT_ROWS: Tree<u8, u64> = Tree::new(45, "attempts, counted");
+    /// Under key 0: the number of rows in [`ATTEMPTS`].
+    pub(crate) const ATTEMPT_ROWS: Counter<u8> =
+        Index::counter(45, "attempts, counted", &ATTEMPTS.entries(|_, _| [(0_u8, 1_u64)]));
 
-/// The browser of each Booking UI session, shown to its user: `Firefox on Linux`. Without a row, it is unknown.
-pub(crate) const BROWSERS: Tree<u128, String> = Tree::new(46, "browsers");
+    /// The browser of each Booking UI session, shown to its user: `Firefox on Linux`. Without a row, it is unknown.
+    pub(crate) const BROWSERS: Tree<u128, String> = Tree::new(46, "browsers");
 
-/// Keys of ID tokens by id (the thumbprint of the JSON Web Key), as [`KEYS`].
-pub(crate) const ID_TOKEN_KEYS: Tree<String, Key> = Tree::new(47, "keys of ID tokens");
+    /// Keys of ID tokens by id (the thumbprint of the JSON Web Key), as [`KEYS`].
+    pub(crate) const ID_TOKEN_KEYS: Tree<String, Key> = Tree::new(47, "keys of ID tokens");
 
-/// The values of nodes, by name.
-pub(crate) const SEALED: Tree<String, contracts::auth::SealedValue> = Tree::new(48, "sealed values");
+    /// The values of nodes, by name.
+    pub(crate) const SEALED: Tree<String, contracts::auth::SealedValue> = Tree::new(48, "sealed values");
+);
 
 /// A signing key.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

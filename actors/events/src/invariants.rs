@@ -1,19 +1,17 @@
 //! The invariants, checked by tests, by `auberge check` and by the simulation of other services.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use contracts::events::{DeliveryStatus, EndpointStatus};
 use group::View;
 
-use crate::security_log;
-use crate::state::{AUDIENCES, DELIVERIES, DUE, ENDPOINTS, EVENTS, FEED, PENDING, READERS, ReaderState};
+use crate::state::{DELIVERIES, DUE, ENDPOINTS, EVENTS, FEED, PENDING, READERS, ReaderState};
 
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     let mut found = events_are_between_the_ends_of_the_feed(view);
-    found.extend(every_endpoint_has_a_position_and_its_audiences(view));
-    found.extend(pending_deliveries_are_listed(view));
+    found.extend(every_endpoint_has_a_position(view));
+    found.extend(only_the_first_pending_delivery_of_each_object_has_a_time(view));
     found.extend(endpoints_with_pending_deliveries_wait_for_a_timer_or_a_round(view));
-    found.extend(security_log::entries_are_indexed_and_counted(view));
     found
 }
 
@@ -24,54 +22,21 @@ fn events_are_between_the_ends_of_the_feed(view: &View<'_>) -> Vec<String> {
     stray.map(|(id, _)| format!("{id} is outside of the feed")).collect()
 }
 
-fn every_endpoint_has_a_position_and_its_audiences(view: &View<'_>) -> Vec<String> {
-    let listed: BTreeSet<_> = view.all(&AUDIENCES).map(|(key, ())| key).collect();
-    let rows: BTreeMap<_, _> = view.all(&ENDPOINTS).collect();
-    let expected: BTreeSet<_> = rows
-        .iter()
-        .flat_map(|(id, row)| row.viewer.audiences().into_iter().map(|audience| (audience, *id)))
-        .collect();
-    let mut found = Vec::new();
-    if listed != expected {
-        found.push("the endpoints by audience are not those that exist".to_owned());
-    }
-    let positions: BTreeSet<_> = view.all(&READERS).map(|(id, _)| id).collect();
-    if !positions.iter().eq(rows.keys()) {
-        found.push("the positions are not those of the endpoints that exist".to_owned());
-    }
-    found
+fn every_endpoint_has_a_position(view: &View<'_>) -> Option<String> {
+    let positions = view.all(&READERS).map(|(id, _)| id);
+    let endpoints = view.all(&ENDPOINTS).map(|(id, _)| id);
+    positions.ne(endpoints).then(|| "the positions are not those of the endpoints that exist".to_owned())
 }
 
-fn pending_deliveries_are_listed(view: &View<'_>) -> Vec<String> {
-    let mut pending = BTreeSet::new();
-    let mut due = BTreeSet::new();
-    let mut timed = BTreeSet::new();
-    for ((endpoint, event), row) in view.all(&DELIVERIES) {
-        if row.delivery.status == DeliveryStatus::Pending {
-            pending.insert((endpoint, row.object, event));
-        }
-        if let Some(at) = row.delivery.next_attempt_at {
-            due.insert((endpoint, at, event));
-            timed.insert((endpoint, row.object, event));
-        }
-    }
+fn only_the_first_pending_delivery_of_each_object_has_a_time(view: &View<'_>) -> Option<String> {
     let mut objects = BTreeSet::new();
-    let first: BTreeSet<_> = pending
-        .iter()
-        .copied()
-        .filter(|(endpoint, object, _)| objects.insert((*endpoint, *object)))
-        .collect();
-    let mut found = Vec::new();
-    if !view.all(&PENDING).map(|(key, ())| key).eq(pending) {
-        found.push("the list of pending deliveries is wrong".to_owned());
-    }
-    if !view.all(&DUE).map(|(key, ())| key).eq(due) {
-        found.push("the list of deliveries by time is wrong".to_owned());
-    }
-    if !first.iter().eq(&timed) {
-        found.push("not exactly the first pending delivery of each object has a time".to_owned());
-    }
-    found
+    // The deliveries to an endpoint are in the order of their events.
+    let is_wrong = view.all(&DELIVERIES).any(|((endpoint, _), row)| {
+        let is_first =
+            row.delivery.status == DeliveryStatus::Pending && objects.insert((endpoint, row.object));
+        is_first != row.delivery.next_attempt_at.is_some()
+    });
+    is_wrong.then(|| "not exactly the first pending delivery of each object has a time".to_owned())
 }
 
 /// Otherwise the deliveries would be forgotten.

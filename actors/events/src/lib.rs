@@ -70,7 +70,7 @@ impl Service for Events {
     type Timer = Timer;
     type Note = ();
 
-    const IS_FINISHED: Option<group::IsFinished> = Some(state::is_finished);
+    const TREES: &[&[group::Declaration]] = &[state::TREES];
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         apply::dispatch(turn, command)

@@ -2,24 +2,21 @@
 //!
 //! Anybody can cause failed sign-ins. Each kind therefore has its own limit, and repeated failures of an account share an entry.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use contracts::events::{
     ListSecurityEntries, RecordSecurityEntry, SecurityEntry, SecurityKind, SecurityPage,
 };
-use domain::{EventId, SecurityEntryId, UserId};
+use domain::{EventId, SecurityEntryId};
 use group::{Turn, View};
-use protocol::codec;
 
 use crate::state::{
     ENTRIES_BY_KIND, ENTRIES_BY_PARTY, ENTRY_COUNTS, LATEST_FAILURES, LATEST_SECURITY_ENTRY,
-    SECURITY_ENTRIES, limits,
+    SECURITY_ENTRIES, failure_key, limits, party_key,
 };
 use crate::{Events, Timer};
 
 pub(crate) fn record(turn: &mut Turn<'_, Events>, action: RecordSecurityEntry) {
-    let failures = failure_key(&action);
-    let latest = failures.and_then(|key| turn.get(&SECURITY_ENTRIES, &turn.get(&LATEST_FAILURES, &key)?));
+    let latest = failure_key(&action).and_then(|key| turn.scan(&LATEST_FAILURES, &key, 1).pop());
+    let latest = latest.and_then(|(_, id)| turn.get(&SECURITY_ENTRIES, &id));
     if let Some(mut entry) = latest
         && action.at.0.abs_diff(entry.action.at.0) / 1000 < limits::SHARED_FAILURE_SECS.unsigned_abs()
     {
@@ -31,24 +28,14 @@ pub(crate) fn record(turn: &mut Turn<'_, Events>, action: RecordSecurityEntry) {
         turn.schedule(turn.now().plus_secs(limits::SECURITY_ENTRY_SECS), Timer::RemoveOldSecurityEntries);
     }
     let kind = action.kind as u8;
-    if turn.get(&ENTRY_COUNTS, &kind).is_some_and(|count| count >= limits::SECURITY_ENTRIES_MAX)
+    if turn.get(&ENTRY_COUNTS, &kind).is_some_and(|count| count >= u64::from(limits::SECURITY_ENTRIES_MAX))
         && let Some(((_, oldest), ())) = turn.scan(&ENTRIES_BY_KIND, &(kind,), 1).pop()
-        && let Some(oldest) = turn.get(&SECURITY_ENTRIES, &oldest)
     {
-        remove(turn, &oldest);
+        turn.remove(&SECURITY_ENTRIES, &oldest);
     }
     let next = turn.get(&LATEST_SECURITY_ENTRY, &0).map_or(0, |latest| latest.0 + 1);
     let id = SecurityEntryId(next.max(EventId::first_at(turn.now()).0));
     turn.put(&LATEST_SECURITY_ENTRY, &0, &id);
-    turn.put(&ENTRIES_BY_KIND, &(kind, id), &());
-    let count = turn.get(&ENTRY_COUNTS, &kind).unwrap_or_default();
-    turn.put(&ENTRY_COUNTS, &kind, &(count + 1));
-    for party in parties(&action) {
-        turn.put(&ENTRIES_BY_PARTY, &(party, id), &());
-    }
-    if let Some(key) = failures {
-        turn.put(&LATEST_FAILURES, &key, &id);
-    }
     turn.put(&SECURITY_ENTRIES, &id, &SecurityEntry { id, action, count: 1 });
 }
 
@@ -56,9 +43,9 @@ pub(crate) fn record(turn: &mut Turn<'_, Events>, action: RecordSecurityEntry) {
 pub(crate) fn remove_old(turn: &mut Turn<'_, Events>) {
     let now = turn.now();
     let due_at = |id: SecurityEntryId| EventId(id.0).time().plus_secs(limits::SECURITY_ENTRY_SECS);
-    for (id, entry) in turn.first(&SECURITY_ENTRIES, limits::REMOVED_MAX) {
+    for (id, _) in turn.first(&SECURITY_ENTRIES, limits::REMOVED_MAX) {
         if due_at(id) <= now {
-            remove(turn, &entry);
+            turn.remove(&SECURITY_ENTRIES, &id);
         }
     }
     if let Some((oldest, _)) = turn.first(&SECURITY_ENTRIES, 1).pop() {
@@ -83,26 +70,6 @@ pub(crate) fn list(view: &View<'_>, request: &ListSecurityEntries) -> SecurityPa
         page(view, request, view.scan_after(&ENTRIES_BY_KIND, &prefix, &start, true).map(|((_, id), ())| id))
     } else {
         page(view, request, view.scan_after(&SECURITY_ENTRIES, &(), &before, true).map(|(id, _)| id))
-    }
-}
-
-pub(crate) fn entries_are_indexed_and_counted(view: &View<'_>) -> Vec<String> {
-    let mut by_kind = BTreeSet::new();
-    let mut by_party = BTreeSet::new();
-    let mut counts = BTreeMap::new();
-    for (id, SecurityEntry { action, .. }) in view.all(&SECURITY_ENTRIES) {
-        by_kind.insert((action.kind as u8, id));
-        by_party.extend(parties(&action).map(|party| (party, id)));
-        *counts.entry(action.kind as u8).or_insert(0) += 1;
-    }
-    let is_right = view.all(&ENTRIES_BY_KIND).map(|(key, ())| key).eq(by_kind)
-        && view.all(&ENTRIES_BY_PARTY).map(|(key, ())| key).eq(by_party)
-        && view.all(&ENTRY_COUNTS).eq(counts)
-        && view.all(&LATEST_FAILURES).all(|(_, id)| view.has(&SECURITY_ENTRIES, &id));
-    if is_right {
-        Vec::new()
-    } else {
-        vec!["the indexes of the security log do not match its entries".to_owned()]
     }
 }
 
@@ -132,45 +99,11 @@ fn page(
     SecurityPage { entries, next: None }
 }
 
-fn remove(turn: &mut Turn<'_, Events>, entry: &SecurityEntry) {
-    let id = entry.id;
-    let kind = entry.action.kind as u8;
-    turn.remove(&SECURITY_ENTRIES, &id);
-    turn.remove(&ENTRIES_BY_KIND, &(kind, id));
-    match turn.get(&ENTRY_COUNTS, &kind) {
-        Some(count @ 2..) => turn.put(&ENTRY_COUNTS, &kind, &(count - 1)),
-        Some(_) | None => turn.remove(&ENTRY_COUNTS, &kind),
-    }
-    for party in parties(&entry.action) {
-        turn.remove(&ENTRIES_BY_PARTY, &(party, id));
-    }
-    if let Some(key) = failure_key(&entry.action)
-        && turn.get(&LATEST_FAILURES, &key) == Some(id)
-    {
-        turn.remove(&LATEST_FAILURES, &key);
-    }
-}
-
-/// The key in [`LATEST_FAILURES`], if the action is a failure.
-fn failure_key(action: &RecordSecurityEntry) -> Option<(u8, UserId)> {
-    let is_failure = matches!(action.kind, SecurityKind::SignInFailed | SecurityKind::SecondFactorFailed);
-    is_failure.then(|| (action.kind as u8, action.user.unwrap_or(UserId(0))))
-}
-
-/// The keys in [`ENTRIES_BY_PARTY`].
-fn parties(action: &RecordSecurityEntry) -> impl Iterator<Item = u128> {
-    let user = action.user.map(|user| party_key(&user.to_string()));
-    action.actor.as_deref().map(party_key).into_iter().chain(user)
-}
-
-fn party_key(id: &str) -> u128 {
-    codec::hash128(&[b"party", id.as_bytes()])
-}
-
 #[cfg(test)]
 mod tests {
     use contracts::events::SecurityFilter;
     use contracts::scope;
+    use domain::UserId;
     use group::testing::Bench;
     use protocol::Principal;
 

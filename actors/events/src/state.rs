@@ -1,52 +1,99 @@
 //! The trees of the store: key, value and meaning.
 
-use contracts::events::{Delivery, Endpoint, Event, SecurityEntry, Viewer};
+use contracts::events::{
+    Delivery, DeliveryStatus, Endpoint, Event, RecordSecurityEntry, SecurityEntry, SecurityKind, Viewer,
+};
 use domain::{EndpointId, EventId, SecurityEntryId, UserId};
-use group::Tree;
-use protocol::Timestamp;
+use group::{Counter, Index, Tree};
+use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
-/// The events of the last 30 days.
-pub(crate) const EVENTS: Tree<EventId, Event> = Tree::new(32, "events");
+group::trees!(
+    /// The events of the last 30 days.
+    pub(crate) const EVENTS: Tree<EventId, Event> = Tree::new(32, "events").finished();
+    /// Under key 0: where the feed begins and ends.
+    pub(crate) const FEED: Tree<u8, Feed> = Tree::new(33, "feed");
+    pub(crate) const ENDPOINTS: Tree<EndpointId, EndpointRow> = Tree::new(34, "webhook endpoints");
+    /// Finds the endpoints that may get an event, by [`Viewer::audiences`].
+    pub(crate) const AUDIENCES: Index<(u64, EndpointId)> = Index::new(
+        35,
+        "endpoints by audience",
+        &ENDPOINTS.keys(|id, row| {
+            row.viewer.audiences().into_iter().map(|audience| (audience, *id)).collect::<Vec<_>>()
+        }),
+    );
+    /// How far each endpoint is.
+    pub(crate) const READERS: Tree<EndpointId, Reader> = Tree::new(36, "positions of endpoints");
+    /// The deliveries to each endpoint, until their events are removed.
+    pub(crate) const DELIVERIES: Tree<(EndpointId, EventId), DeliveryRow> =
+        Tree::new(37, "deliveries").finished();
+    /// All pending deliveries: endpoint, key of the object, event. Of each object, only the first is attempted.
+    pub(crate) const PENDING: Index<(EndpointId, u128, EventId)> = Index::new(
+        38,
+        "pending deliveries",
+        &DELIVERIES.keys(|(endpoint, event), row| {
+            (row.delivery.status == DeliveryStatus::Pending).then_some((*endpoint, row.object, *event))
+        }),
+    );
+    /// The pending deliveries with a time for the next attempt: the first of each object.
+    pub(crate) const DUE: Index<(EndpointId, Timestamp, EventId)> = Index::new(
+        39,
+        "deliveries by time",
+        &DELIVERIES
+            .keys(|(endpoint, event), row| row.delivery.next_attempt_at.map(|at| (*endpoint, at, *event))),
+    );
+    /// The security log.
+    pub(crate) const SECURITY_ENTRIES: Tree<SecurityEntryId, SecurityEntry> =
+        Tree::new(48, "security entries").finished();
+    /// Entries by the position of their kind.
+    pub(crate) const ENTRIES_BY_KIND: Index<(u8, SecurityEntryId)> = Index::new(
+        50,
+        "security entries by kind",
+        &SECURITY_ENTRIES.keys(|id, entry| [(entry.action.kind as u8, *id)]),
+    )
+    .finished();
+    /// The number of entries of each kind that has any.
+    pub(crate) const ENTRY_COUNTS: Counter<u8> = Index::counter(
+        51,
+        "security entries, counted",
+        &SECURITY_ENTRIES.entries(|_, entry| [(entry.action.kind as u8, 1_u64)]),
+    );
+    /// Entries by the hash of their actor's id, and by the hash of their account's id.
+    pub(crate) const ENTRIES_BY_PARTY: Index<(u128, SecurityEntryId)> = Index::new(
+        52,
+        "security entries by party",
+        &SECURITY_ENTRIES
+            .keys(|id, entry| parties(&entry.action).map(|party| (party, *id)).collect::<Vec<_>>()),
+    )
+    .finished();
+    /// The entries about failures, by [`failure_key`]. The id in the key is inverted, so that the latest entry comes first.
+    pub(crate) const LATEST_FAILURES: Index<(u8, UserId, u128), SecurityEntryId> = Index::new(
+        53,
+        "latest failures",
+        &SECURITY_ENTRIES
+            .entries(|id, entry| failure_key(&entry.action).map(|(kind, user)| ((kind, user, !id.0), *id))),
+    );
+    /// Under key 0: the id of the latest entry of the security log. Not an index, because it stays when that entry is removed.
+    pub(crate) const LATEST_SECURITY_ENTRY: Tree<u8, SecurityEntryId> =
+        Tree::new(49, "latest security entry");
+);
 
-/// Under key 0: where the feed begins and ends.
-pub(crate) const FEED: Tree<u8, Feed> = Tree::new(33, "feed");
+/// The kind and the account, if the action is a failure. Addresses without an account share the id 0.
+pub(crate) fn failure_key(action: &RecordSecurityEntry) -> Option<(u8, UserId)> {
+    let is_failure = matches!(action.kind, SecurityKind::SignInFailed | SecurityKind::SecondFactorFailed);
+    is_failure.then(|| (action.kind as u8, action.user.unwrap_or(UserId(0))))
+}
 
-pub(crate) const ENDPOINTS: Tree<EndpointId, EndpointRow> = Tree::new(34, "webhook endpoints");
+/// The hashes in [`ENTRIES_BY_PARTY`].
+fn parties(action: &RecordSecurityEntry) -> impl Iterator<Item = u128> {
+    let user = action.user.map(|user| party_key(&user.to_string()));
+    action.actor.as_deref().map(party_key).into_iter().chain(user)
+}
 
-/// Finds the endpoints that may get an event, by [`Viewer::audiences`].
-pub(crate) const AUDIENCES: Tree<(u64, EndpointId), ()> = Tree::new(35, "endpoints by audience");
-
-/// How far each endpoint is.
-pub(crate) const READERS: Tree<EndpointId, Reader> = Tree::new(36, "positions of endpoints");
-
-/// The deliveries to each endpoint, until their events are removed.
-pub(crate) const DELIVERIES: Tree<(EndpointId, EventId), DeliveryRow> = Tree::new(37, "deliveries");
-
-/// All pending deliveries: endpoint, key of the object, event. Of each object, only the first is attempted.
-pub(crate) const PENDING: Tree<(EndpointId, u128, EventId), ()> = Tree::new(38, "pending deliveries");
-
-/// The pending deliveries with a time for the next attempt: the first of each object.
-pub(crate) const DUE: Tree<(EndpointId, Timestamp, EventId), ()> = Tree::new(39, "deliveries by time");
-
-/// The security log.
-pub(crate) const SECURITY_ENTRIES: Tree<SecurityEntryId, SecurityEntry> = Tree::new(48, "security entries");
-
-/// Under key 0: the id of the latest entry of the security log.
-pub(crate) const LATEST_SECURITY_ENTRY: Tree<u8, SecurityEntryId> = Tree::new(49, "latest security entry");
-
-/// Entries by the position of their kind.
-pub(crate) const ENTRIES_BY_KIND: Tree<(u8, SecurityEntryId), ()> = Tree::new(50, "security entries by kind");
-
-/// The number of entries of each kind that has any.
-pub(crate) const ENTRY_COUNTS: Tree<u8, u32> = Tree::new(51, "security entries, counted");
-
-/// Entries by the hash of their actor's id, and by the hash of their account's id.
-pub(crate) const ENTRIES_BY_PARTY: Tree<(u128, SecurityEntryId), ()> =
-    Tree::new(52, "security entries by party");
-
-/// The latest entry about failures, by kind and account. Addresses without an account share the id 0.
-pub(crate) const LATEST_FAILURES: Tree<(u8, UserId), SecurityEntryId> = Tree::new(53, "latest failures");
+/// The hash of an actor's or an account's id.
+pub(crate) fn party_key(id: &str) -> u128 {
+    codec::hash128(&[b"party", id.as_bytes()])
+}
 
 /// See [`FEED`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -152,13 +199,4 @@ pub mod limits {
     pub const SECURITY_ENTRIES_MAX: u32 = if cfg!(test) { 20 } else { 100_000 };
     /// For how long further failed sign-ins of an account are counted in the entry of the first, in seconds.
     pub const SHARED_FAILURE_SECS: i64 = 600;
-}
-
-/// Events and the entries of the security log are only ever removed.
-pub(crate) fn is_finished(key: &[u8], _value: &[u8]) -> bool {
-    EVENTS.contains(key)
-        || DELIVERIES.contains(key)
-        || SECURITY_ENTRIES.contains(key)
-        || ENTRIES_BY_KIND.contains(key)
-        || ENTRIES_BY_PARTY.contains(key)
 }

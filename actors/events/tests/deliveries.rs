@@ -277,6 +277,20 @@ fn a_later_event_waits_for_an_earlier_one_that_is_requested_again() {
 }
 
 #[test]
+fn a_requested_event_waits_for_an_earlier_one_that_fails_meanwhile() {
+    let bench = Bench::new(Events);
+    let endpoint = create(&bench, &[]).id;
+    let changes = [EventType::ReservationCreated, EventType::ReservationConfirmed];
+    publish(&bench, changes.map(|kind| reservation(kind, 1)).to_vec());
+    let events = feed(&bench);
+    // The round with the first event is in progress.
+    bench.call(&partner(), Redeliver { endpoint, event: events[1].id }).unwrap();
+    report(&bench, endpoint, &[(&events[0], FAILED)]);
+    let times: Vec<_> = deliveries(&bench, endpoint).iter().map(|one| one.next_attempt_at).collect();
+    assert_eq!(times, [None, Some(bench.now().plus_secs(limits::RETRY_SECS))], "the newest is listed first");
+}
+
+#[test]
 fn deliveries_are_removed_with_their_events_and_their_endpoint() {
     let bench = Bench::new(Events);
     let endpoint = create(&bench, &[]).id;

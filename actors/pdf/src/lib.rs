@@ -44,6 +44,8 @@ impl Service for Pdf {
     type Timer = ();
     type Note = ();
 
+    const TREES: &[&[group::Declaration]] = &[state::TREES];
+
     fn version() -> u32 {
         if is_next_version() { 2 } else { 1 }
     }

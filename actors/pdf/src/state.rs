@@ -7,12 +7,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::builtin;
 
-/// Template name → version and time of the last change. A row with the name of a built-in template overrides it.
-pub(crate) const TEMPLATES: Tree<String, Kept> = Tree::new(32, "templates");
-/// Template name → source; one row for each row of [`TEMPLATES`].
-pub(crate) const SOURCES: Tree<String, String> = Tree::new(33, "sources");
-/// `0` → the last version number of any template.
-pub(crate) const LAST_VERSION: Tree<u8, u64> = Tree::new(34, "last_version");
+group::trees!(
+    /// Template name → version and time of the last change. A row with the name of a built-in template overrides it.
+    pub(crate) const TEMPLATES: Tree<String, Kept> = Tree::new(32, "templates");
+    /// Template name → source; one row for each row of [`TEMPLATES`].
+    pub(crate) const SOURCES: Tree<String, String> = Tree::new(33, "sources");
+    /// `0` → the last version number of any template.
+    pub(crate) const LAST_VERSION: Tree<u8, u64> = Tree::new(34, "last_version");
+);
 
 /// A stored template without its source.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,14 +1,10 @@
 //! The invariants of search.
 
-use std::collections::BTreeMap;
-
-use contracts::search::ReviewStatus;
 use domain::HotelId;
 use group::View;
 
 use crate::index::{Index, IndexedHotel};
 use crate::places::{CityKey, Listing};
-use crate::reviews::{PENDING, PUBLISHED, RATINGS, REVIEWS, StoredReview};
 use crate::state::{AS_OF, HOTELS, NIGHTS, PHOTO_FILES, PHOTOS};
 use gazetteer::Cities;
 
@@ -24,7 +20,6 @@ pub(crate) fn violations(view: &View<'_>, is_known: impl Fn(HotelId) -> bool) ->
     let mut violations: Vec<String> =
         missing.map(|id| format!("{id} is in the store and not in the index")).collect();
     violations.extend(nights_are_stored_once_and_in_order(view));
-    violations.extend(ratings_are_those_of_published_reviews(view));
     violations.extend(each_photo_has_its_files(view));
     violations
 }
@@ -100,33 +95,6 @@ fn every_active_hotel_is_in_each_order_of_its_city_once(index: &Index, keys: &[C
             (Some(hotels), Some(city)) => violations.extend(city.violations(hotels)),
             (None, _) | (_, None) => violations.push(format!("city {key:?} has orders and no hotels")),
         }
-    }
-    violations
-}
-
-/// Each published review, and no other, is in the list of its hotel and counts for its rating.
-fn ratings_are_those_of_published_reviews(view: &View<'_>) -> Vec<String> {
-    let mut expected: BTreeMap<HotelId, (u32, u64)> = BTreeMap::new();
-    let mut violations = Vec::new();
-    for (id, row) in view.all(&REVIEWS) {
-        let review = StoredReview::from(row);
-        let is_published = review.status == ReviewStatus::Published;
-        if is_published {
-            let ratings = expected.entry(review.hotel).or_default();
-            *ratings = (ratings.0 + 1, ratings.1 + u64::from(review.content.rating));
-        }
-        let key = (review.hotel, review.written_at, id);
-        let is_pending = review.status == ReviewStatus::Pending;
-        if view.has(&PUBLISHED, &key) != is_published
-            || view.has(&PENDING, &(review.written_at, id)) != is_pending
-        {
-            violations.push(format!("{id} is in a list that does not match its status"));
-        }
-    }
-    let stored = view.all(&RATINGS).filter(|(_, ratings)| ratings.count > 0);
-    let stored: BTreeMap<_, _> = stored.map(|(id, ratings)| (id, (ratings.count, ratings.sum))).collect();
-    if stored != expected {
-        violations.push("the ratings of hotels are not those of their published reviews".into());
     }
     violations
 }

@@ -89,9 +89,7 @@ impl Service for Search {
     type Timer = Timer;
     type Note = Note;
 
-    const IS_FINISHED: Option<group::IsFinished> = Some(|key, _| {
-        state::PHOTO_FILES.contains(key) || reviews::REVIEWS.contains(key) || reviews::PUBLISHED.contains(key)
-    });
+    const TREES: &[&[group::Declaration]] = &[state::TREES, reviews::TREES];
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         apply::apply(turn, command)

@@ -2,20 +2,43 @@
 
 use contracts::search::{RATED_FROM, Review, ReviewAnswer, ReviewStatus, ReviewText};
 use domain::{Date, Hotel, HotelId, ReservationId, ReviewId};
-use group::Tree;
+use group::{Counter, Index, Tree};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-pub(crate) const REVIEWS: Tree<ReviewId, ReviewRow> = Tree::new(40, "reviews");
-
-/// The reviews that wait for an operator's decision, by the time at which they were written.
-pub(crate) const PENDING: Tree<(Timestamp, ReviewId), ()> = Tree::new(41, "pending reviews");
-
-/// The published reviews of a hotel, by the time at which they were written.
-pub(crate) const PUBLISHED: Tree<(HotelId, Timestamp, ReviewId), ()> = Tree::new(42, "published reviews");
-
-/// The sum of a hotel's published reviews. Absent until the first one is published.
-pub(crate) const RATINGS: Tree<HotelId, Ratings> = Tree::new(43, "ratings");
+group::trees!(
+    pub(crate) const REVIEWS: Tree<ReviewId, ReviewRow> = Tree::new(40, "reviews").finished();
+    /// The reviews that wait for an operator's decision, by the time at which they were written.
+    pub(crate) const PENDING: Index<(Timestamp, ReviewId)> = Index::new(
+        41,
+        "pending reviews",
+        &REVIEWS.keys(|id, ReviewRow::V1(review)| {
+            (review.status == ReviewStatus::Pending).then_some((review.written_at, *id))
+        }),
+    );
+    /// The published reviews of a hotel, by the time at which they were written.
+    pub(crate) const PUBLISHED: Index<(HotelId, Timestamp, ReviewId)> = Index::new(
+        42,
+        "published reviews",
+        &REVIEWS.keys(|id, row| row.published().map(|review| (review.hotel, review.written_at, *id))),
+    )
+    .finished();
+    /// The number of a hotel's published reviews.
+    pub(crate) const PUBLISHED_COUNTS: Counter<HotelId> = Index::counter(
+        44,
+        "published reviews, counted",
+        &REVIEWS.entries(|_, row| row.published().map(|review| (review.hotel, 1_u64))),
+    );
+    /// The sum of the ratings in a hotel's published reviews.
+    const RATING_SUMS: Counter<HotelId> = Index::counter(
+        45,
+        "sums of ratings",
+        &REVIEWS
+            .entries(|_, row| row.published().map(|review| (review.hotel, u64::from(review.content.rating)))),
+    );
+    /// When a review of a hotel was last published or taken back. Not an index, because the time stays when the review is erased.
+    pub(crate) const RATING_CHANGES: Tree<HotelId, Timestamp> = Tree::new(43, "changes of ratings");
+);
 
 /// A review as it is stored. A new form is a new variant at the end.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,6 +55,13 @@ pub(crate) struct StoredReview {
     pub written_at: Timestamp,
     pub status: ReviewStatus,
     pub answer: Option<ReviewAnswer>,
+}
+
+impl ReviewRow {
+    fn published(&self) -> Option<&StoredReview> {
+        let Self::V1(review) = self;
+        (review.status == ReviewStatus::Published).then_some(&**review)
+    }
 }
 
 impl From<StoredReview> for ReviewRow {
@@ -63,28 +93,17 @@ impl StoredReview {
     }
 }
 
-/// See [`RATINGS`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub(crate) struct Ratings {
-    pub count: u32,
-    /// The sum of all ratings, each from 1 to 10.
-    pub sum: u64,
-    /// When a review was last published or taken back.
-    pub changed_at: Timestamp,
+/// The mean of `count` ratings from 1 to 10 in tenths, rounded half up. `None` if there are too few.
+fn mean_tenths(count: u64, sum: u64) -> Option<u8> {
+    (count >= u64::from(RATED_FROM)).then(|| ((sum * 20 + count) / (2 * count)) as u8)
 }
 
-impl Ratings {
-    /// The mean in tenths, rounded half up. `None` if there are too few reviews.
-    pub fn tenths(self) -> Option<u8> {
-        let count = u64::from(self.count);
-        (self.count >= RATED_FROM).then(|| ((self.sum * 20 + count) / (2 * count)) as u8)
-    }
-}
-
-/// The profile of a hotel with the rating that is shown: that of its guests, as soon as there are enough reviews.
-pub(crate) fn rated(profile: Hotel, ratings: Option<Ratings>) -> Hotel {
-    let rating_tenths = ratings.and_then(Ratings::tenths).unwrap_or(profile.rating_tenths);
-    Hotel { rating_tenths, ..profile }
+/// The profile of a hotel with the rating that is shown: that of its guests, as soon as there are enough reviews. `read` returns the
+/// hotel's value in a counter.
+pub(crate) fn rated(profile: Hotel, read: impl Fn(&Counter<HotelId>) -> Option<u64>) -> Hotel {
+    let mean =
+        read(&PUBLISHED_COUNTS).and_then(|count| mean_tenths(count, read(&RATING_SUMS).unwrap_or_default()));
+    Hotel { rating_tenths: mean.unwrap_or(profile.rating_tenths), ..profile }
 }
 
 #[cfg(test)]
@@ -101,8 +120,7 @@ mod tests {
             (3, 26, Some(87)),
             (4, 33, Some(83)),
         ] {
-            let ratings = Ratings { count, sum, ..Ratings::default() };
-            assert_eq!(ratings.tenths(), expected, "{sum} of {count}");
+            assert_eq!(mean_tenths(count, sum), expected, "{sum} of {count}");
         }
     }
 }

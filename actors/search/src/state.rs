@@ -19,14 +19,15 @@ use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-pub(crate) const HOTELS: Tree<HotelId, StoredHotel> = Tree::new(32, "hotels");
-/// Several nights in one row, because the nights of a stay change together.
-pub(crate) const NIGHTS: Tree<(HotelId, RoomTypeId, i32), Vec<StoredNight>> = Tree::new(33, "nights");
-pub(crate) const AS_OF: Tree<u8, Timestamp> = Tree::new(34, "as of");
-
-pub(crate) const PHOTOS: Tree<HotelId, Vec<Photo>> = Tree::new(35, "photos");
-/// Apart from [`PHOTOS`], so that lists are read and changed without the files.
-pub(crate) const PHOTO_FILES: Tree<(PhotoId, u16), Vec<u8>> = Tree::new(36, "photo files");
+group::trees!(
+    pub(crate) const HOTELS: Tree<HotelId, StoredHotel> = Tree::new(32, "hotels");
+    /// Several nights in one row, because the nights of a stay change together.
+    pub(crate) const NIGHTS: Tree<(HotelId, RoomTypeId, i32), Vec<StoredNight>> = Tree::new(33, "nights");
+    pub(crate) const AS_OF: Tree<u8, Timestamp> = Tree::new(34, "as of");
+    pub(crate) const PHOTOS: Tree<HotelId, Vec<Photo>> = Tree::new(35, "photos");
+    /// Apart from [`PHOTOS`], so that lists are read and changed without the files.
+    pub(crate) const PHOTO_FILES: Tree<(PhotoId, u16), Vec<u8>> = Tree::new(36, "photo files").finished();
+);
 
 /// The number of days in a row of [`NIGHTS`].
 pub(crate) const DAYS_PER_ROW: i32 = 32;

@@ -7,7 +7,7 @@ use protocol::Principal;
 use serde::{Deserialize, Serialize};
 
 use crate::state::{OPENED, OPENED_MAX, Opened, REMEMBERED_SECS, is_guest};
-use crate::{apply, query};
+use crate::{apply, query, state};
 
 /// The `ui` service.
 #[derive(Debug, Clone, Copy, Default)]
@@ -32,10 +32,10 @@ impl Service for Ui {
     type Timer = ForgetBooking;
     type Note = ();
 
+    const TREES: &[&[group::Declaration]] = &[state::TREES];
+
     fn distribution() -> Option<Distribution> {
-        let distribution =
-            Distribution::new::<Self>(|timer| slot_of(&timer.guest), |effect: &Effect| match *effect {});
-        Some(distribution.by_slot(OPENED, |(guest, _)| slot_of(guest)))
+        Some(Distribution::new::<Self>(|timer| slot_of(&timer.guest), |effect: &Effect| match *effect {}))
     }
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {

@@ -4,13 +4,17 @@
 //! |---|---|---|---|
 //! | `opened` | guest session, reservation | [`Opened`] | the session has opened the booking with its secret link |
 
+use contracts::ui::slot_of;
 use domain::ReservationId;
 use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-/// The bookings that guest sessions have opened.
-pub(crate) const OPENED: Tree<(String, ReservationId), Opened> = Tree::new(32, "opened");
+group::trees!(
+    /// The bookings that guest sessions have opened.
+    pub(crate) const OPENED: Tree<(String, ReservationId), Opened> =
+        Tree::new(32, "opened").by_slot(|(guest, _)| slot_of(guest));
+);
 
 /// How a guest session last opened a booking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

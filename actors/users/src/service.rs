@@ -3,13 +3,13 @@
 use contracts::users::{Answer, Command, Query, Refusal, Reply};
 use contracts::{scope, staff_may};
 use domain::UserId;
-use group::{Cost, Service, Turn, View};
+use group::{Cost, Declaration, Service, Turn, View};
 use protocol::{Principal, Timestamp};
 use serde::{Deserialize, Serialize};
 use token::MacKey;
 
-use crate::state::ERASURES;
-use crate::{apply, invariants, privacy, query, staff};
+use crate::state::{ERASURES, HAD_ADMINISTRATOR};
+use crate::{apply, invariants, privacy, query, staff, state};
 
 /// The service.
 #[derive(Debug, Clone)]
@@ -130,6 +130,8 @@ impl Service for Users {
     type Timer = Timer;
     type Note = ();
 
+    const TREES: &[&[Declaration]] = &[state::TREES];
+
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         match command {
             Command::Register(request) => apply::register(turn, request).map(Reply::from),
@@ -224,7 +226,7 @@ impl Service for Users {
             Query::FindUser(request) => Ok(query::find_user(view, &request.email).into()),
             Query::HasVerifiedAddress(request) => query::own_account(view, caller)
                 .map(|account| (account.verified && request.address.matches(&account.email)).into()),
-            Query::HasHadAdministrator(_) => Ok(view.has(&crate::state::HAD_ADMINISTRATOR, &0).into()),
+            Query::HasHadAdministrator(_) => Ok(view.has(&HAD_ADMINISTRATOR, &0).into()),
             Query::GetUserInfo(_) => query::user_info(view, caller).map(Answer::from),
             Query::GetSecondFactor(request) => Ok(query::second_factor(view, request.user).into()),
             Query::GetPasskey(request) => Ok(query::passkey(view, &request).into()),

@@ -1,43 +1,50 @@
-//! Stored trees.
-//!
-//! | tree | key | value |
-//! |---|---|---|
-//! | accounts | user | [`AccountRecord`] |
-//! | addresses | email address in lower case | user |
-//! | passkeys | hash of the passkey's id | [`PasskeyRecord`] |
-//! | passkeys of users | user and hash | nothing |
-//! | invitations | email address in lower case and hotel | [`Invitation`] |
-//! | erasures | id that grows with time | [`Erasure`] |
-//! | pending addresses | hash of a requested new address, and user | nothing |
-//! | staff | hotel and user | nothing |
+//! Stored trees and their indexes.
 
 use contracts::privacy::{AddressHash, Retention};
 use contracts::users::{Account, Erasure, Invitation, Passkey, Refusal, Roles};
 use domain::{HotelId, UserId};
-use group::Tree;
+use group::{Index, Tree};
 use protocol::{Principal, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
-/// Accounts by user, including closed ones.
-pub(crate) const ACCOUNTS: Tree<UserId, AccountRecord> = Tree::new(32, "accounts");
-/// Users by email address, for open accounts.
-pub(crate) const ADDRESSES: Tree<String, UserId> = Tree::new(33, "addresses");
+group::trees!(
+    /// Accounts by user, including closed ones.
+    pub(crate) const ACCOUNTS: Tree<UserId, AccountRecord> = Tree::new(32, "accounts");
+    /// Open accounts by [`address_key`].
+    pub(crate) const ADDRESSES: Index<String, UserId> = Index::new(
+        33,
+        "addresses",
+        &ACCOUNTS.entries(|user, account| (!account.closed).then(|| (address_key(&account.email), *user))),
+    );
+    /// Accounts by the [`AddressHash`] of the address that is to replace theirs.
+    pub(crate) const PENDING_ADDRESSES: Index<(u128, UserId)> = Index::new(
+        38,
+        "pending addresses",
+        &ACCOUNTS.keys(|user, account| account.pending_address().map(|address| (address.0, *user))),
+    );
+    /// The accounts that have a role at a hotel.
+    pub(crate) const STAFF: Index<(HotelId, UserId)> = Index::new(
+        40,
+        "staff",
+        &ACCOUNTS.keys(|user, account| {
+            account.roles.hotels.keys().map(|hotel| (*hotel, *user)).collect::<Vec<_>>()
+        }),
+    );
 
-/// Passkeys by [`passkey_key`].
-pub(crate) const PASSKEYS: Tree<u128, PasskeyRecord> = Tree::new(34, "passkeys");
-/// Passkeys by user.
-pub(crate) const USER_PASSKEYS: Tree<(UserId, u128), ()> = Tree::new(35, "passkeys of users");
+    /// Passkeys by [`passkey_key`].
+    pub(crate) const PASSKEYS: Tree<u128, PasskeyRecord> = Tree::new(34, "passkeys");
+    /// Passkeys by user.
+    pub(crate) const USER_PASSKEYS: Index<(UserId, u128)> =
+        Index::new(35, "passkeys of users", &PASSKEYS.keys(|id, record| [(record.passkey.user, *id)]));
 
-/// Invitations to the staff of hotels, by [`address_key`] and hotel.
-pub(crate) const INVITATIONS: Tree<(String, HotelId), Invitation> = Tree::new(36, "invitations");
-/// Recent erasures, by an id that grows with time.
-pub(crate) const ERASURES: Tree<u128, Erasure> = Tree::new(37, "erasures");
-/// Accounts by the [`AddressHash`] of the address that is to replace theirs.
-pub(crate) const PENDING_ADDRESSES: Tree<(u128, UserId), ()> = Tree::new(38, "pending addresses");
-/// Under key 0, once an account has been an administrator: the set-up link is then void for ever.
-pub(crate) const HAD_ADMINISTRATOR: Tree<u8, ()> = Tree::new(39, "had an administrator");
-/// The accounts that have a role at a hotel.
-pub(crate) const STAFF: Tree<(HotelId, UserId), ()> = Tree::new(40, "staff");
+    /// Invitations to the staff of hotels, by [`address_key`] and hotel.
+    pub(crate) const INVITATIONS: Tree<(String, HotelId), Invitation> = Tree::new(36, "invitations");
+    /// Recent erasures, by an id that grows with time.
+    pub(crate) const ERASURES: Tree<u128, Erasure> = Tree::new(37, "erasures");
+    /// Under key 0, once an account has been an administrator: the set-up link is then void for ever. Not an index, because
+    /// the row stays after the last administrator has lost the role.
+    pub(crate) const HAD_ADMINISTRATOR: Tree<u8, ()> = Tree::new(39, "had an administrator");
+);
 
 /// The key of a passkey: ids have different lengths.
 pub(crate) fn passkey_key(credential: &[u8]) -> u128 {

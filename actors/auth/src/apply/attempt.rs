@@ -26,7 +26,7 @@ pub(crate) fn succeeded(turn: &mut Turn<'_, Auth>, request: &AttemptSucceeded) -
 pub(crate) fn forget(turn: &mut Turn<'_, Auth>, key: u128) {
     let Some(row) = turn.get(&ATTEMPTS, &key) else { return };
     if row.expires_at <= turn.now() {
-        remove(turn, key);
+        turn.remove(&ATTEMPTS, &key);
     } else {
         turn.schedule(row.expires_at, Timer::ForgetAttempt(key));
     }
@@ -36,21 +36,14 @@ fn store(turn: &mut Turn<'_, Auth>, rows: Vec<(u128, AttemptRow)>) {
     for (key, row) in rows {
         if !turn.has(&ATTEMPTS, &key) {
             let rows = turn.get(&ATTEMPT_ROWS, &0).unwrap_or_default();
-            turn.put(&ATTEMPT_ROWS, &0, &(rows + 1));
             // Keys are hashes, so the first one is any. Its timer finds no row.
             if rows >= ATTEMPT_ROWS_MAX
                 && let Some((any, _)) = turn.first(&ATTEMPTS, 1).first()
             {
-                remove(turn, *any);
+                turn.remove(&ATTEMPTS, any);
             }
             turn.schedule(row.expires_at, Timer::ForgetAttempt(key));
         }
         turn.put(&ATTEMPTS, &key, &row);
     }
-}
-
-fn remove(turn: &mut Turn<'_, Auth>, key: u128) {
-    turn.remove(&ATTEMPTS, &key);
-    let rows = turn.get(&ATTEMPT_ROWS, &0).unwrap_or_default();
-    turn.put(&ATTEMPT_ROWS, &0, &rows.saturating_sub(1));
 }

@@ -30,23 +30,21 @@ pub(crate) fn start(
         return Err(Refusal::InvalidGrant(InvalidGrant::CodeNotNew));
     }
     let client_id = authentication.client_id;
-    if turn.scan(&CLIENT_DEVICES, &client_id, DEVICES_MAX).len() == DEVICES_MAX {
+    if turn.get(&CLIENT_DEVICES, &client_id).unwrap_or_default() >= DEVICES_MAX {
         return Err(Refusal::InvalidGrant(InvalidGrant::TooManyDevices));
     }
     // No writes above this line, no refusals below it.
     let expires_at = turn.now().plus_secs(DEVICE_SECS);
     let device = DeviceAuthorization {
-        client_id: client_id.clone(),
+        client_id,
         scopes,
-        user_code_tag: user_code_tag.clone(),
+        user_code_tag,
         expires_at,
         interval_secs: DEVICE_INTERVAL_SECS,
         polled_at: None,
         decision: Decision::Pending,
     };
     turn.put(&DEVICES, &device_hash, &device);
-    turn.put(&USER_CODES, &user_code_tag, &device_hash);
-    turn.put(&CLIENT_DEVICES, &(client_id, device_hash), &());
     turn.schedule(expires_at.plus_secs(DEVICE_SECS), Timer::ForgetDevice(device_hash));
     Ok(StartedDeviceAuthorization { expires_at, interval_secs: DEVICE_INTERVAL_SECS })
 }
@@ -70,7 +68,6 @@ pub(crate) fn decide(turn: &mut Turn<'_, Auth>, request: DecideDeviceAuthorizati
         }
     };
     turn.put(&DEVICES, &hash, &device);
-    turn.remove(&USER_CODES, &user_code_tag);
     Ok(())
 }
 
@@ -113,14 +110,6 @@ pub(crate) fn poll(
         epoch: grants.epoch,
     };
     let (_, grant) = session::start(turn, new, refresh_hash)?;
-    remove(turn, &device_hash);
+    turn.remove(&DEVICES, &device_hash);
     Ok(DevicePollReply::Granted(grant))
-}
-
-/// Removes all entries of a device authorization.
-pub(crate) fn remove(turn: &mut Turn<'_, Auth>, hash: &[u8; 32]) {
-    let Some(device) = turn.get(&DEVICES, hash) else { return };
-    turn.remove(&DEVICES, hash);
-    turn.remove(&USER_CODES, &device.user_code_tag);
-    turn.remove(&CLIENT_DEVICES, &(device.client_id, *hash));
 }

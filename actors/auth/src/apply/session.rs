@@ -93,7 +93,6 @@ pub(crate) fn start(
     };
     let grant = session.grant(id);
     turn.put(&SESSIONS, &id, &session);
-    turn.put(&USER_SESSIONS, &(user, id), &());
     turn.put(&REFRESH_TOKENS, &refresh_hash, &RefreshToken::new(id, now));
     turn.schedule(session.refresh_expires_at, Timer::ExpireSession(id));
     record_user(turn, SecurityKind::SignedIn, user, &session.client_id);
@@ -108,7 +107,6 @@ pub(crate) fn end(turn: &mut Turn<'_, Auth>, id: u128) {
     }
     turn.remove(&SESSIONS, &id);
     turn.remove(&BROWSERS, &id);
-    turn.remove(&USER_SESSIONS, &(session.user, id));
     let until = turn.now().plus_secs(REVOCATION_SECS);
     revoke(turn, revoked::SESSION, session_name(id), 0, until);
 }

@@ -2,7 +2,7 @@
 
 use group::Turn;
 
-use super::{device, session};
+use super::session;
 use crate::limits::{
     CODE_RETENTION_SECS, DEVICE_SECS, KEY_NOTICE_SECS, KEY_SECS, REFRESH_IDLE_SECS, REVOCATION_SECS,
 };
@@ -52,6 +52,6 @@ pub(crate) fn forget_revoked(turn: &mut Turn<'_, Auth>, kind: u8, id: String) {
 /// Removes an expired device authorization.
 pub(crate) fn forget_device(turn: &mut Turn<'_, Auth>, hash: &[u8; 32]) {
     if turn.get(&DEVICES, hash).is_some_and(|device| device.expires_at <= turn.now()) {
-        device::remove(turn, hash);
+        turn.remove(&DEVICES, hash);
     }
 }

@@ -2,13 +2,13 @@
 
 use contracts::auth::{ClientPage, GrantType, ListClients, OperatorClient, PublishedKey, RevocationList};
 use contracts::scope;
-use group::{Tree, View};
+use group::{Keyspace, View};
 
 use crate::limits::PAGE_MAX;
 use crate::state::{CLIENTS, Client, Key, REVOKED, revoked};
 
 /// All trusted keys, oldest first: announced, active and retired ones.
-pub(super) fn keys(view: &View<'_>, tree: &Tree<String, Key>) -> Vec<PublishedKey> {
+pub(super) fn keys(view: &View<'_>, tree: &Keyspace<String, Key>) -> Vec<PublishedKey> {
     let published = |(id, key): (String, Key)| {
         let Key { public, created_at, active_from, retired_at, .. } = key;
         (created_at, PublishedKey { id, public, active_from, retired_at })

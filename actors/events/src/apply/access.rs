@@ -9,7 +9,7 @@ pub(super) fn end_access(turn: &mut T<'_>, request: &EndAccess) {
     for row in endpoint::owned(turn, &of_client) {
         match &request.left {
             Some(left) => endpoint::restrict(turn, row, left),
-            None => endpoint::remove(turn, &row),
+            None => endpoint::remove(turn, row.endpoint.id),
         }
     }
 }

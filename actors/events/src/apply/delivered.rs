@@ -7,13 +7,10 @@ use contracts::events::{
 };
 use domain::{EndpointId, EventId};
 
-use super::remove_old::remove_delivery;
 use super::{T, endpoint, round};
 use crate::Effect;
 use crate::query::may_get;
-use crate::state::{
-    DELIVERIES, DUE, DeliveryRow, ENDPOINTS, EVENTS, FEED, PENDING, READERS, ReaderState, limits,
-};
+use crate::state::{DELIVERIES, DeliveryRow, ENDPOINTS, EVENTS, FEED, PENDING, READERS, ReaderState, limits};
 
 pub(super) fn delivered(turn: &mut T<'_>, request: Delivered) {
     let Delivered { endpoint: id, until, mut progress, events } = request;
@@ -29,9 +26,7 @@ pub(super) fn delivered(turn: &mut T<'_>, request: Delivered) {
         let is_sent = event.attempt.is_some_and(|attempt| attempt.error.is_none());
         // The client has lost its right to the event while the delivery was pending.
         if !is_sent && turn.get(&EVENTS, &event.event).is_some_and(|event| !may_get(&row, &event)) {
-            if let Some(delivery) = turn.get(&DELIVERIES, &(id, event.event)) {
-                remove_delivery(turn, id, event.event, &delivery);
-            }
+            turn.remove(&DELIVERIES, &(id, event.event));
             ended = true;
             continue;
         }
@@ -77,9 +72,7 @@ fn record(turn: &mut T<'_>, endpoint: EndpointId, result: &DeliveredEvent) -> De
     });
     let delivery = &mut row.delivery;
     if let Some(attempt) = result.attempt {
-        if let Some(at) = delivery.next_attempt_at.take() {
-            turn.remove(&DUE, &(endpoint, at, result.event));
-        }
+        delivery.next_attempt_at = None;
         delivery.attempted += 1;
         delivery.attempts.push(attempt);
         if delivery.attempts.len() > limits::ATTEMPTS_KEPT {
@@ -94,22 +87,18 @@ fn record(turn: &mut T<'_>, endpoint: EndpointId, result: &DeliveredEvent) -> De
             // Otherwise an earlier event of the object was requested again meanwhile, and this one waits for it.
             if first_pending(turn, endpoint, row.object).is_none_or(|first| first >= result.event) {
                 let failures = delivery.attempts.iter().filter(|attempt| attempt.at >= since).count();
-                let at = now.plus_secs(pause_secs(failures));
-                delivery.next_attempt_at = Some(at);
-                turn.put(&DUE, &(endpoint, at, result.event), &());
+                delivery.next_attempt_at = Some(now.plus_secs(pause_secs(failures)));
             }
             DeliveryStatus::Pending
         };
     }
-    let status = delivery.status;
-    let pending = (endpoint, row.object, result.event);
-    if status == DeliveryStatus::Pending {
-        turn.put(&PENDING, &pending, &());
-    } else {
-        turn.remove(&PENDING, &pending);
+    // A later event of the object may have been requested again during this round.
+    let later = first_pending(turn, endpoint, row.object).filter(|first| *first > result.event);
+    if let Some(later) = later.filter(|_| row.delivery.status == DeliveryStatus::Pending) {
+        wait(turn, endpoint, later);
     }
     turn.put(&DELIVERIES, &key, &row);
-    status
+    row.delivery.status
 }
 
 /// The pause after so many failures, in seconds.
@@ -122,14 +111,21 @@ pub(super) fn first_pending(turn: &T<'_>, endpoint: EndpointId, object: u128) ->
     turn.scan(&PENDING, &(endpoint, object), 1).first().map(|((_, _, event), ())| *event)
 }
 
+/// Takes the time of the next attempt from a delivery, which is not the first of its object any more.
+pub(super) fn wait(turn: &mut T<'_>, endpoint: EndpointId, event: EventId) {
+    let key = (endpoint, event);
+    let Some(mut row) = turn.get(&DELIVERIES, &key) else { return };
+    if row.delivery.next_attempt_at.take().is_some() {
+        turn.put(&DELIVERIES, &key, &row);
+    }
+}
+
 /// Makes the first pending delivery of an object due, unless it already has a time.
 pub(super) fn schedule_first(turn: &mut T<'_>, endpoint: EndpointId, object: u128) {
     let Some(event) = first_pending(turn, endpoint, object) else { return };
     let Some(mut row) = turn.get(&DELIVERIES, &(endpoint, event)) else { return };
     if row.delivery.next_attempt_at.is_none() {
-        let now = turn.now();
-        row.delivery.next_attempt_at = Some(now);
-        turn.put(&DUE, &(endpoint, now, event), &());
+        row.delivery.next_attempt_at = Some(turn.now());
         turn.put(&DELIVERIES, &(endpoint, event), &row);
     }
 }

@@ -38,9 +38,6 @@ pub(super) fn create(turn: &mut T<'_>, request: CreateEndpoint) -> Result<Box<En
         key_generation,
         previous_key_generation: key_generation,
     };
-    for audience in viewer.audiences() {
-        turn.put(&AUDIENCES, &(audience, id), &());
-    }
     let until = turn.get(&FEED, &0).map_or(EventId::START, |feed| feed.latest);
     let reader =
         Reader { until, state: ReaderState::Idle, published: false, timer: None, failing_since: None };
@@ -111,16 +108,12 @@ pub(super) fn rotate_secret(turn: &mut T<'_>, request: &RotateSecret) -> Result<
 pub(super) fn delete(turn: &mut T<'_>, request: &DeleteEndpoint) -> Result<(), Refusal> {
     let row = find_expected(turn, request.endpoint, request.expect)?;
     // No writes above this line, no refusals below it.
-    remove(turn, &row);
+    remove(turn, row.endpoint.id);
     Ok(())
 }
 
 /// Removes an endpoint and all its rows. A round that is in progress ends without effect.
-pub(super) fn remove(turn: &mut T<'_>, row: &EndpointRow) {
-    let id = row.endpoint.id;
-    for audience in row.viewer.audiences() {
-        turn.remove(&AUDIENCES, &(audience, id));
-    }
+pub(super) fn remove(turn: &mut T<'_>, id: EndpointId) {
     turn.remove(&ENDPOINTS, &id);
     turn.remove(&READERS, &id);
     remove_old::remove_deleted(turn, id);
@@ -128,15 +121,8 @@ pub(super) fn remove(turn: &mut T<'_>, row: &EndpointRow) {
 
 /// Takes the events away from an endpoint that `left` may not see.
 pub(super) fn restrict(turn: &mut T<'_>, mut row: EndpointRow, left: &Viewer) {
-    let id = row.endpoint.id;
-    for audience in row.viewer.audiences() {
-        turn.remove(&AUDIENCES, &(audience, id));
-    }
     row.viewer = row.viewer.within(left);
-    for audience in row.viewer.audiences() {
-        turn.put(&AUDIENCES, &(audience, id), &());
-    }
-    turn.put(&ENDPOINTS, &id, &row);
+    turn.put(&ENDPOINTS, &row.endpoint.id, &row);
 }
 
 /// The endpoints of an owner.

@@ -6,10 +6,10 @@ use contracts::events::{
 };
 use domain::{EndpointId, EventId};
 
-use super::delivered::{first_pending, schedule_first};
+use super::delivered::{first_pending, schedule_first, wait};
 use super::{T, find_own, round};
 use crate::query::may_get;
-use crate::state::{DELIVERIES, DUE, DeliveryRow, EVENTS, FEED, PENDING, READERS, ReaderState};
+use crate::state::{DELIVERIES, DeliveryRow, EVENTS, FEED, READERS, ReaderState};
 
 pub(super) fn send_test(turn: &mut T<'_>, request: &SendTest) -> Result<Delivery, Refusal> {
     let row = find_own(turn, request.endpoint)?;
@@ -37,16 +37,6 @@ pub(super) fn redeliver(turn: &mut T<'_>, request: &Redeliver) -> Result<Deliver
     Ok(request_delivery(turn, request.endpoint, event.id, &event.change))
 }
 
-/// Takes the time of the next attempt from a delivery, which is not the first of its object any more.
-fn wait(turn: &mut T<'_>, endpoint: EndpointId, event: EventId) {
-    let key = (endpoint, event);
-    let Some(mut row) = turn.get(&DELIVERIES, &key) else { return };
-    if let Some(at) = row.delivery.next_attempt_at.take() {
-        turn.remove(&DUE, &(endpoint, at, event));
-        turn.put(&DELIVERIES, &key, &row);
-    }
-}
-
 /// Makes a delivery pending, and starts a round if none is in progress.
 fn request_delivery(turn: &mut T<'_>, endpoint: EndpointId, event: EventId, change: &Change) -> Delivery {
     let now = turn.now();
@@ -69,7 +59,6 @@ fn request_delivery(turn: &mut T<'_>, endpoint: EndpointId, event: EventId, chan
         requested_at: now,
     };
     turn.put(&DELIVERIES, &key, &DeliveryRow { delivery: delivery.clone(), object });
-    turn.put(&PENDING, &(endpoint, object, event), &());
     schedule_first(turn, endpoint, object);
     let reader = turn.get(&READERS, &endpoint).expect("each endpoint has a position");
     match reader.state {

@@ -7,7 +7,7 @@ use domain::{EndpointId, EventId};
 use super::T;
 use super::delivered::schedule_first;
 use crate::Timer;
-use crate::state::{DELIVERIES, DUE, DeliveryRow, ENDPOINTS, EVENTS, FEED, PENDING, limits};
+use crate::state::{DELIVERIES, ENDPOINTS, EVENTS, FEED, limits};
 
 pub(crate) fn remove_old(turn: &mut T<'_>) {
     let mut feed = turn.get(&FEED, &0).unwrap_or_default();
@@ -61,21 +61,12 @@ pub(crate) fn remove_deleted(turn: &mut T<'_>, endpoint: EndpointId) {
 fn remove_some(turn: &mut T<'_>, endpoint: EndpointId, last: EventId, rows_max: usize) -> usize {
     let mut old = turn.scan(&DELIVERIES, &(endpoint,), rows_max);
     old.retain(|((_, event), _)| *event <= last);
-    for ((_, event), row) in &old {
-        remove_delivery(turn, endpoint, *event, row);
+    for (key, _) in &old {
+        turn.remove(&DELIVERIES, key);
     }
     // Later events of the same objects have waited for these.
     for object in old.iter().map(|(_, row)| row.object).collect::<BTreeSet<_>>() {
         schedule_first(turn, endpoint, object);
     }
     old.len()
-}
-
-/// Removes a delivery. The caller schedules the next one of its object.
-pub(super) fn remove_delivery(turn: &mut T<'_>, endpoint: EndpointId, event: EventId, row: &DeliveryRow) {
-    turn.remove(&DELIVERIES, &(endpoint, event));
-    turn.remove(&PENDING, &(endpoint, row.object, event));
-    if let Some(at) = row.delivery.next_attempt_at {
-        turn.remove(&DUE, &(endpoint, at, event));
-    }
 }

@@ -5,13 +5,13 @@ use contracts::search::{
     ReviewAnswer, ReviewStatus,
 };
 use contracts::{may_at_all_hotels, scope, staff_may};
-use domain::ReviewId;
 use domain::text::is_blank;
+use domain::{HotelId, ReviewId};
 use group::Turn;
 
 use super::update_hotel::note_hotel;
 use crate::Search;
-use crate::reviews::{PENDING, PUBLISHED, RATINGS, REVIEWS, StoredReview};
+use crate::reviews::{RATING_CHANGES, REVIEWS, StoredReview};
 use crate::state::HOTELS;
 
 pub(super) fn add_review(turn: &mut Turn<'_, Search>, request: AddReview) {
@@ -30,15 +30,13 @@ pub(super) fn add_review(turn: &mut Turn<'_, Search>, request: AddReview) {
         answer: None,
     };
     turn.put(&REVIEWS, &id, &review.into());
-    turn.put(&PENDING, &(at, id), &());
 }
 
 pub(super) fn erase_review(turn: &mut Turn<'_, Search>, id: ReviewId) {
     let Ok(review) = find(turn, id) else { return };
     turn.remove(&REVIEWS, &id);
-    turn.remove(&PENDING, &(review.written_at, id));
     if review.status == ReviewStatus::Published {
-        count(turn, id, &review, false);
+        record_rating_change(turn, review.hotel);
     }
     turn.request_vacuum();
 }
@@ -65,28 +63,17 @@ pub(super) fn moderate_review(
     let is_published = status == ReviewStatus::Published;
     review.status = status;
     turn.put(&REVIEWS, &id, &review.clone().into());
-    turn.remove(&PENDING, &(review.written_at, id));
     if was_published != is_published {
-        count(turn, id, &review, is_published);
+        record_rating_change(turn, review.hotel);
     }
     Ok(shown(turn, id, review))
 }
 
-/// Adds a review to those of its hotel, or takes it back, and updates the rating.
-fn count(turn: &mut Turn<'_, Search>, id: ReviewId, review: &StoredReview, is_published: bool) {
-    let key = (review.hotel, review.written_at, id);
-    let mut ratings = turn.get(&RATINGS, &review.hotel).unwrap_or_default();
-    let rating = u64::from(review.content.rating);
-    if is_published {
-        turn.put(&PUBLISHED, &key, &());
-        (ratings.count, ratings.sum) = (ratings.count + 1, ratings.sum + rating);
-    } else {
-        turn.remove(&PUBLISHED, &key);
-        (ratings.count, ratings.sum) = (ratings.count - 1, ratings.sum - rating);
-    }
-    ratings.changed_at = turn.now();
-    turn.put(&RATINGS, &review.hotel, &ratings);
-    if let Some(stored) = turn.get(&HOTELS, &review.hotel) {
+/// Call this after writing a review that was published or taken back.
+fn record_rating_change(turn: &mut Turn<'_, Search>, hotel: HotelId) {
+    let now = turn.now();
+    turn.put(&RATING_CHANGES, &hotel, &now);
+    if let Some(stored) = turn.get(&HOTELS, &hotel) {
         note_hotel(turn, stored.profile);
     }
 }

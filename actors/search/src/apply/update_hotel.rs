@@ -4,7 +4,7 @@ use domain::Hotel;
 use group::Turn;
 use protocol::Timestamp;
 
-use crate::reviews::{RATINGS, rated};
+use crate::reviews::rated;
 use crate::state::{HOTELS, NIGHTS, PHOTOS, StoredHotel, date_of, replaces, with_photos};
 use crate::{Note, Search};
 
@@ -24,7 +24,7 @@ pub(super) fn update_hotel(turn: &mut Turn<'_, Search>, profile: Hotel, at: Time
 /// Updates the index after a change of the hotel, its photos or its rating.
 pub(super) fn note_hotel(turn: &mut Turn<'_, Search>, profile: Hotel) {
     let id = profile.id;
-    let profile = rated(profile, turn.get(&RATINGS, &id));
+    let profile = rated(profile, |counter| turn.get(counter, &id));
     let profile = with_photos(profile, &turn.get(&PHOTOS, &id).unwrap_or_default());
     // The index has no calendars of new hotels and of room types that were not sold: they are read from the store.
     let rows = turn.scan(&NIGHTS, &(id,), ROWS_MAX);

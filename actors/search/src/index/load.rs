@@ -11,7 +11,7 @@ use group::View;
 
 use super::{CityHotels, Index};
 use crate::places::Listing;
-use crate::reviews::{RATINGS, rated};
+use crate::reviews::rated;
 use crate::state::{AS_OF, HOTELS, NIGHTS, PHOTOS, StoredHotel, date_of, with_photos};
 
 /// Hotels that the reader passes on at a time: waking the other thread for each costs half as much as reading it.
@@ -31,7 +31,7 @@ impl HotelRows {
         for ((_, room_type, row), stored) in view.scan(&NIGHTS, &(id,)) {
             nights.extend(stored.into_iter().map(|night| (room_type, date_of(row, night.day), night.night)));
         }
-        let profile = rated(stored.profile.clone(), view.get(&RATINGS, &id));
+        let profile = rated(stored.profile.clone(), |counter| view.get(counter, &id));
         Self { profile: with_photos(profile, &view.get(&PHOTOS, &id).unwrap_or_default()), nights }
     }
 }

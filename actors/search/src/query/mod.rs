@@ -31,7 +31,7 @@ use self::suggest::Finder;
 use crate::Search;
 use crate::index::Index;
 use crate::places::{Listing, Town};
-use crate::reviews::{RATINGS, rated};
+use crate::reviews::{RATING_CHANGES, rated};
 use crate::state::{HOTELS, PHOTOS, with_photos};
 
 /// The maximum number of items of a list.
@@ -152,14 +152,13 @@ fn hotel(view: &View<'_>, index: &Index, cities: &Cities, id: HotelId) -> Result
     // A hotel that is not active may be the only one of its town.
     let alone = || Town::of_one(cities, &Listing::of(cities, &stored.profile)).map(|town| town.city);
     let city = index.describe_key(cities, known.city).or_else(alone).ok_or(Refusal::NoSuchHotel)?;
-    let ratings = view.get(&RATINGS, &id);
     let uploaded = view.get(&PHOTOS, &id).unwrap_or_default();
     let details = HotelDetails {
-        profile: with_photos(rated(stored.profile, ratings), &uploaded),
+        profile: with_photos(rated(stored.profile, |counter| view.get(counter, &id)), &uploaded),
         logo: photos::logo(uploaded),
         city,
         distance_metres: known.distance_metres,
-        changed_at: ratings.map_or(stored.at, |ratings| ratings.changed_at.max(stored.at)),
+        changed_at: view.get(&RATING_CHANGES, &id).map_or(stored.at, |at| at.max(stored.at)),
     };
     Ok(Box::new(details))
 }

@@ -12,7 +12,7 @@ use group::View;
 use protocol::{Principal, Timestamp};
 
 use super::LIMIT_MAX;
-use crate::reviews::{PENDING, PUBLISHED, RATINGS, REVIEWS, StoredReview};
+use crate::reviews::{PENDING, PUBLISHED, PUBLISHED_COUNTS, REVIEWS, StoredReview};
 use crate::state::HOTELS;
 
 /// The published reviews of a hotel, the latest first.
@@ -24,7 +24,7 @@ pub(super) fn of_hotel(view: &View<'_>, request: &ListReviews) -> ReviewPage {
     let keys = view
         .scan_after(&PUBLISHED, &prefix, &after, true)
         .take(usize::from(request.limit.clamp(1, LIMIT_MAX)) + 1);
-    let count = view.get(&RATINGS, &hotel).map_or(0, |ratings| ratings.count);
+    let count = view.get(&PUBLISHED_COUNTS, &hotel).unwrap_or_default() as u32;
     page(view, keys.map(|((_, at, id), ())| (at, id)), request.limit, count)
 }
 

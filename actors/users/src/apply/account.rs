@@ -69,7 +69,6 @@ pub(crate) fn close(turn: &mut Turn<'_, Users>, request: &CloseAccount) -> Resul
 
 /// Closes an account without a mail.
 pub(super) fn empty(turn: &mut Turn<'_, Users>, user: UserId, mut account: AccountRecord) {
-    turn.remove(&ADDRESSES, &address_key(&account.email));
     passkey::remove_all(turn, user);
     withdraw_invitations(turn, &user.to_string(), |_| false);
     account.email.clear();

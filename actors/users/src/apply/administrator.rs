@@ -25,10 +25,9 @@ pub(crate) fn create_administrator(
         return Ok(None);
     }
     let user = UserId(turn.fresh_id(Slot::default()));
-    let mut account = new_account(email.clone(), name, password_hash, turn.now());
+    let mut account = new_account(email, name, password_hash, turn.now());
     account.verified = true;
     account.roles = Roles { administrator: true, ..Roles::default() };
-    turn.put(&ADDRESSES, &address_key(&email), &user);
     save(turn, user, &account);
     publish(turn, user, EventType::UserCreated);
     record_roles(turn, emit, user, &Roles::default(), &account.roles);

@@ -55,8 +55,6 @@ pub(super) fn replace(
     account.pending_email = None;
     account.verified = true;
     account.next_version(turn.now());
-    turn.remove(&ADDRESSES, &address_key(&old));
-    turn.put(&ADDRESSES, &address_key(&account.email), &user);
     revoke_sessions(turn, user, &mut account);
     save(turn, user, &account);
     publish(turn, user, EventType::UserUpdated);

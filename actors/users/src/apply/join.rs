@@ -58,7 +58,6 @@ fn create(
     } else {
         (UserId(turn.fresh_id(Slot::default())), EventType::UserCreated)
     };
-    turn.put(&ADDRESSES, &address_key(&account.email), &user);
     save(turn, user, &account);
     publish(turn, user, event);
     account.account(user)

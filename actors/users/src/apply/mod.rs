@@ -31,7 +31,7 @@ use domain::text::is_language_tag;
 use group::Turn;
 
 use crate::service::{Effect, Notice, Users};
-use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, PENDING_ADDRESSES, STAFF, address_key, user_of};
+use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, HAD_ADMINISTRATOR, address_key, user_of};
 
 /// Lifetime of a verification link, in seconds.
 const VERIFICATION_SECS: i64 = 48 * 3600;
@@ -45,24 +45,8 @@ fn own_account(turn: &Turn<'_, Users>) -> Result<(UserId, AccountRecord), Refusa
 }
 
 fn save(turn: &mut Turn<'_, Users>, user: UserId, account: &AccountRecord) {
-    let stored = turn.get(&ACCOUNTS, &user);
-    let before = stored.as_ref().and_then(AccountRecord::pending_address);
-    let after = account.pending_address();
-    if before != after {
-        if let Some(address) = before {
-            turn.remove(&PENDING_ADDRESSES, &(address.0, user));
-        }
-        if let Some(address) = after {
-            turn.put(&PENDING_ADDRESSES, &(address.0, user), &());
-        }
-    }
-    let hotels = stored.map(|stored| stored.roles.hotels).unwrap_or_default();
-    if hotels != account.roles.hotels {
-        hotels.keys().for_each(|hotel| turn.remove(&STAFF, &(*hotel, user)));
-        account.roles.hotels.keys().for_each(|hotel| turn.put(&STAFF, &(*hotel, user), &()));
-    }
     if account.roles.administrator {
-        turn.put(&crate::state::HAD_ADMINISTRATOR, &0, &());
+        turn.put(&HAD_ADMINISTRATOR, &0, &());
     }
     turn.put(&ACCOUNTS, &user, account);
 }

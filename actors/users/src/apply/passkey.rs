@@ -30,7 +30,6 @@ pub(crate) fn add(turn: &mut Turn<'_, Users>, request: AddPasskey) -> Result<(),
     }
     let passkey = Passkey { user, passkey, created_at: turn.now(), used_at: None };
     turn.put(&PASSKEYS, &id, &PasskeyRecord { passkey, challenged_at: Timestamp(0) });
-    turn.put(&USER_PASSKEYS, &(user, id), &());
     revoke_sessions(turn, user, &mut account);
     save(turn, user, &account);
     notify(turn, user, &account.email, Notice::PasskeyAdded);
@@ -43,7 +42,6 @@ pub(crate) fn remove(turn: &mut Turn<'_, Users>, request: &RemovePasskey) -> Res
     let id = passkey_key(&request.credential);
     let account = open_account(turn, user)?;
     if turn.has(&USER_PASSKEYS, &(user, id)) {
-        turn.remove(&USER_PASSKEYS, &(user, id));
         turn.remove(&PASSKEYS, &id);
         notify(turn, user, &account.email, Notice::PasskeyRemoved);
         record_own(turn, SecurityKind::PasskeyRemoved, user);
@@ -66,9 +64,8 @@ pub(crate) fn use_passkey(turn: &mut Turn<'_, Users>, request: &UsePasskey) -> R
 /// Removes all passkeys of an account, and returns whether it had any.
 pub(super) fn remove_all(turn: &mut Turn<'_, Users>, user: UserId) -> bool {
     let found = turn.scan(&USER_PASSKEYS, &user, PASSKEYS_MAX);
-    for (key, ()) in &found {
-        turn.remove(&PASSKEYS, &key.1);
-        turn.remove(&USER_PASSKEYS, key);
+    for ((_, id), ()) in &found {
+        turn.remove(&PASSKEYS, id);
     }
     !found.is_empty()
 }

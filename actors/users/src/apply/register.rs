@@ -27,7 +27,6 @@ pub(crate) fn register(turn: &mut Turn<'_, Users>, request: Register) -> Result<
     let user = UserId(turn.fresh_id(Slot::default()));
     let mut account = AccountRecord { language, ..new_account(email.clone(), name, password_hash, now) };
     let _ = account.request_mail(MailKind::Registration, now);
-    turn.put(&ADDRESSES, &address_key(&email), &user);
     save(turn, user, &account);
     publish(turn, user, EventType::UserCreated);
     turn.effect(user.0, &Effect::MailVerification { user, email, until: now.plus_secs(VERIFICATION_SECS) });

@@ -9,7 +9,7 @@ use tokio::sync::Notify;
 use crate::contract::{Answer, Command, Query, RecordOperation, Refusal, Reply};
 use crate::records::AuditAction;
 use crate::state::{audit, count, counter};
-use crate::{apply, invariants, query};
+use crate::{apply, invariants, query, state};
 
 /// Notifies the reconciler on this node of changes, so that it need not wait for its next pass. Cheap to clone: give one
 /// to the [`Directory`] and a clone to the [`crate::Reconciler`].
@@ -47,6 +47,8 @@ impl Service for Directory {
     type Timer = ();
     /// The state has changed.
     type Note = ();
+
+    const TREES: &[&[group::Declaration]] = &[state::TREES];
 
     fn version() -> u32 {
         2

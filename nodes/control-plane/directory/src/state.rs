@@ -9,29 +9,24 @@ use crate::records::{
 };
 use crate::service::Directory;
 
-/// Under 0: the cluster, once it is initialized.
-pub(crate) const CLUSTER: Tree<u8, Cluster> = Tree::new(32, "cluster");
-
-/// Nodes by name. Includes decommissioned nodes, so that their state can be queried.
-pub(crate) const NODES: Tree<String, NodeRecord> = Tree::new(33, "nodes");
-
-/// Groups by name. None is ever removed, because the number of shards is fixed.
-pub(crate) const GROUPS: Tree<String, GroupRecord> = Tree::new(34, "groups");
-
-/// Moves by number: all active moves, and the latest ended ones.
-pub(crate) const MOVES: Tree<u64, MoveRecord> = Tree::new(35, "moves");
-
-/// The latest audit records, by number.
-pub(crate) const AUDIT: Tree<u64, AuditRecord> = Tree::new(36, "audit");
-
-/// Counters, by [`counter`].
-pub(crate) const COUNTERS: Tree<u8, u64> = Tree::new(37, "counters");
-
-/// Under 0: the digest of the init, so that the same again is known.
-pub(crate) const INIT_DIGEST: Tree<u8, u128> = Tree::new(38, "foundation");
-
-/// Under 0: the recent CPU load.
-pub(crate) const LOAD: Tree<u8, Load> = Tree::new(39, "load");
+group::trees!(
+    /// Under 0: the cluster, once it is initialized.
+    pub(crate) const CLUSTER: Tree<u8, Cluster> = Tree::new(32, "cluster");
+    /// Nodes by name. Includes decommissioned nodes, so that their state can be queried.
+    pub(crate) const NODES: Tree<String, NodeRecord> = Tree::new(33, "nodes");
+    /// Groups by name. None is ever removed, because the number of shards is fixed.
+    pub(crate) const GROUPS: Tree<String, GroupRecord> = Tree::new(34, "groups");
+    /// Moves by number: all active moves, and the latest ended ones.
+    pub(crate) const MOVES: Tree<u64, MoveRecord> = Tree::new(35, "moves");
+    /// The latest audit records, by number.
+    pub(crate) const AUDIT: Tree<u64, AuditRecord> = Tree::new(36, "audit");
+    /// Counters, by [`counter`]. Not an index, because they also count removed rows and changes that leave no row.
+    pub(crate) const COUNTERS: Tree<u8, u64> = Tree::new(37, "counters");
+    /// Under 0: the digest of the init, so that the same again is known.
+    pub(crate) const INIT_DIGEST: Tree<u8, u128> = Tree::new(38, "foundation");
+    /// Under 0: the recent CPU load.
+    pub(crate) const LOAD: Tree<u8, Load> = Tree::new(39, "load");
+);
 
 /// The keys of [`COUNTERS`].
 pub(crate) mod counter {
