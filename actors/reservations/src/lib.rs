@@ -45,6 +45,7 @@ mod folio;
 mod going_live;
 mod guests;
 mod hotel;
+mod indexes;
 pub mod invariants;
 mod inventory;
 mod invoices;
@@ -182,8 +183,7 @@ impl Service for Reservations {
     type Note = contracts::search::TakenRooms;
 
     const TIME_ZONES: bool = true;
-    const IS_FINISHED: Option<group::IsFinished> =
-        Some(|key, value| state::is_finished(key, value) || books::state::is_finished(key));
+    const TREES: &[&[group::Declaration]] = &[state::TREES, indexes::TREES, books::state::TREES];
 
     fn distribution() -> Option<Distribution> {
         Some(shards::distribution())

@@ -1,273 +1,298 @@
-//! The trees of the store: key, value and meaning. Those of the books are in [`crate::books::state`].
+//! The trees of the store: key, value and meaning. Those of the books are in [`crate::books::state`], and the indexes of
+//! reservations in [`crate::indexes`].
 //!
 //! A hold writes a reservation, the one or two calendar rows of its nights, and index rows of its owner and its address (and one of
 //! its reference, if it has one).
 
 use contracts::payments::Reconciled;
+use contracts::privacy::AddressHash;
 use contracts::reservations::{
-    CalendarEdit, GuestRecord, Invoice, ManagedHotel, RecordedChange, Reservation, Room, Settings, StayStatus,
+    CalendarEdit, GuestRecord, Invoice, ManagedHotel, RecordedChange, Reservation, Room, Settings, Status,
+    StayStatus,
 };
 use domain::{
     Currency, Date, DocumentNumber, FeedId, GuestId, Hotel, HotelId, HotelTimes, InvoiceId, PaymentId,
     RatePlanId, ReservationId, RoomId, RoomTypeId,
 };
-use group::Tree;
-use protocol::{Timestamp, codec};
+use group::{Counter, Index, Tree};
+use protocol::{Slot, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
 use crate::feed_state::FeedState;
+use crate::guests::search_terms;
 use crate::inventory::chunk::Chunk;
 
-/// Hotel details, as entered by staff. Hotels are never removed, only taken off sale.
-pub(crate) const HOTELS: Tree<HotelId, HotelRow> = Tree::new(32, "hotels");
+group::trees!(
+    /// Hotel details, as entered by staff. Hotels are never removed, only taken off sale.
+    pub(crate) const HOTELS: Tree<HotelId, HotelRow> = Tree::new(32, "hotels").by_slot(|hotel| hotel.slot());
 
-/// The room type data that a hold needs. Written together with its hotel; small, because each hold reads it.
-pub(crate) const ROOM_TYPES: Tree<RoomTypeId, RoomTypeFacts> = Tree::new(33, "room types");
+    /// The room type data that a hold needs. Written together with its hotel; small, because each hold reads it.
+    /// Not an index, because past reservations still need the row of a room type that was removed from its hotel.
+    pub(crate) const ROOM_TYPES: Tree<RoomTypeId, RoomTypeFacts> =
+        Tree::new(33, "room types").by_slot(|room_type| room_type.slot());
 
-/// 32 nights of a room type, by the day number divided by 32. An absent row has no restrictions, and no rooms are taken.
-pub(crate) const CALENDAR: Tree<(RoomTypeId, i32), Chunk> = Tree::new(34, "calendar");
+    /// 32 nights of a room type, by the day number divided by 32. An absent row has no restrictions, and no rooms are taken.
+    /// The rooms taken are not a counter, because they add up several trees, and a hold reads them in one row with the prices.
+    pub(crate) const CALENDAR: Tree<(RoomTypeId, i32), Chunk> =
+        Tree::new(34, "calendar").by_slot(|(room_type, _)| room_type.slot());
 
-pub(crate) const RESERVATIONS: Tree<ReservationId, Reservation> = Tree::new(35, "reservations");
+    pub(crate) const RESERVATIONS: Tree<ReservationId, Reservation> =
+        Tree::new(35, "reservations").by_slot(|reservation| reservation.slot()).finished_if(|found| {
+            matches!(
+                found.status(),
+                Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow
+            )
+        });
 
-/// The reservations of an owner, newest first: hash of the owner, [`rank`], id.
-pub(crate) const BY_OWNER: Tree<(u64, u64, ReservationId), ()> = Tree::new(36, "reservations by owner");
+    /// The shard's settings under key 0. An absent row means the defaults.
+    pub(crate) const SETTINGS: Tree<u8, Settings> =
+        Tree::new(39, "settings").in_every_shard(|settings, _| settings);
 
-/// The reservations of an owner that have a reference, newest first: hash of the owner, hash of the reference, [`rank`], id.
-pub(crate) const BY_REFERENCE: Tree<(u64, u64, u64, ReservationId), ()> =
-    Tree::new(37, "reservations by reference");
+    /// The counts that a reservation's hold and pending changes add to [`HOLD_COUNTERS`].
+    pub(crate) const COUNTED_HOLDS: Tree<ReservationId, Vec<HoldCount>> =
+        Tree::new(40, "counted holds").by_slot(|id| id.slot());
 
-/// A hotel's reservations that have been confirmed, by check-in date.
-pub(crate) const BY_HOTEL: Tree<(HotelId, Date, ReservationId), ()> = Tree::new(38, "reservations by hotel");
+    /// The counters that limit unpaid holds, by the hash of a hotel and an owner or address. The key has the hotel's slot. An absent
+    /// row means that nothing is counted.
+    /// Not an index, because a row has the time of the latest hold beside the sum.
+    pub(crate) const HOLD_COUNTERS: Tree<u128, HoldCounter> =
+        Tree::new(41, "hold counters").by_slot(|key| Slot::of(*key));
 
-/// The shard's settings under key 0. An absent row means the defaults.
-pub(crate) const SETTINGS: Tree<u8, Settings> = Tree::new(39, "settings");
+    /// Under key 0: how far this shard has been reconciled with `payments`.
+    pub(crate) const RECONCILED: Tree<u8, Reconciled> =
+        Tree::new(43, "reconciled").in_every_shard(|one, other| one.common(other));
 
-/// The counts that a reservation's hold and pending changes add to [`HOLD_COUNTERS`].
-pub(crate) const COUNTED_HOLDS: Tree<ReservationId, Vec<HoldCount>> = Tree::new(40, "counted holds");
+    /// The reservations whose collection waits until the reconciliation has caught up with the bank. Not an index,
+    /// because that depends on the reconciliation, not on the reservation.
+    pub(crate) const POSTPONED: Tree<ReservationId, ()> =
+        Tree::new(70, "postponed collections").by_slot(|reservation| reservation.slot());
 
-/// The counters that limit unpaid holds, by the hash of a hotel and an owner or address. The key has the hotel's slot. An absent
-/// row means that nothing is counted.
-pub(crate) const HOLD_COUNTERS: Tree<u128, HoldCounter> = Tree::new(41, "hold counters");
+    /// For each payment that only saves a card, the [generation](group::Turn::generation) in which it was opened.
+    pub(crate) const CARD_GENERATIONS: Tree<PaymentId, u32> =
+        Tree::new(71, "card generations").by_slot(|payment| payment.slot());
 
-/// Paid reservations by the time of their last change, for reconciliation with `payments`. Under a test clock
-/// that time can be in the future. The reservation is then compared once the server's clock reaches it.
-pub(crate) const PAID: Tree<(Timestamp, ReservationId), ()> = Tree::new(42, "paid reservations by change");
+    /// Hotels' test clocks. They exist only with the sandbox bank.
+    pub(crate) const TEST_CLOCKS: Tree<HotelId, TestClockRow> =
+        Tree::new(44, "test clocks").by_slot(|hotel| hotel.slot());
 
-/// Under key 0: how far this shard has been reconciled with `payments`.
-pub(crate) const RECONCILED: Tree<u8, Reconciled> = Tree::new(43, "reconciled");
+    /// The timers of hotels with a test clock, by hotel time. [`Timer::TestClock`] fires them.
+    pub(crate) const HOTEL_TIMERS: Tree<(HotelId, Timestamp, ReservationId), Timer> =
+        Tree::new(45, "timers of hotels with a test clock").by_slot(|(hotel, _, _)| hotel.slot());
 
-/// The reservations whose collection waits until the reconciliation has caught up with the bank.
-pub(crate) const POSTPONED: Tree<ReservationId, ()> = Tree::new(70, "postponed collections");
+    /// The latest changes of a hotel's calendar, by their number.
+    pub(crate) const CALENDAR_CHANGES: Tree<(HotelId, u32), CalendarChangeRow> =
+        Tree::new(49, "changes of calendars").by_slot(|(hotel, _)| hotel.slot()).finished();
 
-/// For each payment that only saves a card, the [generation](group::Turn::generation) in which it was opened.
-pub(crate) const CARD_GENERATIONS: Tree<PaymentId, u32> = Tree::new(71, "card generations");
+    /// The values that those changes overwrote, in numbered parts. They can run to megabytes, and only an undo
+    /// reads them.
+    pub(crate) const REPLACED_NIGHTS: Tree<(HotelId, u32, u32), Vec<CalendarEdit>> =
+        Tree::new(233, "replaced nights").by_slot(|(hotel, ..)| hotel.slot()).finished();
 
-/// Hotels' test clocks. They exist only with the sandbox bank.
-pub(crate) const TEST_CLOCKS: Tree<HotelId, TestClockRow> = Tree::new(44, "test clocks");
+    /// The number of the last change of a hotel's calendar.
+    /// Not an index, because it also counts the changes that were removed.
+    pub(crate) const LAST_CALENDAR_CHANGE: Tree<HotelId, u32> =
+        Tree::new(50, "last changes of calendars").by_slot(|hotel| hotel.slot());
 
-/// The timers of hotels with a test clock, by hotel time. [`Timer::TestClock`] fires them.
-pub(crate) const HOTEL_TIMERS: Tree<(HotelId, Timestamp, ReservationId), Timer> =
-    Tree::new(45, "timers of hotels with a test clock");
+    /// The numbered rooms of a hotel.
+    pub(crate) const ROOMS: Tree<(HotelId, RoomId), Room> =
+        Tree::new(53, "rooms").by_slot(|(hotel, _)| hotel.slot());
 
-/// Confirmed reservations and options by booking number. Two reservations can have the same number.
-pub(crate) const BY_NUMBER: Tree<(u64, ReservationId), ()> = Tree::new(47, "reservations by booking number");
+    /// A counter of changes to a hotel's tape chart. It exists once the hotel has a numbered room.
+    /// Not an index, because it counts writes, not rows.
+    pub(crate) const CHART_REVISIONS: Tree<HotelId, u64> =
+        Tree::new(55, "revisions of tape charts").by_slot(|hotel| hotel.slot());
 
-/// The latest changes of a hotel's calendar, by their number.
-pub(crate) const CALENDAR_CHANGES: Tree<(HotelId, u32), CalendarChangeRow> =
-    Tree::new(49, "changes of calendars");
+    /// Portal bookings whose messages are waiting for staff in `channels`. The keys are those of
+    /// [`BY_EXTERNAL_ID`](crate::indexes::BY_EXTERNAL_ID).
+    pub(crate) const WAITING_MESSAGES: Tree<(HotelId, u128), Vec<Claim>> =
+        Tree::new(215, "waiting messages").by_slot(|(hotel, _)| hotel.slot());
 
-/// The values that those changes overwrote, in numbered parts. They can run to megabytes, and only an undo
-/// reads them.
-pub(crate) const REPLACED_NIGHTS: Tree<(HotelId, u32, u32), Vec<CalendarEdit>> =
-    Tree::new(233, "replaced nights");
+    /// Invoices and credit notes.
+    pub(crate) const INVOICES: Tree<InvoiceId, Invoice> =
+        Tree::new(58, "invoices").by_slot(|invoice| invoice.slot()).finished();
 
-/// The number of the last change of a hotel's calendar.
-pub(crate) const LAST_CALENDAR_CHANGE: Tree<HotelId, u32> = Tree::new(50, "last changes of calendars");
+    /// The invoices and credit notes of a hotel, in the order of their issue.
+    pub(crate) const INVOICE_SEQUENCE: Index<(HotelId, u64), InvoiceId> = Index::new(
+        59,
+        "invoices by hotel",
+        &INVOICES.entries(|id, Invoice { content, .. }| [((content.hotel, content.sequence), *id)]),
+    )
+    .finished();
 
-/// Visitors' confirmed but unpaid rooms, by check-out date. The limits on unpaid bookings count them.
-pub(crate) const UNPAID: Tree<(HotelId, Date, ReservationId), UnpaidRow> =
-    Tree::new(51, "unpaid reservations");
+    /// The invoices and credit notes of a hotel by their date of issue, and their sequence.
+    pub(crate) const INVOICES_BY_DATE: Index<(HotelId, Date, u64), InvoiceId> = Index::new(
+        100,
+        "invoices by date",
+        &INVOICES.entries(|id, Invoice { content, .. }| {
+            [((content.hotel, content.issued_on, content.sequence), *id)]
+        }),
+    )
+    .finished();
 
-/// A hotel's reservations with an outstanding payment request.
-pub(crate) const PAYMENT_REQUESTED: Tree<(HotelId, ReservationId), ()> =
-    Tree::new(52, "reservations with a payment request");
+    /// The invoices and credit notes of a hotel by the time of their last change, and their sequence.
+    /// Not an index, because the time is in the reservation or the account entry, and the rest of the key is in the invoice.
+    pub(crate) const INVOICES_BY_CHANGE: Tree<(HotelId, Timestamp, u64), InvoiceId> =
+        Tree::new(101, "invoices by change").by_slot(|(hotel, ..)| hotel.slot()).finished();
 
-/// The open options and the unpaid deposits of a hotel.
-pub(crate) const DEADLINES: Tree<DeadlineKey, ()> = Tree::new(120, "deadlines");
+    /// A hotel's invoices with an outstanding amount, by sequence number.
+    /// Not an index, because the amount is in the reservation or the account entry, and the key is in the invoice.
+    pub(crate) const OPEN_INVOICES: Tree<(HotelId, u64), InvoiceId> =
+        Tree::new(104, "open invoices").by_slot(|(hotel, _)| hotel.slot());
 
-/// The hotel, the number of the [`Deadline`](contracts::reservations::Deadline), its date, and the reservation.
-pub(crate) type DeadlineKey = (HotelId, u8, Date, ReservationId);
+    /// The end of a hotel's chain of invoices.
+    /// Not an index, because it depends on the order of the invoices, and on the generation that issued them.
+    pub(crate) const LAST_INVOICE: Tree<HotelId, LastInvoice> =
+        Tree::new(60, "last invoices").by_slot(|hotel| hotel.slot());
 
-/// The numbered rooms of a hotel.
-pub(crate) const ROOMS: Tree<(HotelId, RoomId), Room> = Tree::new(53, "rooms");
+    /// Reservations that are due an automatic invoice or credit note, by the business day at whose end it is
+    /// issued. A row can be out of date. Not an index, because a charge for a closed day is queued for the day that is open.
+    pub(crate) const INVOICES_DUE: Tree<(HotelId, Date, ReservationId), ()> =
+        Tree::new(195, "invoices due").by_slot(|(hotel, ..)| hotel.slot());
 
-/// The nights of confirmed stays, as runs of consecutive nights in one room. Keyed by the day after the last
-/// night, so that a scan for a date range starts at the first run that can overlap it.
-pub(crate) const SEGMENTS: Tree<SegmentKey, Segment> = Tree::new(54, "segments of stays");
+    /// The logos and colours on invoices, as JSON, by their hash.
+    pub(crate) const LETTERHEADS: Tree<(HotelId, u128), String> =
+        Tree::new(61, "letterheads").by_slot(|(hotel, _)| hotel.slot()).finished();
 
-/// A counter of changes to a hotel's tape chart. It exists once the hotel has a numbered room.
-pub(crate) const CHART_REVISIONS: Tree<HotelId, u64> = Tree::new(55, "revisions of tape charts");
+    /// A hotel's guest records.
+    pub(crate) const GUESTS: Tree<(HotelId, GuestId), GuestRecord> =
+        Tree::new(125, "guests").by_slot(|(hotel, _)| hotel.slot()).finished();
 
-/// A hotel's reservations that have ended with an amount still due.
-pub(crate) const OPEN_BALANCES: Tree<(HotelId, ReservationId), ()> =
-    Tree::new(56, "reservations with an open balance");
+    /// The guests by their [terms](search_terms): the kind of a term, and its text.
+    pub(crate) const GUEST_TERMS: Index<(HotelId, u8, String, GuestId)> = Index::new(
+        126,
+        "guests by term",
+        &GUESTS.keys(|&(hotel, id), record| {
+            let terms = search_terms::of_record(record).into_iter();
+            terms.map(|(kind, text)| (hotel, kind, text, id)).collect::<Vec<_>>()
+        }),
+    )
+    .finished();
 
-/// The reservations from other systems, by the hash of their channel and their id there.
-pub(crate) const BY_EXTERNAL_ID: Tree<(HotelId, u128), ReservationId> =
-    Tree::new(57, "reservations by external id");
+    /// Maps the id of a merged record to the record that it was merged into.
+    pub(crate) const MERGED_GUESTS: Index<(HotelId, GuestId), GuestId> = Index::new(
+        127,
+        "merged guests",
+        &GUESTS.entries(|&(hotel, id), record| {
+            record.merged.iter().map(|merged| ((hotel, *merged), id)).collect::<Vec<_>>()
+        }),
+    )
+    .finished();
 
-/// Portal bookings whose messages are waiting for staff in `channels`. The keys are those of
-/// [`BY_EXTERNAL_ID`].
-pub(crate) const WAITING_MESSAGES: Tree<(HotelId, u128), Vec<Claim>> = Tree::new(215, "waiting messages");
+    /// Guest records by the key of each email address, and by the [`guest_key`] of their own id and any merged
+    /// ids.
+    pub(crate) const GUESTS_BY_PERSON: Index<(u64, HotelId, GuestId)> = Index::new(
+        171,
+        "guests by person",
+        &GUESTS.keys(|&(hotel, id), record| {
+            let with_email = record.contacts().filter(|guest| !guest.email.is_empty());
+            let addresses = with_email.map(|guest| AddressHash::of(&guest.email).key());
+            let ids = record.merged.iter().copied().chain([id]).map(guest_key);
+            addresses.chain(ids).map(|key| (key, hotel, id)).collect::<Vec<_>>()
+        }),
+    )
+    .finished();
+
+    /// The guest records that have a retention period ([`period::GUEST`]), by the day on which it starts.
+    pub(crate) const GUEST_RETENTION: Index<contracts::reservations::RetentionPosition, HotelId> =
+        Index::new(
+            173,
+            "guests by retention",
+            &GUESTS.entries(|&(hotel, id), record| {
+                record.is_edited.then_some(((period::GUEST, period::day(record.updated_at), id.0), hotel))
+            }),
+        )
+        .finished();
+
+    /// The closures of the calendar feeds that `channels` reads from portals.
+    pub(crate) const FEEDS: Tree<(HotelId, FeedId), FeedState> =
+        Tree::new(63, "feeds").by_slot(|(hotel, _)| hotel.slot());
+
+    /// The companies of a hotel.
+    pub(crate) const COMPANIES: Tree<(HotelId, domain::CompanyId), contracts::reservations::Company> =
+        Tree::new(140, "companies").by_slot(|(hotel, _)| hotel.slot());
+
+    /// Companies by their booking code.
+    pub(crate) const COMPANY_CODES: Index<(HotelId, String), domain::CompanyId> = Index::new(
+        141,
+        "codes of companies",
+        &COMPANIES
+            .entries(|&(hotel, id), company| company.details.code.clone().map(|code| ((hotel, code), id))),
+    );
+
+    /// The account of a company, by the numbers of its entries.
+    pub(crate) const ACCOUNT_ENTRIES: Tree<(domain::CompanyId, u32), contracts::reservations::AccountEntry> =
+        Tree::new(144, "entries of accounts").by_slot(|(company, _)| company.slot()).finished();
+
+    /// The number of the last entry of an account. Entries are numbered from 1 without gaps, so it is their count.
+    pub(crate) const LAST_ACCOUNT_ENTRY: Counter<domain::CompanyId> = Index::counter(
+        145,
+        "last entries of accounts",
+        &ACCOUNT_ENTRIES.entries(|&(company, _), _| [(company, 1_u64)]),
+    );
+
+    /// Entries with an open amount: unpaid invoices, and payments with unallocated credit. The value is their
+    /// test bank, if any.
+    /// Not an index, because an entry does not name its hotel.
+    pub(crate) const OPEN_ITEMS: Tree<
+        (HotelId, domain::CompanyId, u32),
+        Option<contracts::payments::BankMode>,
+    > = Tree::new(146, "open items").by_slot(|(hotel, ..)| hotel.slot());
+
+    /// The entries of companies' invoices and credit notes.
+    pub(crate) const ENTRIES_BY_INVOICE: Index<InvoiceId, (domain::CompanyId, u32)> = Index::new(
+        147,
+        "entries of invoices",
+        &ACCOUNT_ENTRIES.entries(|key, entry| entry.document().map(|document| (document.id, *key))),
+    )
+    .finished();
+
+    /// The payments of companies and their reversals, by the business date of their posting.
+    /// Not an index, because an entry has neither its hotel nor its business date.
+    pub(crate) const COMPANY_PAYMENTS: Tree<(HotelId, Date, domain::CompanyId, u32), ()> =
+        Tree::new(148, "payments of companies by date").by_slot(|(hotel, ..)| hotel.slot()).finished();
+
+    /// Blocks. They are never removed, because reservations refer to them.
+    pub(crate) const BLOCKS: Tree<domain::BlockId, contracts::reservations::Block> =
+        Tree::new(155, "blocks").by_slot(|block| block.slot()).finished_if(|block| !block.is_open());
+
+    /// The blocks of a hotel by their last check-out. The value is the first check-in.
+    pub(crate) const BLOCKS_BY_END: Index<(HotelId, Date, domain::BlockId), Date> = Index::new(
+        156,
+        "blocks by end",
+        &BLOCKS.entries(|id, block| {
+            let dates = block.dates();
+            [((block.hotel, dates.check_out(), *id), dates.check_in())]
+        }),
+    )
+    .finished();
+
+    /// The blocks of a hotel by their codes.
+    pub(crate) const BLOCK_CODES: Index<(HotelId, String), domain::BlockId> = Index::new(
+        157,
+        "codes of blocks",
+        &BLOCKS.entries(|id, block| [((block.hotel, block.code.clone()), *id)]),
+    )
+    .finished();
+
+    /// The guest register. Cancelled stays and no-shows have no entry.
+    pub(crate) const REGISTER: Tree<RegisterKey, RegisterRow> =
+        Tree::new(135, "guest register").by_slot(|(hotel, ..)| hotel.slot()).finished();
+
+    /// Hotels with a scheduled [`Timer::ExpireRegister`]. During a pass, the value is the last entry read.
+    pub(crate) const REGISTER_PASSES: Tree<HotelId, Option<RegisterKey>> =
+        Tree::new(136, "passes over guest registers").by_slot(|hotel| hotel.slot());
+
+    /// The hotels whose ARI `channels` watches.
+    pub(crate) const ARI_WATCHES: Tree<HotelId, AriWatch> =
+        Tree::new(227, "watches of ARI").by_slot(|hotel| hotel.slot());
+
+    /// Under key 0: the kind of bank, once it is set.
+    pub(crate) const BANK: Tree<u8, contracts::payments::BankMode> =
+        Tree::new(64, "bank").in_every_shard(|mode, _| mode);
+);
 
 /// The extra nights of one room that the portal's side of a clash needs. They stay taken until staff decide.
 pub(crate) type Claim = Vec<(RoomTypeId, Date)>;
-
-/// Invoices and credit notes.
-pub(crate) const INVOICES: Tree<InvoiceId, Invoice> = Tree::new(58, "invoices");
-
-/// The invoices and credit notes of a hotel, in the order of their issue.
-pub(crate) const INVOICE_SEQUENCE: Tree<(HotelId, u64), InvoiceId> = Tree::new(59, "invoices by hotel");
-
-/// The invoices and credit notes of a hotel by their date of issue, and their sequence.
-pub(crate) const INVOICES_BY_DATE: Tree<(HotelId, Date, u64), InvoiceId> = Tree::new(100, "invoices by date");
-
-/// The invoices and credit notes of a hotel by the time of their last change, and their sequence.
-pub(crate) const INVOICES_BY_CHANGE: Tree<(HotelId, Timestamp, u64), InvoiceId> =
-    Tree::new(101, "invoices by change");
-
-/// A hotel's invoices with an outstanding amount, by sequence number.
-pub(crate) const OPEN_INVOICES: Tree<(HotelId, u64), InvoiceId> = Tree::new(104, "open invoices");
-
-/// A hotel's reservations that have been confirmed, by the time of their last change.
-pub(crate) const BY_CHANGE: Tree<(HotelId, Timestamp, ReservationId), ()> =
-    Tree::new(102, "reservations by change");
-
-/// A hotel's reservations by each date on which their folio has a line.
-pub(crate) const FOLIO_DATES: Tree<(HotelId, Date, ReservationId), ()> = Tree::new(103, "folios by date");
-
-/// The end of a hotel's chain of invoices.
-pub(crate) const LAST_INVOICE: Tree<HotelId, LastInvoice> = Tree::new(60, "last invoices");
-
-/// Reservations that are due an automatic invoice or credit note, by the business day at whose end it is
-/// issued. A row can be out of date.
-pub(crate) const INVOICES_DUE: Tree<(HotelId, Date, ReservationId), ()> = Tree::new(195, "invoices due");
-
-/// The reservations of a hotel with an invoice whose charges have changed.
-pub(crate) const OUTDATED_INVOICES: Tree<(HotelId, ReservationId), ()> =
-    Tree::new(196, "reservations with an outdated invoice");
-
-/// The logos and colours on invoices, as JSON, by their hash.
-pub(crate) const LETTERHEADS: Tree<(HotelId, u128), String> = Tree::new(61, "letterheads");
-
-/// A hotel's guest records.
-pub(crate) const GUESTS: Tree<(HotelId, GuestId), GuestRecord> = Tree::new(125, "guests");
-
-/// The guests by their [terms](crate::guests::search_terms): the kind of a term, and its text.
-pub(crate) const GUEST_TERMS: Tree<(HotelId, u8, String, GuestId), ()> = Tree::new(126, "guests by term");
-
-/// Maps the id of a merged record to the record that it was merged into.
-pub(crate) const MERGED_GUESTS: Tree<(HotelId, GuestId), GuestId> = Tree::new(127, "merged guests");
-
-/// The reservations that a guest has booked or has a room in, by booked check-out date. Rows exist from
-/// confirmation until erasure.
-pub(crate) const GUEST_RESERVATIONS: Tree<(GuestId, Date, ReservationId), ()> =
-    Tree::new(128, "reservations of guests");
-
-/// A hotel's reservations that have been confirmed, in two orders: 0 by check-in date, and 1 by creation time
-/// in milliseconds. The value has every field that the list of bookings can be filtered by.
-pub(crate) const BOOKING_LIST: Tree<(HotelId, u8, i64, ReservationId), BookingListRow> =
-    Tree::new(129, "list of bookings");
-
-/// See [`BOOKING_LIST`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct BookingListRow {
-    pub departure: Date,
-    pub status: contracts::reservations::Status,
-    /// Hashes of the source's kind and of its lower-case name.
-    pub sources: [u64; 2],
-    pub company: Option<domain::CompanyId>,
-    pub block: Option<domain::BlockId>,
-}
-
-/// The closures of the calendar feeds that `channels` reads from portals.
-pub(crate) const FEEDS: Tree<(HotelId, FeedId), FeedState> = Tree::new(63, "feeds");
-
-/// A hotel's no-shows, by the time at which staff recorded them.
-pub(crate) const NO_SHOWS: Tree<(HotelId, Timestamp, ReservationId, u16), ()> = Tree::new(84, "no-shows");
-
-/// The number of reservations that use a promotion code, by the code. An absent row means none.
-pub(crate) const PROMOTION_USES: Tree<(HotelId, String), u32> = Tree::new(85, "uses of promotion codes");
-
-/// The companies of a hotel.
-pub(crate) const COMPANIES: Tree<(HotelId, domain::CompanyId), contracts::reservations::Company> =
-    Tree::new(140, "companies");
-
-/// Companies by their booking code.
-pub(crate) const COMPANY_CODES: Tree<(HotelId, String), domain::CompanyId> =
-    Tree::new(141, "codes of companies");
-
-/// A company's reservations that have been confirmed, by booked check-out date. The value is the check-in
-/// date.
-pub(crate) const BY_COMPANY: Tree<(domain::CompanyId, Date, ReservationId), Date> =
-    Tree::new(142, "reservations by company");
-
-/// Reservations with uninvoiced company charges, by the date of the first charge.
-pub(crate) const UNINVOICED: Tree<(domain::CompanyId, Date, ReservationId), UninvoicedRow> =
-    Tree::new(143, "uninvoiced charges of companies");
-
-/// The account of a company, by the numbers of its entries.
-pub(crate) const ACCOUNT_ENTRIES: Tree<(domain::CompanyId, u32), contracts::reservations::AccountEntry> =
-    Tree::new(144, "entries of accounts");
-
-/// The number of the last entry of an account, and its date.
-pub(crate) const LAST_ACCOUNT_ENTRY: Tree<domain::CompanyId, (u32, Date)> =
-    Tree::new(145, "last entries of accounts");
-
-/// Entries with an open amount: unpaid invoices, and payments with unallocated credit. The value is their
-/// test bank, if any.
-pub(crate) const OPEN_ITEMS: Tree<(HotelId, domain::CompanyId, u32), Option<contracts::payments::BankMode>> =
-    Tree::new(146, "open items");
-
-/// The entries of companies' invoices and credit notes.
-pub(crate) const ENTRIES_BY_INVOICE: Tree<InvoiceId, (domain::CompanyId, u32)> =
-    Tree::new(147, "entries of invoices");
-
-/// The payments of companies and their reversals, by the business date of their posting.
-pub(crate) const COMPANY_PAYMENTS: Tree<(HotelId, Date, domain::CompanyId, u32), ()> =
-    Tree::new(148, "payments of companies by date");
-
-/// See [`UNINVOICED`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct UninvoicedRow {
-    /// The date of the last charge.
-    pub last: Date,
-    pub amount: i64,
-    pub currency: Currency,
-    /// [`Reservation::test_bank`].
-    pub test_bank: Option<contracts::payments::BankMode>,
-}
-
-/// Blocks. They are never removed, because reservations refer to them.
-pub(crate) const BLOCKS: Tree<domain::BlockId, contracts::reservations::Block> = Tree::new(155, "blocks");
-
-/// The blocks of a hotel by their last check-out. The value is the first check-in.
-pub(crate) const BLOCKS_BY_END: Tree<(HotelId, Date, domain::BlockId), Date> =
-    Tree::new(156, "blocks by end");
-
-/// The blocks of a hotel by their codes.
-pub(crate) const BLOCK_CODES: Tree<(HotelId, String), domain::BlockId> = Tree::new(157, "codes of blocks");
-
-/// A block's pick-ups, including holds.
-pub(crate) const BY_BLOCK: Tree<(domain::BlockId, ReservationId), ()> =
-    Tree::new(158, "reservations by block");
-
-/// The guest register. Cancelled stays and no-shows have no entry.
-pub(crate) const REGISTER: Tree<RegisterKey, RegisterRow> = Tree::new(135, "guest register");
-
-/// Hotels with a scheduled [`Timer::ExpireRegister`]. During a pass, the value is the last entry read.
-pub(crate) const REGISTER_PASSES: Tree<HotelId, Option<RegisterKey>> =
-    Tree::new(136, "passes over guest registers");
 
 /// The hotel, the date of arrival, the reservation, and the number of the stay.
 pub(crate) type RegisterKey = (HotelId, Date, ReservationId, u16);
@@ -300,7 +325,7 @@ pub(crate) struct LastNumber {
 /// The room type that is occupied, the day after the last night, the reservation, and the number of the stay.
 pub(crate) type SegmentKey = (RoomTypeId, Date, ReservationId, u16);
 
-/// See [`SEGMENTS`].
+/// See [`SEGMENTS`](crate::indexes::SEGMENTS).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Segment {
     /// The first night.
@@ -319,7 +344,7 @@ impl Segment {
     }
 }
 
-/// See [`UNPAID`].
+/// See [`UNPAID`](crate::indexes::UNPAID).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct UnpaidRow {
     pub check_in: Date,
@@ -455,9 +480,6 @@ pub enum Timer {
     Midnight(HotelId),
 }
 
-/// The hotels whose ARI `channels` watches.
-pub(crate) const ARI_WATCHES: Tree<HotelId, AriWatch> = Tree::new(227, "watches of ARI");
-
 /// See [`ARI_WATCHES`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct AriWatch {
@@ -467,57 +489,7 @@ pub(crate) struct AriWatch {
     pub wakes_at: Timestamp,
 }
 
-/// Under key 0: the kind of bank, once it is set.
-pub(crate) const BANK: Tree<u8, contracts::payments::BankMode> = Tree::new(64, "bank");
-
-/// A hotel's stays that have been confirmed, by status. In-house and departed stays are then sorted by their
-/// last day, and all others by check-in date.
-pub(crate) const STAYS: Tree<StayKey, StayRow> = Tree::new(110, "stays by status");
-
-/// The hotel, the status, the date, the reservation, and the number of the stay.
-pub(crate) type StayKey = (HotelId, u8, Date, ReservationId, u16);
-
-/// See [`STAYS`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct StayRow {
-    pub status: StayStatus,
-    pub check_in: Date,
-    /// For a day use, this is the day of arrival.
-    pub last_day: Date,
-}
-
-/// The [`SEGMENTS`] of the stays in house, by their room.
-pub(crate) const OCCUPIED_ROOMS: Tree<OccupiedKey, ()> = Tree::new(111, "stays in house by room");
-
-/// The room, the reservation, the number of the stay, and the day after the last night in this room.
-pub(crate) type OccupiedKey = (RoomId, ReservationId, u16, Date);
-
-/// The reservations of a hotel that have a payment with an open dispute.
-pub(crate) const DISPUTED: Tree<(HotelId, ReservationId), ()> = Tree::new(205, "disputed reservations");
-
-/// Holds that ended unconfirmed but have a payment. They are in the books but not in [`BY_HOTEL`], so an
-/// export finds them here.
-pub(crate) const PAID_TOO_LATE: Tree<(HotelId, ReservationId), ()> = Tree::new(249, "holds paid too late");
-
-/// A hotel's reservations with an amount owed to the guest.
-pub(crate) const OWED_TO_GUESTS: Tree<(HotelId, ReservationId), ()> =
-    Tree::new(75, "reservations with an amount owed to the guest");
-
-/// Reservations by the [key](contracts::privacy::AddressHash::key) of each current or former email address,
-/// until it is erased. An unconfirmed reservation is also listed under the [`guest_key`] of the record that
-/// staff chose for it.
-pub(crate) const BY_PERSON: Tree<(u64, ReservationId), ()> = Tree::new(170, "reservations by person");
-
-/// Guest records by the key of each email address, and by the [`guest_key`] of their own id and any merged
-/// ids.
-pub(crate) const GUESTS_BY_PERSON: Tree<(u64, HotelId, GuestId), ()> = Tree::new(171, "guests by person");
-
-/// Reservations and guest records whose personal data has a retention [`period`], by the day on which it
-/// starts.
-pub(crate) const RETENTION: Tree<contracts::reservations::RetentionPosition, HotelId> =
-    Tree::new(172, "personal data by retention");
-
-/// The kinds of periods in [`RETENTION`].
+/// The kinds of periods in [`RETENTION`](crate::indexes::RETENTION) and [`GUEST_RETENTION`].
 pub(crate) mod period {
     /// A confirmed reservation, counted from its booked check-out date.
     pub const STAY: u8 = 0;
@@ -548,49 +520,4 @@ pub(crate) fn short_hash(text: &str) -> u64 {
 /// The rank of an instant in a list that is sorted newest first.
 pub(crate) fn rank(at: Timestamp) -> u64 {
     u64::MAX - at.millis().unsigned_abs()
-}
-
-/// Whether a row is finished, and so leaves the live store: ended reservations, issued documents and indices
-/// that only grow.
-pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
-    use contracts::reservations::Status::{Cancelled, CheckedOut, Expired, NoShow};
-    let has_ended = |found: Reservation| matches!(found.status(), CheckedOut | Expired | Cancelled | NoShow);
-    RESERVATIONS.value_of(key, value).is_some_and(has_ended)
-        || BY_OWNER.contains(key)
-        || BY_REFERENCE.contains(key)
-        || BY_PERSON.contains(key)
-        || GUESTS_BY_PERSON.contains(key)
-        || RETENTION.contains(key)
-        || BY_HOTEL.contains(key)
-        || BY_NUMBER.contains(key)
-        || CALENDAR_CHANGES.contains(key)
-        || REPLACED_NIGHTS.contains(key)
-        || BY_EXTERNAL_ID.contains(key)
-        || GUESTS.contains(key)
-        || GUEST_TERMS.contains(key)
-        || MERGED_GUESTS.contains(key)
-        || GUEST_RESERVATIONS.contains(key)
-        || BOOKING_LIST.contains(key)
-        || NO_SHOWS.contains(key)
-        || STAYS
-            .value_of(key, value)
-            .is_some_and(|row| !matches!(row.status, StayStatus::Expected | StayStatus::InHouse))
-        || PAID.contains(key)
-        || SEGMENTS.contains(key)
-        || BY_CHANGE.contains(key)
-        || FOLIO_DATES.contains(key)
-        || REGISTER.contains(key)
-        || INVOICES_BY_DATE.contains(key)
-        || INVOICES_BY_CHANGE.contains(key)
-        || INVOICES.contains(key)
-        || LETTERHEADS.contains(key)
-        || INVOICE_SEQUENCE.contains(key)
-        || BLOCKS.value_of(key, value).is_some_and(|block| !block.is_open())
-        || BLOCKS_BY_END.contains(key)
-        || BLOCK_CODES.contains(key)
-        || BY_BLOCK.contains(key)
-        || BY_COMPANY.contains(key)
-        || ACCOUNT_ENTRIES.contains(key)
-        || ENTRIES_BY_INVOICE.contains(key)
-        || COMPANY_PAYMENTS.contains(key)
 }

@@ -3,47 +3,65 @@
 use contracts::payments::BankMode;
 use contracts::reservations::{CashEntry, ClosedDay, Figures, JournalRow};
 use domain::{Currency, Date, HotelId, ReservationId};
-use group::Tree;
+use group::{Index, Tree};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::cash_book::Drawer;
 
-/// The present books of each hotel that has had a posting.
-pub(crate) const BOOKS: Tree<HotelId, Books> = Tree::new(180, "books");
+group::trees!(
+    /// The present books of each hotel that has had a posting.
+    pub(crate) const BOOKS: Tree<HotelId, Books> = Tree::new(180, "books").by_slot(|hotel| hotel.slot());
 
-/// The journal. The rows of the open day and of later ones are drafts.
-pub(crate) const JOURNAL: Tree<JournalKey, JournalRow> = Tree::new(181, "journal");
+    /// The journal. The rows of the open day and of later ones are drafts.
+    pub(crate) const JOURNAL: Tree<JournalKey, JournalRow> =
+        Tree::new(181, "journal").by_slot(|(hotel, ..)| hotel.slot()).finished();
+
+    /// For each day that is not sealed: the sums of its rows by account, and the rooms and guests that are booked for its night.
+    /// Not an index, because the rooms and guests are not in the journal, and a day's row is removed when it is sealed.
+    pub(crate) const OPEN_DAYS: Tree<DayKey, Figures> =
+        Tree::new(182, "open days").by_slot(|(hotel, ..)| hotel.slot());
+
+    /// The days that are sealed: one for each date from the first day on.
+    pub(crate) const CLOSED_DAYS: Tree<DayKey, ClosedDay> =
+        Tree::new(183, "closed days").by_slot(|(hotel, ..)| hotel.slot()).finished();
+
+    /// The statistics that imports have brought for days which were over. Reports add them; they are in no entry and in no hash.
+    pub(crate) const PAST_DAYS: Tree<DayKey, Figures> =
+        Tree::new(184, "imported days").by_slot(|(hotel, ..)| hotel.slot()).finished();
+
+    /// The balances of the accounts and of the ledgers after the sealed rows of a month, by its first day.
+    /// Not an index, because each balance includes all earlier months.
+    pub(crate) const BALANCES: Tree<DayKey, Figures> =
+        Tree::new(185, "balances").by_slot(|(hotel, ..)| hotel.slot()).finished();
+
+    /// During the import of an export: the sum of an origin's rows on the closed days, until the origin itself arrives.
+    pub(crate) const CARRIED: Tree<(HotelId, u32, u128, u32), Figures> =
+        Tree::new(186, "carried figures").by_slot(|(hotel, ..)| hotel.slot()).finished();
+
+    /// The entries of the cash book, by the hotel, the series of its books, and their numbers.
+    pub(crate) const CASH_ENTRIES: Tree<(HotelId, u32, u32), CashEntry> =
+        Tree::new(190, "cash entries").by_slot(|(hotel, ..)| hotel.slot()).finished();
+
+    /// The entries of the cash book, by the hotel, the series, their dates and their numbers.
+    pub(crate) const CASH_DAYS: Index<(HotelId, u32, Date, u32)> = Index::new(
+        191,
+        "cash days",
+        &CASH_ENTRIES.keys(|&(hotel, series, number), entry| [(hotel, series, entry.date, number)]),
+    )
+    .finished();
+
+    /// The end of each cash book, by the hotel and the series.
+    /// Not an index, because it depends on the order of the entries, and records the progress of an import.
+    pub(crate) const DRAWERS: Tree<(HotelId, u32), Drawer> =
+        Tree::new(192, "cash drawers").by_slot(|(hotel, _)| hotel.slot());
+);
 
 /// The hotel, the series, the date, and the [key of the origin](contracts::reservations::Origin::key).
 pub(crate) type JournalKey = (HotelId, u32, Date, u128, u32);
 
 /// The hotel, the series and the date.
 pub(crate) type DayKey = (HotelId, u32, Date);
-
-/// For each day that is not sealed: the sums of its rows by account, and the rooms and guests that are booked for its night.
-pub(crate) const OPEN_DAYS: Tree<DayKey, Figures> = Tree::new(182, "open days");
-
-/// The days that are sealed: one for each date from the first day on.
-pub(crate) const CLOSED_DAYS: Tree<DayKey, ClosedDay> = Tree::new(183, "closed days");
-
-/// The statistics that imports have brought for days which were over. Reports add them; they are in no entry and in no hash.
-pub(crate) const PAST_DAYS: Tree<DayKey, Figures> = Tree::new(184, "imported days");
-
-/// The balances of the accounts and of the ledgers after the sealed rows of a month, by its first day.
-pub(crate) const BALANCES: Tree<DayKey, Figures> = Tree::new(185, "balances");
-
-/// During the import of an export: the sum of an origin's rows on the closed days, until the origin itself arrives.
-pub(crate) const CARRIED: Tree<(HotelId, u32, u128, u32), Figures> = Tree::new(186, "carried figures");
-
-/// The entries of the cash book, by the hotel, the series of its books, and their numbers.
-pub(crate) const CASH_ENTRIES: Tree<(HotelId, u32, u32), CashEntry> = Tree::new(190, "cash entries");
-
-/// The number of the first entry of each day that has one.
-pub(crate) const CASH_DAYS: Tree<DayKey, u32> = Tree::new(191, "cash days");
-
-/// The end of each cash book, by the hotel and the series.
-pub(crate) const DRAWERS: Tree<(HotelId, u32), Drawer> = Tree::new(192, "cash drawers");
 
 /// See [`BOOKS`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -102,15 +120,4 @@ impl Books {
     pub const fn before_day(&self, date: Date) -> JournalKey {
         (self.hotel, self.series, date.plus_days(-1), u128::MAX, u32::MAX)
     }
-}
-
-/// The rows that are rarely written again.
-pub(crate) fn is_finished(key: &[u8]) -> bool {
-    JOURNAL.contains(key)
-        || CLOSED_DAYS.contains(key)
-        || PAST_DAYS.contains(key)
-        || BALANCES.contains(key)
-        || CASH_ENTRIES.contains(key)
-        || CASH_DAYS.contains(key)
-        || CARRIED.contains(key)
 }

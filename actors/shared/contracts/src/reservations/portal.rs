@@ -60,6 +60,10 @@ pub struct PortalRecord {
     /// The part of [`Reservation::portal_fee`] that the portal owes if it collects the price.
     #[serde(default)]
     pub fee_collected: i64,
+    /// The ids that the reservation had before the portal's: a provisional one, or that of an import. They still lead to it.
+    #[serde(default)]
+    #[impersonal]
+    pub former_sources: Vec<super::Source>,
 }
 
 /// A room of a [`PortalRecord`].

@@ -1,0 +1,392 @@
+//! The indexes of [`RESERVATIONS`]: each is a function of one reservation. Those of other trees follow their tree in
+//! [`crate::state`].
+//!
+//! Every write of a reservation runs all these functions twice, on the stored row and on the new one. Keep them cheap for holds.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use contracts::payments::BankMode;
+use contracts::privacy::AddressHash;
+use contracts::reservations::{
+    BookingNumber, Deadline, Reservation, RetentionPosition, Source, Status, Stay, StayStatus, TimelineEvent,
+};
+use domain::text::lower_case;
+use domain::{BlockId, CompanyId, Currency, Date, GuestId, HotelId, ReservationId, RoomId};
+use group::{Counter, Index};
+use protocol::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use crate::booking::external;
+use crate::booking::sale::{promotions, unpaid};
+use crate::guests::matching;
+use crate::rooms::segments;
+use crate::state::{RESERVATIONS, Segment, SegmentKey, UnpaidRow, guest_key, period, rank, short_hash};
+
+group::trees!(
+    /// The reservations of an owner, newest first: hash of the owner, [`rank`], id.
+    pub(crate) const BY_OWNER: Index<(u64, u64, ReservationId)> = Index::new(
+        36,
+        "reservations by owner",
+        &RESERVATIONS.keys(|id, found| [(short_hash(&found.owner.subject()), rank(found.created_at), *id)]),
+    )
+    .finished();
+
+    /// The reservations of an owner that have a reference, newest first: hash of the owner, hash of the reference, [`rank`], id.
+    pub(crate) const BY_REFERENCE: Index<(u64, u64, u64, ReservationId)> = Index::new(
+        37,
+        "reservations by reference",
+        &RESERVATIONS.keys(|id, found| {
+            let reference = found.reference.as_ref().filter(|_| found.erased_at.is_none())?;
+            Some((short_hash(&found.owner.subject()), short_hash(reference), rank(found.created_at), *id))
+        }),
+    )
+    .finished();
+
+    /// A hotel's reservations that have been confirmed, by check-in date.
+    pub(crate) const BY_HOTEL: Index<(HotelId, Date, ReservationId)> = Index::new(
+        38,
+        "reservations by hotel",
+        &RESERVATIONS
+            .keys(|id, found| found.was_confirmed().then(|| (found.hotel, found.dates().check_in(), *id))),
+    )
+    .finished();
+
+    /// Confirmed reservations and options by booking number. Two reservations can have the same number.
+    pub(crate) const BY_NUMBER: Index<(u64, ReservationId)> = Index::new(
+        47,
+        "reservations by booking number",
+        &RESERVATIONS.keys(|id, found| {
+            (found.was_confirmed() || found.option_until.is_some()).then(|| (BookingNumber::from(*id).0, *id))
+        }),
+    )
+    .finished();
+
+    /// The reservations from other systems, by the hash of their channel and their id there, present or former.
+    pub(crate) const BY_EXTERNAL_ID: Index<(HotelId, u128), ReservationId> = Index::new(
+        57,
+        "reservations by external id",
+        &RESERVATIONS.entries(|id, found| {
+            let former = found.portal.iter().flat_map(|record| &record.former_sources);
+            let sources = former.chain([&found.source]).filter(|source| source.external_id().is_some());
+            sources.map(|source| (external::key(found.hotel, source), *id)).collect::<Vec<_>>()
+        }),
+    )
+    .finished();
+
+    /// A hotel's reservations that have been confirmed, by the time of their last change.
+    pub(crate) const BY_CHANGE: Index<(HotelId, Timestamp, ReservationId)> = Index::new(
+        102,
+        "reservations by change",
+        &RESERVATIONS.keys(|id, found| found.was_confirmed().then_some((found.hotel, found.updated_at, *id))),
+    )
+    .finished();
+
+    /// A hotel's reservations that have been confirmed, in two orders: [`BY_CHECK_IN`] and [`BY_CREATION`]. The value has every
+    /// field that the list of bookings can be filtered by.
+    pub(crate) const BOOKING_LIST: Index<BookingListKey, BookingListRow> =
+        Index::new(129, "list of bookings", &RESERVATIONS.entries(|_, found| booking_list(found))).finished();
+
+    /// A block's pick-ups, including holds.
+    pub(crate) const BY_BLOCK: Index<(BlockId, ReservationId)> =
+        Index::new(158, "reservations by block", &RESERVATIONS.keys(|id, found| Some((found.block?, *id))))
+            .finished();
+
+    /// A company's reservations that have been confirmed, by booked check-out date. The value is the check-in date.
+    pub(crate) const BY_COMPANY: Index<(CompanyId, Date, ReservationId), Date> = Index::new(
+        142,
+        "reservations by company",
+        &RESERVATIONS.entries(|id, found| {
+            let company = found.company.filter(|_| found.was_confirmed())?;
+            let dates = found.dates();
+            Some(((company, dates.check_out(), *id), dates.check_in()))
+        }),
+    )
+    .finished();
+
+    /// The reservations that a guest has booked or has a room in, by booked check-out date, from confirmation until erasure.
+    pub(crate) const GUEST_RESERVATIONS: Index<(GuestId, Date, ReservationId)> = Index::new(
+        128,
+        "reservations of guests",
+        &RESERVATIONS.keys(|id, found| {
+            let key = |guest| (guest, found.dates().check_out(), *id);
+            matching::linked_guests(found).into_iter().map(key).collect::<Vec<_>>()
+        }),
+    )
+    .finished();
+
+    /// A hotel's stays that have been confirmed, by status. In-house and departed stays are then sorted by their last day, and all
+    /// others by check-in date.
+    pub(crate) const STAYS: Index<StayKey, StayRow> =
+        Index::new(110, "stays by status", &RESERVATIONS.entries(|_, found| stays(found)))
+            .finished_if(|row| !matches!(row.status, StayStatus::Expected | StayStatus::InHouse));
+
+    /// A hotel's no-shows, by the time at which staff recorded them. An imported no-show has no such time.
+    pub(crate) const NO_SHOWS: Index<(HotelId, Timestamp, ReservationId, u16)> = Index::new(
+        84,
+        "no-shows",
+        &RESERVATIONS.keys(|id, found| {
+            let absent = found.stays.iter().filter(|stay| stay.state.status() == StayStatus::NoShow);
+            let key = |stay: &Stay| {
+                Some((found.hotel, found.time_for(stay.number, TimelineEvent::NoShow)?, *id, stay.number))
+            };
+            absent.filter_map(key).collect::<Vec<_>>()
+        }),
+    )
+    .finished();
+
+    /// The nights of confirmed stays, as runs of consecutive nights in one room. Keyed by the day after the last night, so that a
+    /// scan for a date range starts at the first run that can overlap it.
+    pub(crate) const SEGMENTS: Index<SegmentKey, Segment> = Index::new(
+        54,
+        "segments of stays",
+        &RESERVATIONS.entries(|_, found| segments::of_reservation(found)),
+    )
+    .finished();
+
+    /// The [`SEGMENTS`] of the stays in house: the room, the reservation, the number of the stay, and the day after the last night
+    /// in this room.
+    pub(crate) const OCCUPIED_ROOMS: Index<(RoomId, ReservationId, u16, Date)> = Index::new(
+        111,
+        "stays in house by room",
+        &RESERVATIONS.keys(|_, found| {
+            segments::of_reservation(found).into_iter().filter_map(|((_, until, id, stay), segment)| {
+                Some((segment.room.filter(|_| segment.status == StayStatus::InHouse)?, id, stay, until))
+            })
+        }),
+    );
+
+    /// A hotel's open options and unpaid deposits: the hotel, the number of the [`Deadline`], its date, and the reservation.
+    pub(crate) const DEADLINES: Index<(HotelId, u8, Date, ReservationId)> = Index::new(
+        120,
+        "deadlines",
+        &RESERVATIONS.keys(|id, found| {
+            let key =
+                |deadline: Deadline| Some((found.hotel, deadline as u8, found.deadline(deadline)?, *id));
+            key(Deadline::OfOption).or_else(|| key(Deadline::OfDeposit))
+        }),
+    );
+
+    /// Visitors' confirmed but unpaid rooms, by check-out date. The limits on unpaid bookings count them.
+    pub(crate) const UNPAID: Index<(HotelId, Date, ReservationId), UnpaidRow> = Index::new(
+        51,
+        "unpaid reservations",
+        &RESERVATIONS
+            .entries(|_, found| (found.status() == Status::Confirmed).then(|| unpaid::row(found, 0))?),
+    );
+
+    /// The number of reservations that use a promotion code, by the code.
+    pub(crate) const PROMOTION_USES: Counter<(HotelId, String)> = Index::counter(
+        85,
+        "uses of promotion codes",
+        &RESERVATIONS.entries(|_, found| {
+            let codes = promotions::used_by(found).into_iter();
+            codes.map(|code| ((found.hotel, code.to_owned()), 1)).collect::<Vec<_>>()
+        }),
+    );
+
+    /// Paid reservations by the time of their last change, for reconciliation with `payments`. Under a test clock that time can be
+    /// in the future. The reservation is then compared once the server's clock reaches it.
+    pub(crate) const PAID: Index<(Timestamp, ReservationId)> = Index::new(
+        42,
+        "paid reservations by change",
+        &RESERVATIONS.keys(|id, found| found.was_paid().then_some((found.updated_at, *id))),
+    )
+    .finished();
+
+    /// A hotel's reservations by each date on which their folio has a line.
+    pub(crate) const FOLIO_DATES: Index<(HotelId, Date, ReservationId)> = Index::new(
+        103,
+        "folios by date",
+        &RESERVATIONS.keys(|id, found| {
+            let lines = if found.was_confirmed() { found.folio.lines.as_slice() } else { &[] };
+            lines.iter().map(|line| (found.hotel, line.date, *id)).collect::<BTreeSet<_>>()
+        }),
+    )
+    .finished();
+
+    /// A hotel's reservations with an outstanding payment request.
+    pub(crate) const PAYMENT_REQUESTED: Index<(HotelId, ReservationId)> = Index::new(
+        52,
+        "reservations with a payment request",
+        &RESERVATIONS.keys(|id, found| found.payment_request().map(|_| (found.hotel, *id))),
+    );
+
+    /// A hotel's reservations that have ended with an amount still due.
+    pub(crate) const OPEN_BALANCES: Index<(HotelId, ReservationId)> = Index::new(
+        56,
+        "reservations with an open balance",
+        &RESERVATIONS.keys(|id, found| {
+            let has_ended = matches!(found.status(), Status::CheckedOut | Status::Cancelled | Status::NoShow);
+            (has_ended && !found.is_discarded && found.totals().due > 0).then_some((found.hotel, *id))
+        }),
+    );
+
+    /// A hotel's reservations with an amount owed to the guest.
+    pub(crate) const OWED_TO_GUESTS: Index<(HotelId, ReservationId)> = Index::new(
+        75,
+        "reservations with an amount owed to the guest",
+        &RESERVATIONS.keys(|id, found| {
+            (!found.is_discarded && found.owed_to_guest() > 0).then_some((found.hotel, *id))
+        }),
+    );
+
+    /// The reservations of a hotel that have a payment with an open dispute.
+    pub(crate) const DISPUTED: Index<(HotelId, ReservationId)> = Index::new(
+        205,
+        "disputed reservations",
+        &RESERVATIONS.keys(|id, found| {
+            (!found.is_discarded && found.open_dispute().is_some()).then_some((found.hotel, *id))
+        }),
+    );
+
+    /// Holds that ended unconfirmed but have a payment. They are in the books but not in [`BY_HOTEL`], so an export finds them here.
+    pub(crate) const PAID_TOO_LATE: Index<(HotelId, ReservationId)> = Index::new(
+        249,
+        "holds paid too late",
+        &RESERVATIONS.keys(|id, found| {
+            let has_lapsed = !found.status().takes_rooms() && !found.was_confirmed();
+            (has_lapsed && !found.payments.is_empty()).then_some((found.hotel, *id))
+        }),
+    );
+
+    /// The reservations of a hotel with an invoice whose charges have changed.
+    pub(crate) const OUTDATED_INVOICES: Index<(HotelId, ReservationId)> = Index::new(
+        196,
+        "reservations with an outdated invoice",
+        &RESERVATIONS.keys(|id, found| found.has_outdated_invoice().then_some((found.hotel, *id))),
+    );
+
+    /// Reservations with uninvoiced company charges, by the date of the first charge.
+    pub(crate) const UNINVOICED: Index<(CompanyId, Date, ReservationId), UninvoicedRow> = Index::new(
+        143,
+        "uninvoiced charges of companies",
+        &RESERVATIONS.entries(|_, found| uninvoiced(found)),
+    );
+
+    /// Reservations by the [key](AddressHash::key) of each current or former email address, until it is erased. An unconfirmed
+    /// reservation is also listed under the [`guest_key`] of the record that staff chose for it.
+    pub(crate) const BY_PERSON: Index<(u64, ReservationId)> = Index::new(
+        170,
+        "reservations by person",
+        &RESERVATIONS.keys(|id, found| {
+            let emails = found.former_emails.iter().chain([&found.guest.email]);
+            let addresses =
+                emails.filter(|email| !email.is_empty()).map(|email| AddressHash::of(email).key());
+            let picked = found.guest_id.filter(|_| !found.was_confirmed()).map(guest_key);
+            addresses.chain(picked).map(|key| (key, *id)).collect::<Vec<_>>()
+        }),
+    )
+    .finished();
+
+    /// Reservations whose personal data has a retention [`period`], by the day on which it starts.
+    pub(crate) const RETENTION: Index<RetentionPosition, HotelId> = Index::new(
+        172,
+        "personal data by retention",
+        &RESERVATIONS.entries(|id, found| {
+            retention(found).map(|(period, since)| ((period, since, id.0), found.hotel))
+        }),
+    )
+    .finished();
+);
+
+/// The hotel, the order, the rank in that order, and the reservation.
+type BookingListKey = (HotelId, u8, i64, ReservationId);
+/// The order of [`BOOKING_LIST`] in which the rank is the day number of the check-in.
+pub(crate) const BY_CHECK_IN: u8 = 0;
+/// The order of [`BOOKING_LIST`] in which the rank is the time of creation, in milliseconds.
+pub(crate) const BY_CREATION: u8 = 1;
+
+/// See [`BOOKING_LIST`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct BookingListRow {
+    pub departure: Date,
+    pub status: Status,
+    /// The [`source_hash`] of the source's kind, and of its name.
+    pub sources: [u64; 2],
+    pub company: Option<CompanyId>,
+    pub block: Option<BlockId>,
+}
+
+fn booking_list(found: &Reservation) -> Vec<(BookingListKey, BookingListRow)> {
+    if !found.was_confirmed() {
+        return Vec::new();
+    }
+    let kind = match &found.source {
+        Source::Channel { .. } => "channel",
+        Source::Import { .. } => "import",
+        own @ (Source::Website | Source::FrontDesk | Source::Partner) => own.name(),
+    };
+    let row = BookingListRow {
+        departure: found.departure(),
+        status: found.status(),
+        sources: [kind, found.source.name()].map(source_hash),
+        company: found.company,
+        block: found.block,
+    };
+    let ranks =
+        [(BY_CHECK_IN, i64::from(found.dates().check_in().0)), (BY_CREATION, found.created_at.millis())];
+    ranks.map(|(order, rank)| ((found.hotel, order, rank, found.id), row)).into()
+}
+
+/// A hash that ignores case.
+pub(crate) fn source_hash(name: &str) -> u64 {
+    short_hash(&lower_case(name))
+}
+
+/// The hotel, the status, the date, the reservation, and the number of the stay.
+pub(crate) type StayKey = (HotelId, u8, Date, ReservationId, u16);
+
+/// See [`STAYS`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct StayRow {
+    pub status: StayStatus,
+    pub check_in: Date,
+    /// For a day use, this is the day of arrival.
+    pub last_day: Date,
+}
+
+fn stays(found: &Reservation) -> Vec<(StayKey, StayRow)> {
+    let entry = |(stay, status): (&Stay, StayStatus)| {
+        let check_in = stay.check_in();
+        let last_day = found.last_day_of(stay);
+        let date =
+            if matches!(status, StayStatus::InHouse | StayStatus::Departed) { last_day } else { check_in };
+        ((found.hotel, status as u8, date, found.id, stay.number), StayRow { status, check_in, last_day })
+    };
+    if found.was_confirmed() { found.all_stays().map(entry).collect() } else { Vec::new() }
+}
+
+/// See [`UNINVOICED`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct UninvoicedRow {
+    /// The date of the last charge.
+    pub last: Date,
+    pub amount: i64,
+    pub currency: Currency,
+    /// [`Reservation::test_bank`].
+    pub test_bank: Option<BankMode>,
+}
+
+fn uninvoiced(found: &Reservation) -> Vec<((CompanyId, Date, ReservationId), UninvoicedRow)> {
+    let mut sums = BTreeMap::<CompanyId, (Date, Date, i64)>::new();
+    for (company, _, line) in found.lines_on_account() {
+        let (first, last, amount) = *sums.entry(company).or_insert((line.date, line.date, 0));
+        sums.insert(company, (first.min(line.date), last.max(line.date), amount + line.amount));
+    }
+    let Reservation { id, currency, test_bank, .. } = *found;
+    let entry = |(company, (first, last, amount))| {
+        ((company, first, id), UninvoicedRow { last, amount, currency, test_bank })
+    };
+    sums.into_iter().map(entry).collect()
+}
+
+/// The kind of a reservation's retention period, and its first day.
+fn retention(found: &Reservation) -> Option<(u8, Date)> {
+    if found.erased_at.is_some() {
+        found.has_invoice().then(|| (period::DOCUMENTS, found.last_document_date()))
+    } else if found.was_confirmed() {
+        Some((period::STAY, found.dates().check_out()))
+    } else {
+        (found.status() != Status::Held).then(|| (period::HOLD, period::day(found.updated_at)))
+    }
+}
