@@ -1,36 +1,50 @@
-//! A restore with other numbers of shards knows to which shard the rows of each tree belong.
+//! The kernel knows each tree and index of a service, and the shard of each row.
 
 use std::collections::BTreeSet;
 
-use group::{Distribution, Service};
+use group::{Catalog, Declaration, Service};
 use regex::Regex;
 
-/// A tree that its service does not name is found here, not during a restore.
+/// An index outside [`Service::TREES`] would stay empty, and the rows of such a tree would stop a restore with another number of shards.
 #[test]
-fn every_tree_of_a_service_with_several_shards_has_a_place() {
-    let declared = Regex::new(r#"Tree::new\(\s*(\d+),\s*"([^"]+)""#).unwrap();
-    let services: [(&str, Option<Distribution>); 3] = [
-        ("payments", payments::Payments::distribution()),
-        ("reservations", reservations::Reservations::distribution()),
-        ("ui", ui::Ui::distribution()),
+fn every_tree_and_index_is_declared_to_the_kernel() {
+    let constructed =
+        Regex::new(r#"(?:Tree::new|Index::new|Index::counter)\(\s*(\d+),\s*"([^"]+)""#).unwrap();
+    let services = [
+        ("actors/auth", prefixes::<auth::Auth>()),
+        ("actors/channels", prefixes::<channels::Channels>()),
+        ("actors/events", prefixes::<events::Events>()),
+        ("actors/payments", prefixes::<payments::Payments>()),
+        ("actors/pdf", prefixes::<pdf::Pdf>()),
+        ("actors/reservations", prefixes::<reservations::Reservations>()),
+        ("actors/search", prefixes::<search::Search>()),
+        ("actors/ui", prefixes::<ui::Ui>()),
+        ("actors/users", prefixes::<users::Users>()),
+        ("nodes/control-plane/directory", prefixes::<directory::Directory>()),
     ];
-    for (service, distribution) in services {
-        let placed: BTreeSet<u8> = distribution.expect("it can have several shards").prefixes().collect();
-        let mut trees = 0;
-        for file in sources(&test_support::workspace().join("actors").join(service).join("src")) {
-            let text = std::fs::read_to_string(&file).unwrap();
-            for tree in declared.captures_iter(&text) {
-                trees += 1;
+    assert_eq!(services.len(), services::NAMES.len() + 1, "a service is missing here");
+    for (folder, mut declared) in services {
+        // A migration reads its tree in an old form, which the kernel need not know.
+        let files = sources(&test_support::workspace().join(folder).join("src"));
+        for file in files.iter().filter(|file| !file.ends_with("migrations.rs")) {
+            let text = std::fs::read_to_string(file).unwrap();
+            for (_, [prefix, name]) in constructed.captures_iter(&text).map(|found| found.extract()) {
                 assert!(
-                    placed.contains(&tree[1].parse().unwrap()),
-                    "`{}` in {}: `distribution` of {service} has no line for it (see docs/internals/extending.md, \"Add a service\")",
-                    &tree[2],
+                    declared.remove(&prefix.parse().unwrap()),
+                    "`{name}` in {} is not in `Service::TREES`, or its prefix is taken (see docs/internals/extending.md)",
                     file.display()
                 );
             }
         }
-        assert_eq!(trees, placed.len(), "{service}: `distribution` names a tree that is not declared");
+        assert!(declared.is_empty(), "{folder}: the declarations of {declared:?} were not found");
     }
+}
+
+/// Panics if two declarations have the same prefix, or a tree of a service with several shards does not state its shard.
+fn prefixes<S: Service>() -> BTreeSet<u8> {
+    Catalog::of::<S>();
+    S::distribution();
+    S::TREES.iter().copied().flatten().map(Declaration::prefix).collect()
 }
 
 fn sources(folder: &std::path::Path) -> Vec<std::path::PathBuf> {

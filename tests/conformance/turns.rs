@@ -380,19 +380,3 @@ fn find(types: &Types, module: &str, name: &str) -> Option<(String, String)> {
     }
     types.keys().find(|(_, other)| other == name).cloned()
 }
-
-/// Two trees with one number would read each other's rows.
-#[test]
-fn each_tree_of_a_service_has_a_number_of_its_own() {
-    let number = regex::Regex::new(r"Tree::new\(\s*(\d+)").unwrap();
-    for service in services(&test_support::workspace()) {
-        let mut taken = BTreeSet::new();
-        for file in sources(&service.join("src")) {
-            let text = std::fs::read_to_string(&file).expect("a source file");
-            for (_, [number]) in number.captures_iter(&text).map(|found| found.extract()) {
-                assert!(taken.insert(number.to_owned()), "{}: {number} is taken", file.display());
-            }
-        }
-        assert!(!taken.is_empty(), "{} has no trees", service.display());
-    }
-}

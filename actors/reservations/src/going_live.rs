@@ -12,7 +12,8 @@ use protocol::Timestamp;
 use crate::booking::{cancel, save};
 use crate::companies::counts;
 use crate::hotel::put;
-use crate::state::{BANK, GUEST_RESERVATIONS, GUESTS, HOTELS, RESERVATIONS, Timer};
+use crate::indexes::GUEST_RESERVATIONS;
+use crate::state::{BANK, GUESTS, HOTELS, RESERVATIONS, Timer};
 use crate::{Reservations, clock, guests};
 
 /// The number of rows read per turn.
@@ -73,7 +74,7 @@ fn release_guests(
     now: Timestamp,
 ) {
     let is_made = |record: &GuestRecord| record.created_at >= test.created_at && record.merged.is_empty();
-    for (guest, ..) in guests::matching::rows(test) {
+    for guest in guests::matching::linked_guests(test) {
         let record = turn.get(&GUESTS, &(test.hotel, guest));
         let Some(record) = record.filter(|record| record.is_edited && is_made(record)) else { continue };
         let rows = turn.scan(&GUEST_RESERVATIONS, &(guest,), BATCH);

@@ -10,10 +10,10 @@ const BY_OWNER: u8 = 36;
 
 #[test]
 fn a_lost_tree_is_a_violation() {
-    for (tree, expected) in [
-        (CALENDAR, "reservations take 2 rooms more than the calendar has"),
-        (RESERVATIONS, "reservations take -2 rooms more than the calendar has"),
-        (BY_OWNER, "is missing in an index"),
+    for (tree, count, expected) in [
+        (CALENDAR, 2, "reservations take 2 rooms more than the calendar has"),
+        (RESERVATIONS, 2, "reservations take -2 rooms more than the calendar has"),
+        (BY_OWNER, 1, "the index `reservations by owner` has a missing or wrong entry for rsv_"),
     ] {
         let bench = open();
         for name in ["ada", "bob"] {
@@ -25,12 +25,14 @@ fn a_lost_tree_is_a_violation() {
         bench.memory().commit(Batch { rows: lost.collect() }).unwrap();
 
         let mut violations = bench.violations();
-        violations.retain(|violation| !violation.contains(" rows instead of "));
+        let is_surplus = |found: &String| found.starts_with("the number of entries in the index ");
+        assert_eq!(violations.iter().any(is_surplus), tree == RESERVATIONS, "{violations:?}");
+        violations.retain(|found| !is_surplus(found));
         let is_of_books =
             |found: &String| found.contains(": the journal ") || found.contains(": the figures of ");
         assert_eq!(violations.iter().any(is_of_books), tree == RESERVATIONS, "{violations:?}");
         violations.retain(|found| !is_of_books(found));
-        assert_eq!(violations.len(), 2, "{violations:?}");
-        assert!(violations.iter().all(|violation| violation.ends_with(expected)), "{violations:?}");
+        assert_eq!(violations.len(), count, "{violations:?}");
+        assert!(violations.iter().all(|violation| violation.contains(expected)), "{violations:?}");
     }
 }

@@ -285,7 +285,7 @@ fn end(turn: &mut Turn<'_, Reservations>, before: &Block) -> Block {
     save(turn, Some(before), block, EventType::BlockReleased, now)
 }
 
-/// Writes and publishes a block, with its indices and its rooms in the calendar. `now` is the time at the hotel.
+/// Writes and publishes a block, with its rooms in the calendar. `now` is the time at the hotel.
 fn save(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Block>,
@@ -295,14 +295,7 @@ fn save(
 ) -> Block {
     block.updated_at = now;
     let hotel = block.hotel;
-    let id = block.id;
-    let dates = block.dates();
-    match before {
-        Some(before) => turn.remove(&BLOCKS_BY_END, &(hotel, before.dates().check_out(), id)),
-        None => turn.put(&BLOCK_CODES, &(hotel, block.code.clone()), &id),
-    }
-    turn.put(&BLOCKS_BY_END, &(hotel, dates.check_out(), id), &dates.check_in());
-    turn.put(&BLOCKS, &id, &block);
+    turn.put(&BLOCKS, &block.id, &block);
     let object = EventObject::Block(Box::new((&block).into()));
     events::publish(turn, hotel, now, vec![Change { kind, object }]);
     room_nights::replace(turn, hotel, &before.map(Block::blocked).unwrap_or_default(), &block.blocked(), now);

@@ -11,7 +11,7 @@ use protocol::{Principal, Timestamp};
 
 use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights::{self, Rooms};
-use crate::state::{BLOCKS, BY_BLOCK};
+use crate::state::BLOCKS;
 use crate::{Reservations, access};
 
 /// Refuses new bookings on a closed block. Staff can still book at its rates after its release.
@@ -55,8 +55,7 @@ pub(crate) fn check_hold(
 
 /// Takes the rooms for a new hold from its block.
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, hold: &Reservation, now: Timestamp) {
-    if let Some(block) = hold.block {
-        turn.put(&BY_BLOCK, &(block, hold.id), &());
+    if hold.block.is_some() {
         room_nights::exchange(turn, hold, &Rooms::default(), &room_nights::of_reservation(hold), now);
     }
 }

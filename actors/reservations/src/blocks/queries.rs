@@ -13,9 +13,10 @@ use protocol::Principal;
 use super::pick_up;
 use crate::access;
 use crate::hotel::queries as hotels;
+use crate::indexes::BY_BLOCK;
 use crate::inventory::calendar::check_bounds;
 use crate::inventory::room_nights;
-use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, BY_BLOCK, RESERVATIONS};
+use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, RESERVATIONS};
 
 /// The maximum number of reservations read per page. Ended holds are skipped, and there can be many.
 const SCANNED_MAX: usize = 2_000;

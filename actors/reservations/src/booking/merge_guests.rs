@@ -6,7 +6,8 @@ use group::Turn;
 
 use crate::booking::{find, save};
 use crate::guests::{self, edit};
-use crate::state::GUEST_RESERVATIONS;
+use crate::indexes::GUEST_RESERVATIONS;
+use crate::state::GUESTS;
 use crate::{Reservations, clock, events};
 
 pub(crate) fn merge_guests(
@@ -32,7 +33,7 @@ pub(crate) fn merge_guests(
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, hotel);
     let mut events = vec![guests::event(EventType::GuestMerged, &duplicate, Some(new))];
-    guests::unlist(turn, &duplicate);
+    turn.remove(&GUESTS, &(hotel, old));
     absorb(&mut kept, duplicate);
     let kept = guests::put(turn, kept, now, &mut events);
     events::publish(turn, hotel, now, events);

@@ -21,7 +21,7 @@ pub(crate) mod update;
 
 use contracts::events::Change;
 use contracts::reservations::{
-    BookingNumber, OFFER_SECS, Refusal, Reservation, State, Status, StayState, TimelineEntry, TimelineEvent,
+    OFFER_SECS, Refusal, Reservation, State, Status, StayState, TimelineEntry, TimelineEvent,
 };
 use contracts::{payments, scope};
 use domain::{ReservationId, StayMail};
@@ -35,9 +35,7 @@ use crate::events::versions;
 use crate::folio::Posting;
 use crate::inventory::room_nights::{self, Rooms};
 use crate::rooms::assignment;
-use crate::state::{
-    BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, HOTELS, RESERVATIONS, SETTINGS, Timer, rank, short_hash,
-};
+use crate::state::{HOTELS, RESERVATIONS, SETTINGS, Timer};
 use crate::{Effect, Occasion, Recipient, Reservations, access, guests};
 
 /// The timeline length beyond which only status changes are recorded, so that failed payments cannot grow a
@@ -165,13 +163,11 @@ fn save_with(
     if reservation.status() != Status::Confirmed {
         end_pending_change(turn, &mut reservation, now);
     }
-    versions::next_version(turn, &mut reservation, now);
+    versions::next_version(&mut reservation, now);
     let before = find(turn, reservation.id);
     dues::credit::audit(turn, before.as_ref(), &reservation);
-    dues::collect::update_request(turn, before.as_ref(), &mut reservation);
-    dues::collect::update_balance(turn, before.as_ref(), &reservation);
+    dues::collect::limit_request(&mut reservation);
     bank::reconciliation::write_recovery_record(turn, before.as_ref(), &mut reservation);
-    sale::unpaid::update(turn, before.as_ref(), &reservation);
     let known = before.as_ref().map_or(0, |before| before.timeline.len());
     for entry in reservation.timeline.iter_mut().skip(known) {
         entry.by = entry.by.take().or_else(|| author(turn));
@@ -205,15 +201,8 @@ fn write_linked(
     register::entries::follow(turn, before, &mut after);
     versions::publish(turn, before, &mut after, other_events, now);
     crate::books::update(turn, before, &after, is_transferred);
-    lists::filtered::update_index(turn, before, &after);
-    lists::stay_index::update(turn, before, &after);
-    sale::promotions::count(turn, before, &after);
-    lists::deadlines::update(turn, before, &after);
-    lists::audit_indices::update(turn, before, &after);
-    lists::invoice_indices::update(turn, before, &after);
-    crate::companies::index::update(turn, before, &after);
+    lists::invoices_due::update(turn, before, &after);
     let stored = assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today);
-    privacy::index::update(turn, before, &stored);
     crate::events::stays::publish(turn, before, &stored, now);
     stored
 }
@@ -253,26 +242,9 @@ fn confirm(
     Posting::at(turn, reservation, now).open(reservation);
     dues::collect::schedule(turn, reservation, reservation.created_at.plus_secs(-OFFER_SECS));
     record(reservation, now, TimelineEvent::Confirmed);
-    list_for_staff(turn, reservation);
     stay::invite_to_review::schedule(turn, reservation);
     register::schedule(turn, reservation);
     mail(turn, reservation.id, Occasion::Confirmed);
-}
-
-/// Adds a reservation to the indices of confirmed reservations.
-fn list_for_staff(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
-    turn.put(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id), &());
-    turn.put(&BY_NUMBER, &(BookingNumber::from(reservation.id).0, reservation.id), &());
-}
-
-/// Adds a new reservation to its owner's indices.
-fn list_for_owner(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
-    let owner = short_hash(&reservation.owner.subject());
-    let rank = rank(reservation.created_at);
-    turn.put(&BY_OWNER, &(owner, rank, reservation.id), &());
-    if let Some(reference) = &reservation.reference {
-        turn.put(&BY_REFERENCE, &(owner, short_hash(reference), rank, reservation.id), &());
-    }
 }
 
 /// Drops a change that is awaiting payment, because it was priced for the stays as they were.

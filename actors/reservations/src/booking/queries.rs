@@ -16,7 +16,8 @@ use super::change::terms::terms;
 use crate::documents::booking_links;
 use crate::folio::{Posting, receipt, split};
 use crate::hotel::queries::hotel;
-use crate::state::{BY_NUMBER, HOTELS, RESERVATIONS};
+use crate::indexes::BY_NUMBER;
+use crate::state::{HOTELS, RESERVATIONS};
 use crate::{Reservations, access, clock};
 
 /// How many earlier links are recognised as replaced. This limits the cost of a request.

@@ -58,9 +58,6 @@ pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateCompany) 
     }
     check(turn, hotel, &details, Some(&before.details))?;
     // No writes above this line, no refusals below it.
-    if let Some(code) = &before.details.code {
-        turn.remove(&COMPANY_CODES, &(hotel, code.clone()));
-    }
     // A company can be a person, whose name staff erase by renaming it.
     if before.details.name != details.name {
         turn.request_vacuum();
@@ -99,9 +96,6 @@ fn check(
 fn write(turn: &mut Turn<'_, Reservations>, company: Company) -> Company {
     let Company { id, hotel, version, updated_at, .. } = company;
     turn.put(&COMPANIES, &(hotel, id), &company);
-    if let Some(code) = &company.details.code {
-        turn.put(&COMPANY_CODES, &(hotel, code.clone()), &id);
-    }
     let kind = if version == 1 { EventType::CompanyCreated } else { EventType::CompanyUpdated };
     let object = EventObject::Company { hotel, company: id, version, active: company.details.active };
     events::publish(turn, hotel, updated_at, vec![Change { kind, object }]);

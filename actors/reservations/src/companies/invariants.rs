@@ -3,37 +3,25 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{AccountEntry, AccountItem, Reservation};
-use domain::{CompanyId, HotelId, InvoiceId};
+use domain::{HotelId, InvoiceId};
 use group::View;
 
-use super::index;
 use crate::state::{
-    ACCOUNT_ENTRIES, BY_COMPANY, COMPANIES, COMPANY_CODES, COMPANY_PAYMENTS, ENTRIES_BY_INVOICE, HOTELS,
-    INVOICES, INVOICES_BY_CHANGE, LAST_ACCOUNT_ENTRY, OPEN_INVOICES, OPEN_ITEMS, UNINVOICED,
+    ACCOUNT_ENTRIES, COMPANIES, COMPANY_PAYMENTS, HOTELS, INVOICES, INVOICES_BY_CHANGE, OPEN_INVOICES,
+    OPEN_ITEMS,
 };
 
 /// Collects totals from all reservations, which are read only once for all invariants.
 #[derive(Default)]
 pub(crate) struct Accounts {
     violations: Vec<String>,
-    booked: usize,
-    uninvoiced: usize,
     /// The sum of the charges on each invoice.
     invoiced: BTreeMap<InvoiceId, i64>,
 }
 
 impl Accounts {
-    /// A reservation is in the indexes of its companies, and none of its charges is on two valid invoices.
-    pub fn add(&mut self, view: &View<'_>, reservation: &Reservation) {
-        let booked = index::booked(reservation);
-        let uninvoiced = index::uninvoiced(reservation);
-        self.booked += usize::from(booked.is_some());
-        self.uninvoiced += uninvoiced.len();
-        let is_indexed = booked.is_none_or(|(key, check_in)| view.get(&BY_COMPANY, &key) == Some(check_in))
-            && uninvoiced.iter().all(|(key, row)| view.get(&UNINVOICED, key) == Some(*row));
-        if !is_indexed {
-            self.violations.push(format!("{}: missing from the indexes of its company", reservation.id));
-        }
+    /// None of a reservation's charges is on two valid invoices.
+    pub fn add(&mut self, reservation: &Reservation) {
         let mut seen: BTreeSet<u32> =
             reservation.valid_invoices().flat_map(|one| one.lines.clone()).collect();
         if !reservation.valid_company_invoices().flat_map(|one| &one.lines).all(|line| seen.insert(*line)) {
@@ -51,25 +39,20 @@ impl Accounts {
     /// Each account is numbered without gaps, adds up to its open items, and has the same invoices as its
     /// reservations.
     pub fn violations(mut self, view: &View<'_>) -> Vec<String> {
-        let mut codes = 0;
         let mut open = 0;
         let mut payments = 0;
-        let mut documents = 0;
         for ((hotel, id), company) in view.all(&COMPANIES) {
             if let Some(code) = company.details.code {
-                codes += 1;
                 let promotions =
                     view.get(&HOTELS, &hotel).map(|row| row.hotel.promotions).unwrap_or_default();
-                let is_promotion = promotions.iter().any(|promotion| promotion.code == code);
-                if is_promotion || view.get(&COMPANY_CODES, &(hotel, code)) != Some(id) {
-                    self.violations.push(format!("{id}: its code does not lead to it"));
+                if promotions.iter().any(|promotion| promotion.code == code) {
+                    self.violations.push(format!("{id}: its code is also a promotion code"));
                 }
             }
             let entries: Vec<_> = view.scan(&ACCOUNT_ENTRIES, &(id,)).map(|(_, entry)| entry).collect();
             open += entries.iter().filter(|entry| entry.open() != 0).count();
-            documents += entries.iter().filter_map(AccountEntry::document).count();
             payments += entries.iter().filter(|entry| entry.document().is_none()).count();
-            if !is_consistent(view, id, &entries) {
+            if !is_consistent(&entries) {
                 self.violations.push(format!("{id}: its entries do not add up"));
             }
             for entry in &entries {
@@ -82,12 +65,8 @@ impl Accounts {
             }
         }
         let counts = [
-            (view.all(&COMPANY_CODES).count(), codes),
-            (view.all(&BY_COMPANY).count(), self.booked),
-            (view.all(&UNINVOICED).count(), self.uninvoiced),
             (view.all(&OPEN_ITEMS).count(), open),
             (view.all(&COMPANY_PAYMENTS).count(), payments),
-            (view.all(&ENTRIES_BY_INVOICE).count(), documents),
             (self.invoiced.len(), 0),
         ];
         if counts.iter().any(|(rows, expected)| rows != expected) {
@@ -105,13 +84,12 @@ impl Accounts {
         is_open_item
             && (entry.cancels.is_some() || charges == Some(entry.amount))
             && view.get(&INVOICES, &document.id).is_some_and(|one| one.content.total == entry.amount.abs())
-            && view.get(&ENTRIES_BY_INVOICE, &document.id) == Some((entry.company, entry.number))
             && view.has(&INVOICES_BY_CHANGE, &(hotel, entry.updated_at, *sequence))
             && view.has(&OPEN_INVOICES, &(hotel, *sequence)) == (entry.open() > 0)
     }
 }
 
-fn is_consistent(view: &View<'_>, company: CompanyId, entries: &[AccountEntry]) -> bool {
+fn is_consistent(entries: &[AccountEntry]) -> bool {
     let allocated = |from: u32, to: u32| -> i64 {
         let allocations = entries.get(from as usize - 1).into_iter().flat_map(|entry| &entry.allocations);
         allocations.filter(|one| one.entry == to).map(|one| one.amount).sum()
@@ -127,5 +105,4 @@ fn is_consistent(view: &View<'_>, company: CompanyId, entries: &[AccountEntry]) 
     (1..).zip(entries).all(is_valid)
         && entries.is_sorted_by_key(|entry| entry.date)
         && entries.iter().map(|entry| entry.amount - entry.open()).sum::<i64>() == 0
-        && view.get(&LAST_ACCOUNT_ENTRY, &company) == entries.last().map(|last| (last.number, last.date))
 }

@@ -85,7 +85,7 @@ impl Ledger {
 
     /// The next entry. [Store](Self::store) it before making another, which would have the same number.
     pub fn next(self, turn: &Turn<'_, Reservations>, item: AccountItem, amount: i64) -> AccountEntry {
-        let (last, date) = turn.get(&LAST_ACCOUNT_ENTRY, &self.company).unwrap_or((0, self.today));
+        let (last, date) = last_entry(turn, self.company).unwrap_or((0, self.today));
         AccountEntry {
             company: self.company,
             number: last + 1,
@@ -171,9 +171,6 @@ impl Ledger {
         let changed_at = turn.get(&ACCOUNT_ENTRIES, &key).map(|before| before.updated_at);
         entry.updated_at = self.now;
         turn.put(&ACCOUNT_ENTRIES, &key, &*entry);
-        if changed_at.is_none() {
-            turn.put(&LAST_ACCOUNT_ENTRY, &company, &(entry.number, entry.date));
-        }
         if entry.open() == 0 {
             turn.remove(&OPEN_ITEMS, &open_key);
         } else {
@@ -181,9 +178,8 @@ impl Ledger {
         }
         match (&entry.item, changed_at) {
             (AccountItem::Document { document, sequence, .. }, changed_at) => {
-                match changed_at {
-                    Some(at) => turn.remove(&INVOICES_BY_CHANGE, &(hotel, at, *sequence)),
-                    None => turn.put(&ENTRIES_BY_INVOICE, &document.id, &key),
+                if let Some(at) = changed_at {
+                    turn.remove(&INVOICES_BY_CHANGE, &(hotel, at, *sequence));
                 }
                 turn.put(&INVOICES_BY_CHANGE, &(hotel, self.now, *sequence), &document.id);
                 crate::events::versions::index_open_amount(
@@ -206,6 +202,12 @@ impl Ledger {
         }
         events::publish(turn, hotel, self.now, vec![event(hotel, entry, changed_at.is_none())]);
     }
+}
+
+/// The number and the date of the last entry of an account.
+pub(crate) fn last_entry(turn: &Turn<'_, Reservations>, company: CompanyId) -> Option<(u32, Date)> {
+    let number = turn.get(&LAST_ACCOUNT_ENTRY, &company)? as u32;
+    turn.get(&ACCOUNT_ENTRIES, &(company, number)).map(|entry| (number, entry.date))
 }
 
 /// The account entry for a company's invoice or credit note. A document from another server has none until

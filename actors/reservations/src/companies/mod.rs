@@ -4,7 +4,6 @@
 //! sum of its open items.
 
 pub(crate) mod edit;
-pub(crate) mod index;
 pub(crate) mod invariants;
 pub(crate) mod ledger;
 pub(crate) mod payments;

@@ -13,7 +13,8 @@ use group::View;
 use protocol::Principal;
 
 use super::counts;
-use crate::state::{ACCOUNT_ENTRIES, BANK, COMPANIES, OPEN_ITEMS, UNINVOICED};
+use crate::indexes::UNINVOICED;
+use crate::state::{ACCOUNT_ENTRIES, BANK, COMPANIES, OPEN_ITEMS};
 use crate::{access, clock, hotel, zone};
 
 /// Refuses callers who may read neither the hotel's reservations nor its invoices.

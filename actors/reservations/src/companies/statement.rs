@@ -12,8 +12,9 @@ use protocol::Principal;
 use super::counts;
 use super::queries::{hotel_of, open_items};
 use crate::hotel::queries::business_date;
+use crate::indexes::BY_COMPANY;
 use crate::inventory::calendar::check_bounds;
-use crate::state::{ACCOUNT_ENTRIES, BANK, BY_COMPANY, RESERVATIONS};
+use crate::state::{ACCOUNT_ENTRIES, BANK, RESERVATIONS};
 
 const TOO_LONG: Refusal =
     Refusal::Company(CompanyRefusal::PeriodTooLong { rows_max: STATEMENT_ROWS_MAX as u32 });

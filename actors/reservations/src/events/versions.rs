@@ -1,8 +1,8 @@
 //! Derives the events of a reservation, its folio and its invoices by comparing the state before and after a
-//! change, and updates the indices by time of change. Transitions do not emit these events themselves, so
+//! change, and lists the invoices that have changed. Transitions do not emit these events themselves, so
 //! they cannot forget one.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use contracts::events::Change;
 use contracts::reservations::{Invoiced, Reservation};
@@ -10,22 +10,18 @@ use domain::InvoiceId;
 use group::{Turn, View};
 use protocol::Timestamp;
 
-use crate::state::{BY_CHANGE, FOLIO_DATES, INVOICES, INVOICES_BY_CHANGE, OPEN_INVOICES, PAID};
+use crate::state::{INVOICES, INVOICES_BY_CHANGE, OPEN_INVOICES};
 use crate::{Reservations, events};
 
 /// Increments the version of a changed reservation, and sets `updated_at`. `now` is the time at the hotel.
-pub(crate) fn next_version(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+pub(crate) fn next_version(reservation: &mut Reservation, now: Timestamp) {
     // The clock of the group may have been set back.
     let updated_at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
-    if reservation.was_paid() {
-        turn.remove(&PAID, &(reservation.updated_at, reservation.id));
-        turn.put(&PAID, &(updated_at, reservation.id), &());
-    }
     reservation.version += 1;
     reservation.updated_at = updated_at;
 }
 
-/// Publishes and indexes a new version, which the caller then stores. `before` is the stored version. To keep
+/// Publishes a new version, which the caller then stores. `before` is the stored version. To keep
 /// bookings cheap, all events go into one message with the `others`.
 pub(crate) fn publish(
     turn: &mut Turn<'_, Reservations>,
@@ -36,35 +32,21 @@ pub(crate) fn publish(
 ) {
     let mut changes = events::of_reservation(before.map(Reservation::status), after);
     if after.was_confirmed() {
-        if let Some(before) = before.filter(|before| before.was_confirmed()) {
-            turn.remove(&BY_CHANGE, &(after.hotel, before.updated_at, after.id));
-        }
-        turn.put(&BY_CHANGE, &(after.hotel, after.updated_at, after.id), &());
         // The lines of a reservation from another server keep their times.
         let (known, not_before) =
             before.map_or((0, Timestamp(i64::MIN)), |before| (before.folio.lines.len(), now));
-        changes.extend(new_lines(turn, known, after, not_before));
+        changes.extend(new_lines(known, after, not_before));
         changes.extend(changed_invoices(turn, before, after));
     }
     changes.extend(others);
     events::publish(turn, after.hotel, now, changes);
 }
 
-/// Timestamps and indexes the folio lines after the first `known`, and returns their events.
-fn new_lines(
-    turn: &mut Turn<'_, Reservations>,
-    known: usize,
-    reservation: &mut Reservation,
-    not_before: Timestamp,
-) -> Vec<Change> {
-    let mut dates = BTreeSet::new();
+/// Timestamps the folio lines after the first `known`, and returns their events.
+fn new_lines(known: usize, reservation: &mut Reservation, not_before: Timestamp) -> Vec<Change> {
     for line in reservation.folio.lines.iter_mut().skip(known) {
         // Lines that split a part are created without a timestamp.
         line.posted_at = line.posted_at.max(not_before);
-        dates.insert(line.date);
-    }
-    for date in &dates {
-        turn.put(&FOLIO_DATES, &(reservation.hotel, *date, reservation.id), &());
     }
     events::of_folio(reservation, known)
 }
@@ -122,8 +104,8 @@ fn open_amounts(reservation: &Reservation) -> BTreeMap<InvoiceId, i64> {
     reservation.open_invoices().into_iter().map(|(invoiced, open)| (invoiced.invoice.id, open)).collect()
 }
 
-/// Whether the indices reflect the latest change to a reservation, its folio and its invoices.
-pub(crate) fn are_indexed(view: &View<'_>, found: &Reservation) -> bool {
+/// Whether [`INVOICES_BY_CHANGE`] and [`OPEN_INVOICES`] reflect the latest change to a reservation's invoices.
+pub(crate) fn invoices_are_listed(view: &View<'_>, found: &Reservation) -> bool {
     let open = open_amounts(found);
     let has_documents = |invoiced: &Invoiced| {
         let mut stored = invoiced.documents().filter_map(|document| view.get(&INVOICES, &document.id));
@@ -133,9 +115,5 @@ pub(crate) fn are_indexed(view: &View<'_>, found: &Reservation) -> bool {
                     == open.get(&one.content.id).is_some_and(|amount| *amount > 0)
         })
     };
-    let dates: BTreeSet<_> = found.folio.lines.iter().map(|line| line.date).collect();
-    !found.was_confirmed()
-        || (view.has(&BY_CHANGE, &(found.hotel, found.updated_at, found.id))
-            && dates.into_iter().all(|date| view.has(&FOLIO_DATES, &(found.hotel, date, found.id)))
-            && found.invoices.iter().all(has_documents))
+    !found.was_confirmed() || found.invoices.iter().all(has_documents)
 }

@@ -1,17 +1,12 @@
 //! Erasure of guest records. [`matching`](super::matching) removes a record along with its last reservation.
 
-use std::collections::BTreeSet;
-
 use contracts::privacy::{AddressHash, Retention};
-use contracts::reservations::{
-    ContactDetails, EraseGuestRecord, ErasureCause, GuestRecord, RetentionPosition,
-};
+use contracts::reservations::{ContactDetails, EraseGuestRecord, ErasureCause, GuestRecord};
 use domain::{GuestId, HotelId};
 use group::Turn;
 use protocol::{Personal, Timestamp};
 
 use super::{delete, find, has_reservation, put};
-use crate::state::{GUESTS_BY_PERSON, RETENTION, guest_key, period};
 use crate::{Reservations, clock, events};
 
 pub(crate) fn erase_record(turn: &mut Turn<'_, Reservations>, request: &EraseGuestRecord) {
@@ -74,32 +69,4 @@ fn texts(details: &ContactDetails) -> Vec<Option<&String>> {
     let ContactDetails { name, email, phone, address, postcode, city, country, language } = details;
     let optional = [email, phone, address, postcode, city, country, language].map(Option::as_ref);
     optional.into_iter().chain([Some(name)]).collect()
-}
-
-/// Updates [`GUESTS_BY_PERSON`] and [`RETENTION`] when a record is written or removed.
-pub(super) fn update_index(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&GuestRecord>,
-    after: Option<&GuestRecord>,
-) {
-    let [old, new] = [before, after].map(|record| record.map(person_rows).unwrap_or_default());
-    old.difference(&new).for_each(|key| turn.remove(&GUESTS_BY_PERSON, key));
-    new.difference(&old).for_each(|key| turn.put(&GUESTS_BY_PERSON, key, &()));
-    if let Some(key) = before.and_then(retention_row) {
-        turn.remove(&RETENTION, &key);
-    }
-    if let Some((key, record)) = after.and_then(retention_row).zip(after) {
-        turn.put(&RETENTION, &key, &record.hotel);
-    }
-}
-
-pub(crate) fn person_rows(record: &GuestRecord) -> BTreeSet<(u64, HotelId, GuestId)> {
-    let addresses = record.contacts().filter(|guest| !guest.email.is_empty());
-    let addresses = addresses.map(|guest| AddressHash::of(&guest.email).key());
-    let ids = record.merged.iter().copied().chain([record.id]).map(guest_key);
-    addresses.chain(ids).map(|key| (key, record.hotel, record.id)).collect()
-}
-
-pub(crate) fn retention_row(record: &GuestRecord) -> Option<RetentionPosition> {
-    record.is_edited.then_some((period::GUEST, period::day(record.updated_at), record.id.0))
 }

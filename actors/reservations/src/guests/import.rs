@@ -8,7 +8,7 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::{find, matching, put};
-use crate::state::{GUEST_RESERVATIONS, GUESTS};
+use crate::state::GUESTS;
 use crate::{Reservations, clock, events};
 
 /// Adds a record whose id is new.
@@ -25,7 +25,7 @@ pub(crate) fn insert(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> 
     Ok(())
 }
 
-/// Indexes the guest links of an imported reservation. If a record is missing, for example because the guest
+/// Keeps the guest links of an imported reservation. If a record is missing, for example because the guest
 /// booked during the export, the reservation is linked afresh.
 pub(crate) fn keep_links(
     turn: &mut Turn<'_, Reservations>,
@@ -33,14 +33,10 @@ pub(crate) fn keep_links(
     now: Timestamp,
     events: &mut Vec<Change>,
 ) {
-    let rows = matching::rows(reservation);
-    let is_complete = matching::has_its_links(reservation)
-        && rows.iter().all(|(guest, ..)| turn.has(&GUESTS, &(reservation.hotel, *guest)));
-    if is_complete {
-        for key in &rows {
-            turn.put(&GUEST_RESERVATIONS, key, &());
-        }
-    } else {
+    let has_record = |guest| turn.has(&GUESTS, &(reservation.hotel, guest));
+    if !(matching::has_its_links(reservation)
+        && matching::linked_guests(reservation).into_iter().all(has_record))
+    {
         reservation.detach_guests();
         matching::update(turn, None, reservation, now, events);
     }

@@ -14,12 +14,13 @@ use contracts::reservations::{
     ALIASES_MAX, ContactDetails, Guest, GuestAlias, GuestRecord, IMPORTED_NAME, Reservation, Source, Stay,
 };
 use domain::search_words::is_same_name;
-use domain::{Date, GuestId, HotelId, ReservationId};
+use domain::{GuestId, HotelId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
-use super::{delete, find, has_reservation, new_record, put, search_terms, with_term};
-use crate::state::{GUEST_RESERVATIONS, GUESTS};
+use super::{delete, find, new_record, put, search_terms, with_term};
+use crate::indexes::GUEST_RESERVATIONS;
+use crate::state::GUESTS;
 use crate::{Reservations, access};
 
 /// Updates the guest records when a reservation is written, and adds their events to `events`. `before` is
@@ -42,13 +43,10 @@ pub(crate) fn update(
         after.guest_id = has_guest(after).then(|| link_booker(turn, before, after, now, events));
         link_rooms(turn, before, after, now, events);
     }
-    let old = before.map(rows).unwrap_or_default();
-    let new = rows(after);
-    old.difference(&new).for_each(|key| turn.remove(&GUEST_RESERVATIONS, key));
-    new.difference(&old).for_each(|key| turn.put(&GUEST_RESERVATIONS, key, &()));
-    for (guest, ..) in old.iter().filter(|(guest, ..)| new.iter().all(|(kept, ..)| kept != guest)) {
+    let old = before.map(linked_guests).unwrap_or_default();
+    for guest in old.difference(&linked_guests(after)) {
         let Some(mut record) = turn.get(&GUESTS, &(after.hotel, *guest)) else { continue };
-        if (is_erased || !record.is_edited) && !has_reservation(turn, *guest) {
+        if (is_erased || !record.is_edited) && !has_other_reservation(turn, *guest, after.id) {
             delete(turn, &record, events);
         } else {
             record.aliases.retain(|alias| alias.reservation != Some(after.id));
@@ -57,14 +55,16 @@ pub(crate) fn update(
     }
 }
 
-/// The rows of a reservation in [`GUEST_RESERVATIONS`].
-pub(crate) fn rows(reservation: &Reservation) -> BTreeSet<(GuestId, Date, ReservationId)> {
+/// The records of the booker and of the rooms' guests, once a reservation is confirmed.
+pub(crate) fn linked_guests(reservation: &Reservation) -> BTreeSet<GuestId> {
     if !reservation.was_confirmed() {
         return BTreeSet::new();
     }
-    let guests = all_stays(reservation).filter_map(|stay| stay.guest_id).chain(reservation.guest_id);
-    let check_out = reservation.dates().check_out();
-    guests.map(|guest| (guest, check_out, reservation.id)).collect()
+    all_stays(reservation).filter_map(|stay| stay.guest_id).chain(reservation.guest_id).collect()
+}
+
+fn has_other_reservation(turn: &Turn<'_, Reservations>, guest: GuestId, own: ReservationId) -> bool {
+    turn.scan(&GUEST_RESERVATIONS, &(guest,), 2).iter().any(|((.., id), ())| *id != own)
 }
 
 /// Whether a reservation and its named rooms are linked to records exactly when they should be: from
@@ -138,8 +138,7 @@ fn after_change(
     record.aliases.retain(|alias| alias.reservation != Some(after.id));
     let is_same_guest = old == new || old.has_email_of(new) || record.matches(new);
     let other = || matching(turn, hotel, new, Some(id));
-    let reservations = turn.scan(&GUEST_RESERVATIONS, &(id,), 2);
-    if !record.is_edited && reservations.iter().all(|((.., own), ())| *own == after.id) {
+    if !record.is_edited && !has_other_reservation(turn, id, after.id) {
         // The record has nothing but the details of this reservation.
         let known = if is_same_guest { None } else { other() };
         return known.or_else(|| Some(GuestRecord { details: details_of(after), ..record }));

@@ -1,8 +1,5 @@
 //! Guest records. [`matching`] links each confirmed reservation to its records, and [`edit`] has the changes that
 //! staff make.
-//!
-//! Invariant: a record's [`search_terms`] and merged ids are derived from the record alone, so [`unlist`] removes
-//! every trace of it.
 
 pub(crate) mod edit;
 pub(crate) mod erase;
@@ -19,7 +16,8 @@ use protocol::Timestamp;
 
 use self::search_terms::Term;
 use crate::Reservations;
-use crate::state::{GUEST_RESERVATIONS, GUEST_TERMS, GUESTS, MERGED_GUESTS};
+use crate::indexes::GUEST_RESERVATIONS;
+use crate::state::{GUEST_TERMS, GUESTS, MERGED_GUESTS};
 
 /// The maximum number of records with the same email address or phone number that a turn reads.
 const CANDIDATES_MAX: usize = 16;
@@ -62,8 +60,7 @@ fn new_record(
     }
 }
 
-/// Writes a record and its index rows. A change that is visible in the API creates a new version, and adds
-/// its event to `events`.
+/// Writes a record. A change that is visible in the API creates a new version, and adds its event to `events`.
 pub(crate) fn put(
     turn: &mut Turn<'_, Reservations>,
     mut record: GuestRecord,
@@ -84,41 +81,13 @@ pub(crate) fn put(
         let kind = if before.is_some() { EventType::GuestUpdated } else { EventType::GuestCreated };
         events.push(event(kind, &record, None));
     }
-    let old = before.as_ref().map(search_terms::of_record).unwrap_or_default();
-    let new = search_terms::of_record(&record);
-    for (kind, text) in old.difference(&new) {
-        turn.remove(&GUEST_TERMS, &(hotel, *kind, text.clone(), id));
-    }
-    for (kind, text) in new.difference(&old) {
-        turn.put(&GUEST_TERMS, &(hotel, *kind, text.clone(), id), &());
-    }
-    erase::update_index(turn, before.as_ref(), Some(&record));
-    // Merged ids are only appended.
-    for merged in record.merged.iter().skip(before.map_or(0, |before| before.merged.len())) {
-        turn.put(&MERGED_GUESTS, &(hotel, *merged), &id);
-    }
     turn.put(&GUESTS, &(hotel, id), &record);
     record
 }
 
-/// Removes a record and its index rows. `stored` must be the stored version. The caller detaches its
-/// reservations.
-pub(crate) fn unlist(turn: &mut Turn<'_, Reservations>, stored: &GuestRecord) {
-    let hotel = stored.hotel;
-    let id = stored.id;
-    for (kind, text) in search_terms::of_record(stored) {
-        turn.remove(&GUEST_TERMS, &(hotel, kind, text, id));
-    }
-    for merged in &stored.merged {
-        turn.remove(&MERGED_GUESTS, &(hotel, *merged));
-    }
-    erase::update_index(turn, Some(stored), None);
-    turn.remove(&GUESTS, &(hotel, id));
-}
-
-/// [`unlist`], with the event.
+/// Removes a record, and adds its event to `events`. The caller detaches its reservations.
 fn delete(turn: &mut Turn<'_, Reservations>, stored: &GuestRecord, events: &mut Vec<Change>) {
-    unlist(turn, stored);
+    turn.remove(&GUESTS, &(stored.hotel, stored.id));
     events.push(event(EventType::GuestDeleted, stored, None));
 }
 

@@ -7,9 +7,10 @@ use domain::{Date, Hotel};
 use group::Turn;
 
 use super::discontinue::first_taken;
+use crate::indexes::UNINVOICED;
 use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
-use crate::state::{BANK, COMPANIES, OPEN_ITEMS, UNINVOICED};
+use crate::state::{BANK, COMPANIES, OPEN_ITEMS};
 use crate::{Reservations, zone};
 
 pub(crate) fn check_change(

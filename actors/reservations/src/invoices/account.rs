@@ -18,7 +18,8 @@ use crate::access::{require_staff, require_version};
 use crate::booking::{find, save};
 use crate::companies::ledger::{Ledger, entry_of};
 use crate::companies::{self, payments};
-use crate::state::{INVOICES, LETTERHEADS, UNINVOICED};
+use crate::indexes::UNINVOICED;
+use crate::state::{INVOICES, LETTERHEADS};
 
 /// The maximum number of index rows read. Rows of test bookings from before going live are skipped.
 const ROWS_MAX: usize = 10 * INVOICED_BOOKINGS_MAX;

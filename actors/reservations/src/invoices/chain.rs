@@ -8,7 +8,7 @@ use protocol::{Personal, codec};
 use sha2::{Digest, Sha256};
 
 use crate::books::Entering;
-use crate::state::{INVOICE_SEQUENCE, INVOICES, INVOICES_BY_DATE, LAST_INVOICE, LastInvoice, LastNumber};
+use crate::state::{INVOICES, LAST_INVOICE, LastInvoice, LastNumber};
 use crate::{Effect, Reservations};
 
 /// The prefix of test documents' numbers.
@@ -43,11 +43,9 @@ pub(super) fn append(
 
 /// Stores a hotel's next document, and posts its rounding difference to the journal.
 pub(super) fn store(turn: &mut Turn<'_, Reservations>, invoice: &Invoice, entering: Entering) {
-    let InvoiceContent { id, hotel, sequence, .. } = invoice.content;
+    let InvoiceContent { id, hotel, .. } = invoice.content;
     let last = after(turn.get(&LAST_INVOICE, &hotel).unwrap_or_default(), invoice, turn.generation());
     turn.put(&INVOICES, &id, invoice);
-    turn.put(&INVOICE_SEQUENCE, &(hotel, sequence), &id);
-    turn.put(&INVOICES_BY_DATE, &(hotel, invoice.content.issued_on, sequence), &id);
     turn.put(&LAST_INVOICE, &hotel, &last);
     super::rounding::enter(turn, &invoice.content, entering);
 }

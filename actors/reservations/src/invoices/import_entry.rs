@@ -12,8 +12,8 @@ use group::Turn;
 use super::account::{item, mark_cancelled};
 use crate::Reservations;
 use crate::booking::{find, save};
-use crate::companies::ledger::Ledger;
-use crate::state::{ACCOUNT_ENTRIES, ENTRIES_BY_INVOICE, INVOICES, INVOICES_BY_CHANGE, LAST_ACCOUNT_ENTRY};
+use crate::companies::ledger::{Ledger, last_entry};
+use crate::state::{ACCOUNT_ENTRIES, ENTRIES_BY_INVOICE, INVOICES, INVOICES_BY_CHANGE};
 
 /// Adds the next entry to a company's account. A refusal discards the turn's writes.
 pub(crate) fn insert(
@@ -24,7 +24,7 @@ pub(crate) fn insert(
     let TransferredEntry { mut entry, business_date, folio_lines } = moved;
     let company = entry.company;
     let number = entry.number;
-    let (last, date) = turn.get(&LAST_ACCOUNT_ENTRY, &company).unwrap_or((0, entry.date));
+    let (last, date) = last_entry(turn, company).unwrap_or((0, entry.date));
     if number != last + 1 || entry.date < date {
         return Err(RecordOutOfOrder);
     }

@@ -7,15 +7,13 @@ use domain::{HotelId, ReservationId};
 use group::View;
 
 use super::chain::{after, follows, is_unchanged, letterhead_hash};
-use crate::state::{
-    INVOICE_SEQUENCE, INVOICES, INVOICES_DUE, LAST_INVOICE, LETTERHEADS, LastInvoice, OUTDATED_INVOICES,
-};
+use crate::state::{INVOICE_SEQUENCE, INVOICES, INVOICES_DUE, LAST_INVOICE, LETTERHEADS, LastInvoice};
 
 /// Each hotel's documents are unchanged, and form one chain without a gap in a series.
 pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {
     let mut violations = Vec::new();
     let mut ends = BTreeMap::<HotelId, LastInvoice>::new();
-    for ((hotel, sequence), id) in view.all(&INVOICE_SEQUENCE) {
+    for ((hotel, _), id) in view.all(&INVOICE_SEQUENCE) {
         let Some(invoice) = view.get(&INVOICES, &id) else {
             violations.push(format!("{hotel}: invoice {id} is missing"));
             continue;
@@ -29,7 +27,7 @@ pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {
         }
         let last = ends.get(&hotel).copied().unwrap_or_default();
         ends.insert(hotel, after(last, &invoice, 0));
-        if sequence != content.sequence || !follows(content, &last) {
+        if !follows(content, &last) {
             violations.push(format!("{hotel}: invoice {} does not follow the one before it", content.number));
         }
     }
@@ -76,7 +74,6 @@ pub(crate) fn due_reservations(view: &View<'_>) -> BTreeSet<ReservationId> {
 /// A reservation that needs an automatic document is in `due`, and a payer's valid invoices exceed their
 /// charges only if the night audit has a task for it.
 pub(crate) fn missing_documents_are_listed(
-    view: &View<'_>,
     found: &Reservation,
     due: &BTreeSet<ReservationId>,
 ) -> Option<String> {
@@ -92,9 +89,7 @@ pub(crate) fn missing_documents_are_listed(
     }
     let exceeds =
         invoiced.into_iter().any(|(payer, total)| total > found.folio.sum_of(payer, FolioItem::is_charge));
-    let has_task = view.has(&OUTDATED_INVOICES, &(found.hotel, found.id));
-    let is_wrong = has_task != found.has_outdated_invoice()
-        || (exceeds && !has_task && !found.is_discarded)
+    let is_wrong = (exceeds && !found.has_outdated_invoice() && !found.is_discarded)
         || (found.next_invoice_day().is_some() && !due.contains(&found.id));
     is_wrong.then(|| format!("{}: a missing invoice or credit note is not listed", found.id))
 }

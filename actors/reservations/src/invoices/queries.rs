@@ -105,8 +105,8 @@ pub(crate) fn list_of_hotel(
         let rows = view.scan_after(&INVOICES_BY_DATE, &prefix, &start, true);
         page(&mut rows.through(&(hotel, filter.from.unwrap_or(Date(i32::MIN)))).map(|(_, id)| id))
     } else {
-        let index = if only_open { &OPEN_INVOICES } else { &INVOICE_SEQUENCE };
-        page(&mut view.scan_after(index, &prefix, &(hotel, sequence), true).take(limit).map(|(_, id)| id))
+        let index = if only_open { *OPEN_INVOICES } else { *INVOICE_SEQUENCE };
+        page(&mut view.scan_after(&index, &prefix, &(hotel, sequence), true).take(limit).map(|(_, id)| id))
     })
 }
 

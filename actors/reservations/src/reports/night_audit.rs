@@ -17,8 +17,9 @@ use crate::booking::lists::day_list::{self, Reader};
 use crate::booking::lists::deadlines;
 use crate::booking::lists::stay_index::{ANY_DATE, with_status};
 use crate::hotel::queries::{business_date, hotel};
+use crate::indexes::{DISPUTED, OPEN_BALANCES, OWED_TO_GUESTS, PAYMENT_REQUESTED};
 use crate::inventory::calendar::Calendar;
-use crate::state::{DISPUTED, OPEN_BALANCES, OWED_TO_GUESTS, PAYMENT_REQUESTED, ROOMS};
+use crate::state::ROOMS;
 
 pub(crate) fn get_night_audit(
     view: &View<'_>,
@@ -101,7 +102,7 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
         tasks.extend(view.scan_back(index, &prefix).map(|((_, id), ())| (task, id, None)));
     }
     tasks.extend(view.scan(&OWED_TO_GUESTS, &prefix).map(|((_, id), ())| (AuditTask::OwedToGuest, id, None)));
-    let outdated = view.scan(&crate::state::OUTDATED_INVOICES, &prefix);
+    let outdated = view.scan(&crate::indexes::OUTDATED_INVOICES, &prefix);
     tasks.extend(outdated.map(|((_, id), ())| (AuditTask::OutdatedInvoice, id, None)));
     tasks.extend(view.scan(&DISPUTED, &prefix).map(|((_, id), ())| (AuditTask::Dispute, id, None)));
     let unpaid = deadlines::overdue_deposits(view, hotel.id, today);

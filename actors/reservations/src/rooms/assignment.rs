@@ -24,7 +24,7 @@ const MARGIN_DAYS: i32 = 14;
 /// The maximum number of stays assigned in one step.
 const PLACED_MAX: usize = 5_000;
 
-/// Writes a reservation and its index rows, and returns it with its assigned rooms. `before` is the stored
+/// Writes a reservation, and returns it with its assigned rooms. `before` is the stored
 /// version.
 pub(crate) fn write(
     turn: &mut Turn<'_, Reservations>,
@@ -39,14 +39,10 @@ pub(crate) fn write(
     let has_rooms = !(old.is_empty() && new.is_empty()) && turn.has(&CHART_REVISIONS, &hotel);
     let is_changed = old != new;
     let mut changed = Vec::new();
-    if is_changed {
-        segments::remove(turn, &old);
-        if has_rooms {
-            drop_taken_rooms(turn, &mut after);
-            changed = continue_rooms(turn, &mut after);
-            new = segments::of_reservation(&after);
-        }
-        segments::put(turn, &new);
+    if is_changed && has_rooms {
+        drop_taken_rooms(turn, &mut after);
+        changed = continue_rooms(turn, &mut after);
+        new = segments::of_reservation(&after);
     }
     turn.put(&RESERVATIONS, &id, &after);
     let is_option = before.and_then(Reservation::open_option).or(after.open_option()).is_some();
@@ -69,12 +65,20 @@ pub(crate) fn write(
     turn.get(&RESERVATIONS, &id).unwrap_or(after)
 }
 
-/// The rows of other stays in a room, or the first night on which it is out of order.
-fn others_in(turn: &Turn<'_, Reservations>, room: &Room, from: Date, until: Date) -> Result<Vec<Row>, Date> {
+/// The rows in a room of reservations other than `own`, or the first night on which it is out of order.
+fn others_in(
+    turn: &Turn<'_, Reservations>,
+    own: ReservationId,
+    room: &Room,
+    from: Date,
+    until: Date,
+) -> Result<Vec<Row>, Date> {
     if let Some(night) = (from.0..until.0).map(Date).find(|night| room.outage_on(*night).is_some()) {
         return Err(night);
     }
-    Ok(stays_in(turn, room, from, until))
+    let mut rows = stays_in(turn, room, from, until);
+    rows.retain(|((.., id, _), _)| *id != own);
+    Ok(rows)
 }
 
 /// The rows of the stays in a room from `from` to before `until`.
@@ -85,14 +89,15 @@ pub(crate) fn stays_in(turn: &Turn<'_, Reservations>, room: &Room, from: Date, u
 }
 
 /// Unassigns rooms that are not free, as can happen when a reservation takes nights again or an import names
-/// a room. The reservation's own rows must not be in the index.
+/// a room.
 fn drop_taken_rooms(turn: &Turn<'_, Reservations>, reservation: &mut Reservation) {
     let mut kept: Vec<Row> = Vec::new();
     for row @ ((room_type, until, ..), segment) in segments::of_reservation(reservation) {
         let Some(room) = segment.room else { continue };
         let is_free = |room: Room| {
             room.room_type == room_type
-                && others_in(turn, &room, segment.from, until).is_ok_and(|others| others.is_empty())
+                && others_in(turn, reservation.id, &room, segment.from, until)
+                    .is_ok_and(|others| others.is_empty())
         };
         if turn.get(&ROOMS, &(reservation.hotel, room)).is_some_and(is_free)
             && !kept.iter().any(|own| shares_room(own, &row))
@@ -124,7 +129,7 @@ fn continue_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservati
         };
         let mut wanted = segment;
         wanted.room = Some(room.id);
-        let others = others_in(turn, &room, segment.from, until).ok();
+        let others = others_in(turn, reservation.id, &room, segment.from, until).ok();
         let others = others.filter(|_| !own.iter().any(|row| shares_room(row, &(key, wanted))));
         let closed = room.closed.within(segments::nights(&(key, segment)));
         let is_open = closed.without(&closures::of_source(turn, &room, &reservation.source)).is_empty();
@@ -165,33 +170,29 @@ pub(crate) fn successors(
         let Some(room) = night.room.and_then(|room| turn.get(&ROOMS, &(reservation.hotel, room))) else {
             continue;
         };
-        let rows = others_in(turn, &room, night.date, night.date.plus_days(1));
-        let mut rows = rows.map_err(|night| Refusal::RoomTaken { night })?;
         // If another stay of this reservation has the room, it keeps it, and the returning guests get a free
         // one.
-        rows.retain(|row @ ((.., id, _), _)| *id != reservation.id && !found.contains(row));
+        let rows = others_in(turn, reservation.id, &room, night.date, night.date.plus_days(1));
+        let mut rows = rows.map_err(|night| Refusal::RoomTaken { night })?;
+        rows.retain(|row| !found.contains(row));
         found.extend(rows);
     }
     let first = released.iter().map(|night| night.date).min();
     first.map_or(Ok(()), |from| require_movable(&found, from)).map(|()| found)
 }
 
-/// Stores a stay and its index rows temporarily, with no other effects. The caller must restore the previous
+/// Stores a stay temporarily, with no other effects. The caller must restore the previous
 /// stay before saving the reservation.
 pub(crate) fn store_stay(turn: &mut Turn<'_, Reservations>, id: ReservationId, stay: &Stay) {
     let Some(mut reservation) = turn.get(&RESERVATIONS, &id) else { return };
-    segments::remove(turn, &segments::of_reservation(&reservation));
     reservation.stays.iter_mut().filter(|old| old.number == stay.number).for_each(|old| old.clone_from(stay));
-    segments::put(turn, &segments::of_reservation(&reservation));
     turn.put(&RESERVATIONS, &reservation.id, &reservation);
 }
 
 /// Gives a stored segment another room.
 pub(crate) fn move_to(turn: &mut Turn<'_, Reservations>, row @ ((.., id, _), _): Row, room: Option<RoomId>) {
     let Some(mut reservation) = turn.get(&RESERVATIONS, &id) else { return };
-    segments::remove(turn, &segments::of_reservation(&reservation));
     segments::set_room(&mut reservation, row, room);
-    segments::put(turn, &segments::of_reservation(&reservation));
     turn.put(&RESERVATIONS, &reservation.id, &reservation);
     closures::follow(turn, reservation.hotel, &[row, (row.0, Segment { room, ..row.1 })]);
 }
@@ -324,7 +325,7 @@ fn announce_move(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(before) = turn.get(&RESERVATIONS, &id) else { return };
     let mut after = before.clone();
     let now = clock::now(turn, before.hotel);
-    versions::next_version(turn, &mut after, now);
+    versions::next_version(&mut after, now);
     let of_stays = crate::events::stays::of_assignment(turn, &after, now);
     versions::publish(turn, Some(&before), &mut after, of_stays, now);
     turn.put(&RESERVATIONS, &after.id, &after);

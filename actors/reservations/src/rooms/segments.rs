@@ -1,11 +1,12 @@
 //! The index of stays by room type and night: [`SEGMENTS`].
 
-use contracts::reservations::{Night, Nights, Reservation, State, StayStatus};
+use contracts::reservations::{Night, Nights, Reservation, State};
 use domain::{Date, ReservationId, RoomId, RoomTypeId, StayDates};
 use group::{Turn, View};
 
 use crate::Reservations;
-use crate::state::{OCCUPIED_ROOMS, OccupiedKey, SEGMENTS, Segment, SegmentKey};
+use crate::indexes::SEGMENTS;
+use crate::state::{Segment, SegmentKey};
 
 /// The number of rows that a turn reads at a time.
 const PAGE: usize = 256;
@@ -54,22 +55,6 @@ pub(super) fn set_room(
     let nights =
         reservation.stays.iter_mut().filter(|stay| stay.number == number).flat_map(|stay| &mut stay.nights);
     nights.filter(|night| (segment.from..until).contains(&night.date)).for_each(|night| night.room = room);
-}
-
-pub(super) fn remove(turn: &mut Turn<'_, Reservations>, rows: &[Row]) {
-    rows.iter().for_each(|(key, _)| turn.remove(&SEGMENTS, key));
-    rows.iter().filter_map(occupied_key).for_each(|key| turn.remove(&OCCUPIED_ROOMS, &key));
-}
-
-pub(super) fn put(turn: &mut Turn<'_, Reservations>, rows: &[Row]) {
-    rows.iter().for_each(|(key, segment)| turn.put(&SEGMENTS, key, segment));
-    rows.iter().filter_map(occupied_key).for_each(|key| turn.put(&OCCUPIED_ROOMS, &key, &()));
-}
-
-/// The key of a row in [`OCCUPIED_ROOMS`].
-pub(crate) fn occupied_key(&((_, until, id, stay), segment): &Row) -> Option<OccupiedKey> {
-    let room = segment.room.filter(|_| segment.status == StayStatus::InHouse)?;
-    Some((room, id, stay, until))
 }
 
 /// The rows of a room type that have a night from `from` to before `until`, in a turn.

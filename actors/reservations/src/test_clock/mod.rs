@@ -19,10 +19,9 @@ use crate::booking::sale::hold_limits::hold_secs_max;
 use crate::booking::stay::arrival::send_refund;
 use crate::booking::stay::invite_to_review;
 use crate::clock::{HotelClock, plus_millis};
+use crate::indexes::{BY_HOTEL, DEADLINES};
 use crate::inventory::ari_watch;
-use crate::state::{
-    BY_HOTEL, DEADLINES, HOTEL_TIMERS, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS, TestClockRow, Timer,
-};
+use crate::state::{HOTEL_TIMERS, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS, TestClockRow, Timer};
 use crate::{Reservations, access, books, clock, zone};
 
 /// The most timers that one turn fires.

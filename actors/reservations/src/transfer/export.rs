@@ -16,9 +16,10 @@ use protocol::Principal;
 use super::journal;
 use super::names::Names;
 use crate::books::cash_book;
+use crate::indexes::{BY_HOTEL, DEADLINES, PAID_TOO_LATE};
 use crate::state::{
-    ACCOUNT_ENTRIES, BANK, BLOCKS, BLOCKS_BY_END, BY_HOTEL, COMPANIES, COMPANY_PAYMENTS, DEADLINES, GUESTS,
-    HOTELS, INVOICES, PAID_TOO_LATE, REGISTER, RESERVATIONS, ROOMS,
+    ACCOUNT_ENTRIES, BANK, BLOCKS, BLOCKS_BY_END, COMPANIES, COMPANY_PAYMENTS, GUESTS, HOTELS, INVOICES,
+    REGISTER, RESERVATIONS, ROOMS,
 };
 use crate::{access, companies};
 

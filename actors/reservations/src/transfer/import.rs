@@ -14,8 +14,9 @@ use protocol::Slot;
 use super::names::Names;
 use super::{check, journal};
 use crate::booking::external;
+use crate::indexes::BY_EXTERNAL_ID;
 use crate::invoices::import_entry;
-use crate::state::{ACCOUNT_ENTRIES, BLOCKS, BY_EXTERNAL_ID, COMPANIES, GUESTS, HOTELS, RESERVATIONS, ROOMS};
+use crate::state::{ACCOUNT_ENTRIES, BLOCKS, COMPANIES, GUESTS, HOTELS, RESERVATIONS, ROOMS};
 use crate::{Reservations, access, blocks, companies, guests, zone};
 
 /// A record can refer to an earlier one in the same request, so each is written before the next is checked. A

@@ -33,6 +33,8 @@ fn detach(reservation: &mut Reservation) {
     reservation.owner = Owner::Hotel(reservation.hotel);
     reservation.collection = reservation.payment_request().map(Collection::Requested);
     reservation.company_invoices.clear();
+    // On the other server, a provisional id can belong to another stay.
+    reservation.portal.iter_mut().for_each(|record| record.former_sources.clear());
     (reservation.card, reservation.mandate, reservation.open_payment) = (None, None, None);
     (reservation.unpaid_limit, reservation.return_url, reservation.link_sent_at) = (None, None, None);
 }

@@ -20,7 +20,8 @@ use crate::booking::dues::collect;
 use crate::booking::{cancel_open_payment, find, record, release_rooms, save, set_state};
 use crate::folio::agreement::{Difference, difference};
 use crate::folio::{Posting, refund};
-use crate::state::{CARD_GENERATIONS, PAID, RECONCILED, RESERVATIONS, Timer};
+use crate::indexes::PAID;
+use crate::state::{CARD_GENERATIONS, RECONCILED, RESERVATIONS, Timer};
 use crate::{Reservations, clock};
 
 pub(crate) fn compare_captured(view: &View<'_>, request: &CompareCaptured) -> Compared {

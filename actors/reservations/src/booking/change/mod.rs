@@ -32,7 +32,7 @@ use crate::folio::{self, Posting, split};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights;
-use crate::state::{BY_HOTEL, HOTELS, ROOM_TYPES, SETTINGS};
+use crate::state::{HOTELS, ROOM_TYPES, SETTINGS};
 use crate::{Occasion, Reservations, access, zone};
 
 /// The maximum number of changes to a confirmed reservation.
@@ -220,9 +220,6 @@ fn take_effect(
     change: StayChange,
     now: Timestamp,
 ) {
-    let place =
-        |reservation: &Reservation| (reservation.hotel, reservation.dates().check_in(), reservation.id);
-    turn.remove(&BY_HOTEL, &place(reservation));
     let ends_earlier = change.quote.stay.check_out() < reservation.dates().check_out();
     let posting = Posting::at(turn, reservation, now);
     let since = reservation.folio.lines.len();
@@ -235,7 +232,6 @@ fn take_effect(
     }
     let refund = refund_overpayment(turn, reservation);
     super::dues::mandate::stay_changed(turn, reservation);
-    turn.put(&BY_HOTEL, &place(reservation), &());
     super::register::schedule(turn, reservation);
     if ends_earlier {
         invite_to_review::schedule(turn, reservation);

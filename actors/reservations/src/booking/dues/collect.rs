@@ -19,7 +19,7 @@ use crate::access::require_version;
 use crate::booking::{cancel_open_payment, find, find_with_scope, mail, mail_guest, record, save};
 use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt};
-use crate::state::{HOTELS, OPEN_BALANCES, PAYMENT_REQUESTED, POSTPONED, RECONCILED, Timer};
+use crate::state::{HOTELS, POSTPONED, RECONCILED, Timer};
 use crate::{Occasion, Reservations};
 
 /// How long a collection waits for another payment to end, and for `payments` to take up its charge, in seconds.
@@ -226,21 +226,12 @@ pub(in crate::booking) fn paid(reservation: &mut Reservation, payment: PaymentId
     }
 }
 
-/// Limits the request of a reservation that is written to the amount due, and keeps [`PAYMENT_REQUESTED`] in step.
-pub(in crate::booking) fn update_request(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &mut Reservation,
-) {
-    if let Some(request) = after.payment_request() {
-        let amount = request.amount.min(after.due_from(Payer::Booker));
-        after.collection =
+/// Limits the payment request of a reservation that is written to the amount due.
+pub(in crate::booking) fn limit_request(reservation: &mut Reservation) {
+    if let Some(request) = reservation.payment_request() {
+        let amount = request.amount.min(reservation.due_from(Payer::Booker));
+        reservation.collection =
             (amount > 0).then_some(Collection::Requested(PaymentRequest { amount, ..request }));
-    }
-    match (before.and_then(Reservation::payment_request), after.payment_request()) {
-        (None, Some(_)) => turn.put(&PAYMENT_REQUESTED, &(after.hotel, after.id), &()),
-        (Some(_), None) => turn.remove(&PAYMENT_REQUESTED, &(after.hotel, after.id)),
-        (None, None) | (Some(_), Some(_)) => {}
     }
 }
 
@@ -372,24 +363,4 @@ pub(super) fn require_idle(reservation: &Reservation) -> Result<(), Refusal> {
         return Err(Refusal::NotPayable(NotPayable::PaymentOpen));
     }
     Ok(())
-}
-
-/// Whether a reservation belongs into [`OPEN_BALANCES`].
-pub(crate) fn has_open_balance(reservation: &Reservation) -> bool {
-    matches!(reservation.status(), Status::CheckedOut | Status::Cancelled | Status::NoShow)
-        && !reservation.is_discarded
-        && reservation.totals().due > 0
-}
-
-/// Keeps [`OPEN_BALANCES`] in step with a reservation that is written.
-pub(in crate::booking) fn update_balance(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &Reservation,
-) {
-    match (before.is_some_and(has_open_balance), has_open_balance(after)) {
-        (false, true) => turn.put(&OPEN_BALANCES, &(after.hotel, after.id), &()),
-        (true, false) => turn.remove(&OPEN_BALANCES, &(after.hotel, after.id)),
-        (false, false) | (true, true) => {}
-    }
 }

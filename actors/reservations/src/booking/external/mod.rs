@@ -23,11 +23,12 @@ use protocol::Principal;
 
 use self::provisional::Arrived;
 use self::quote::Priced;
-use super::{author, find, list_for_owner, list_for_staff, record, save};
+use super::{author, find, record, save};
 use crate::folio::Posting;
 use crate::folio::portal::keep_fee;
+use crate::indexes::{BY_EXTERNAL_ID, BY_NUMBER};
 use crate::inventory::room_nights::{self, Rooms};
-use crate::state::{BY_EXTERNAL_ID, BY_NUMBER, COMPANIES, HOTELS, RESERVATIONS, ROOMS};
+use crate::state::{COMPANIES, HOTELS, RESERVATIONS, ROOMS};
 use crate::{Effect, Occasion, Recipient, Reservations, access, clock, hotel, zone};
 
 pub(crate) fn record_reservations(
@@ -278,8 +279,6 @@ impl<'a> Recorder<'a> {
         }
         record(&mut reservation, booked_at, TimelineEvent::PayAtHotel);
         record(&mut reservation, booked_at, TimelineEvent::Confirmed);
-        list_for_owner(turn, &reservation);
-        list_for_staff(turn, &reservation);
         // A past stay is posted on its check-out date, so that it appears in the reports for that period.
         let posting = Posting { today: self.posting.today.min(dates.check_out()), ..self.posting };
         let mut paid = external.paid;
@@ -323,7 +322,6 @@ impl<'a> Recorder<'a> {
             Posting::link_discount(&mut reservation);
         }
         posting.paid_elsewhere(&mut reservation.folio, paid);
-        turn.put(&BY_EXTERNAL_ID, &key(self.hotel.id, &external.source), &id);
         room_nights::exchange(
             turn,
             &reservation,

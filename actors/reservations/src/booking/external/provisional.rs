@@ -8,8 +8,7 @@ use domain::{Date, Hotel, HotelId, RoomTypeId, StayDates};
 use group::Turn;
 
 use crate::Reservations;
-use crate::booking::list_for_owner;
-use crate::state::{BY_EXTERNAL_ID, BY_REFERENCE, rank, short_hash};
+use crate::indexes::BY_EXTERNAL_ID;
 
 /// A portal's single-room booking whose number is not stored yet.
 pub(super) struct Arrived<'a> {
@@ -54,16 +53,4 @@ impl Arrived<'_> {
             .find(is_it)
             .map(|(found, _)| found)
     }
-}
-
-/// Indexes a stay under its newly received booking number. The provisional key remains, because the search
-/// for provisional ids stops at the first gap.
-pub(super) fn number(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
-    turn.put(&BY_EXTERNAL_ID, &super::key(reservation.hotel, &reservation.source), &reservation.id);
-    let number = reservation.source.external_id().map(|(_, id)| id.to_owned());
-    if let Some(old) = std::mem::replace(&mut reservation.reference, number) {
-        let owner = short_hash(&reservation.owner.subject());
-        turn.remove(&BY_REFERENCE, &(owner, short_hash(&old), rank(reservation.created_at), reservation.id));
-    }
-    list_for_owner(turn, reservation);
 }

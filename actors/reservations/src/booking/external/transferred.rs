@@ -1,18 +1,18 @@
 //! Stores a reservation from another server unchanged. `transfer` has validated it.
 
-use contracts::reservations::{BookingNumber, InvalidField, TransferredReservation};
+use contracts::reservations::{InvalidField, TransferredReservation};
 use domain::Date;
 use group::Turn;
 
 use crate::booking::dues::collect;
 use crate::booking::register;
 use crate::booking::stay::{accept_review, invite_to_review};
-use crate::booking::{list_for_owner, list_for_staff, write_linked};
+use crate::booking::write_linked;
 use crate::clock::HotelClock;
 use crate::events::versions;
 use crate::hotel::limits::QUANTITY_MAX;
 use crate::inventory::room_nights::{self, Rooms};
-use crate::state::{BY_BLOCK, BY_EXTERNAL_ID, BY_NUMBER, Timer};
+use crate::state::Timer;
 use crate::{Reservations, guests, zone};
 
 /// `server_date` is the business date by the server's clock. A refusal discards the turn's writes.
@@ -36,16 +36,10 @@ pub(crate) fn insert(
         content.check().map_err(|_| InvalidField::RecordChanged)?;
         accept_review::send(turn, &mut reservation, content, written_at.min(now));
     }
-    list_for_owner(turn, &reservation);
     if let Some(expires_at) = reservation.hold_expires_at() {
-        turn.put(&BY_NUMBER, &(BookingNumber::from(id).0, id), &());
         clock.schedule(turn, expires_at, id, Timer::ExpireOption(id));
-    } else if reservation.was_confirmed() {
-        list_for_staff(turn, &reservation);
     }
-    if reservation.source.external_id().is_some() {
-        turn.put(&BY_EXTERNAL_ID, &super::key(reservation.hotel, &reservation.source), &id);
-    } else if reservation.was_confirmed() {
+    if reservation.source.external_id().is_none() && reservation.was_confirmed() {
         // Only future timers: the other server has fired the earlier ones.
         collect::schedule(turn, &reservation, now);
         register::schedule(turn, &reservation);
@@ -56,17 +50,13 @@ pub(crate) fn insert(
     for at in reservation.stays.iter().filter_map(|stay| stay.state.settlement()?.refund_due_at) {
         clock.schedule(turn, at, id, Timer::SendRefund(id));
     }
-    if let Some(block) = reservation.block {
-        turn.put(&BY_BLOCK, &(block, id), &());
-    }
     let rooms = room_nights::of_reservation(&reservation);
     room_nights::exchange(turn, &reservation, &Rooms::default(), &rooms, now);
     room_nights::mark_overbooked(turn, &rooms.taken, server_date);
     // `save` would make the importer the author of the timeline, and would relink the guests.
     reservation.version = 0;
-    versions::next_version(turn, &mut reservation, now);
-    collect::update_request(turn, None, &mut reservation);
-    collect::update_balance(turn, None, &reservation);
+    versions::next_version(&mut reservation, now);
+    collect::limit_request(&mut reservation);
     let mut events = Vec::new();
     guests::import::keep_links(turn, &mut reservation, now, &mut events);
     write_linked(turn, None, reservation, events, now, true);

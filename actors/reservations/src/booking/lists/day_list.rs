@@ -14,7 +14,8 @@ use protocol::Principal;
 use super::pages::position_by_check_in;
 use super::stay_index::{ANY_DATE, Row, with_status};
 use crate::hotel::queries::{business_date, hotel};
-use crate::state::{NO_SHOWS, OCCUPIED_ROOMS, PAYMENT_REQUESTED, RESERVATIONS, ROOMS, StayRow};
+use crate::indexes::{NO_SHOWS, OCCUPIED_ROOMS, PAYMENT_REQUESTED, StayRow};
+use crate::state::{RESERVATIONS, ROOMS};
 use crate::{access, clock, zone};
 
 /// A reservation, and the number of one of its stays.

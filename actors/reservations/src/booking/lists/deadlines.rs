@@ -3,14 +3,14 @@
 use contracts::reservations::{Deadline, ListDeadlines, Position, Refusal, Reservation, ReservationPage};
 use contracts::scope;
 use domain::{Date, HotelId, ReservationId};
-use group::{Turn, View};
+use group::View;
 use protocol::Principal;
 
 use super::pages::{check_in_of, position_by_check_in};
+use crate::access;
 use crate::booking::queries::reservation;
 use crate::hotel::queries::{business_date, hotel};
-use crate::state::{DEADLINES, DeadlineKey};
-use crate::{Reservations, access};
+use crate::indexes::DEADLINES;
 
 /// The maximum number of open options that the tape chart and the search read, earliest deadline first.
 const OPTIONS_MAX: usize = 500;
@@ -49,35 +49,4 @@ pub(crate) fn overdue_deposits(view: &View<'_>, hotel: HotelId, today: Date) -> 
     let prefix = (hotel, Deadline::OfDeposit as u8);
     let rows = view.scan(&DEADLINES, &prefix).until(&(hotel, prefix.1, today));
     rows.map(|((.., id), ())| id).collect()
-}
-
-/// Updates the index when a reservation is written.
-pub(in crate::booking) fn update(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &Reservation,
-) {
-    let old = before.and_then(key);
-    let new = key(after);
-    if old != new {
-        old.iter().for_each(|key| turn.remove(&DEADLINES, key));
-        new.iter().for_each(|key| turn.put(&DEADLINES, key, &()));
-    }
-}
-
-/// Whether a reservation with a deadline is in the index.
-pub(crate) fn is_indexed(view: &View<'_>, found: &Reservation) -> bool {
-    key(found).is_none_or(|key| view.has(&DEADLINES, &key))
-}
-
-/// Every row of the index matches a reservation's deadline.
-pub(crate) fn rows_have_their_deadlines(view: &View<'_>) -> Vec<String> {
-    let is_stale = |row: &DeadlineKey| reservation(view, row.3).as_ref().and_then(key) != Some(*row);
-    let stale = view.all(&DEADLINES).map(|(row, ())| row).filter(is_stale);
-    stale.map(|(_, _, date, id)| format!("{id} has no deadline on {date}")).collect()
-}
-
-fn key(of: &Reservation) -> Option<DeadlineKey> {
-    let row = |deadline: Deadline| Some((of.hotel, deadline as u8, of.deadline(deadline)?, of.id));
-    row(Deadline::OfOption).or_else(|| row(Deadline::OfDeposit))
 }

@@ -2,27 +2,20 @@
 //! the page are read.
 
 use contracts::reservations::{
-    DateType, LISTED_MAX, ListHotelReservations, Position, Refusal, Reservation, ReservationPage, Source,
+    DateType, LISTED_MAX, ListHotelReservations, Position, Refusal, ReservationPage,
 };
 use contracts::scope;
-use domain::text::lower_case;
-use domain::{Date, HotelId, ReservationId, StayDates, TimeOfDay};
-use group::{Turn, View};
+use domain::{Date, ReservationId, StayDates, TimeOfDay};
+use group::View;
 use protocol::Principal;
 
 use crate::booking::queries::reservation;
 use crate::hotel::queries::hotel;
-use crate::state::{BOOKING_LIST, BookingListRow, short_hash};
-use crate::{Reservations, access, zone};
-
-/// The sort orders of [`BOOKING_LIST`].
-const BY_CHECK_IN: u8 = 0;
-const BY_CREATION: u8 = 1;
+use crate::indexes::{BOOKING_LIST, BY_CHECK_IN, BY_CREATION, BookingListRow, source_hash};
+use crate::{access, zone};
 
 /// The maximum number of index rows scanned per page.
 const SCANNED_MAX: usize = 20_000;
-
-type Row = ((HotelId, u8, i64, ReservationId), BookingListRow);
 
 pub(crate) fn list(
     view: &View<'_>,
@@ -73,46 +66,4 @@ pub(crate) fn list(
         last = Some(position);
     }
     Ok(ReservationPage { items, scanned_to: None })
-}
-
-/// The rows of a reservation in [`BOOKING_LIST`].
-pub(crate) fn rows(reservation: &Reservation) -> Vec<Row> {
-    if !reservation.was_confirmed() {
-        return Vec::new();
-    }
-    let kind = match &reservation.source {
-        Source::Channel { .. } => "channel",
-        Source::Import { .. } => "import",
-        own @ (Source::Website | Source::FrontDesk | Source::Partner) => own.name(),
-    };
-    let row = BookingListRow {
-        departure: reservation.departure(),
-        status: reservation.status(),
-        sources: [kind, reservation.source.name()].map(source_hash),
-        company: reservation.company,
-        block: reservation.block,
-    };
-    let ranks = [
-        (BY_CHECK_IN, i64::from(reservation.dates().check_in().0)),
-        (BY_CREATION, reservation.created_at.millis()),
-    ];
-    ranks.map(|(order, rank)| ((reservation.hotel, order, rank, reservation.id), row)).into()
-}
-
-/// Updates [`BOOKING_LIST`] when a reservation is written.
-pub(in crate::booking) fn update_index(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &Reservation,
-) {
-    let old = before.map(rows).unwrap_or_default();
-    let new = rows(after);
-    if old != new {
-        old.iter().for_each(|(key, _)| turn.remove(&BOOKING_LIST, key));
-        new.iter().for_each(|(key, row)| turn.put(&BOOKING_LIST, key, row));
-    }
-}
-
-fn source_hash(name: &str) -> u64 {
-    short_hash(&lower_case(name))
 }

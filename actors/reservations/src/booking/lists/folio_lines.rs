@@ -9,7 +9,8 @@ use group::View;
 use protocol::{Principal, Timestamp};
 
 use crate::access;
-use crate::state::{BY_CHANGE, FOLIO_DATES, RESERVATIONS};
+use crate::indexes::{BY_CHANGE, FOLIO_DATES};
+use crate::state::RESERVATIONS;
 
 /// The maximum number of folios read per page.
 const SCANNED_MAX: usize = 1_000;

@@ -19,7 +19,8 @@ use crate::access;
 use crate::booking::queries::reservation;
 use crate::guests::search_terms::{self, DETAIL, NAME, SORTED, Term};
 use crate::hotel::queries::{business_date, hotel};
-use crate::state::{BY_NUMBER, BY_REFERENCE, GUEST_TERMS, GUESTS, OCCUPIED_ROOMS, ROOMS, short_hash};
+use crate::indexes::{BY_NUMBER, BY_REFERENCE, OCCUPIED_ROOMS};
+use crate::state::{GUEST_TERMS, GUESTS, ROOMS, short_hash};
 
 /// The maximum number of index rows read per word.
 const ROWS_MAX: usize = 2_000;

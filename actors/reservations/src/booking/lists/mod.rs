@@ -1,12 +1,10 @@
-//! Lists of reservations, and their indices.
+//! Lists of reservations.
 
-pub(crate) mod audit_indices;
 pub(crate) mod day_list;
 pub(crate) mod deadlines;
 pub(crate) mod filtered;
 pub(crate) mod folio_lines;
-pub(crate) mod invariants;
-pub(crate) mod invoice_indices;
+pub(crate) mod invoices_due;
 pub(crate) mod lookup;
 pub(crate) mod of_guest;
 pub(crate) mod pages;

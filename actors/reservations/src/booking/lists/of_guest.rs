@@ -11,7 +11,8 @@ use protocol::Principal;
 use super::pages::{check_in_of, position_by_check_in};
 use crate::access;
 use crate::booking::queries::reservation;
-use crate::state::{GUEST_RESERVATIONS, GUESTS, MERGED_GUESTS};
+use crate::indexes::GUEST_RESERVATIONS;
+use crate::state::{GUESTS, MERGED_GUESTS};
 
 /// How many of a guest's upcoming reservations a search shows.
 const COMING_MAX: usize = 3;

@@ -8,7 +8,8 @@ use protocol::{Principal, Timestamp};
 
 use crate::access;
 use crate::booking::queries::reservation;
-use crate::state::{BY_CHANGE, BY_HOTEL, BY_OWNER, BY_REFERENCE, short_hash};
+use crate::indexes::{BY_CHANGE, BY_HOTEL, BY_OWNER, BY_REFERENCE};
+use crate::state::short_hash;
 
 /// The maximum number of reservations scanned per page. No turn is applied during a query, so this bound
 /// keeps a page to a few milliseconds. A page that hits the bound is short and has a next page.

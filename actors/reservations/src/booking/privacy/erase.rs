@@ -14,7 +14,7 @@ use protocol::{Personal, Timestamp};
 
 use crate::booking::links::replace_link;
 use crate::booking::{find, register, save};
-use crate::state::{BLOCKS, BY_OWNER, BY_REFERENCE, COMPANIES, GUESTS, INVOICES, period, rank, short_hash};
+use crate::state::{BLOCKS, COMPANIES, GUESTS, INVOICES, period};
 use crate::{Reservations, clock, guests};
 
 /// How much of a reservation is erased.
@@ -156,7 +156,7 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
             if !matches!(request.cause, ErasureCause::Retention(_)) {
                 register::entries::erase(turn, &reservation, None);
             }
-            disown(turn, &mut reservation);
+            disown(&mut reservation);
             anonymise(&mut reservation, keeps_documents, now);
             turn.emit(
                 id.0,
@@ -265,14 +265,8 @@ fn anonymise_documents(turn: &mut Turn<'_, Reservations>, invoiced: &mut Invoice
 }
 
 /// Transfers a reservation from an account or browser session to its hotel, because the owner's id would
-/// identify the guest. The reference is removed from the index for every kind of owner.
-fn disown(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
-    let old = short_hash(&reservation.owner.subject());
-    let rank = rank(reservation.created_at);
-    let id = reservation.id;
-    if let Some(reference) = &reservation.reference {
-        turn.remove(&BY_REFERENCE, &(old, short_hash(reference), rank, id));
-    }
+/// identify the guest.
+fn disown(reservation: &mut Reservation) {
     if !reservation.owner.is_guest() {
         return;
     }
@@ -280,9 +274,6 @@ fn disown(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
     for entry in &mut reservation.timeline {
         entry.by.take_if(|by| guest.is(by));
     }
-    let new = short_hash(&reservation.owner.subject());
-    turn.remove(&BY_OWNER, &(old, rank, id));
-    turn.put(&BY_OWNER, &(new, rank, id), &());
 }
 
 /// Replaces the record in a stored reply with its current version if any of its data has been erased.

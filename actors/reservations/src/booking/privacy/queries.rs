@@ -1,4 +1,4 @@
-//! Finds one person's data, and data whose retention period has ended. All reads go through indices.
+//! Finds one person's data, and data whose retention period has ended. All reads go through indexes.
 
 use std::collections::BTreeSet;
 
@@ -12,13 +12,14 @@ use group::View;
 
 use super::erase::{Extent, obstacle, obstacle_of_rooms, past_retention, requested, rooms_of};
 use crate::booking::register;
+use crate::indexes::{BY_OWNER, BY_PERSON, GUEST_RESERVATIONS, RETENTION};
 use crate::state::{
-    BY_OWNER, BY_PERSON, GUEST_RESERVATIONS, GUESTS, GUESTS_BY_PERSON, HOTELS, INVOICES, RESERVATIONS,
-    RETENTION, TEST_CLOCKS, guest_key, period, short_hash,
+    GUEST_RETENTION, GUESTS, GUESTS_BY_PERSON, HOTELS, INVOICES, RESERVATIONS, TEST_CLOCKS, guest_key,
+    period, short_hash,
 };
 use crate::{clock, zone};
 
-/// The number of [`RETENTION`] rows read per page.
+/// The number of rows of [`RETENTION`] and [`GUEST_RETENTION`] read per page.
 const PAGE: usize = 200;
 
 pub(crate) fn find_reservations(
@@ -135,7 +136,8 @@ pub(crate) fn list_past_retention(view: &View<'_>, request: &ListPastRetention) 
         let first = (kind, Date(i32::MIN), 0);
         let after = request.after.map_or(first, |after| after.max(first));
         let room = PAGE - rows.len();
-        let all = view.scan_after(&RETENTION, &prefix, &after, false);
+        let index = if kind == period::GUEST { *GUEST_RETENTION } else { *RETENTION };
+        let all = view.scan_after(&index, &prefix, &after, false);
         rows.extend(all.take_while(|(key, _)| may_be_over(*key, retention, today)).take(room));
     }
     let mut past =

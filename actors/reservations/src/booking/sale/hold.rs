@@ -12,7 +12,7 @@ use super::confirm_unpaid::confirm_if_free;
 use super::hold_limits::{self, End};
 use super::unpaid;
 use crate::blocks::pick_up;
-use crate::booking::{author, list_for_owner, write};
+use crate::booking::{author, write};
 use crate::clock::HotelClock;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::booking_window::BookingWindow;
@@ -116,7 +116,6 @@ pub(crate) fn hold_for(
         calendar.notify_search(turn, reservation.hotel, stay);
         availability.push(calendar.availability(reservation.hotel, stay.nights(), inventory));
     }
-    list_for_owner(turn, &reservation);
     unpaid::limit_hold(turn, &mut reservation, now);
     confirm_if_free(turn, &mut reservation, now);
     if reservation.status() != Status::Confirmed {

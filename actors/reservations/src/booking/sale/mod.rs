@@ -11,4 +11,4 @@ pub(crate) mod hold_limits;
 pub(crate) mod option;
 pub(crate) mod promotions;
 pub(crate) mod rooming_list;
-pub(super) mod unpaid;
+pub(crate) mod unpaid;

@@ -2,7 +2,7 @@
 //! and expired like other holds.
 
 use contracts::reservations::{
-    BookingNumber, Deadline, ExtendDeadline, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
+    Deadline, ExtendDeadline, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
 };
 use contracts::scope;
 use domain::{Date, TimeOfDay};
@@ -13,7 +13,7 @@ use super::deposit;
 use crate::access::require_version;
 use crate::booking::{find_with_scope, mail_guest, record, save};
 use crate::clock::{self, HotelClock};
-use crate::state::{BY_NUMBER, HOTELS, Timer};
+use crate::state::{HOTELS, Timer};
 use crate::{Occasion, Reservations, zone};
 
 pub(crate) fn extend(
@@ -68,7 +68,6 @@ pub(super) fn offer(turn: &mut Turn<'_, Reservations>, hold: &mut Reservation, u
     hold.state = State::Held { expires_at, extended: true };
     hold.option_until = Some(until);
     HotelClock::of(turn, hold.hotel).schedule(turn, expires_at, hold.id, Timer::ExpireOption(hold.id));
-    turn.put(&BY_NUMBER, &(BookingNumber::from(hold.id).0, hold.id), &());
     mail_offer(turn, hold, now);
 }
 

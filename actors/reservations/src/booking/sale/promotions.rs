@@ -1,4 +1,4 @@
-//! Counts the uses of promotion codes, and refuses those beyond a code's limit.
+//! Refuses the uses of a promotion code beyond its limit.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,8 @@ use domain::{Date, Hotel, Promotion};
 use group::{Turn, View};
 
 use crate::Reservations;
-use crate::state::{HOTELS, PROMOTION_USES};
+use crate::indexes::PROMOTION_USES;
+use crate::state::HOTELS;
 
 /// The codes that a reservation uses, including those of a pending change.
 pub(crate) fn used_by(reservation: &Reservation) -> BTreeSet<&str> {
@@ -22,24 +23,6 @@ pub(crate) fn used_by(reservation: &Reservation) -> BTreeSet<&str> {
 
 fn of_quote(quote: &Quote) -> impl Iterator<Item = &str> {
     quote.parts().iter().filter_map(|part| part.promo_code.as_deref())
-}
-
-/// Updates [`PROMOTION_USES`] when a reservation is written.
-pub(in crate::booking) fn count(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &Reservation,
-) {
-    let old = before.map(used_by).unwrap_or_default();
-    let new = used_by(after);
-    for code in old.symmetric_difference(&new) {
-        let key = (after.hotel, (*code).to_owned());
-        let more = if new.contains(code) { 1 } else { -1 };
-        match turn.get(&PROMOTION_USES, &key).unwrap_or(0).saturating_add_signed(more) {
-            0 => turn.remove(&PROMOTION_USES, &key),
-            uses => turn.put(&PROMOTION_USES, &key, &uses),
-        }
-    }
 }
 
 /// Refuses an offer whose code has since been used up. `own` is the reservation being changed.
@@ -77,6 +60,6 @@ pub(in crate::booking) fn require_valid(
     found.map(drop).ok_or(Refusal::Invalid(InvalidField::UnknownPromoCode))
 }
 
-fn is_used_up(promotion: &Promotion, uses: Option<u32>) -> bool {
-    promotion.uses_max.is_some_and(|max| uses.unwrap_or(0) >= max)
+fn is_used_up(promotion: &Promotion, uses: Option<u64>) -> bool {
+    promotion.uses_max.is_some_and(|max| uses.unwrap_or(0) >= u64::from(max))
 }

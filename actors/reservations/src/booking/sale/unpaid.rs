@@ -7,13 +7,14 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::BankMode;
-use contracts::reservations::{Refusal, Reservation, Status, Stay, StayChange, UnpaidLimit};
+use contracts::reservations::{Refusal, Reservation, Stay, StayChange, UnpaidLimit};
 use domain::{Date, HotelId, PaymentDue, ReservationId, StayDates};
 use group::Turn;
 use protocol::Timestamp;
 
 use crate::folio::Posting;
-use crate::state::{BANK, HOTELS, SETTINGS, UNPAID, UnpaidRow, short_hash};
+use crate::indexes::UNPAID;
+use crate::state::{BANK, HOTELS, SETTINGS, UnpaidRow, short_hash};
 use crate::{Reservations, access};
 
 /// Proof that [`check`] has passed. Confirming a hold requires it.
@@ -124,7 +125,10 @@ fn rooms_by_night(reservation: &Reservation, paid: i64) -> BTreeMap<Date, u32> {
 }
 
 /// The reservation's key and row in [`UNPAID`], if it has [`unpaid_stays`].
-fn row(reservation: &Reservation, paid: i64) -> Option<((HotelId, Date, ReservationId), UnpaidRow)> {
+pub(crate) fn row(
+    reservation: &Reservation,
+    paid: i64,
+) -> Option<((HotelId, Date, ReservationId), UnpaidRow)> {
     let stays = || unpaid_stays(reservation, paid);
     let check_in = stays().map(Stay::check_in).min()?;
     let check_out = stays().map(Stay::check_out).max()?;
@@ -152,23 +156,6 @@ fn mailbox(email: &str) -> String {
     match (key.split_once('+'), key.rsplit_once('@')) {
         (Some((user, _)), Some((_, domain))) => format!("{user}@{domain}"),
         _ => key,
-    }
-}
-
-/// Updates [`UNPAID`] when a reservation is written.
-pub(in crate::booking) fn update(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &Reservation,
-) {
-    let counted = |reservation: &Reservation| {
-        (reservation.status() == Status::Confirmed).then(|| row(reservation, 0))?
-    };
-    if let Some((key, _)) = before.and_then(counted) {
-        turn.remove(&UNPAID, &key);
-    }
-    if let Some((key, row)) = counted(after) {
-        turn.put(&UNPAID, &key, &row);
     }
 }
 

@@ -3,7 +3,7 @@
 use domain::Date;
 use group::View;
 
-use super::{CASH, CASH_DAYS, CASH_ENTRIES, DRAWERS, Drawer};
+use super::{CASH, CASH_ENTRIES, DRAWERS, Drawer};
 use crate::books::Books;
 use crate::books::queries::balances_after;
 use crate::books::state::BOOKS;
@@ -13,14 +13,13 @@ pub(crate) fn all(view: &View<'_>) -> Vec<String> {
     view.all(&BOOKS).map(|(_, books)| books).filter_map(named).collect()
 }
 
-/// Each entry follows the one before, the index of days equals a scan, and the balance is that of the journal's cash account.
+/// Each entry follows the one before, the drawer matches the last one, and the balance is that of the journal's cash account.
 fn violated(view: &View<'_>, books: &Books) -> Option<String> {
     let prefix = (books.hotel, books.series);
     // Restored books get their cash book last.
     let stored =
         view.get(&DRAWERS, &prefix).unwrap_or(Drawer { is_moving: books.is_restored, ..Drawer::default() });
     let mut drawer = Drawer { is_moving: stored.is_moving, ..Drawer::default() };
-    let mut days = Vec::new();
     for (_, entry) in view.scan(&CASH_ENTRIES, &prefix) {
         let other = |number| view.get(&CASH_ENTRIES, &books.cash_key(number));
         let is_marked = |number| other(number).is_some_and(|one| one.reversed_by == Some(entry.number));
@@ -31,13 +30,10 @@ fn violated(view: &View<'_>, books: &Books) -> Option<String> {
         if !follows {
             return Some(format!("entry {} of the cash book does not follow the earlier ones", entry.number));
         }
-        if drawer.date != Some(entry.date) {
-            days.push((books.day_key(entry.date), entry.number));
-        }
         (drawer.last, drawer.date, drawer.balance) = (entry.number, Some(entry.date), entry.balance);
     }
-    if drawer != stored || !view.scan(&CASH_DAYS, &prefix).eq(days) {
-        return Some("the indices of the cash book differ from its entries".to_owned());
+    if drawer != stored {
+        return Some("the drawer of the cash book differs from its entries".to_owned());
     }
     let in_journal = balances_after(view, books, Date(i32::MAX - 1)).get(&CASH);
     (!drawer.is_moving && in_journal != drawer.balance)

@@ -18,7 +18,7 @@ use domain::{Date, HotelId};
 use group::Turn;
 use serde::{Deserialize, Serialize};
 
-use super::state::{CASH_DAYS, CASH_ENTRIES, DRAWERS};
+use super::state::{CASH_ENTRIES, DRAWERS};
 use super::{Books, Dated, Entering, hotel_of};
 use crate::{Reservations, clock, zone};
 
@@ -77,9 +77,6 @@ impl Drawer {
     /// Writes the next entry, and marks the one that it reverses. Returns the kind of that one, or else its own.
     fn append(mut self, turn: &mut Turn<'_, Reservations>, books: &Books, entry: &CashEntry) -> CashKind {
         turn.put(&CASH_ENTRIES, &books.cash_key(entry.number), entry);
-        if self.date != Some(entry.date) {
-            turn.put(&CASH_DAYS, &books.day_key(entry.date), &entry.number);
-        }
         (self.last, self.date, self.balance) = (entry.number, Some(entry.date), entry.balance);
         self.store(turn, books);
         let reversed = entry.reverses.and_then(|number| turn.get(&CASH_ENTRIES, &books.cash_key(number)));

@@ -10,7 +10,8 @@ use contracts::{scope, staff_may};
 use group::View;
 use protocol::Principal;
 
-use super::{CASH_DAYS, CASH_ENTRIES, DRAWERS};
+use super::{CASH_ENTRIES, DRAWERS};
+use crate::books::state::CASH_DAYS;
 use crate::books::{Books, days};
 use crate::inventory::calendar::check_bounds;
 use crate::state::HOTELS;
@@ -32,8 +33,8 @@ pub(crate) fn get_day(view: &View<'_>, caller: &Principal, request: &GetCashDay)
     let period = Nights { from: date, to: date };
     check_bounds(period)?;
 
-    let first = view.scan_after(&CASH_DAYS, &prefix, &books.day_key(date.plus_days(-1)), false).next();
-    let before = books.cash_key(first.map_or(drawer.last, |(_, number)| number - 1));
+    let first = view.scan_after(&CASH_DAYS, &prefix, &(books.hotel, books.series, date, 0), false).next();
+    let before = books.cash_key(first.map_or(drawer.last, |((.., number), ())| number - 1));
     let opening = view.get(&CASH_ENTRIES, &before).map_or(0, |entry| entry.balance);
     let mut closing = opening;
     let mut people = BTreeMap::new();

@@ -25,7 +25,8 @@ use super::provisional::Arrived;
 use super::quote::Priced;
 use crate::booking::find;
 use crate::folio::portal as money;
-use crate::state::{BY_EXTERNAL_ID, Claim, HOTELS, RESERVATIONS};
+use crate::indexes::BY_EXTERNAL_ID;
+use crate::state::{Claim, HOTELS, RESERVATIONS};
 use crate::{Reservations, access, zone};
 
 /// Several channel managers can work for one hotel, and each reads only its own bookings.

@@ -14,10 +14,10 @@ use super::{Revision, base};
 use crate::Reservations;
 use crate::booking::change::{kept_nights, pending, terms};
 use crate::booking::dues::collect;
-use crate::booking::{self, external, list_for_staff};
+use crate::booking::{self, external};
 use crate::folio::{self, portal as money, split};
+use crate::indexes::BY_EXTERNAL_ID;
 use crate::inventory::room_nights;
-use crate::state::{BY_EXTERNAL_ID, BY_HOTEL};
 
 impl Revision<'_> {
     pub(super) fn revise(
@@ -51,8 +51,13 @@ impl Revision<'_> {
         };
         let commission = part.commission.unwrap_or(commission);
         reservation.source = Source::Channel { name, id, revision: message.revision, commission };
-        if !turn.has(&BY_EXTERNAL_ID, &external::key(reservation.hotel, &reservation.source)) {
-            external::provisional::number(turn, &mut reservation);
+        let key = external::key(reservation.hotel, &reservation.source);
+        if !turn.has(&BY_EXTERNAL_ID, &key) {
+            reservation.reference = reservation.source.external_id().map(|(_, number)| number.to_owned());
+        }
+        // A provisional id must stay in the index, because the search for such ids stops at the first gap.
+        if key != external::key(before.hotel, &before.source) {
+            record.former_sources.push(before.source.clone());
         }
         record.owner.clone_from(&self.outcome.owner);
         record.stays = std::mem::take(&mut plan.base);
@@ -210,7 +215,6 @@ impl Revision<'_> {
             }
         }
         if let Some(quote) = quote {
-            turn.remove(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id));
             if reservation.status() == Status::Cancelled {
                 reservation.state = State::Confirmed;
                 booking::record(reservation, now, TimelineEvent::Confirmed);
@@ -227,7 +231,6 @@ impl Revision<'_> {
             };
             posting.change(reservation, &change);
             reservation.stays.iter_mut().for_each(|stay| stay.is_external |= stay.number > last);
-            list_for_staff(turn, reservation);
             let new: Vec<_> = reservation.stays.iter().filter(|stay| stay.number > last).cloned().collect();
             let mut gained = new.len().saturating_sub(cancelled.len());
             for stay in &new {

@@ -1,13 +1,13 @@
-//! Indices of reservations that are due an automatic invoice, or whose invoice is outdated.
+//! Queues reservations for their automatic invoices and credit notes.
 
 use contracts::reservations::Reservation;
 use group::Turn;
 
 use crate::Reservations;
 use crate::books::Books;
-use crate::state::{INVOICES_DUE, OUTDATED_INVOICES, Timer};
+use crate::state::{INVOICES_DUE, Timer};
 
-/// Updates the indices when a reservation is written.
+/// Queues a reservation that is written, if its next document has changed.
 pub(in crate::booking) fn update(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -26,11 +26,6 @@ pub(in crate::booking) fn update(
         if let Some(day) = new {
             turn.put(&INVOICES_DUE, &(hotel, day.max(open_day), id), &());
         }
-    }
-    match (before.is_some_and(Reservation::has_outdated_invoice), after.has_outdated_invoice()) {
-        (false, true) => turn.put(&OUTDATED_INVOICES, &(hotel, id), &()),
-        (true, false) => turn.remove(&OUTDATED_INVOICES, &(hotel, id)),
-        (false, false) | (true, true) => {}
     }
     if after.invoice_to_credit().is_some()
         && before.is_some_and(|before| before.invoice_to_credit().is_none())

@@ -1,0 +1,13 @@
+//! The invariant of erasure.
+
+use contracts::reservations::Reservation;
+use protocol::Personal;
+
+/// An erased reservation contains no personal text.
+pub(crate) fn an_erased_reservation_has_no_text(found: &Reservation) -> Option<String> {
+    found.erased_at?;
+    let mut erased = found.clone();
+    let texts = erased.texts();
+    erased.erase_keeping(true);
+    (erased.texts() != texts).then(|| format!("{} is erased, and has personal text", found.id))
+}
