@@ -11,6 +11,7 @@ mod erasure;
 pub mod health;
 mod ledger;
 mod load;
+mod migration;
 mod one_group;
 mod shards;
 mod shared_bank;
