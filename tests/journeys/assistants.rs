@@ -44,6 +44,7 @@ async fn failed(caller: &Caller, name: &str, arguments: Value) -> Value {
 #[tokio::test]
 async fn searching_needs_no_token_and_booking_says_where_to_get_one() {
     let server = TestServer::open().await;
+    server.wait_until_outboxes_empty().await;
     let anyone = server.anyone();
     let info = json!({
         "protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": { "name": "test", "version": "1" },

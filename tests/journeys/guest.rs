@@ -8,6 +8,7 @@ use crate::journeys::text;
 #[tokio::test]
 async fn a_guest_finds_books_pays_and_cancels() {
     let server = TestServer::open().await;
+    server.wait_until_outboxes_empty().await;
     let partner = server.booker().await;
     let stay = Stay::from_day(40, 3);
 

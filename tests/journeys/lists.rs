@@ -11,6 +11,7 @@ use crate::journeys::text;
 async fn pages_contain_every_item_once() {
     let hotels = (0..7).map(|n| hotel(&format!("h{n}"), &format!("Hotel {n}"), 50)).collect();
     let server = TestServer::plan().hotels(hotels).open().await;
+    server.wait_until_outboxes_empty().await;
     let partner = server.booker().await;
     let stay = Stay::from_day(70, 1);
     let mut made = BTreeSet::new();

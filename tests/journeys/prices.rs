@@ -20,6 +20,7 @@ fn dinar() -> Value {
 #[tokio::test]
 async fn an_amount_with_three_decimals_is_the_same_in_search_offer_payment_and_refund() {
     let server = TestServer::plan().hotels(vec![dinar()]).open().await;
+    server.wait_until_outboxes_empty().await;
     let partner = server.booker().await;
     let (id, stay) = (server.hotel_id("dinar").await, Stay::from_day(40, 1));
     let found =
@@ -74,6 +75,7 @@ async fn every_tax_is_shown_with_its_rate_and_base_and_tourist_tax_is_no_fee() {
     berlin["room_types"][0]["rate_plans"] = json!([{"name": "Saver", "amount": 13_080, "meal_plan": "breakfast",
         "meal_amount": 1_190, "cancellation": {"penalty_percent": 100}}]);
     let server = TestServer::plan().hotels(vec![berlin.clone()]).open().await;
+    server.wait_until_outboxes_empty().await;
     let partner = server.booker().await;
     let (id, stay) = (server.hotel_id("berlin").await, Stay::from_day(40, 1));
     let offer = partner.offers(&id, &stay).await.remove(0);

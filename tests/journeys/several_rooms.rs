@@ -13,6 +13,7 @@ fn column(list: &Value, member: &str) -> Value {
 #[tokio::test]
 async fn three_adults_find_a_double_and_a_single_and_change_and_cancel_one_of_them() {
     let inn = Inn::open().await;
+    inn.server.wait_until_outboxes_empty().await;
     let (partner, stay) = (&inn.partner, Stay { guests: 3, rooms: 2, ..Stay::from_day(30, 2) });
     let found =
         partner.get(&format!("/v1/hotels?city=Krak%C3%B3w&{}", stay.query())).await.expect(200).json();
