@@ -45,7 +45,7 @@ fn change_layout(server: &TestServer, change: impl FnOnce(&mut Layout)) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_new_index_is_built_at_the_start_and_later_data_is_refused() {
     let plan = TestServer::plan().variable("AUBERGE_SERVICES__RESERVATIONS__SHARDS", "1");
-    let mut server = plan.variable("AUBERGE_LOG", "info").hotels(vec![hotel("inn", "Inn", 3)]).open().await;
+    let mut server = plan.hotels(vec![hotel("inn", "Inn", 3)]).open().await;
     let partner = server.booker().await;
     let offer = partner.offer(&server.hotel_id("inn").await, &Stay::from_day(30, 2), "Flexible").await;
     let held = partner.hold(&offer, "ann@guest.example").await;

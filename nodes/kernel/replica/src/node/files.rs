@@ -174,11 +174,12 @@ fn panicked() -> Fault {
     Fault::Io("opening a store panicked".to_owned())
 }
 
+/// Logs warnings, so that an operator sees by default why the start takes long.
 fn migrate(group: &str, catalog: &Catalog, state: &dyn State) -> Result<(), Halt> {
-    let progress = &mut |percent| tracing::info!(group, percent, "migrating the data of an earlier release");
+    let progress = &mut |percent| tracing::warn!(group, percent, "migrating the data of an earlier release");
     let steps = group::engine::migrate(catalog, state, progress)?;
     if !steps.is_empty() {
-        tracing::info!(group, steps = steps.join(", "), "the data was migrated");
+        tracing::warn!(group, steps = steps.join(", "), "the data was migrated");
     }
     Ok(())
 }
