@@ -16,6 +16,7 @@ pub(crate) mod operations;
 mod responses;
 mod rows_read;
 mod scene;
+mod schema;
 mod security_claims;
 mod sensitive;
 mod shards;

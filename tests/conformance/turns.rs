@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use proc_macro2::{TokenStream, TokenTree};
 use syn::{Fields, GenericArgument, Item, PathArguments, Type};
 
-use crate::conformance::{folders, golden, goldens};
+use crate::conformance::folders;
 
 /// Fields of refusals that hold the names of scopes, or names which people have given. Versions of the program do not word them.
 const NAMES: &[&str] = &[
@@ -103,19 +103,6 @@ fn refusals_are_codes() {
     assert!(unknown.is_empty(), "use a variant, or a number, in place of these texts: {unknown:#?}");
     let gone: Vec<_> = known.difference(&texts).collect();
     assert!(gone.is_empty(), "these texts are gone: remove them from the list: {gone:#?}");
-}
-
-/// Fields and variants are stored by position, so a change to this golden may rename them or append to them, and nothing else.
-#[test]
-fn messages_and_their_types_keep_their_positions() {
-    let mut listed = String::new();
-    for ((module, name), fields) in types() {
-        listed.push_str(&format!("{module}::{name}\n"));
-        for (field, parts) in fields {
-            listed.push_str(&format!("    {field}: {}\n", parts.join(" ")).replace(": \n", "\n"));
-        }
-    }
-    golden(&goldens().join("contracts.txt"), &listed);
 }
 
 #[test]
@@ -308,14 +295,6 @@ fn types() -> Types {
                         });
                         (one.ident, variants.collect())
                     }
-                    Item::Macro(one)
-                        if one.mac.path.segments.last().is_some_and(|last| last.ident == "contract") =>
-                    {
-                        types.extend(
-                            message_lists(one.mac.tokens).map(|(name, list)| ((module.clone(), name), list)),
-                        );
-                        continue;
-                    }
                     _ => continue,
                 };
                 types.insert((module.clone(), name.to_string()), fields);
@@ -323,19 +302,6 @@ fn types() -> Types {
         }
     }
     types
-}
-
-/// The enums that `contract!` declares, with the names of their variants.
-fn message_lists(tokens: TokenStream) -> impl Iterator<Item = (String, Members)> {
-    let tokens: Vec<_> = tokens.into_iter().collect();
-    let name = |token| matches!(token, TokenTree::Ident(_)).then(|| (token.to_string(), Vec::new()));
-    let lists = tokens.windows(3).filter_map(|window| match window {
-        [keyword, list, TokenTree::Group(variants)] if keyword.to_string() == "enum" => {
-            Some((list.to_string(), variants.stream().into_iter().filter_map(name).collect()))
-        }
-        _ => None,
-    });
-    lists.collect::<Vec<_>>().into_iter()
 }
 
 fn fields(prefix: &str, fields: &Fields) -> Members {

@@ -1,6 +1,6 @@
 //! The parts of the tests with markers that `payments` shares.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use group::Service;
 use group::engine::{Engine, Entry, LogEntry, Stamp};
@@ -42,30 +42,22 @@ pub fn vacuum<S: Service>(bench: &Bench<S>, service: S) {
     engine.apply(&[LogEntry { index: 1_000, payload: &payload, awaited: false }; 2], Vec::new()).unwrap();
 }
 
-/// The commands of a service in which a `String` can occur, from the golden list of all definitions.
+/// The commands of a service in which a `String` can occur, from the golden schema.
 pub fn commands_with_text(service: &str) -> Vec<String> {
-    let golden = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/goldens/contracts.txt");
-    let listed = std::fs::read_to_string(golden).unwrap();
-    let (mut types, mut name) = (BTreeMap::<&str, Vec<&str>>::new(), "");
-    for line in listed.lines() {
-        match line.strip_prefix("    ") {
-            Some(member) => types.entry(name).or_default().push(member),
-            None => name = line,
-        }
-    }
-    let definition = |name: &str| {
-        let namesake =
-            || types.iter().find(|(path, _)| path.rsplit("::").next() == Some(name)).map(|(_, own)| own);
-        types.get(format!("{service}::{name}").as_str()).or_else(namesake).cloned().unwrap_or_default()
-    };
-    let has_text = |command: &&str| {
-        let (mut open, mut seen) = (vec![command.to_string()], BTreeSet::new());
-        while let Some(name) = open.pop() {
-            let members = if seen.insert(name.clone()) { definition(&name) } else { Vec::new() };
-            let kinds = members.into_iter().filter_map(|member| Some(member.split_once(": ")?.1));
-            open.extend(kinds.flat_map(str::split_whitespace).map(str::to_owned));
+    let golden = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/goldens/schema.json");
+    let schema: serde_json::Value = serde_json::from_str(&std::fs::read_to_string(golden).unwrap()).unwrap();
+    let has_text = |command: &str| {
+        let (mut open, mut seen) = (vec![command.to_owned()], BTreeSet::new());
+        while let Some(path) = open.pop() {
+            if seen.insert(path.clone()) {
+                let definition = schema["types"][&path].to_string();
+                open.extend(definition.split(['"', ' ', ',', '<', '>', '(', ')']).map(str::to_owned));
+            }
         }
         seen.contains("String")
     };
-    definition("Command").into_iter().filter(has_text).map(str::to_owned).collect()
+    let commands = schema["values"]["codec"][format!("commands of {service}")].as_str().unwrap();
+    let variants = schema["types"][commands]["variants"].as_array().unwrap().iter();
+    let commands = variants.map(|variant| variant.as_str().unwrap().split_once(": ").unwrap());
+    commands.filter(|(_, path)| has_text(path)).map(|(name, _)| name.to_owned()).collect()
 }
