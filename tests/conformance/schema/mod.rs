@@ -7,6 +7,7 @@ mod compare;
 mod model;
 mod roots;
 mod source;
+mod tests;
 mod types;
 
 use std::cell::LazyCell;

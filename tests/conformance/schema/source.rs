@@ -55,6 +55,13 @@ impl Source {
         source
     }
 
+    /// One crate, whose modules are inline.
+    pub fn of_text(name: &str, text: &str) -> Self {
+        let mut source = Self::default();
+        source.add(name, syn::parse_file(text).expect("Rust").items, Path::new(""));
+        source
+    }
+
     /// The item with this full path, and its module.
     pub fn item<'a>(&self, path: &'a str) -> Option<(&'a str, &Item)> {
         let (module, name) = path.rsplit_once("::")?;
