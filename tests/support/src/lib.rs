@@ -43,7 +43,7 @@ pub use pdf::pdf_text;
 pub use prerequisites::workspace;
 pub use process::{BackgroundProcess, Ran, free_port};
 pub use response::Answer;
-pub use running::{Plan, TestServer};
+pub use running::{Plan, TestServer, binary};
 pub use s3_server::S3Server;
 pub use smtp_server::SmtpServer;
 pub use stripe_server::StripeServer;

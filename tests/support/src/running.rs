@@ -21,6 +21,7 @@ pub struct Plan {
     data: Option<PathBuf>,
     descriptors_max: Option<u32>,
     localhost: bool,
+    program: Option<PathBuf>,
 }
 
 impl Plan {
@@ -68,6 +69,12 @@ impl Plan {
         Self { localhost: true, ..self }
     }
 
+    /// Sets the program. The default is the one that is tested.
+    #[must_use]
+    pub fn program(self, program: &Path) -> Self {
+        Self { program: Some(program.to_owned()), ..self }
+    }
+
     /// Sets several variables.
     #[must_use]
     pub fn variables(mut self, variables: impl IntoIterator<Item = (String, String)>) -> Self {
@@ -87,6 +94,7 @@ impl Plan {
             url,
             port: free_port(),
             demo: self.demo,
+            program: self.program.unwrap_or_else(binary),
             arguments: self.arguments,
             variables: self.variables,
             descriptors_max: self.descriptors_max,
@@ -115,6 +123,8 @@ pub struct TestServer {
     pub(crate) port: u16,
     /// Whether the next start is without `--no-demo`.
     pub demo: bool,
+    /// The program of the next start, and of commands.
+    pub program: PathBuf,
     arguments: Vec<String>,
     variables: Vec<(String, String)>,
     descriptors_max: Option<u32>,
@@ -263,10 +273,10 @@ impl TestServer {
 
     fn command(&self) -> Command {
         let mut command = match self.descriptors_max {
-            None => Command::new(binary()),
+            None => Command::new(&self.program),
             Some(count) => {
                 let mut shell = Command::new("sh");
-                shell.args(["-c", &format!("ulimit -n {count} && exec \"$@\""), "sh"]).arg(binary());
+                shell.args(["-c", &format!("ulimit -n {count} && exec \"$@\""), "sh"]).arg(&self.program);
                 shell
             }
         };
@@ -446,7 +456,10 @@ const TWO_SHARDS: [(&str, &str); 2] =
 pub(crate) const NO_BACKUPS: (&str, &str) = ("AUBERGE_BACKUPS__ENABLED", "false");
 
 /// The binary of this build, in the parent directory of the test binaries. `AUBERGE_BIN` overrides the path.
-pub(crate) fn binary() -> PathBuf {
+///
+/// # Panics
+/// When the test binary is not in a directory of cargo.
+pub fn binary() -> PathBuf {
     if let Some(named) = std::env::var_os("AUBERGE_BIN") {
         return named.into();
     }
