@@ -24,6 +24,7 @@ class Cluster:
         *self.ports, self._bank_port = _free_ports(nodes + 1)
         self._settings = self.data / "nodes.toml" if nodes > 1 else folder / "bank.log"
         self.url = f"http://127.0.0.1:{self.ports[0]}"
+        self.admin, self.outbox = self.data / "admin.json", self.data / "outbox"
         self.killed: str | None = None
         self._environment = os.environ | {
             "AUBERGE_BACKUPS__TARGET": str(folder / "backups"),
@@ -67,7 +68,7 @@ class Cluster:
     def command(self, *arguments: object) -> subprocess.CompletedProcess[str]:
         """Runs an operator's command against a node that is up."""
         port = next(port for node, port in zip(self.nodes, self.ports, strict=True) if node != self.killed)
-        return self._run(*arguments, "--admin", self.data / "admin.json", "--url", f"http://127.0.0.1:{port}")
+        return self._run(*arguments, "--admin", self.admin, "--url", f"http://127.0.0.1:{port}")
 
     def json(self, *arguments: object) -> Any:
         """The output of a command, which is repeated while it has none."""

@@ -55,8 +55,8 @@ class Installation:
         # It creates the hotel, so it cannot name it.
         self.owner = self._client("--name", "Owner", "--scope", OWNER_SCOPES, "--all-hotels")
         self.manager = self.browser()
-        form = self.manager.open(re.findall(r"/setup\?key=\S+", banner)[0]).form("/setup")
-        self.manager.submit(form, name="Manager", **MANAGER)
+        if link := re.search(r"/setup\?key=\S+", banner):
+            self.manager.submit(self.manager.open(link[0]).form("/setup"), name="Manager", **MANAGER)
 
         created = self.owner.properties.create(hotel.settings(rooms))
         self.id = created.id
@@ -103,7 +103,7 @@ class Installation:
 
     def mailed_code(self, reservation_id: str) -> str:
         for _ in attempts(STUCK_SECS):
-            for mail in (self.cluster.data / "outbox").glob(f"code-*{reservation_id}*.eml"):
+            for mail in self.cluster.outbox.glob(f"code-*{reservation_id}*.eml"):
                 if code := re.search(r"^Subject: .*\b(\d{6})\b", mail.read_text(), re.MULTILINE):
                     return code[1]
         raise Failure("no code was mailed")
