@@ -5,4 +5,5 @@ mod cluster;
 mod conformance;
 mod faults;
 mod journeys;
+mod released;
 mod third_party;

@@ -2,7 +2,7 @@
 //! create, and their dates are moved into the future. `arrangements.toml` has the state that some operations need beyond that.
 
 use std::collections::BTreeMap;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use futures::FutureExt;
 use futures::future::LocalBoxFuture;
@@ -115,7 +115,7 @@ pub struct Scene<S = TestServer> {
     pub check_in: Option<Date>,
     begun: u32,
     receiver: WebhookReceiver,
-    beds24: beds24_stand_in::Server,
+    beds24: Arc<beds24_stand_in::Server>,
 }
 
 impl Scene {
@@ -136,7 +136,11 @@ impl<S: Stage> Scene<S> {
     pub async fn start(open: impl AsyncFnOnce(String) -> S) -> Self {
         let beds24 = beds24_stand_in::Server::start("127.0.0.1:0").await.unwrap();
         beds24.control("settings", json!({"creditLimit": 100_000})).unwrap();
-        let server = open(beds24.api_url()).await;
+        Self::beside(open(beds24.api_url()).await, Arc::new(beds24)).await
+    }
+
+    /// On a server that has the address of this channel manager.
+    pub async fn beside(server: S, beds24: Arc<beds24_stand_in::Server>) -> Self {
         let mut scene = Self {
             server,
             values: BTreeMap::new(),

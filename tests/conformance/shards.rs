@@ -5,12 +5,16 @@ use std::collections::BTreeSet;
 use group::{Catalog, Declaration, Service};
 use regex::Regex;
 
-/// An index outside [`Service::TREES`] would stay empty, and the rows of such a tree would stop a restore with another number of shards.
-#[test]
-fn every_tree_and_index_is_declared_to_the_kernel() {
-    let constructed =
-        Regex::new(r#"(?:Tree::new|Index::new|Index::counter)\(\s*(\d+),\s*"([^"]+)""#).unwrap();
-    let services = [
+/// A tree or an index in the sources of a service.
+pub struct Constructed {
+    pub prefix: u8,
+    pub name: String,
+    pub is_tree: bool,
+}
+
+/// The folder of each service, with the prefixes of its [`Service::TREES`].
+pub fn declared() -> Vec<(&'static str, BTreeSet<u8>)> {
+    let services = vec![
         ("actors/auth", prefixes::<auth::Auth>()),
         ("actors/channels", prefixes::<channels::Channels>()),
         ("actors/events", prefixes::<events::Events>()),
@@ -23,18 +27,34 @@ fn every_tree_and_index_is_declared_to_the_kernel() {
         ("nodes/control-plane/directory", prefixes::<directory::Directory>()),
     ];
     assert_eq!(services.len(), services::NAMES.len() + 1, "a service is missing here");
-    for (folder, mut declared) in services {
-        // A migration reads its tree in an old form, which the kernel need not know.
-        let files = sources(&test_support::workspace().join(folder).join("src"));
-        for file in files.iter().filter(|file| !file.ends_with("migrations.rs")) {
-            let text = std::fs::read_to_string(file).unwrap();
-            for (_, [prefix, name]) in constructed.captures_iter(&text).map(|found| found.extract()) {
-                assert!(
-                    declared.remove(&prefix.parse().unwrap()),
-                    "`{name}` in {} is not in `Service::TREES`, or its prefix is taken (see docs/internals/extending.md)",
-                    file.display()
-                );
-            }
+    services
+}
+
+/// The trees and indexes in the sources below a folder.
+pub fn constructed(folder: &str) -> Vec<Constructed> {
+    let call = Regex::new(r#"(Tree::new|Index::new|Index::counter)\(\s*(\d+),\s*"([^"]+)""#).unwrap();
+    let files = sources(&test_support::workspace().join(folder).join("src"));
+    let mut found = Vec::new();
+    // A migration reads its tree in an old form, which the kernel need not know.
+    for file in files.iter().filter(|file| !file.ends_with("migrations.rs")) {
+        let text = std::fs::read_to_string(file).unwrap();
+        for (_, [constructor, prefix, name]) in call.captures_iter(&text).map(|found| found.extract()) {
+            let is_tree = constructor == "Tree::new";
+            found.push(Constructed { prefix: prefix.parse().unwrap(), name: name.to_owned(), is_tree });
+        }
+    }
+    found
+}
+
+/// An index outside [`Service::TREES`] would stay empty, and the rows of such a tree would stop a restore with another number of shards.
+#[test]
+fn every_tree_and_index_is_declared_to_the_kernel() {
+    for (folder, mut declared) in declared() {
+        for Constructed { prefix, name, .. } in constructed(folder) {
+            assert!(
+                declared.remove(&prefix),
+                "`{name}` in {folder} is not in `Service::TREES`, or its prefix is taken (see docs/internals/extending.md)"
+            );
         }
         assert!(declared.is_empty(), "{folder}: the declarations of {declared:?} were not found");
     }

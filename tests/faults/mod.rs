@@ -15,7 +15,7 @@ mod migration;
 mod one_group;
 mod shards;
 mod shared_bank;
-mod shipping;
+pub(crate) mod shipping;
 
 use serde_json::Value;
 

@@ -33,7 +33,6 @@ mod price_list;
 mod prices;
 pub mod privacy;
 mod refusals;
-mod released;
 mod rights;
 mod security_log;
 mod sensitive;

@@ -1,0 +1,62 @@
+//! This build opens the data of every release. Each folder here is the [`Recording`] of one, which the script `record` has made.
+
+mod expected;
+mod past;
+mod prologue;
+pub mod recording;
+mod trees;
+
+pub use expected::Expected;
+pub use past::{Past, Site};
+pub use recording::Recording;
+
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+
+/// The program serves the past of a recording from its data directory, and after a restore of each of its backups.
+async fn is_opened(program: &Path, recording: &Recording) {
+    let files = recording.unpack();
+    for (name, backup) in [("full", files.full_backup()), ("shipped", files.target())] {
+        let (restore, data) = files.restore(program, &backup, name, &[]);
+        restore.done();
+        recording.assert_served_from(program, &data).await;
+    }
+    // Last, because the restores copy its bank.
+    recording.assert_served_from(program, &files.data()).await;
+}
+
+/// The recording of this build is the one that a release of it would add. `RECORD_TO` names a folder that keeps it.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_recordings_of_this_build_and_of_every_release_are_opened() {
+    let (program, scratch) = (test_support::binary(), tempfile::tempdir().unwrap());
+    let here = std::fs::read_dir(test_support::workspace().join("tests/released")).unwrap();
+    let releases: Vec<_> = here.map(|entry| entry.unwrap().path()).filter(|path| path.is_dir()).collect();
+    let folder = std::env::var_os("RECORD_TO").map_or_else(|| scratch.path().join("own"), PathBuf::from);
+    let Some(own) = Recording::make(&program, &folder).await else { return };
+    trees::assert_all_have_rows(&own.unpack().data());
+    is_opened(&program, &own).await;
+    for release in releases {
+        eprintln!("opening {}", release.display());
+        is_opened(&program, &Recording::open(&release)).await;
+    }
+}
+
+/// The text of a JSON string.
+#[track_caller]
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_else(|| panic!("not a JSON string: {value}"))
+}
+
+/// The items of all pages of a list. `path` has a query.
+async fn items(caller: &test_support::Caller, path: &str) -> Vec<Value> {
+    let (mut items, mut cursor) = (Vec::new(), String::new());
+    loop {
+        let page = caller.get(&format!("{path}{cursor}")).await.expect(200).json();
+        items.extend(page["items"].as_array().unwrap().iter().cloned());
+        match page["next_cursor"].as_str() {
+            Some(next) => cursor = format!("&cursor={next}"),
+            None => return items,
+        }
+    }
+}
