@@ -1,10 +1,12 @@
 //! Shows that the guard finds each kind of change: in a small service, and in doctored copies of the real schema.
 
+use std::collections::BTreeSet;
+
 use super::compare::breaking_changes;
-use super::model::{Format, Member, Migration, Schema, Shape, Type};
+use super::model::{Format, KERNEL, Member, Migration, Schema, Shape, Type};
 use super::roots::{self, Formats};
 use super::source::Source;
-use crate::conformance::goldens;
+use crate::conformance::{goldens, shards};
 
 /// A released service. The tests edit this text.
 const INN: &str = r#"
@@ -203,6 +205,17 @@ fn a_value_that_is_gone_was_renamed_or_retired() {
 fn a_type_without_a_format_is_reported() {
     let found = inn(&[("/* more */", "fn open() { #[derive(serde::Deserialize)] struct Cookie; }")]);
     assert_eq!(found.unwrap_err(), ["`inn::fn_open::Cookie` is read from bytes: state its format"]);
+}
+
+#[test]
+fn the_schema_has_the_trees_that_the_compiled_services_declare() {
+    let mut listed = current().services;
+    assert!(listed.remove(KERNEL).is_some());
+    for (folder, prefixes) in shards::declared() {
+        let service = listed.remove(folder.rsplit('/').next().unwrap()).expect(folder);
+        assert_eq!(service.trees.into_keys().collect::<BTreeSet<_>>(), prefixes, "{folder}");
+    }
+    assert!(listed.is_empty(), "{:?}", listed.keys());
 }
 
 /// The fields or variants of a type.
