@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use contracts::reservations::{GetHotel, GetInvoice, GetReservation, Refusal, Reservation};
+use contracts::reservations::{GetHotel, GetInvoice, GetReservation, InvoiceDocument, Refusal, Reservation};
 use domain::{Date, Hotel, InvoiceId, ReservationId, StayMail};
 use futures::future::BoxFuture;
 use group::{Call, Client, Credentials, Failure, Unavailable, Why};
@@ -73,8 +73,10 @@ impl ui::Documents for ReservationDocuments {
                 Err(_) => return Ok(None),
             };
             let own = Call::bearer(self.credentials.service_token("reservations", None).await?, TIMEOUT);
-            let name = reservations::invoice_file_name(&document.status.invoice) + ".pdf";
-            rendered(name, reservations::invoice_pdf(&self.client, &own, &document).await)
+            let InvoiceDocument { status, issued, letterhead } = document;
+            let file =
+                reservations::invoice_pdf(&self.client, &own, &status.invoice, &issued, &letterhead).await;
+            rendered(reservations::invoice_file_name(&status.invoice) + ".pdf", file)
         })
     }
 

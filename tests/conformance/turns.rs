@@ -62,6 +62,12 @@ const CRATES: [&str; 8] = ["domain", "contracts", "group", "jiff", "protocol", "
 /// A module that turns import, and that also has what a replica does around its turns.
 const SERVICE: &str = "service.rs";
 
+/// The one exception: a document is what was issued, so the issuing turn words it and stores the result. These modules compose those
+/// bytes, and what only they import is not inspected either. They are not passed the turn, so they can do nothing else. Their messages,
+/// templates and libraries are part of the service's rules.
+const ISSUERS: [&str; 3] =
+    ["payments/src/issued.rs", "reservations/src/books/issued.rs", "reservations/src/invoices/issued.rs"];
+
 /// The types that contracts define, by module and name: each field with its name and the names in its type.
 type Types = BTreeMap<(String, String), Members>;
 type Members = Vec<(String, Vec<String>)>;
@@ -163,6 +169,10 @@ fn modules_of_turns(src: &Path) -> BTreeMap<PathBuf, String> {
         }
         let text = std::fs::read_to_string(&file).expect("a source file");
         let text = text.split("#[cfg(test)]").next().unwrap_or_default().to_owned();
+        if ISSUERS.iter().any(|issuer| file.ends_with(issuer)) {
+            assert!(!text.contains("Turn<"), "{} is passed a turn", file.display());
+            continue;
+        }
         let module = folders::module(file.strip_prefix(src).expect("below src"));
         for path in folders::paths(&text, &module) {
             // Of a folder only the modules that are named.

@@ -2,24 +2,38 @@
 
 use contracts::payments::{BankMode, Receipt, Refusal};
 use contracts::reservations::BookingNumber;
-use serde_json::json;
+use group::View;
+use serde_json::{Value, json};
 
-use crate::receipt::{hotel, instant, method_key, reason_key, reason_text};
-use crate::state::{Record, credit_note_number, receipt_number};
+use crate::receipt::{hotel, instant, invoice_address, method_key, reason_key, reason_text, stored_text};
+use crate::state::{CreditNoteRow, Record, credit_note_number, receipt_number};
 
 /// The credit note with this number.
-pub(crate) fn credit_note(record: &Record, number: &str) -> Result<Receipt, Refusal> {
-    let note = record.credit_notes.iter().find(|note| credit_note_number(note.number) == number);
-    let note = note.ok_or(Refusal::NoSuchCreditNote)?;
-    let (Some(receipt), Some(paid_at), Some(payable)) =
-        (record.receipt, record.succeeded_at, &record.payable)
-    else {
+pub(crate) fn credit_note(view: &View<'_>, record: &Record, number: &str) -> Result<Receipt, Refusal> {
+    let found = (1..).zip(&record.credit_notes).find(|(_, note)| credit_note_number(note.number) == number);
+    let (nth, note) = found.ok_or(Refusal::NoSuchCreditNote)?;
+    let (Some(data), Some(payable)) = (data(record, note), &record.payable) else {
         return Err(Refusal::NoReceipt);
     };
+    Ok(Receipt {
+        number: number.to_owned(),
+        data_json: data.to_string(),
+        text: stored_text(view, record, nth),
+        guest_name: payable.guest_name.clone(),
+        guest_email: payable.guest_email.clone(),
+        hotel: payable.hotel,
+    })
+}
+
+/// `None` if the payment has no receipt.
+pub(crate) fn data(record: &Record, note: &CreditNoteRow) -> Option<Value> {
+    let (receipt, paid_at, payable) = (record.receipt?, record.succeeded_at?, record.payable.as_ref()?);
     let refund = record.refunds.iter().find(|refund| refund.id == note.refund);
     let currency = payable.amount.currency.code();
-    let data = json!({
-        "number": number,
+    Some(json!({
+        "number": credit_note_number(note.number),
+        "language": guest_texts::locale(&payable.guest_language).tag(),
+        "invoice": invoice_address(record, payable),
         "receipt": {"number": receipt_number(receipt), "issued_at": instant(paid_at)},
         "reverses": note.reverses.map(credit_note_number).unwrap_or_default(),
         "hotel": hotel(payable),
@@ -39,12 +53,5 @@ pub(crate) fn credit_note(record: &Record, number: &str) -> Result<Receipt, Refu
         "test": record.mode.is_none_or(BankMode::is_test),
         "issued_at": instant(note.issued_at),
         "time_zone": payable.time_zone,
-    });
-    Ok(Receipt {
-        number: number.to_owned(),
-        data_json: data.to_string(),
-        guest_name: payable.guest_name.clone(),
-        guest_email: payable.guest_email.clone(),
-        hotel: payable.hotel,
-    })
+    }))
 }

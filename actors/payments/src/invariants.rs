@@ -6,7 +6,7 @@ use contracts::payments::{RefundReason, RefundStatus};
 use domain::{PaymentId, ReservationId};
 use group::View;
 
-use crate::state::{CREDIT_NOTES, LAST_CREDIT_NOTE, LAST_RECEIPT, PAYMENTS, RECEIPTS, Record, Stage};
+use crate::state::{CREDIT_NOTES, LAST_CREDIT_NOTE, LAST_RECEIPT, PAYMENTS, RECEIPTS, Record, Stage, TEXTS};
 use crate::{comparison, numbers};
 
 /// The violations of all invariants.
@@ -19,6 +19,7 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
         found.extend(each_refund_that_succeeded_has_a_credit_note(id, &record));
         found.extend(a_mismatch_is_refunded_in_full(id, &record));
         found.extend(replacements_of_refunds_exist(id, &record));
+        found.extend(documents_have_their_texts_until_an_erasure(view, &record));
         if record.stage.is_open()
             && let Some(other) = live.insert(record.reservation, id)
         {
@@ -58,6 +59,15 @@ fn success_has_an_intent_and_a_receipt(id: PaymentId, record: &Record) -> Option
         (false, _, false) => Some(format!("{id}: a receipt or money without success")),
         (true, true, _) | (false, _, true) => None,
     }
+}
+
+fn documents_have_their_texts_until_an_erasure(view: &View<'_>, record: &Record) -> Option<String> {
+    let texts: Vec<_> = view.scan(&TEXTS, &(record.id,)).collect();
+    let has_documents = record.receipt.is_some() && record.payable.is_some() && !record.is_erased;
+    let count = if has_documents { 1 + record.credit_notes.len() } else { 0 };
+    let is_right = texts.len() == count && texts.iter().all(|(_, text)| !text.is_empty());
+    (!is_right)
+        .then(|| format!("{}: the text of a receipt is missing, or has outlasted an erasure", record.id))
 }
 
 /// Skips mismatched captures, which have no receipt to credit.

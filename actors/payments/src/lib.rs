@@ -40,6 +40,7 @@ mod disputes;
 mod effects;
 pub mod flow;
 mod invariants;
+mod issued;
 mod mails;
 mod numbers;
 mod query;

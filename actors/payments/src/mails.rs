@@ -5,12 +5,12 @@ mod loss;
 use std::sync::Arc;
 use std::time::Duration;
 
-use contracts::payments::{Command, RefundStatus, Refusal};
+use contracts::payments::{Command, Receipt, RefundStatus, Refusal};
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{self, BookingLink, GetGuestContact, GuestContact, GuestDetails};
 use domain::{PaymentId, RefundId, ReservationId};
-use group::{EffectContext, Failure, Outcome};
-use guest_texts::{GuestFile, Locale, MailTemplates, add_details, text, with_details};
+use group::{EffectContext, Failure, Outcome, View};
+use guest_texts::{GuestFile, Locale, MailTemplates, text};
 use mail::{Address, Attachment, Mailer, Message, SendError};
 use serde_json::{Value, json};
 
@@ -90,9 +90,11 @@ impl Mails {
         let record = record(context, payment).await?;
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
         let locale = contact.locale();
-        let (number, mut data) = Self::receipt_data(&record, &contact)?;
+        let issued = issued(context, &record, receipt::receipt).await?;
+        let number = issued.number.clone();
+        let mut data = Self::data(&record, &contact)?;
         self.add_brand(context, &record, &mut data).await?;
-        let document = document(context, pdf::RECEIPT, data.to_string()).await?;
+        let document = document(context, pdf::RECEIPT, issued, &data["brand"]).await?;
         for_mail(locale, &contact, &mut data);
         data["booking"]["url"] = (self.booking_url)(record.reservation, contact.link).into();
         let hotel = data["hotel"]["name"].as_str().unwrap_or_default();
@@ -122,8 +124,7 @@ impl Mails {
             return Ok(());
         }
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
-        let data = receipt::data(&record);
-        let mut data = data.ok_or_else(|| MailError::Permanent(format!("{payment} is not captured")))?;
+        let mut data = Self::data(&record, &contact)?;
         self.add_brand(context, &record, &mut data).await?;
         let mut credit_note = None;
         let mut attachments = Vec::new();
@@ -133,13 +134,10 @@ impl Mails {
             // succeeds.
             let Some(note) = record.valid_credit_note(id) else { return Ok(()) };
             let number = state::credit_note_number(note.number);
-            let note = credit_note::credit_note(&record, &number);
-            let note = note.map_err(|refusal| MailError::Permanent(refusal.to_string()))?;
-            let data_json = guest_texts::with_brand(
-                &with_details(&note.data_json, &contact.details),
-                data["brand"].clone(),
-            );
-            let document = document(context, pdf::CREDIT_NOTE, data_json).await?;
+            let note =
+                issued(context, &record, |view, record| credit_note::credit_note(view, record, &number))
+                    .await?;
+            let document = document(context, pdf::CREDIT_NOTE, note, &data["brand"]).await?;
             attachments.push(attachment(GuestFile::RefundReceipt.name(contact.locale(), &number), document));
             credit_note = Some(number);
         }
@@ -181,13 +179,12 @@ impl Mails {
         Ok(())
     }
 
-    /// The number and the data of the receipt.
-    fn receipt_data(record: &Record, contact: &Contact) -> Result<(String, Value), MailError> {
-        let (Some(number), Some(mut data)) = (record.receipt, receipt::data(record)) else {
-            return Err(MailError::Permanent(Refusal::NoReceipt.to_string()));
-        };
-        add_details(&mut data, &contact.details);
-        Ok((state::receipt_number(number), data))
+    /// The data of a mail, which is in the guest's present language.
+    fn data(record: &Record, contact: &Contact) -> Result<Value, MailError> {
+        let data = receipt::data(record);
+        let mut data = data.ok_or_else(|| MailError::Permanent(format!("{} is not captured", record.id)))?;
+        data["language"] = contact.locale().tag().into();
+        Ok(data)
     }
 
     fn message(&self, contact: &Contact, message_id: String) -> Result<Message, MailError> {
@@ -261,10 +258,27 @@ fn attachment(name: String, bytes: Vec<u8>) -> Attachment {
     Attachment { name, content_type: "application/pdf".to_owned(), bytes }
 }
 
-async fn document(context: &EffectContext, template: &str, data_json: String) -> Result<Vec<u8>, MailError> {
+/// Reads a receipt or a credit note.
+async fn issued(
+    context: &EffectContext,
+    record: &Record,
+    read: impl FnOnce(&View<'_>, &Record) -> Result<Receipt, Refusal> + Send,
+) -> Result<Receipt, MailError> {
+    let found = context.read(move |view| read(view, record)).await;
+    let found = found.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
+    found.map_err(|refusal| MailError::Permanent(refusal.to_string()))
+}
+
+async fn document(
+    context: &EffectContext,
+    template: &str,
+    issued: Receipt,
+    brand: &Value,
+) -> Result<Vec<u8>, MailError> {
     let call = context.call(TIMEOUT).await;
     let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-    let request = RenderDocument { template: template.to_owned(), data_json };
+    let data_json = guest_texts::with_brand(&issued.data_json, brand.clone());
+    let request = RenderDocument { template: template.to_owned(), data_json, issued: issued.text };
     context.client.call(&call, request).await.map_err(failed)
 }
 

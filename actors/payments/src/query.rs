@@ -104,11 +104,11 @@ fn list_reservation_payments(
 }
 
 fn get_receipt(view: &View<'_>, caller: &Principal, request: &GetReceipt) -> Result<Receipt, Refusal> {
-    receipt::receipt(&with_documents(view, caller, request.payment)?)
+    receipt::receipt(view, &with_documents(view, caller, request.payment)?)
 }
 
 fn get_credit_note(view: &View<'_>, caller: &Principal, request: &GetCreditNote) -> Result<Receipt, Refusal> {
-    credit_note::credit_note(&with_documents(view, caller, request.payment)?, &request.number)
+    credit_note::credit_note(view, &with_documents(view, caller, request.payment)?, &request.number)
 }
 
 /// The payment, if the caller may read its documents.

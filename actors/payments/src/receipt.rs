@@ -2,24 +2,31 @@
 
 use contracts::payments::{BankMode, HotelMethod, Payable, Receipt, RefundReason, Refusal};
 use contracts::reservations::BookingNumber;
+use group::View;
 use guest_texts::Locale;
 use protocol::Timestamp;
 use serde_json::{Value, json};
 
-use crate::state::{Record, receipt_number};
+use crate::state::{Record, TEXTS, receipt_number};
 
 /// The receipt of a successful payment. It never changes: refunds have their own receipts.
-pub(crate) fn receipt(record: &Record) -> Result<Receipt, Refusal> {
+pub(crate) fn receipt(view: &View<'_>, record: &Record) -> Result<Receipt, Refusal> {
     let (Some(number), Some(payable), Some(data)) = (record.receipt, &record.payable, data(record)) else {
         return Err(Refusal::NoReceipt);
     };
     Ok(Receipt {
         number: receipt_number(number),
         data_json: data.to_string(),
+        text: stored_text(view, record, 0),
         guest_name: payable.guest_name.clone(),
         guest_email: payable.guest_email.clone(),
         hotel: payable.hotel,
     })
+}
+
+/// The text of the `nth` document of a payment, unless it was erased.
+pub(crate) fn stored_text(view: &View<'_>, record: &Record, nth: u32) -> Option<String> {
+    view.get(&TEXTS, &(record.id, nth)).filter(|text| !text.is_empty())
 }
 
 /// A payment's data for documents and emails; `None` if nothing was captured. A mismatched capture has no
@@ -35,6 +42,8 @@ pub(crate) fn data(record: &Record) -> Option<Value> {
     let rooms = payable.rooms_text();
     Some(json!({
         "number": record.receipt.map(receipt_number),
+        "language": guest_texts::locale(&payable.guest_language).tag(),
+        "invoice": invoice_address(record, payable),
         "hotel": hotel(payable),
         "guest_name": payable.guest_name,
         "of_other_guest": record.is_of_other_guest(),
@@ -107,4 +116,15 @@ pub(crate) fn hotel(payable: &Payable) -> Value {
         "city": payable.hotel_city,
         "country": payable.hotel_country,
     })
+}
+
+/// The recipient of a receipt. The address is the booker's, so another guest's receipt has none.
+pub(crate) fn invoice_address(record: &Record, payable: &Payable) -> Option<Value> {
+    let invoice = payable.invoice_address.as_ref().filter(|_| !record.is_of_other_guest())?;
+    let address = invoice.address.split('\n').map(str::trim).filter(|line| !line.is_empty());
+    Some(json!({
+        "name": invoice.name, "address": address.collect::<Vec<_>>().join(", "),
+        "vat_id": invoice.vat_id.as_deref().unwrap_or_default(),
+        "is_vat_id": invoice.vat_id.as_deref().is_some_and(guest_texts::is_vat_id),
+    }))
 }

@@ -18,7 +18,7 @@ use contracts::payments::{
     RetryRefund, SettleRefund,
 };
 use contracts::pdf::{self, RenderDocument};
-use contracts::reservations::{GetGuestContact, RecordPayment, StartPayment};
+use contracts::reservations::{RecordPayment, StartPayment};
 use domain::{PaymentId, ReservationId};
 use edge::{
     ApiError, Caller, Created, Cursor, Cursors, IfMatch, Json, Limit, OptionalLimit, Page, Paging, Prefer,
@@ -433,9 +433,8 @@ impl Api {
     ) -> Result<edge::Pdf, ApiError> {
         let id = api_types::id_in_path(&payment_id)?;
         let call = caller.call();
-        let reservation = self.call(&call, GetPayment { payment: id }).await?.reservation;
         let receipt = self.call(&call, GetReceipt { payment: id }).await?;
-        let bytes = self.rendered(call, reservation, pdf::RECEIPT, &receipt).await?;
+        let bytes = self.rendered(call, pdf::RECEIPT, &receipt).await?;
         Ok(edge::Pdf { name: format!("receipt-{}.pdf", receipt.number), bytes })
     }
 
@@ -477,9 +476,8 @@ impl Api {
     ) -> Result<edge::Pdf, ApiError> {
         let payment = api_types::id_in_path(&payment_id)?;
         let call = caller.call();
-        let reservation = self.call(&call, GetPayment { payment }).await?.reservation;
         let note = self.call(&call, GetCreditNote { payment, number: number.0 }).await?;
-        let bytes = self.rendered(call, reservation, pdf::CREDIT_NOTE, &note).await?;
+        let bytes = self.rendered(call, pdf::CREDIT_NOTE, &note).await?;
         Ok(edge::Pdf { name: format!("refund-receipt-{}.pdf", note.number), bytes })
     }
 
@@ -517,22 +515,14 @@ impl Api {
     async fn rendered(
         &self,
         call: Call,
-        reservation: ReservationId,
         template: &str,
         document: &payments::Receipt,
     ) -> Result<Vec<u8>, ApiError> {
         let own = Call { token: Some(self.own_token().await?), ..call };
-        let details = match self.client.call(&own, GetGuestContact { reservation }).await {
-            Err(Failure::Unavailable(unavailable)) => {
-                return Err(ApiError::unavailable(unavailable.retry_after_secs));
-            }
-            // The reservation may have been lost in a restore.
-            found => found.map(|contact| contact.details).unwrap_or_default(),
-        };
-        let data_json = guest_texts::with_details(&document.data_json, &details);
-        let data_json =
-            guest_texts::with_brand(&data_json, guest_texts::brand(&self.client, &own, document.hotel).await);
-        let request = RenderDocument { template: template.to_owned(), data_json };
+        let brand = guest_texts::brand(&self.client, &own, document.hotel).await;
+        let data_json = guest_texts::with_brand(&document.data_json, brand);
+        let request =
+            RenderDocument { template: template.to_owned(), data_json, issued: document.text.clone() };
         self.client.call(&own, request).await.map_err(|failure| {
             edge::api_error(failure, |refusal| {
                 tracing::error!(%refusal, template, "the template does not fit its data");

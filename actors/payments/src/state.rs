@@ -103,6 +103,11 @@ group::trees!(
     )
     .finished();
 
+    /// The texts of a payment's documents as they were issued: under 0 its receipt, and from 1 its credit notes. They are personal data.
+    /// Not an index, because a later release would word them differently.
+    pub(crate) const TEXTS: Tree<(PaymentId, u32), String> =
+        Tree::new(60, "texts of receipts").by_slot(|(payment, _)| payment.slot()).finished();
+
     /// The last receipt number of a hotel.
     pub(crate) const LAST_RECEIPT: Tree<HotelId, LastNumber> =
         Tree::new(39, "last receipt of a hotel").by_slot(|hotel| hotel.slot());
@@ -496,6 +501,7 @@ mod tests {
                 owner: "cli_partner".into(),
                 saves_card: true,
                 remaining: 200,
+                invoice_address: None,
             }),
             stage: Stage::Succeeded,
             intent: Some("pi_1".into()),

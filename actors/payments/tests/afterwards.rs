@@ -381,6 +381,40 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
 }
 
 #[test]
+fn receipts_keep_their_texts_until_an_erasure_that_keeps_no_documents() {
+    let bench = bench();
+    let payment = succeeded(&bench, 1, 1000);
+    for (total, reason) in [(400, RefundReason::Cancelled), (500, RefundReason::Requested("Noise".into()))] {
+        let order = RefundPayment { reason, ..cancelled(payment, total) };
+        let refund = bench.call(&from_reservations(), order).unwrap().unwrap();
+        settle(&bench, payment, refund, RefundStatus::Succeeded);
+    }
+    let texts = || {
+        assert_invariants(&bench);
+        let note = |number: &str| bench.call(&admin(), GetCreditNote { payment, number: number.into() });
+        let receipt = bench.call(&admin(), GetReceipt { payment });
+        [receipt, note("CN-000001"), note("CN-000002")].map(|document| document.unwrap().text)
+    };
+    let erase = |keeps_documents| {
+        let request = ErasePayer {
+            reservation: reservation(1),
+            hotel: hotel(),
+            address: None,
+            stay: None,
+            keeps_documents,
+        };
+        bench.call(&from_reservations(), request).unwrap();
+    };
+    let [Some(receipt), Some(first), Some(second)] = texts() else { panic!("a text is missing") };
+    assert!(receipt.contains("Zahlungsbeleg") && receipt.contains("Łukasz"), "{receipt}");
+    assert!(second.contains("Noise"), "{second}");
+    erase(true);
+    assert_eq!(texts(), [Some(receipt), Some(first), Some(second)]);
+    erase(false);
+    assert_eq!(texts(), [None, None, None]);
+}
+
+#[test]
 fn credit_notes_are_numbered_without_a_gap_and_add_up_to_what_was_refunded() {
     let bench = bench();
     let (one, two) = (succeeded(&bench, 1, 1000), succeeded(&bench, 2, 500));

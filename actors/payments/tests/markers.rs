@@ -20,7 +20,9 @@ const SENT: &str = "BankReported BeginPayment EnterIntent EnterSavedCard ImportP
 const IMPERSONAL: &str = "AccountEvent AccountPassAdvanced SetBankAccount BankEvent PassAdvanced";
 
 fn subject() -> Payable {
-    marked(payable(euros(20_000)))
+    let (name, address, vat_id) = ("Acme".into(), "Kai 1".into(), Some("DE987".into()));
+    let invoice_address = Some(contracts::reservations::InvoiceAddress { name, address, vat_id });
+    marked(Payable { invoice_address, ..payable(euros(20_000)) })
 }
 
 fn snapshot() -> IntentSnapshot {
@@ -100,8 +102,8 @@ fn no_personal_text_of_any_command_outlasts_an_erasure() {
     // The bank has the return address, and `reservations` erases its own copy of the card.
     bench.effects();
     bench.sent::<contracts::reservations::Reservations>();
-    // The payments, and the findings.
-    assert_eq!(marked_trees(&bench).split_off(&32), BTreeSet::from([32, 55]));
+    // The payments, the findings, and the texts of receipts.
+    assert_eq!(marked_trees(&bench).split_off(&32), BTreeSet::from([32, 55, 60]));
     for reservation in (1..=5).map(reservation) {
         let erase =
             ErasePayer { reservation, hotel: hotel(), address: None, stay: None, keeps_documents: false };

@@ -71,14 +71,15 @@
 //! `tax-invoice` cannot be overridden; `samples/tax-invoice.json` shows its data.
 
 use contracts::pdf::{CONFIRMATION, CREDIT_NOTE, INVOICE, RECEIPT, REPORT};
+use guest_texts::issued;
 
 /// Names and sources, sorted by name.
 pub const TEMPLATES: [(&str, &str); 5] = [
     (CONFIRMATION, include_str!("../templates/confirmation.md")),
-    (CREDIT_NOTE, include_str!("../templates/credit-note.md")),
-    (RECEIPT, include_str!("../templates/receipt.md")),
+    (CREDIT_NOTE, issued::REFUND_RECEIPT),
+    (RECEIPT, issued::RECEIPT),
     (REPORT, include_str!("../templates/report.md")),
-    (INVOICE, include_str!("../templates/tax-invoice.md")),
+    (INVOICE, issued::INVOICE),
 ];
 
 /// Sample data for the built-in template called `name`, as JSON.

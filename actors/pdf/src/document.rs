@@ -15,11 +15,7 @@ const LIMITS: Limits = Limits {
 
 /// The bytes of data, the limits of the template and the pages of an invoice. An issued invoice must render, and that of a company has
 /// up to 6,000 lines with 600 kB of text.
-const INVOICE_LIMITS: (usize, Limits, usize) = (
-    24 << 20,
-    Limits { output_bytes_max: 8 << 20, fuel: 8_000_000, work_bytes_max: 64 << 20, ..LIMITS },
-    3_000,
-);
+const INVOICE_LIMITS: (usize, Limits, usize) = (24 << 20, guest_texts::issued::LIMITS, 3_000);
 
 /// The purpose for which a document is rendered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -39,6 +35,11 @@ const PREVIEW_BANNER: &str = "PREVIEW – not a valid document";
 /// # Errors
 /// The error in the data or the template and its location, or the limit that was reached.
 pub fn document(source: &str, data_json: &str, purpose: Purpose) -> Result<Vec<u8>, Refusal> {
+    file(source, data_json, None, purpose)
+}
+
+/// Draws `issued` if there is such a text, and otherwise renders `source`.
+fn file(source: &str, data_json: &str, issued: Option<&str>, purpose: Purpose) -> Result<Vec<u8>, Refusal> {
     let is_invoice =
         purpose == Purpose::Document && crate::builtin::source(contracts::pdf::INVOICE) == Some(source);
     let (bytes_max, limits, pages_max) =
@@ -54,8 +55,10 @@ pub fn document(source: &str, data_json: &str, purpose: Purpose) -> Result<Vec<u
         return Err(Refusal::BadData(BadData::NotAnObject));
     }
     let messages = Some(guest_texts::messages());
-    let markdown =
-        render_untrusted_with(Format::Markdown, source, &data, limits, messages).map_err(refusal)?;
+    let markdown = match issued {
+        Some(text) => text.to_owned(),
+        None => render_untrusted_with(Format::Markdown, source, &data, limits, messages).map_err(refusal)?,
+    };
     let banner = (purpose == Purpose::Preview).then_some(PREVIEW_BANNER);
     let factur_x = data["factur_x"].as_str().filter(|_| purpose == Purpose::Document);
     draw::document(&markdown, banner, &draw::Brand::of(&data["brand"]), factur_x, pages_max).map_err(
@@ -72,18 +75,21 @@ pub fn document(source: &str, data_json: &str, purpose: Purpose) -> Result<Vec<u
 }
 
 /// Like [`document`], but with the built-in template if its override fails: no sample data covers all bookings, and a guest must get
-/// the receipt. A preview shows the error.
+/// the receipt. A preview shows the error. The `issued` text of a valid document stands for the built-in template.
 pub(crate) fn with_fallback(
     name: &str,
     source: &str,
     data_json: &str,
+    issued: Option<&str>,
     purpose: Purpose,
 ) -> Result<Vec<u8>, Refusal> {
+    let built_in = crate::builtin::source(name).filter(|_| purpose == Purpose::Document);
+    let Some(built_in) = built_in else { return document(source, data_json, purpose) };
+    if source == built_in {
+        return file(built_in, data_json, issued, purpose);
+    }
     document(source, data_json, purpose).or_else(|refusal| {
-        let built_in = crate::builtin::source(name)
-            .filter(|built_in| *built_in != source && purpose == Purpose::Document);
-        let Some(built_in) = built_in else { return Err(refusal) };
-        let file = document(built_in, data_json, purpose)?;
+        let file = file(built_in, data_json, issued, purpose)?;
         // Not the reason: it could repeat the data.
         let line = match refusal {
             Refusal::BadTemplate { line, .. } | Refusal::DataMismatch { line, .. } => line,

@@ -13,7 +13,7 @@
 //! - a built-in template can be overridden and reset, never lost; a version number is never reused;
 //! - an override that fails with the data of a document never prevents that document.
 //!
-//! Deliberately absent: stored documents (each request renders again), images, includes, and characters that none of the fonts has:
+//! Deliberately absent: stored documents (their owners keep the texts of issued ones), images, includes, and characters that none of the fonts has:
 //! emoji, rare Chinese characters, and some scripts (`fonts/subset.py` says which). They are drawn as boxes and can be copied,
 //! unless [`use_fonts`] has added a font for them.
 
@@ -68,10 +68,11 @@ impl Service for Pdf {
         match query {
             Query::ListTemplates(request) => Ok(query::list(view, &request).into()),
             Query::GetTemplate(request) => query::get(view, &request.name).map(Answer::from),
-            Query::RenderDocument(RenderDocument { template, data_json }) => {
+            Query::RenderDocument(RenderDocument { template, data_json, issued }) => {
                 let purpose = purpose(caller, &template)?;
                 let source = query::get(view, &template)?.source;
-                document::with_fallback(&template, &source, &data_json, purpose).map(Answer::from)
+                document::with_fallback(&template, &source, &data_json, issued.as_deref(), purpose)
+                    .map(Answer::from)
             }
             Query::CheckTemplate(CheckTemplate { name, source }) => {
                 document::check(&name, &source).map(Answer::from)

@@ -197,7 +197,8 @@ impl Api {
         let data: serde_json::Map<_, _> = data.into_iter().map(|(name, value)| (name, value.0)).collect();
         let name = format!("{template}.pdf");
         let data_json = serde_json::Value::Object(data).to_string();
-        let rendered = self.client.call(&caller.0.call(), RenderDocument { template, data_json }).await;
+        let rendered =
+            self.client.call(&caller.0.call(), RenderDocument { template, data_json, issued: None }).await;
         let bytes = rendered.map_err(|failure| edge::api_error(failure, document_problem))?;
         Ok(edge::Pdf { name, bytes })
     }

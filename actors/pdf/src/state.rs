@@ -5,8 +5,6 @@ use group::{Tree, View};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::builtin;
-
 group::trees!(
     /// Template name → version and time of the last change. A row with the name of a built-in template overrides it.
     pub(crate) const TEMPLATES: Tree<String, Kept> = Tree::new(32, "templates");
@@ -28,7 +26,7 @@ pub(crate) fn summary(name: &str, kept: Option<Kept>) -> Summary {
     Summary {
         name: name.to_owned(),
         version: kept.map_or(0, |kept| kept.version),
-        built_in: builtin::source(name).is_some(),
+        built_in: contracts::pdf::is_built_in(name),
         updated_at: kept.map(|kept| kept.updated_at),
     }
 }

@@ -40,7 +40,7 @@ fn list(bench: &Bench<Pdf>, after: Option<&str>, limit: u16) -> (Vec<Summary>, O
 }
 
 fn render(bench: &Bench<Pdf>, template: &str, data: &str) -> Result<Vec<u8>, Refusal> {
-    bench.call(&manager(), RenderDocument { template: template.into(), data_json: data.into() })
+    bench.call(&manager(), RenderDocument { template: template.into(), data_json: data.into(), issued: None })
 }
 
 fn version(reply: Result<StoredTemplate, Refusal>) -> u64 {
@@ -209,7 +209,7 @@ fn who_may() {
         scopes: vec![scope.into()],
         ..Principal::default()
     };
-    let render = RenderDocument { template: "receipt".into(), data_json: "{}".into() };
+    let render = RenderDocument { template: "receipt".into(), data_json: "{}".into(), issued: None };
     let manage = [put("a", "b", None).access(), delete("a", None).access()];
     for access in manage {
         assert!(access.allows(&person("templates:manage")));
@@ -236,7 +236,7 @@ fn built_in_templates_are_rendered_only_by_the_services_whose_data_they_show() {
     let bench = Bench::new(Pdf);
     let render = |caller: &Principal, template: &str| {
         let data_json = crate::tools::example(template).to_string();
-        bench.call(caller, RenderDocument { template: template.into(), data_json })
+        bench.call(caller, RenderDocument { template: template.into(), data_json, issued: None })
     };
     let scopes = |scopes: &[&str]| Principal {
         subject: "usr_2".into(),
@@ -267,7 +267,7 @@ fn built_in_templates_are_rendered_only_by_the_services_whose_data_they_show() {
     bench.call(&manager(), put("receipt", "# Receipt {{ number }}", None)).expect("stored");
     bench.call(&manager(), put("letter", "Hello", None)).expect("stored");
     assert_eq!(render(&scopes(&["documents"]), "receipt"), Err(Refusal::Reserved("receipt".into())));
-    let letter = RenderDocument { template: "letter".into(), data_json: "{}".into() };
+    let letter = RenderDocument { template: "letter".into(), data_json: "{}".into(), issued: None };
     assert!(bench.call(&scopes(&["documents"]), letter).is_ok());
 }
 
@@ -282,4 +282,22 @@ fn a_tax_number_is_not_called_a_vat_id() {
         let document = pdf::document(source, &data.to_string(), pdf::Purpose::Document).unwrap();
         assert!(crate::tools::text(&document).is_none_or(|text| text.contains("Steuernummer")), "{name}");
     }
+}
+
+#[test]
+fn an_issued_text_is_drawn_in_place_of_the_built_in_template() {
+    let bench = Bench::new(Pdf);
+    let render = |caller: &Principal, issued: Option<&str>| {
+        let data_json = crate::tools::example("receipt").to_string();
+        let request =
+            RenderDocument { template: "receipt".into(), data_json, issued: issued.map(Into::into) };
+        bench.call(caller, request).expect("rendered")
+    };
+    let (owner, issued) = (Principal::service("payments"), "# In earlier words");
+    let drawn =
+        |source| pdf::document(source, &crate::tools::example("receipt").to_string(), pdf::Purpose::Document);
+    assert_eq!(Ok(render(&owner, Some(issued))), drawn(issued));
+    assert_eq!(render(&manager(), Some(issued)), render(&manager(), None), "a preview shows the template");
+    bench.call(&manager(), put("receipt", "# Our own", None)).expect("stored");
+    assert_eq!(Ok(render(&owner, Some(issued))), drawn("# Our own"));
 }

@@ -44,10 +44,12 @@ mod feeds;
 mod folio;
 mod going_live;
 mod guests;
+mod hashes;
 mod hotel;
 mod indexes;
 pub mod invariants;
 mod inventory;
+mod invoice_erasure;
 mod invoices;
 mod mails;
 mod query;
@@ -66,8 +68,7 @@ pub use documents::ics::calendar_file;
 pub use documents::{calendar_name, confirmation_name, confirmation_pdf, link_for};
 pub use effects::ReservationEffects;
 pub use feeds::outgoing::file as feed_file;
-pub use invoices::document::{Described, described, invoice_file_name, invoice_pdf};
-pub use invoices::xml::of as invoice_xml;
+pub use invoices::document::{Described, described, invoice_file_name, invoice_pdf, invoice_xml};
 pub use mails::{Mails, preview_mail};
 pub use state::Timer;
 
@@ -270,6 +271,8 @@ impl Service for Reservations {
             | Query::GetNightAudit(_)
             | Query::ListRooms(_)
             | Query::ListInvoices(_)
+            | Query::ListInvoiceOriginals(_)
+            | Query::GetDayChain(_)
             | Query::ListFolioLines(_)
             | Query::ListRegister(_)
             | Query::ListBusyPeriods(_)

@@ -93,6 +93,10 @@ pub(crate) fn dispatch(
         Query::GetChannelReservation(request) => external::channel::get(view, caller, &request)?.into(),
         Query::ListFolioLines(request) => folio_lines::list(view, caller, &request)?.into(),
         Query::GetInvoice(request) => invoices::queries::get_invoice(view, caller, &request)?.into(),
+        Query::GetDayChain(request) => books::queries::get_day_chain(view, caller, &request)?.into(),
+        Query::ListInvoiceOriginals(request) => {
+            invoices::queries::list_originals(view, caller, &request)?.into()
+        }
         Query::ListInvoices(request) => invoices::queries::list_of_hotel(view, caller, &request)?.into(),
         Query::ListReservationInvoices(request) => {
             invoices::queries::list_of_reservation(view, caller, &request)?.into()

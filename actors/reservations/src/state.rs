@@ -7,8 +7,8 @@
 use contracts::payments::Reconciled;
 use contracts::privacy::AddressHash;
 use contracts::reservations::{
-    CalendarEdit, GuestRecord, Invoice, ManagedHotel, RecordedChange, Reservation, Room, Settings, Status,
-    StayStatus,
+    CalendarEdit, GuestRecord, Invoice, IssuedInvoice, ManagedHotel, RecordedChange, Reservation, Room,
+    Settings, Status, StayStatus,
 };
 use domain::{
     Currency, Date, DocumentNumber, FeedId, GuestId, Hotel, HotelId, HotelTimes, InvoiceId, PaymentId,
@@ -110,6 +110,11 @@ group::trees!(
     /// Invoices and credit notes.
     pub(crate) const INVOICES: Tree<InvoiceId, Invoice> =
         Tree::new(58, "invoices").by_slot(|invoice| invoice.slot()).finished();
+
+    /// The text, the XML and the link of each of the [`INVOICES`]. They are apart, so that lists do not read them.
+    /// Not an index, because a later release would write them differently.
+    pub(crate) const ISSUED_INVOICES: Tree<InvoiceId, IssuedInvoice> =
+        Tree::new(62, "issued invoices").by_slot(|invoice| invoice.slot()).finished();
 
     /// The invoices and credit notes of a hotel, in the order of their issue.
     pub(crate) const INVOICE_SEQUENCE: Index<(HotelId, u64), InvoiceId> = Index::new(

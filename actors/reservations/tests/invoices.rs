@@ -430,7 +430,8 @@ fn an_invoice_lists_its_own_payments_and_names_their_means() {
         let invoice = issue(&bench, &booked, Some(lines)).unwrap().invoice;
         let listed = invoice.content.payments.iter().map(|one| (one.method.as_str(), one.amount));
         assert_eq!(listed.collect::<Vec<_>>(), [(method, amount)]);
-        let xml = reservations::invoice_xml(&invoice);
+        let issued = bench.call(&clerk(), GetInvoice { invoice: invoice.content.id }).unwrap().issued;
+        let xml = reservations::invoice_xml(&invoice, &issued).unwrap();
         assert!(
             xml.contains(&format!("PaymentMeans><ram:TypeCode>{code}<")) && !xml.contains("IBAN"),
             "{xml}"

@@ -50,6 +50,7 @@ mod identity;
 mod invariants;
 mod invoice_issue;
 mod invoices;
+mod issued;
 mod links;
 mod long_lists;
 mod lost_period;

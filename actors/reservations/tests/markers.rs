@@ -269,9 +269,9 @@ fn erase_all(bench: &ReservationBench, record: GuestId, block: BlockId) {
     assert!(marked_trees(bench).len() > 6);
     erase_person(bench, Some("ann-Quaxley@guest.example"), None);
     erase_person(bench, None, Some(record));
-    // Of the service's own trees, those that an erasure lists as kept: the buyer of the receipts in its reservation, the invoice, the
-    // organiser and the block.
-    assert_eq!(marked_trees(bench).split_off(&32), BTreeSet::from([35, 58, 140, 155]));
+    // Of the service's own trees, those that an erasure lists as kept: the buyer of the receipts in its reservation, the invoice
+    // and its files, the organiser and the block.
+    assert_eq!(marked_trees(bench).split_off(&32), BTreeSet::from([35, 58, 62, 140, 155]));
     let hotel = hotel().id;
     let details = BlockDetails {
         name: "Wedding".into(),

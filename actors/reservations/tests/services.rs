@@ -112,7 +112,7 @@ impl Service for Pdf {
         query: pdf::Query,
     ) -> Result<pdf::Answer, pdf::Refusal> {
         match query {
-            pdf::Query::RenderDocument(pdf::RenderDocument { template, data_json })
+            pdf::Query::RenderDocument(pdf::RenderDocument { template, data_json, .. })
                 if [pdf::CONFIRMATION, pdf::INVOICE].contains(&template.as_str()) =>
             {
                 if !caller.as_service().is_some_and(|service| pdf::owners(&template).contains(&service)) {

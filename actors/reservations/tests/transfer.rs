@@ -160,7 +160,7 @@ fn import_until_entries(from: &ReservationBench, to: &ReservationBench) -> u32 {
         ListInvoices { hotel, before: None, only_open: false, limit: 100, filter, before_updated_at: None };
     let original = |one: InvoiceStatus| {
         let read = from.call(&clerk(), GetInvoice { invoice: one.invoice.content.id }).unwrap();
-        InvoiceOriginal { invoice: one.invoice, letterhead: Some(read.letterhead) }
+        InvoiceOriginal { invoice: one.invoice, issued: read.issued, letterhead: Some(read.letterhead) }
     };
     let originals = from.call(&clerk(), list).unwrap().into_iter().rev().map(original).collect();
     to.call(&clerk(), ImportInvoices { hotel, originals }).unwrap();

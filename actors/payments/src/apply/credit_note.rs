@@ -7,7 +7,7 @@
 use contracts::payments::RefundStatus;
 use domain::RefundId;
 
-use super::T;
+use super::{T, store_text};
 use crate::numbers;
 use crate::state::{CreditNoteRow, LAST_CREDIT_NOTE, Record};
 
@@ -25,4 +25,5 @@ pub(super) fn issue_if_due(turn: &mut T<'_>, record: &mut Record, id: RefundId) 
     };
     let number = numbers::issue(turn, &LAST_CREDIT_NOTE, hotel);
     record.credit_notes.push(CreditNoteRow { number, refund: id, amount, issued_at: turn.now(), reverses });
+    store_text(turn, record);
 }

@@ -1,5 +1,5 @@
-//! Anonymises the payments of a reservation. Documents are rendered from these records, so they are
-//! anonymised too.
+//! Anonymises the payments of a reservation. Unless their documents are kept, these lose their texts, and are then rendered from
+//! the anonymised records.
 
 use contracts::payments::ErasePayer;
 use contracts::reservations::Payer;
@@ -7,7 +7,7 @@ use domain::PaymentId;
 use protocol::Personal;
 
 use super::{T, save};
-use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS, Record};
+use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS, Record, TEXTS};
 
 pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
     erase_notes(turn, request);
@@ -26,6 +26,11 @@ pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
             disown(&mut record, &request.hotel.to_string());
         }
         if record != before {
+            if record.is_erased {
+                for nth in 0..=record.credit_notes.len() as u32 {
+                    turn.remove(&TEXTS, &(id, nth));
+                }
+            }
             record.version += 1;
             save(turn, &record);
             turn.request_vacuum();

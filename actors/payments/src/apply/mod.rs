@@ -127,6 +127,15 @@ fn save(turn: &mut T<'_>, record: &Record) {
     turn.put(&PAYMENTS, &record.id, &stored);
 }
 
+/// Stores the text of the document that was just issued: the payment's last credit note, or else its receipt.
+fn store_text(turn: &mut T<'_>, record: &Record) {
+    let nth = record.credit_notes.len() as u32;
+    // No later erasure would find the text of an erased payment.
+    if let Some(text) = crate::issued::compose(record, nth).filter(|_| !record.is_erased) {
+        turn.put(&crate::state::TEXTS, &(record.id, nth), &text);
+    }
+}
+
 /// The ordering key of mails. It differs from that of bank effects, so that an unavailable mail server does not delay them.
 fn mail_key(payment: PaymentId) -> u128 {
     codec::hash128(&[b"mail", &payment.0.to_be_bytes()])

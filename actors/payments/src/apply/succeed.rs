@@ -4,7 +4,7 @@ use contracts::payments::RefundReason;
 use contracts::reservations::PaymentSucceeded;
 use domain::{Money, RefundId};
 
-use super::{T, mail_key, refund, save, saved_card};
+use super::{T, mail_key, refund, save, saved_card, store_text};
 use crate::state::{LAST_RECEIPT, OPEN, Record, Stage, TimelineEvent};
 use crate::{Effect, numbers};
 
@@ -52,5 +52,6 @@ pub(super) fn issue_receipt(turn: &mut T<'_>, record: &mut Record, amount: Money
     record.receipt = Some(number);
     record.succeeded_at = Some(now);
     record.record(now, TimelineEvent::Succeeded { receipt: number });
+    store_text(turn, record);
     turn.effect(mail_key(payment), &Effect::MailReceipt { payment });
 }

@@ -87,6 +87,7 @@ pub fn payable(amount: Money) -> Payable {
         owner: "cli_partner".into(),
         saves_card: false,
         remaining: 0,
+        invoice_address: None,
     }
 }
 
@@ -344,7 +345,7 @@ impl Service for FakePdf {
         query: pdf::Query,
     ) -> Result<pdf::Answer, pdf::Refusal> {
         match query {
-            pdf::Query::RenderDocument(pdf::RenderDocument { template, data_json }) => {
+            pdf::Query::RenderDocument(pdf::RenderDocument { template, data_json, .. }) => {
                 if !caller.as_service().is_some_and(|service| pdf::owners(&template).contains(&service)) {
                     return Err(pdf::Refusal::Reserved(template));
                 }

@@ -4,15 +4,15 @@ use contracts::pdf::{DeleteTemplate, DeletedTemplate, Refusal};
 use group::Turn;
 
 use super::unchanged;
+use crate::Pdf;
 use crate::state::{SOURCES, TEMPLATES};
-use crate::{Pdf, builtin};
 
 pub(crate) fn delete(
     turn: &mut Turn<'_, Pdf>,
     DeleteTemplate { name, expected_version }: &DeleteTemplate,
 ) -> Result<DeletedTemplate, Refusal> {
     let kept = turn.get(&TEMPLATES, name);
-    let built_in = builtin::source(name).is_some();
+    let built_in = contracts::pdf::is_built_in(name);
     if kept.is_none() && !built_in {
         return Err(Refusal::NoTemplate);
     }

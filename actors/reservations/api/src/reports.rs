@@ -194,6 +194,7 @@ impl Api {
         let request = RenderDocument {
             template: pdf::REPORT.to_owned(),
             data_json: report::document(locale, &comparison, &hotel, now()).to_string(),
+            issued: None,
         };
         let rendered = self.0.client.call(&self.0.service_call().await?, request).await;
         let bytes = rendered.map_err(|failure| {

@@ -2,15 +2,13 @@
 
 use contracts::events::{Change, EventObject, EventType};
 use contracts::reservations::{
-    ClosedDay, DaySeal, Figures, JournalRow, LedgerAccount, Measure, NUMBERED_ROOMS_MAX, Room,
+    ClosedDay, Figures, JournalRow, LedgerAccount, Measure, NUMBERED_ROOMS_MAX, Room,
 };
 use domain::{Date, Hotel, HotelId};
 use group::Turn;
-use protocol::codec;
-use sha2::{Digest, Sha256};
 
 use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, OPEN_DAYS, Sealing};
-use super::{Books, cash_book, days, first_pick_up_day, hotel_of, restart};
+use super::{Books, cash_book, days, first_pick_up_day, hotel_of, issued, restart};
 use crate::clock::HotelClock;
 use crate::events::publish;
 use crate::inventory::calendar::Calendar;
@@ -55,12 +53,18 @@ fn seal(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
         let after =
             last.map_or(books.before_day(date), |(id, number)| (hotel.id, books.series, date, id, number));
         let rows = turn.scan_after(&JOURNAL, &books.day_key(date), &after, ROWS_MAX);
-        let rows: Vec<_> = rows.into_iter().map(|(_, row)| row).collect();
+        let with_lines = |(key, mut row): (_, JournalRow)| {
+            row.lines = issued::lines(hotel.id, date, &row);
+            turn.put(&JOURNAL, &key, &row);
+            row
+        };
+        let rows: Vec<_> = rows.into_iter().map(with_lines).collect();
         books.seal_rows(turn, &rows);
         done += rows.len() + ROWS_OF_DAY;
         if rows.len() < ROWS_MAX {
-            let figures = statistics(turn, books, &hotel, &rooms);
-            let object = EventObject::BusinessDay { hotel: hotel.id, seal: books.seal_day(turn, figures) };
+            let day = books.sealing.closed_day(statistics(turn, books, &hotel, &rooms));
+            books.seal_day(turn, &day);
+            let object = EventObject::BusinessDay { hotel: hotel.id, seal: day.seal };
             closed.push(Change { kind: EventType::BusinessDayClosed, object });
         }
     }
@@ -103,31 +107,12 @@ impl Books {
     }
 
     /// Ends the sealing of a day, after its last [rows](Self::seal_rows). The caller stores the books.
-    pub fn seal_day(&mut self, turn: &mut Turn<'_, Reservations>, figures: Figures) -> DaySeal {
-        let seal = self.sealing.finish(&figures);
-        turn.remove(&OPEN_DAYS, &self.day_key(seal.date));
-        turn.put(&CLOSED_DAYS, &self.day_key(seal.date), &ClosedDay { seal, figures });
-        seal
+    pub fn seal_day(&mut self, turn: &mut Turn<'_, Reservations>, day: &ClosedDay) {
+        let key = self.day_key(day.seal.date);
+        turn.remove(&OPEN_DAYS, &key);
+        turn.put(&CLOSED_DAYS, &key, day);
+        self.sealing = Sealing::after(day.seal.date.plus_days(1), day.seal.hash);
     }
-}
-
-impl Sealing {
-    pub fn add(&mut self, row: &JournalRow) {
-        self.entries = self.entries.saturating_add(row.entries(self.date).len() as u32);
-        (self.last, self.hash) = (Some(row.origin.key()), chained(self.hash, &codec::encode(row)));
-    }
-
-    /// Returns the seal of its day, and begins the next.
-    pub fn finish(&mut self, figures: &Figures) -> DaySeal {
-        let hash = chained(self.hash, &codec::encode(&(self.date, figures)));
-        let seal = DaySeal { date: self.date, entries: self.entries, hash };
-        *self = Self::after(self.date.plus_days(1), hash);
-        seal
-    }
-}
-
-fn chained(hash: [u8; 32], bytes: &[u8]) -> [u8; 32] {
-    Sha256::new().chain_update(hash).chain_update(bytes).finalize().into()
 }
 
 /// Adds the postings of a row to their accounts, and to the ledger of its reservation.

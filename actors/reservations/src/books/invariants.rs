@@ -8,6 +8,7 @@ use group::View;
 use protocol::codec;
 
 use super::close::{add_to_balances, first_of_month};
+use super::issued::has_its_lines;
 use super::state::{BALANCES, BOOKS, CARRIED, CLOSED_DAYS, JOURNAL, OPEN_DAYS, Sealing};
 use super::{Books, Dated, reservation};
 
@@ -68,8 +69,10 @@ impl Check {
         let mut unsealed: BTreeMap<Date, Figures> = BTreeMap::new();
         for date in (books.first_day.0..books.sealing.date.0).map(Date) {
             let mut sums = Figures::default();
+            let mut has_lines = true;
             while let Some((key, row)) = rows.next_if(|(key, _)| key.2 <= date) {
                 violations.extend(self.add_row(books, key.2, &row, &mut sums));
+                has_lines &= has_its_lines(&row);
                 sealing.add(&row);
                 add_to_balances(&mut balances, &row);
             }
@@ -77,12 +80,11 @@ impl Check {
                 violations.push(format!("the closed day {date} is missing"));
                 return violations;
             };
-            if sealing.finish(&day.figures) != day.seal || only(day.figures, |one| !one.is_of_night()) != sums
-            {
+            if !has_lines || !sealing.ends_with(&day) || only(day.figures, |one| !one.is_of_night()) != sums {
                 violations.push(format!("{date} was changed after it was closed"));
-                sealing.hash = day.seal.hash;
             }
             let next = date.plus_days(1);
+            sealing = Sealing::after(next, day.seal.hash);
             let month = books.day_key(first_of_month(date));
             let is_stored =
                 next == first_of_month(next) || (next == books.sealing.date && books.sealing.last.is_none());

@@ -10,6 +10,7 @@ pub(crate) mod cash_book;
 pub(crate) mod close;
 pub(crate) mod days;
 pub(crate) mod invariants;
+pub(crate) mod issued;
 pub(crate) mod queries;
 mod reservation;
 pub(crate) mod restart;

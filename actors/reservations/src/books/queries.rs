@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
-    Balances, BooksStatus, ClosedDays, Figures, GetBalances, GetJournal, JOURNAL_PAGE_MAX, JournalEntry,
-    JournalPage, JournalPosting, LEDGER_PAGE_MAX, LedgerAccount, ListClosedDays, Measure, Refusal,
+    Balances, BooksStatus, ClosedDays, DayChainPage, Figures, GetBalances, GetDayChain, GetJournal,
+    JOURNAL_PAGE_MAX, JournalEntry, JournalPage, JournalPosting, LEDGER_PAGE_MAX, LedgerAccount,
+    ListClosedDays, Measure, Refusal,
 };
 use contracts::scope;
 use domain::{Date, Hotel, HotelId, ReservationId};
@@ -18,6 +19,9 @@ use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL};
 use crate::inventory::calendar::check_bounds;
 use crate::state::{BANK, COMPANIES, HOTELS};
 use crate::{access, clock, zone};
+
+/// A page of the chain of days ends once it has this many bytes.
+const CHAIN_PAGE_BYTES: usize = 512 << 10;
 
 impl Books {
     /// The stored books, or empty ones that begin today.
@@ -91,6 +95,37 @@ pub(crate) fn list_closed_days(
     let items =
         request.days.each().filter_map(|date| Some(view.get(&CLOSED_DAYS, &books.day_key(date))?.seal));
     Ok(ClosedDays { books: books.status(), items: items.collect() })
+}
+
+pub(crate) fn get_day_chain(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetDayChain,
+) -> Result<DayChainPage, Refusal> {
+    let books = books(view, caller, request.hotel)?;
+    let mut page = DayChainPage::default();
+    let mut after = request.after;
+    let mut bytes = 0;
+    for date in (request.days.from.max(books.first_day).0..=request.days.to.0).map(Date) {
+        let key = books.day_key(date);
+        let Some(day) = view.get(&CLOSED_DAYS, &key) else { break };
+        if bytes >= CHAIN_PAGE_BYTES {
+            return Ok(DayChainPage { next: Some((date, None)), ..page });
+        }
+        let start = after
+            .take()
+            .map_or(books.before_day(date), |(id, number)| (books.hotel, books.series, date, id, number));
+        for (_, row) in view.scan_after(&JOURNAL, &key, &start, false) {
+            page.lines.push_str(&row.lines);
+            bytes += row.lines.len();
+            if bytes >= CHAIN_PAGE_BYTES {
+                return Ok(DayChainPage { next: Some((date, Some(row.origin.key()))), ..page });
+            }
+        }
+        bytes += day.link.len();
+        page.links.push((day.seal.hash, day.link));
+    }
+    Ok(page)
 }
 
 pub(crate) fn get_balances(

@@ -98,16 +98,18 @@ pub(crate) struct Books {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Sealing {
     pub date: Date,
-    /// The origin of the last row that is in `hash`.
+    /// The origin of the last row that is in `entries_hash`.
     pub last: Option<(u128, u32)>,
     pub entries: u32,
-    pub hash: [u8; 32],
+    pub entries_hash: [u8; 32],
+    /// The hash of the day before.
+    pub previous_hash: [u8; 32],
 }
 
 impl Sealing {
-    /// At the start of a day. `hash` is that of the day before.
-    pub const fn after(date: Date, hash: [u8; 32]) -> Self {
-        Self { date, last: None, entries: 0, hash }
+    /// At the start of a day.
+    pub const fn after(date: Date, previous_hash: [u8; 32]) -> Self {
+        Self { date, last: None, entries: 0, entries_hash: [0; 32], previous_hash }
     }
 }
 

@@ -9,7 +9,7 @@ use contracts::reservations::{
 };
 use domain::{CompanyId, Currency, Date, Hotel, HotelId, InvoiceId};
 use group::Turn;
-use protocol::{Personal, Timestamp};
+use protocol::Timestamp;
 
 use super::counts;
 use crate::books::{Books, Entering};
@@ -218,12 +218,11 @@ pub(crate) fn entry_of(turn: &Turn<'_, Reservations>, invoice: InvoiceId) -> Opt
 
 /// Removes the recipient of a company's document, with the names of all its guests and the descriptions of incidentals.
 pub(crate) fn anonymise(turn: &mut Turn<'_, Reservations>, id: InvoiceId) {
-    let Some(mut invoice) = turn.get(&INVOICES, &id).filter(|invoice| invoice.recipient.is_some()) else {
+    let Some(invoice) = turn.get(&INVOICES, &id).filter(|invoice| invoice.recipient.is_some()) else {
         return;
     };
     let hotel = turn.get(&HOTELS, &invoice.content.hotel);
-    invoice.erase();
-    turn.put(&INVOICES, &id, &invoice);
+    crate::invoice_erasure::anonymise(turn, id);
     if let Some((row, mut entry)) = hotel.zip(entry_of(turn, id)) {
         let ledger = Ledger::of(turn, &row.hotel, entry.company);
         ledger.store(turn, &mut entry);

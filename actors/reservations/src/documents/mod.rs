@@ -90,7 +90,8 @@ pub(crate) async fn render_confirmation(
     call: &Call,
     data: &Value,
 ) -> Result<Vec<u8>, Failure<pdf::Refusal>> {
-    let request = RenderDocument { template: pdf::CONFIRMATION.to_owned(), data_json: data.to_string() };
+    let request =
+        RenderDocument { template: pdf::CONFIRMATION.to_owned(), data_json: data.to_string(), issued: None };
     client.call(call, request).await
 }
 

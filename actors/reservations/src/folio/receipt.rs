@@ -184,5 +184,6 @@ fn of_amount(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
         hotel_vat_id: hotel.vat_id.clone(),
         saves_card: false,
         remaining: 0,
+        invoice_address: reservation.details.invoice.clone(),
     }
 }

@@ -94,14 +94,13 @@ pub(crate) fn invoice_company(
         payments: paid_part::of_credits(&credits, paid),
         is_test: request.is_test || hotel.demo || ledger.test_bank().is_some(),
         letterhead,
-        recipient_hash: [0; 32],
         previous_hash: [0; 32],
         bookings,
         has_more,
         form: contracts::reservations::InvoiceForm::Written,
     };
     let recipient =
-        Recipient { buyer: details.buyer(), guest_name: String::new(), guests, salt: turn.fresh_random() };
+        Recipient { buyer: details.buyer(), guest_name: String::new(), guests, descriptions: Vec::new() };
     let invoice = chain::append(turn, &hotel, content, recipient);
     for (booking, numbers) in invoice.content.bookings.iter().zip(folio_lines) {
         // Read it again: saving the previous reservation may have changed its room.

@@ -1,14 +1,14 @@
 //! The numbering and hash chain of a hotel's invoices and credit notes. Each contains the hash of the
 //! previous one, so none can be changed or removed unnoticed.
 
-use contracts::reservations::{Invoice, InvoiceContent, Recipient};
+use contracts::reservations::{Invoice, InvoiceContent, IssuedInvoice, Recipient};
 use domain::{DocumentNumber, Hotel, Invoicing};
 use group::Turn;
-use protocol::{Personal, codec};
-use sha2::{Digest, Sha256};
+use protocol::codec;
 
+use super::issued;
 use crate::books::Entering;
-use crate::state::{INVOICES, LAST_INVOICE, LastInvoice, LastNumber};
+use crate::state::{INVOICES, ISSUED_INVOICES, LAST_INVOICE, LastInvoice, LastNumber};
 use crate::{Effect, Reservations};
 
 /// The prefix of test documents' numbers.
@@ -31,9 +31,9 @@ pub(super) fn append(
     content.sequence = last.sequence + 1;
     content.position = number.position.next(number.generation != turn.generation(), turn.now());
     content.number = format!("{mark}{}{}", prefix.as_deref().unwrap_or(Invoicing::PREFIX), content.position);
-    (content.previous_hash, content.recipient_hash) = (last.hash, personal_hash(&content, &recipient));
-    let invoice = Invoice { hash: hash(&erased(&content)), content, recipient: Some(recipient) };
-    store(turn, &invoice, Entering::Posted);
+    content.previous_hash = last.hash;
+    let (invoice, issued) = issued::compose(content, recipient, turn.fresh_random());
+    store(turn, &invoice, &issued, Entering::Posted);
     // Use the reservation's ordering key, so that this mail follows its earlier ones.
     let subject = invoice.content.subject;
     let key = subject.reservation().map(|id| id.0).or(subject.company().map(|id| id.0)).unwrap_or_default();
@@ -42,10 +42,16 @@ pub(super) fn append(
 }
 
 /// Stores a hotel's next document, and posts its rounding difference to the journal.
-pub(super) fn store(turn: &mut Turn<'_, Reservations>, invoice: &Invoice, entering: Entering) {
+pub(super) fn store(
+    turn: &mut Turn<'_, Reservations>,
+    invoice: &Invoice,
+    issued: &IssuedInvoice,
+    entering: Entering,
+) {
     let InvoiceContent { id, hotel, .. } = invoice.content;
     let last = after(turn.get(&LAST_INVOICE, &hotel).unwrap_or_default(), invoice, turn.generation());
     turn.put(&INVOICES, &id, invoice);
+    turn.put(&ISSUED_INVOICES, &id, issued);
     turn.put(&LAST_INVOICE, &hotel, &last);
     super::rounding::enter(turn, &invoice.content, entering);
 }
@@ -66,34 +72,6 @@ pub(super) fn follows(content: &InvoiceContent, last: &LastInvoice) -> bool {
 
 const fn last_number(last: &LastInvoice, next: &InvoiceContent) -> Option<LastNumber> {
     if next.is_test { last.test } else { last.real }
-}
-
-/// Whether a document's content and recipient match its hashes.
-pub(super) fn is_unchanged(Invoice { content, recipient, hash: stored }: &Invoice) -> bool {
-    let lasting = erased(content);
-    hash(&lasting) == *stored
-        && match recipient {
-            Some(recipient) => personal_hash(content, recipient) == content.recipient_hash,
-            None => lasting == *content,
-        }
-}
-
-/// The content after erasure. The chain hashes this form, so that it can still be verified after the
-/// retention period.
-fn erased(content: &InvoiceContent) -> InvoiceContent {
-    let mut content = content.clone();
-    content.erase();
-    content
-}
-
-/// The hash of the personal data that an erasure removes.
-fn personal_hash(content: &InvoiceContent, recipient: &Recipient) -> [u8; 32] {
-    hash(&(recipient, content.clone().texts()))
-}
-
-/// The stored encoding omits fields that have their default value, so adding a field later changes no hash.
-fn hash(value: &impl serde::Serialize) -> [u8; 32] {
-    Sha256::digest(codec::encode(value)).into()
 }
 
 /// The key of a letterhead in [`crate::state::LETTERHEADS`].

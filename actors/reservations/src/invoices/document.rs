@@ -1,11 +1,11 @@
-//! An invoice as a PDF/A-3 file with its XML inside (Factur-X, ZUGFeRD). Only the invoice's own data is used, so the file never changes.
+//! The text of an invoice, and its PDF/A-3 file with the XML inside (Factur-X, ZUGFeRD). The file is drawn from the stored text.
 
 use contracts::payments::HotelMethod;
 use contracts::pdf::{self, RenderDocument};
 use contracts::privacy::ERASED_NAME;
 use contracts::reservations::{
-    BookingNumber, Buyer, Invoice, InvoiceContent, InvoiceDocument, InvoiceForm, InvoiceLine, InvoicePayment,
-    PaymentKind, PostalAddress, VatAmount,
+    BookingNumber, Buyer, Invoice, InvoiceContent, InvoiceForm, InvoiceLine, InvoicePayment, InvoicedBooking,
+    IssuedInvoice, PaymentKind, PostalAddress, VatAmount,
 };
 use domain::{Colour, Percent, ReservationId};
 use group::{Call, Client, Failure};
@@ -21,10 +21,31 @@ use crate::documents::instant;
 pub async fn invoice_pdf(
     client: &Client,
     call: &Call,
-    document: &InvoiceDocument,
+    invoice: &Invoice,
+    issued: &IssuedInvoice,
+    letterhead: &str,
 ) -> Result<Vec<u8>, Failure<pdf::Refusal>> {
-    let request = RenderDocument { template: pdf::INVOICE.to_owned(), data_json: data(document).to_string() };
+    let stored = issued.files.as_ref().map(|files| files.text.clone()).filter(|text| !text.is_empty());
+    // An anonymised copy is worded now.
+    let mut data = if stored.is_some() { json!({}) } else { data(invoice) };
+    data["brand"] = brand(letterhead);
+    data["factur_x"] = invoice_xml(invoice, issued).into();
+    let request =
+        RenderDocument { template: pdf::INVOICE.to_owned(), data_json: data.to_string(), issued: stored };
     client.call(call, request).await
+}
+
+/// The XML as it was issued, or an anonymised copy after an erasure; `None` for a document without XML.
+pub fn invoice_xml(invoice: &Invoice, issued: &IssuedInvoice) -> Option<String> {
+    match &issued.files {
+        Some(files) => files.xml.clone(),
+        None => invoice.content.has_xml().then(|| super::xml::of(invoice)),
+    }
+}
+
+/// The text in the words of this release.
+pub(super) fn text(invoice: &Invoice) -> String {
+    guest_texts::issued::text(guest_texts::issued::INVOICE, &data(invoice))
 }
 
 /// The name under which the files of an invoice are saved, without the extension.
@@ -44,8 +65,8 @@ pub(crate) fn title(content: &InvoiceContent) -> String {
 }
 
 /// The data for the template.
-fn data(document: &InvoiceDocument) -> Value {
-    let invoice @ Invoice { content, recipient, .. } = &document.status.invoice;
+fn data(invoice: &Invoice) -> Value {
+    let Invoice { content, recipient, .. } = invoice;
     let seller = &content.seller;
     let buyer = buyer(invoice);
     let address = |address: &PostalAddress| json!({ "street": address.street, "town": address.town(), "country": address.country });
@@ -87,8 +108,7 @@ fn data(document: &InvoiceDocument) -> Value {
         "vat_name": content.vat.iter().any(|vat| vat.rate.is_some()).then(|| vat_name(content)),
         "subtotal": subtotal(content), "payments": content.payments.iter().map(payment).collect::<Vec<_>>(),
         "total": content.total, "paid": content.paid, "due": content.total - content.paid,
-        "brand": brand(&document.letterhead),
-        "factur_x": content.has_xml().then(|| super::xml::of(invoice)), "title": title(content),
+        "title": title(content),
         "is_simplified": content.form == InvoiceForm::Simplified,
         // For an address entered by the guest, the country is only a guess.
         "is_typed": content.form == InvoiceForm::Automatic,
@@ -162,7 +182,7 @@ pub struct Described<'a> {
     pub reservation: Option<ReservationId>,
 }
 
-/// An invoice's lines with their texts. On a company's invoice, each names its guests, booking number and
+/// An invoice's lines with their texts, as they were issued until an erasure. On a company's invoice, each names its guests, booking number and
 /// reference.
 pub fn described(invoice: &Invoice) -> Vec<Described<'_>> {
     let content = &invoice.content;
@@ -172,9 +192,7 @@ pub fn described(invoice: &Invoice) -> Vec<Described<'_>> {
         .iter()
         .enumerate()
         .flat_map(|booking| std::iter::repeat_n(booking, booking.1.lines as usize));
-    let mut all = Vec::new();
-    for line in &content.lines {
-        let booking = bookings.next();
+    let worded = |line: &InvoiceLine, booking: Option<(usize, &InvoicedBooking)>| {
         let mut parts = Vec::new();
         if let Some((index, booking)) = booking {
             let guests = invoice.recipient.as_ref().and_then(|recipient| recipient.guests.get(index));
@@ -183,9 +201,15 @@ pub fn described(invoice: &Invoice) -> Vec<Described<'_>> {
             parts.extend(guests.and_then(|guests| guests.reference.clone()));
         }
         parts.push(description(locale, line));
+        parts.join(" · ")
+    };
+    let mut stored = invoice.recipient.iter().flat_map(|recipient| &recipient.descriptions);
+    let mut all = Vec::new();
+    for line in &content.lines {
+        let booking = bookings.next();
         all.push(Described {
             line,
-            text: parts.join(" · "),
+            text: stored.next().cloned().unwrap_or_else(|| worded(line, booking)),
             reservation: booking.map(|(_, one)| one.reservation),
         });
     }

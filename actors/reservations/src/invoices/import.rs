@@ -11,6 +11,7 @@ use contracts::scope;
 use group::Turn;
 
 use super::chain;
+use super::issued::is_unchanged;
 use crate::booking::{find, save};
 use crate::books::Entering;
 use crate::hotel::limits::AMOUNT_MAX;
@@ -26,7 +27,7 @@ pub(crate) fn import_invoices(
     let mut last = turn.get(&LAST_INVOICE, &hotel).unwrap_or_default();
     let (mut new, mut letterheads, mut reservations) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
     let mut ids = BTreeSet::new();
-    for (index, InvoiceOriginal { invoice, letterhead }) in (0..).zip(originals) {
+    for (index, InvoiceOriginal { invoice, issued, letterhead }) in (0..).zip(originals) {
         let content = &invoice.content;
         let refuse = |why| Err(Refusal::InvalidItem { index, why });
         letterheads.extend(letterhead.map(|text| (chain::letterhead_hash(&text), text)));
@@ -36,7 +37,7 @@ pub(crate) fn import_invoices(
         }
         let has_letterhead = letterheads.contains_key(&content.letterhead)
             || turn.has(&LETTERHEADS, &(hotel, content.letterhead));
-        if !chain::is_unchanged(&invoice) || !has_letterhead || !is_within_limits(content) {
+        if !is_unchanged(&invoice, &issued) || !has_letterhead || !is_within_limits(content) {
             return refuse(InvalidField::InvoiceChanged);
         }
         let is_of_hotel = content.hotel == hotel && content.id.slot() == hotel.slot();
@@ -54,15 +55,15 @@ pub(crate) fn import_invoices(
             reservations.insert(reservation.id, reservation);
         }
         last = chain::after(last, &invoice, 0);
-        new.push(invoice);
+        new.push((invoice, issued));
     }
     // No writes above this line, no refusals below it.
-    for invoice in &new {
+    for (invoice, issued) in &new {
         let hash = invoice.content.letterhead;
         if let Some(text) = letterheads.remove(&hash) {
             turn.put(&LETTERHEADS, &(hotel, hash), &text);
         }
-        chain::store(turn, invoice, Entering::Transferred);
+        chain::store(turn, invoice, issued, Entering::Transferred);
         // Other documents are indexed when their reservation is saved.
         let InvoiceContent { id, subject, issued_at, sequence, .. } = invoice.content;
         if subject.company().is_some() {

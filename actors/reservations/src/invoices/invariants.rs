@@ -6,8 +6,11 @@ use contracts::reservations::{FolioItem, Payer, Reservation};
 use domain::{HotelId, ReservationId};
 use group::View;
 
-use super::chain::{after, follows, is_unchanged, letterhead_hash};
-use crate::state::{INVOICE_SEQUENCE, INVOICES, INVOICES_DUE, LAST_INVOICE, LETTERHEADS, LastInvoice};
+use super::chain::{after, follows, letterhead_hash};
+use super::issued::is_unchanged;
+use crate::state::{
+    INVOICE_SEQUENCE, INVOICES, INVOICES_DUE, ISSUED_INVOICES, LAST_INVOICE, LETTERHEADS, LastInvoice,
+};
 
 /// Each hotel's documents are unchanged, and form one chain without a gap in a series.
 pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {
@@ -20,7 +23,11 @@ pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {
         };
         let content = &invoice.content;
         let letterhead = view.get(&LETTERHEADS, &(hotel, content.letterhead));
-        if !is_unchanged(&invoice)
+        let issued = view.get(&ISSUED_INVOICES, &id).unwrap_or_default();
+        if issued.files.as_ref().is_some_and(|files| files.text.is_empty()) {
+            violations.push(format!("{hotel}: invoice {} has no text", content.number));
+        }
+        if !is_unchanged(&invoice, &issued)
             || letterhead.is_none_or(|text| letterhead_hash(&text) != content.letterhead)
         {
             violations.push(format!("{hotel}: invoice {} was changed after its issue", content.number));

@@ -109,7 +109,6 @@ pub(super) fn write_invoice(
         payments,
         is_test: request.is_test || hotel.demo || reservation.test_bank.is_some(),
         letterhead,
-        recipient_hash: [0; 32],
         previous_hash: [0; 32],
         bookings: Vec::new(),
         has_more: false,
@@ -120,7 +119,7 @@ pub(super) fn write_invoice(
         buyer: request.buyer,
         guest_name: guest_name.to_owned(),
         guests: Vec::new(),
-        salt: turn.fresh_random(),
+        descriptions: Vec::new(),
     };
     let invoice = chain::append(turn, hotel, content, recipient);
     let mailed_at = super::addressee::mailed_at(turn, reservation, payer, &invoice.content);

@@ -1,9 +1,9 @@
 //! Invoices and credit notes. They are issued in the same turn that marks their charges on the reservation,
 //! so no charge is on two valid invoices.
 //!
-//! [`lines`] turns charges into net amounts and VAT, [`chain`] numbers and links the documents, and [`xml`]
-//! and [`document`] render them. [`issue`] has the commands for staff, and [`automatic`] the automatic
-//! documents.
+//! [`lines`] turns charges into net amounts and VAT, [`chain`] numbers and links the documents, and [`issued`]
+//! writes their bytes with [`xml`] and [`document`]. [`issue`] has the commands for staff, and [`automatic`] the
+//! automatic documents.
 
 pub(crate) mod account;
 pub(crate) mod addressee;
@@ -14,6 +14,7 @@ pub(crate) mod import;
 pub(crate) mod import_entry;
 pub(crate) mod invariants;
 pub(crate) mod issue;
+mod issued;
 mod lines;
 mod paid_part;
 pub(crate) mod queries;

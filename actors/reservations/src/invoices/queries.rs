@@ -1,8 +1,8 @@
 //! Reads invoices.
 
 use contracts::reservations::{
-    GetInvoice, Invoice, InvoiceDocument, InvoiceStatus, InvoiceSubject, ListInvoices,
-    ListReservationInvoices, Payer, Refusal, Reservation,
+    GetInvoice, Invoice, InvoiceDocument, InvoiceOriginal, InvoiceStatus, InvoiceSubject,
+    ListInvoiceOriginals, ListInvoices, ListReservationInvoices, Payer, Refusal, Reservation,
 };
 use contracts::scope;
 use domain::{Date, InvoiceId};
@@ -14,8 +14,11 @@ use crate::access;
 use crate::companies::queries::require_reader;
 use crate::state::{
     ACCOUNT_ENTRIES, ENTRIES_BY_INVOICE, INVOICE_SEQUENCE, INVOICES, INVOICES_BY_CHANGE, INVOICES_BY_DATE,
-    LETTERHEADS, OPEN_INVOICES, RESERVATIONS,
+    ISSUED_INVOICES, LETTERHEADS, OPEN_INVOICES, RESERVATIONS,
 };
+
+/// A page of originals ends once its texts have this many bytes.
+const PAGE_BYTES: usize = 1 << 20;
 
 pub(crate) fn get_invoice(
     view: &View<'_>,
@@ -39,11 +42,41 @@ pub(crate) fn document(
     reservation: Option<&Reservation>,
 ) -> InvoiceDocument {
     let letterhead = view.get(&LETTERHEADS, &(invoice.content.hotel, invoice.content.letterhead));
+    let issued = view.get(&ISSUED_INVOICES, &invoice.content.id).unwrap_or_default();
     let status = match reservation {
         Some(reservation) => status(invoice, reservation),
         None => of_company(view, invoice),
     };
-    InvoiceDocument { status, letterhead: letterhead.unwrap_or_default() }
+    InvoiceDocument { status, issued, letterhead: letterhead.unwrap_or_default() }
+}
+
+pub(crate) fn list_originals(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListInvoiceOriginals,
+) -> Result<Vec<InvoiceOriginal>, Refusal> {
+    let ListInvoiceOriginals { hotel, first, last } = *request;
+    // The service draws the PDFs of an archive, which can take longer than the user's token lasts.
+    if !access::mails_guests(caller) {
+        access::require(caller, hotel, scope::INVOICES_READ)?;
+    }
+    let mut page = Vec::<InvoiceOriginal>::new();
+    let mut bytes = 0;
+    for sequence in first..=last {
+        let invoice = view.get(&INVOICE_SEQUENCE, &(hotel, sequence)).and_then(|id| view.get(&INVOICES, &id));
+        let Some(invoice) = invoice else { break };
+        let issued = view.get(&ISSUED_INVOICES, &invoice.content.id).unwrap_or_default();
+        let key = invoice.content.letterhead;
+        let is_new = page.iter().all(|earlier| earlier.invoice.content.letterhead != key);
+        let letterhead = is_new.then(|| view.get(&LETTERHEADS, &(hotel, key))).flatten();
+        let files = issued.files.iter().flat_map(|files| files.xml.iter().chain([&files.text]));
+        bytes += files.chain(&letterhead).chain([&issued.link]).map(String::len).sum::<usize>();
+        page.push(InvoiceOriginal { invoice, issued, letterhead });
+        if bytes >= PAGE_BYTES {
+            break;
+        }
+    }
+    if page.is_empty() { Err(Refusal::NoSuchInvoice) } else { Ok(page) }
 }
 
 /// Whether the caller may see an invoice. The booker may not see another guest's, because it has their

@@ -86,13 +86,20 @@ impl Mails {
             .map_err(|_| MailError::Permanent("the recipient's mail address is invalid".to_owned()))?;
         let call = context.call(TIMEOUT).await;
         let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-        let bytes =
-            invoice_pdf(&context.client, &call, &document).await.map_err(|failure| match failure {
-                Failure::Refused(refusal) => {
-                    MailError::Permanent(format!("the template of the invoice: {refusal}"))
-                }
-                failure => MailError::Transient(failure.to_string()),
-            })?;
+        let bytes = invoice_pdf(
+            &context.client,
+            &call,
+            &document.status.invoice,
+            &document.issued,
+            &document.letterhead,
+        )
+        .await
+        .map_err(|failure| match failure {
+            Failure::Refused(refusal) => {
+                MailError::Permanent(format!("the template of the invoice: {refusal}"))
+            }
+            failure => MailError::Transient(failure.to_string()),
+        })?;
         let invoice = &document.status.invoice;
         let content = &document.status.invoice.content;
         let locale = guest_texts::locale(&content.language);

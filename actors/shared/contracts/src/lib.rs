@@ -10,6 +10,7 @@
 pub mod auth;
 pub mod channels;
 pub mod events;
+mod invoice_address;
 mod managed;
 pub mod payments;
 pub mod pdf;

@@ -27,6 +27,11 @@ pub const INVOICE: &str = "tax-invoice";
 /// The built-in template of a hotel's report.
 pub const REPORT: &str = "report";
 
+/// Whether there is a built-in template of this name.
+pub fn is_built_in(name: &str) -> bool {
+    [CONFIRMATION, RECEIPT, CREDIT_NOTE, INVOICE, REPORT].contains(&name)
+}
+
 /// The services whose data a built-in template shows. Only they render documents from it that are valid: everyone else could
 /// forge a receipt.
 pub fn owners(built_in: &str) -> &'static [&'static str] {
@@ -251,6 +256,8 @@ pub struct RenderDocument {
     pub template: String,
     /// A JSON object.
     pub data_json: String,
+    /// The Markdown that the built-in template gave when the document was issued. For its owners, it is drawn in place of that template.
+    pub issued: Option<String>,
 }
 
 protocol::contract! {

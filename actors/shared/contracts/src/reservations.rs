@@ -166,14 +166,15 @@ pub use invalid::InvalidField;
 pub use invoice::{
     Buyer, GetInvoice, INVOICE_LINES_MAX, INVOICES_MAX, ImportInvoices, Invoice, InvoiceContent,
     InvoiceDocument, InvoiceForm, InvoiceLine, InvoiceOriginal, InvoicePayment, InvoiceReference,
-    InvoiceStatus, InvoiceSubject, InvoicedBooking, InvoicedGuests, IssueCreditNote, IssueInvoice, LineTax,
-    ListInvoices, ListReservationInvoices, Recipient, Seller, VatAmount,
+    InvoiceStatus, InvoiceSubject, InvoicedBooking, InvoicedGuests, IssueCreditNote, IssueInvoice,
+    IssuedFiles, IssuedInvoice, LineTax, ListInvoiceOriginals, ListInvoices, ListReservationInvoices,
+    Recipient, Seller, VatAmount,
 };
 pub use invoiced::Invoiced;
 pub use journal::{
-    Balances, BooksStatus, ClosedDays, DaySeal, GetBalances, GetJournal, JOURNAL_PAGE_MAX, JournalEntry,
-    JournalPage, JournalPosition, JournalPosting, LEDGER_PAGE_MAX, LedgerAccount, ListClosedDays, Origin,
-    Subject,
+    Balances, BooksStatus, ClosedDays, DayChainPage, DaySeal, GetBalances, GetDayChain, GetJournal,
+    JOURNAL_PAGE_MAX, JournalEntry, JournalPage, JournalPosition, JournalPosting, LEDGER_PAGE_MAX,
+    LedgerAccount, ListClosedDays, Origin, Subject,
 };
 pub use kept_reply::KeepReply;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
@@ -475,6 +476,8 @@ protocol::contract! {
         GetAri,
         ListHeadCounts,
         PreviewPrice,
+        ListInvoiceOriginals,
+        GetDayChain,
     }
 
     /// The replies to queries.
@@ -546,5 +549,7 @@ protocol::contract! {
         Ari(Ari),
         HeadCounts(Vec<HeadCount>),
         NamedReservations(Vec<Reservation>),
+        InvoiceOriginals(Vec<InvoiceOriginal>),
+        DayChain(DayChainPage),
     }
 }

@@ -1,7 +1,7 @@
 //! The texts of all emails and documents for guests and hotels, in seven languages, and the layout that all emails share.
 //!
 //! It is a separate crate because `reservations`, `payments`, `pdf` and `users` write to the same guests: the same thing has the
-//! same name in a mail and in its attachment. Their templates are with the services.
+//! same name in a mail and in its attachment. Their templates are with the services, except those of [`issued`] documents.
 //!
 //! Invariants:
 //! - all languages have the same messages with the same variables, and each message is used;
@@ -11,17 +11,16 @@
 
 mod brand;
 mod deposit;
-mod details;
 mod files;
 mod folio;
 mod format;
+pub mod issued;
 mod mails;
 mod taxes;
 mod texts;
 
 pub use brand::{brand, with_brand};
 pub use deposit::{deposit_rows, transfer_rows};
-pub use details::{add_details, with_details};
 pub use files::GuestFile;
 pub use folio::{extra_text, folio_text};
 pub use format::{amount, instant};

@@ -117,7 +117,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             }
             if file == "pdf" {
                 let data = report::document(locale, &comparison, &desk.hotel, context.hotel_now).to_string();
-                let request = RenderDocument { template: pdf::REPORT.to_owned(), data_json: data };
+                let request =
+                    RenderDocument { template: pdf::REPORT.to_owned(), data_json: data, issued: None };
                 let bytes = context.client().call(&context.as_ui().await?, request).await?;
                 return Ok(context.with_session(Pdf { name: format!("{name}.pdf"), bytes }.into_response()));
             }

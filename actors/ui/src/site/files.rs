@@ -1,6 +1,6 @@
 //! Files of a booking: confirmation, receipt, calendar file and QR code.
 
-use contracts::payments::{GetCreditNote, GetReceipt, ListReservationPayments, Payment};
+use contracts::payments::{GetCreditNote, GetReceipt, ListReservationPayments, Payment, Receipt};
 use contracts::pdf;
 use contracts::reservations::GetReservationByLink;
 use guest_texts::GuestFile;
@@ -41,7 +41,7 @@ pub(super) async fn receipt(mut context: PageContext, fields: Fields) -> Result<
     };
     let payment = payment.ok_or(PageError::NotFound)?;
     let receipt = context.find(&opened.call, GetReceipt { payment }).await?;
-    let bytes = rendered(&context, &opened, pdf::RECEIPT, &receipt.data_json).await?;
+    let bytes = rendered(&context, &opened, pdf::RECEIPT, &receipt).await?;
     Ok(inline_pdf(File { name: GuestFile::Receipt.name(context.locale, &receipt.number), bytes }))
 }
 
@@ -57,7 +57,7 @@ pub(super) async fn credit_note(mut context: PageContext, fields: Fields) -> Res
     let payment = payments.iter().find(has_note).ok_or(PageError::NotFound)?.id;
     let request = GetCreditNote { payment, number: number.clone() };
     let note = client.call(&opened.call, request).await?;
-    let bytes = rendered(&context, &opened, pdf::CREDIT_NOTE, &note.data_json).await?;
+    let bytes = rendered(&context, &opened, pdf::CREDIT_NOTE, &note).await?;
     Ok(inline_pdf(File { name: GuestFile::RefundReceipt.name(context.locale, &number), bytes }))
 }
 
@@ -70,18 +70,18 @@ pub(super) async fn invoice(mut context: PageContext, fields: Fields) -> Result<
     Ok(inline_pdf(made.ok_or(PageError::NotFound)?))
 }
 
-/// Renders a document from its data, in the language of the booking.
+/// Draws a receipt with the hotel's logo and colour.
 async fn rendered(
     context: &PageContext,
     opened: &OpenedBooking,
     template: &str,
-    data_json: &str,
+    document: &Receipt,
 ) -> Result<Vec<u8>, PageError> {
     let client = context.client();
-    let data_json = guest_texts::with_details(data_json, &opened.reservation.details);
     let brand = guest_texts::brand(client, &context.anonymous(), opened.reservation.hotel).await;
-    let data_json = guest_texts::with_brand(&data_json, brand);
-    let request = pdf::RenderDocument { template: template.to_owned(), data_json };
+    let data_json = guest_texts::with_brand(&document.data_json, brand);
+    let request =
+        pdf::RenderDocument { template: template.to_owned(), data_json, issued: document.text.clone() };
     Ok(client.call(&context.as_ui().await?, request).await?)
 }
 

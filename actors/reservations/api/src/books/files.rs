@@ -4,7 +4,8 @@ use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
-use contracts::reservations::{Invoice, InvoiceDocument};
+use contracts::reservations::{Invoice, InvoiceOriginal, ListInvoiceOriginals};
+use domain::HotelId;
 use edge::{ApiError, Csv, Json, Pdf};
 use futures::future::BoxFuture;
 use group::{Call, Client, Credentials};
@@ -30,16 +31,24 @@ impl InvoiceFiles for InvoiceWriter {
         ::reservations::invoice_file_name(invoice)
     }
 
-    fn xml(&self, invoice: &Invoice) -> Option<String> {
-        invoice.content.has_xml().then(|| ::reservations::invoice_xml(invoice))
+    fn xml(&self, original: &InvoiceOriginal) -> Option<String> {
+        ::reservations::invoice_xml(&original.invoice, &original.issued)
     }
 
-    fn pdf<'a>(&'a self, document: &'a InvoiceDocument) -> BoxFuture<'a, io::Result<Vec<u8>>> {
+    fn pdf(&self, hotel: HotelId, sequence: u64) -> BoxFuture<'_, io::Result<Vec<u8>>> {
         Box::pin(async move {
             let token = self.credentials.service_token("reservations", None).await;
             let call =
                 Call::bearer(token.map_err(|away| io::Error::other(away.to_string()))?, RENDER_TIMEOUT);
-            let rendered = ::reservations::invoice_pdf(&self.client, &call, document).await;
+            let found = self
+                .client
+                .call(&call, ListInvoiceOriginals { hotel, first: sequence, last: sequence })
+                .await;
+            let found = found.map_err(|failure| io::Error::other(failure.to_string()))?.pop();
+            let InvoiceOriginal { invoice, issued, letterhead } = found.ok_or(io::ErrorKind::NotFound)?;
+            let letterhead = letterhead.unwrap_or_default();
+            let rendered =
+                ::reservations::invoice_pdf(&self.client, &call, &invoice, &issued, &letterhead).await;
             rendered.map_err(|failure| io::Error::other(failure.to_string()))
         })
     }

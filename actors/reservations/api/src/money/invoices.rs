@@ -353,12 +353,13 @@ impl Api {
         /// The invoice or credit note
         invoice_id: Path<String>,
     ) -> Result<Pdf, ApiError> {
-        let document = self.read(&caller, &invoice_id).await?;
-        let rendered = invoice_pdf(&self.0.client, &self.0.service_call().await?, &document).await;
+        let InvoiceDocument { status, issued, letterhead } = self.read(&caller, &invoice_id).await?;
+        let call = self.0.service_call().await?;
+        let rendered = invoice_pdf(&self.0.client, &call, &status.invoice, &issued, &letterhead).await;
         let bytes = rendered.map_err(|failure| {
             edge::api_error(failure, |_| edge::Problem::new(&edge::problem_types::INTERNAL))
         })?;
-        Ok(Pdf { name: invoice_file_name(&document.status.invoice) + ".pdf", bytes })
+        Ok(Pdf { name: invoice_file_name(&status.invoice) + ".pdf", bytes })
     }
 
     /// Get an invoice as XML
@@ -371,13 +372,13 @@ impl Api {
         /// The invoice or credit note
         invoice_id: Path<String>,
     ) -> Result<Xml, ApiError> {
-        let invoice = self.read(&caller, &invoice_id).await?.status.invoice;
-        if !invoice.content.has_xml() {
+        let InvoiceDocument { status, issued, .. } = self.read(&caller, &invoice_id).await?;
+        let Some(xml) = invoice_xml(&status.invoice, &issued) else {
             let why = "This document has no XML, because it names no buyer or the property had no `vat_id`. Get its PDF, or issue a full \
                        invoice.";
             return Err(edge::Problem::new(&edge::problem_types::NOT_FOUND).detail(why).into());
-        }
-        Ok(Xml { name: invoice_file_name(&invoice) + ".xml", bytes: invoice_xml(&invoice).into_bytes() })
+        };
+        Ok(Xml { name: invoice_file_name(&status.invoice) + ".xml", bytes: xml.into_bytes() })
     }
 
     /// Cancel an invoice with a credit note

@@ -2,9 +2,9 @@
 
 use api_types::scope;
 use contracts::reservations::{
-    BeginExport, ExportRecords, GetInvoice, GetManagedHotel, GetRegistrations, ImportInvoices, ImportRecords,
-    InvoiceOriginal, InvoiceStatus, ListBy, ListCompanies, ListInvoices, ListReservations, ListRooms,
-    TransferredRecord, merge_pages,
+    BeginExport, ExportRecords, GetManagedHotel, GetRegistrations, ImportInvoices, ImportRecords, ListBy,
+    ListCompanies, ListInvoiceOriginals, ListInvoices, ListReservations, ListRooms, TransferredRecord,
+    merge_pages,
 };
 use contracts::search::ReviewStatus;
 use data_encoding::BASE64;
@@ -274,19 +274,14 @@ impl Api {
         let Page { items: found, next_cursor, .. } =
             cursors.page(found, limit.0, &list, |status| status.invoice.content.sequence);
         let mut items = Vec::new();
-        let mut before = None;
-        for InvoiceStatus { invoice, .. } in found.into_iter().rev() {
-            let mut letterhead = None;
-            if before.replace(invoice.content.letterhead) != before {
-                letterhead = Some(
-                    self.0.call(&caller.call(), GetInvoice { invoice: invoice.content.id }).await?.letterhead,
-                );
+        let sequences = found.iter().map(|status| status.invoice.content.sequence);
+        let (mut first, last) = (sequences.clone().min().unwrap_or(1), sequences.max().unwrap_or(0));
+        while first <= last {
+            for original in self.0.call(&caller.call(), ListInvoiceOriginals { hotel, first, last }).await? {
+                first = original.invoice.content.sequence + 1;
+                let number = original.invoice.content.number.clone();
+                items.push(InvoiceRecord { number, original: BASE64.encode(&codec::encode(&original)) });
             }
-            let number = invoice.content.number.clone();
-            items.push(InvoiceRecord {
-                number,
-                original: BASE64.encode(&codec::encode(&InvoiceOriginal { invoice, letterhead })),
-            });
         }
         items.reverse();
         Ok(Json(Page::new(items, next_cursor)))

@@ -257,10 +257,7 @@ fn anonymise_simplified(
 fn anonymise_documents(turn: &mut Turn<'_, Reservations>, invoiced: &mut Invoiced) {
     invoiced.is_anonymised = true;
     for document in invoiced.documents() {
-        if let Some(mut invoice) = turn.get(&INVOICES, &document.id) {
-            invoice.erase();
-            turn.put(&INVOICES, &document.id, &invoice);
-        }
+        crate::invoice_erasure::anonymise(turn, document.id);
     }
 }
 

@@ -51,6 +51,7 @@ pub(super) fn is_row(row: &JournalRow, slot: Slot) -> bool {
         && !(row.figures.is_empty() && row.opening.is_empty())
         && is_part(&row.figures)
         && is_part(&row.opening)
+        && crate::books::issued::has_its_lines(row)
 }
 
 /// Validates a day's figures.

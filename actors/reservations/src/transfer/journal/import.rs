@@ -156,7 +156,8 @@ fn add_day(
     let sums = turn.get(&OPEN_DAYS, &key).unwrap_or_default();
     require(day.figures.0.iter().filter(|(measure, _)| !measure.is_of_night()).eq(&sums.0), RecordChanged)?;
     books.seal_rows(turn, &[]);
-    require(books.seal_day(turn, day.figures) == day.seal, RecordChanged)?;
+    require(books.sealing.ends_with(&day), RecordChanged)?;
+    books.seal_day(turn, &day);
     store(turn, books);
     Ok(true)
 }

@@ -4,6 +4,8 @@ use domain::{Date, HotelId, Money};
 use protocol::Personal;
 use serde::{Deserialize, Serialize};
 
+use crate::invoice_address::InvoiceAddress;
+
 /// The amount that is owed for a reservation, and the details that the receipt needs.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Personal)]
 pub struct Payable {
@@ -50,6 +52,9 @@ pub struct Payable {
     /// The balance of the payer's bill after this payment, in minor units. It is 0 if the payment covers the
     /// full price of a hold or a change.
     pub remaining: i64,
+    /// The booker's, for the receipt.
+    #[personal(kept, erased = None)]
+    pub invoice_address: Option<InvoiceAddress>,
 }
 
 impl Payable {

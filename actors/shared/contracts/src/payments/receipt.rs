@@ -45,6 +45,8 @@ pub struct Receipt {
     pub hotel: domain::HotelId,
     /// JSON for the template.
     pub data_json: String,
+    /// See [`RenderDocument::issued`](crate::pdf::RenderDocument::issued). `None` once any of its data is erased.
+    pub text: Option<String>,
     pub guest_name: String,
     pub guest_email: String,
 }

@@ -7,6 +7,7 @@ use protocol::Personal;
 use serde::{Deserialize, Serialize};
 
 use super::InvalidField;
+pub use crate::invoice_address::InvoiceAddress;
 
 /// The longest name on an invoice, in characters.
 pub const INVOICE_NAME_CHARS_MAX: usize = 200;
@@ -35,23 +36,6 @@ impl std::fmt::Debug for GuestDetails {
     // Personal data is never logged.
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("GuestDetails").field("language", &self.language).finish_non_exhaustive()
-    }
-}
-
-/// The address of an invoice.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
-pub struct InvoiceAddress {
-    /// The company or person.
-    pub name: String,
-    /// Street, city and country, on one line or several.
-    pub address: String,
-    pub vat_id: Option<String>,
-}
-
-impl std::fmt::Debug for InvoiceAddress {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("InvoiceAddress")
     }
 }
 

@@ -144,11 +144,13 @@ pub struct JournalRow {
     /// The figures for days before the origin was recorded. Only its payers' balances are posted, as an
     /// opening entry.
     pub opening: Figures,
+    /// Its entries as they were sealed, each as a line of JSON. Empty until then.
+    pub lines: String,
 }
 
 impl JournalRow {
     pub fn new(origin: Origin) -> Self {
-        Self { origin, figures: Figures::default(), opening: Figures::default() }
+        Self { origin, figures: Figures::default(), opening: Figures::default(), lines: String::new() }
     }
 
     /// Its figures with its opening entry.
@@ -197,4 +199,6 @@ pub struct ClosedDay {
     pub seal: DaySeal,
     /// The sums of its rows [by account](Figures::by_account), and the statistics of its night.
     pub figures: Figures,
+    /// Its link in the chain of days, as one line of JSON: the figures, and the hashes of its entries and of the previous link.
+    pub link: String,
 }

@@ -23,8 +23,29 @@ pub struct Invoice {
     pub content: InvoiceContent,
     #[personal(erased = None)]
     pub recipient: Option<Recipient>,
-    /// SHA-256 of the content without personal data, so that an erasure does not change it.
+    /// SHA-256 of its [link](IssuedInvoice::link), which an erasure does not change.
     pub hash: [u8; 32],
+}
+
+/// The bytes of an invoice or credit note, as the issuing turn wrote them. No release writes them again.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct IssuedInvoice {
+    /// Its link in the hotel's chain, as one line of JSON: the amounts, the hash of the previous link, and the hash of the
+    /// [personal part](IssuedFiles::personal).
+    pub link: String,
+    /// `None` once its personal data is erased.
+    pub files: Option<IssuedFiles>,
+}
+
+/// The parts of an [`IssuedInvoice`] that can contain personal data.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct IssuedFiles {
+    /// One line of JSON: the buyer, the hashes of `text` and `xml`, and a salt.
+    pub personal: String,
+    /// The Markdown from which the PDF is drawn.
+    pub text: String,
+    /// See [`InvoiceContent::has_xml`].
+    pub xml: Option<String>,
 }
 
 /// An invoice without its recipient. Its only personal texts are the descriptions of incidentals.
@@ -73,8 +94,6 @@ pub struct InvoiceContent {
     pub is_test: bool,
     /// The hash of the hotel's logo and colour at the time.
     pub letterhead: u128,
-    /// SHA-256 of the recipient and the personal texts. It stays when they are removed, so that the chain can still be verified.
-    pub recipient_hash: [u8; 32],
     /// [`Invoice::hash`] of the hotel's previous document; zeros for the first.
     pub previous_hash: [u8; 32],
     /// For a company: its reservations, in the order of their lines.
@@ -175,14 +194,21 @@ pub struct Recipient {
     pub guest_name: String,
     /// One for each of [`InvoiceContent::bookings`].
     pub guests: Vec<InvoicedGuests>,
-    /// Random, so that the hash cannot be used to confirm a guessed name.
-    pub salt: u128,
+    /// The text of each line as it was issued. Its personal parts are copies of `guests` and of the lines' items.
+    #[impersonal]
+    pub descriptions: Vec<String>,
 }
 
 // Personal data is never logged.
 impl std::fmt::Debug for Buyer {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("Buyer")
+    }
+}
+
+impl std::fmt::Debug for IssuedFiles {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("IssuedFiles")
     }
 }
 
@@ -361,8 +387,22 @@ pub struct IssueCreditNote {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InvoiceOriginal {
     pub invoice: Invoice,
+    pub issued: IssuedInvoice,
     /// [`IssueInvoice::letterhead`]; `None` if an earlier document has the same.
     pub letterhead: Option<String>,
+}
+
+/// Reads a hotel's documents from one [`InvoiceContent::sequence`] to another. The reply can end early, but has at least the first.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Vec<InvoiceOriginal>,
+    route = Route::Slot(self.hotel.slot()),
+    access = crate::any_of!(INVOICES_READ).or_services(&["reservations"]),
+)]
+pub struct ListInvoiceOriginals {
+    pub hotel: HotelId,
+    pub first: u64,
+    pub last: u64,
 }
 
 /// Appends documents issued by another server to a hotel's hash chain, all or none. Their reservations must
@@ -386,6 +426,7 @@ pub struct GetInvoice {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InvoiceDocument {
     pub status: InvoiceStatus,
+    pub issued: IssuedInvoice,
     /// [`IssueInvoice::letterhead`].
     pub letterhead: String,
 }

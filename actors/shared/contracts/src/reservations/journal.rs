@@ -258,8 +258,29 @@ pub struct DaySeal {
     pub date: Date,
     /// The number of its entries.
     pub entries: u32,
-    /// SHA-256 of its entries, its statistics and the hash of the day before.
+    /// SHA-256 of its [link](super::ClosedDay::link).
     pub hash: [u8; 32],
+}
+
+/// Reads the next part of the bytes that the hashes of closed days cover. Only a closed day has any.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = DayChainPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ))]
+pub struct GetDayChain {
+    pub hotel: HotelId,
+    pub days: Nights,
+    /// Only the rows of the first day after this [key](Origin::key).
+    pub after: Option<(u128, u32)>,
+}
+
+/// The reply to [`GetDayChain`].
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DayChainPage {
+    /// The [lines](super::JournalRow::lines) of entries.
+    pub lines: String,
+    /// The hash and the [link](super::ClosedDay::link) of each day whose last line is in this page.
+    pub links: Vec<([u8; 32], String)>,
+    /// The first day and `after` of the next request.
+    pub next: Option<(Date, Option<(u128, u32)>)>,
 }
 
 /// Reads the balances at the end of a day. For the open day or a later one, they are those of the open day so far.

@@ -1,18 +1,17 @@
-//! One ZIP archive for a period: the journal in each format, the trial balance, the cash book, and the invoices and credit notes.
+//! One ZIP archive for a period: the journal in each format, the trial balance, the cash book, the invoices and credit notes,
+//! and in `chains` the stored bytes of both hash chains, which the script in `openapi/guides/books.md` verifies.
 
-use std::collections::BTreeMap;
-use std::collections::btree_map::Entry;
 use std::io;
 use std::sync::Arc;
 
 use contracts::reservations::{
-    BooksFilter, CASH_PAGE_MAX, GetCashDay, GetInvoice, Invoice, InvoiceDocument, InvoiceStatus,
-    ListInvoices, Nights, Refusal,
+    BooksFilter, CASH_PAGE_MAX, GetCashDay, GetDayChain, Invoice, InvoiceOriginal, InvoiceStatus,
+    ListInvoiceOriginals, ListInvoices, Nights, Refusal,
 };
-use domain::Date;
+use domain::{Date, HotelId};
 use futures::future::BoxFuture;
 use group::{Call, Client, Failure};
-use protocol::{Timestamp, codec};
+use protocol::Timestamp;
 use spreadsheets::journal::{Batch, Unfit};
 
 use super::output::{self, Output};
@@ -20,7 +19,7 @@ use super::source::{Pages, Source, failed};
 use super::zip::Zip;
 use super::{Download, Rejected, Wanted};
 
-/// Each has two files, and is kept in memory until its PDF is written.
+/// Each has three files, and its link is kept in memory until all are read.
 const INVOICES_MAX: u64 = 20_000;
 const PAGE_INVOICES: u32 = 100;
 /// A DATEV batch with more rows ends with its day, which leaves room for the rest of that day.
@@ -31,9 +30,9 @@ pub trait InvoiceFiles: Send + Sync {
     /// Without an extension.
     fn name(&self, invoice: &Invoice) -> String;
     /// `None` for a document that has none.
-    fn xml(&self, invoice: &Invoice) -> Option<String>;
+    fn xml(&self, original: &InvoiceOriginal) -> Option<String>;
     /// It needs no token of the user.
-    fn pdf<'a>(&'a self, document: &'a InvoiceDocument) -> BoxFuture<'a, io::Result<Vec<u8>>>;
+    fn pdf(&self, hotel: HotelId, sequence: u64) -> BoxFuture<'_, io::Result<Vec<u8>>>;
 }
 
 /// The archive. The journal is that of the closed days, and the invoices are all that were issued in the period.
@@ -61,6 +60,7 @@ pub async fn archive(
             Err(unfit) => output.file("DATEV.txt", unfit.words(wanted.locale).as_bytes()).await?,
         }
         write_cash_book(&source, &mut output).await?;
+        write_day_chain(&source, &mut output).await?;
         write_invoices(&source, &mut output, wanted, &*invoices, with_pdfs).await?;
         output.finish().await
     });
@@ -124,6 +124,26 @@ async fn write_cash_book(source: &Source, output: &mut Output) -> io::Result<()>
     Ok(())
 }
 
+/// The entries of the closed days, and a line for each day: its hash, a tab and its link.
+async fn write_day_chain(source: &Source, output: &mut Output) -> io::Result<()> {
+    output.begin("chains/entries.jsonl")?;
+    let Nights { from, to } = source.files.days;
+    let mut chain = String::new();
+    let mut next = Some((from, None));
+    while let Some((from, after)) = next {
+        let request = GetDayChain { hotel: source.hotel, days: Nights { from, to }, after };
+        let page = source.client.call(&source.call(), request).await.map_err(failed)?;
+        output.write(page.lines.as_bytes()).await?;
+        chain.extend(page.links.iter().map(|(hash, link)| format!("{}\t{link}\n", hexadecimal(*hash))));
+        next = page.next;
+    }
+    output.file("chains/days.txt", chain.as_bytes()).await
+}
+
+/// The chain has a line for each document, with tabs between its hash, its link, its personal part, and the path of its files
+/// without their extension. The last two are empty for an anonymised document, and for one of another period that was issued
+/// in between, as happens when a test clock is deleted.
+///
 /// The PDFs come last, after all queries: they can take longer than the user's token lasts.
 async fn write_invoices(
     source: &Source,
@@ -134,52 +154,61 @@ async fn write_invoices(
 ) -> io::Result<()> {
     let folder = spreadsheets::file_word(locale, "invoices");
     let is_apart = |invoice: &Invoice| invoice.content.is_test && !source.files.books.is_test;
-    let path = |invoice: &Invoice, extension: &str| {
-        format!(
-            "{}{folder}/{}.{extension}",
-            if is_apart(invoice) { "test-" } else { "" },
-            files.name(invoice)
-        )
+    let path = |invoice: &Invoice| {
+        format!("{}{folder}/{}", if is_apart(invoice) { "test-" } else { "" }, files.name(invoice))
     };
-    let mut rows = Vec::new();
-    let mut kept = Vec::new();
-    let mut letterheads = BTreeMap::new();
-    let mut before = None;
-    loop {
-        let page = list(source, Some(days.from), days.to, before, PAGE_INVOICES).await.map_err(failed)?;
-        let Some(last) = page.last() else { break };
-        before = Some(last.invoice.content.sequence);
-        for status in &page {
-            let invoice = &status.invoice;
+    let (mut rows, mut pdfs, mut chain) = (Vec::new(), Vec::new(), String::new());
+    let (mut first, last) = sequences(source, days).await.map_err(failed)?;
+    while first <= last {
+        let request = ListInvoiceOriginals { hotel: source.hotel, first, last };
+        for original in source.client.call(&source.call(), request).await.map_err(failed)? {
+            let InvoiceOriginal { invoice, issued, .. } = &original;
+            first = invoice.content.sequence + 1;
+            let path = path(invoice);
+            let is_wanted = (days.from..=days.to).contains(&invoice.content.issued_on);
+            let stored = issued.files.as_ref().filter(|_| is_wanted);
+            let (personal, stem) = stored.map_or(("", ""), |stored| (&*stored.personal, &*path));
+            chain += &format!("{}\t{}\t{personal}\t{stem}\n", hexadecimal(invoice.hash), issued.link);
+            if !is_wanted {
+                continue;
+            }
             if !is_apart(invoice) {
-                rows.push(source.files.invoice_row(invoice));
+                rows.extend(source.files.invoice_row(invoice));
             }
-            if let Some(xml) = files.xml(invoice) {
-                output.file(&path(invoice, "xml"), xml.as_bytes()).await?;
+            if let Some(stored) = stored {
+                output.file(&format!("{path}.md"), stored.text.as_bytes()).await?;
             }
-            if with_pdfs {
-                if let Entry::Vacant(free) = letterheads.entry(invoice.content.letterhead) {
-                    let request = GetInvoice { invoice: invoice.content.id };
-                    free.insert(
-                        source.client.call(&source.call(), request).await.map_err(failed)?.letterhead,
-                    );
-                }
-                // Encoded, it takes a fraction of the memory.
-                kept.push(codec::encode(status));
+            if let Some(xml) = files.xml(&original) {
+                output.file(&format!("{path}.xml"), xml.as_bytes()).await?;
             }
+            pdfs.extend(with_pdfs.then_some((invoice.content.sequence, path)));
         }
     }
-    rows.reverse();
+    output.file("chains/invoices.txt", chain.as_bytes()).await?;
     output.file(&source.files.name_for(days, "invoices", "csv"), &source.files.invoices_head()).await?;
-    output.write(&rows.concat()).await?;
-    while let Some(bytes) = kept.pop() {
-        let status: InvoiceStatus = codec::decode(&bytes).map_err(|_| io::ErrorKind::InvalidData)?;
-        let letterhead = letterheads.get(&status.invoice.content.letterhead).cloned().unwrap_or_default();
-        let document = InvoiceDocument { status, letterhead };
-        let pdf = files.pdf(&document).await?;
-        output.file(&path(&document.status.invoice, "pdf"), &pdf).await?;
+    output.write(&rows).await?;
+    for (sequence, path) in pdfs {
+        output.file(&format!("{path}.pdf"), &files.pdf(source.hotel, sequence).await?).await?;
     }
     Ok(())
+}
+
+/// The lowest and the highest sequence number of a period's documents. If it has none, the first is above the second.
+async fn sequences(source: &Source, days: Nights) -> Result<(u64, u64), Failure<Refusal>> {
+    let (mut first, mut last, mut before) = (u64::MAX, 0, None);
+    loop {
+        let page = list(source, Some(days.from), days.to, before, PAGE_INVOICES).await?;
+        if page.is_empty() {
+            return Ok((first, last));
+        }
+        for sequence in page.iter().map(|status| status.invoice.content.sequence) {
+            (first, last, before) = (first.min(sequence), last.max(sequence), Some(sequence));
+        }
+    }
+}
+
+fn hexadecimal(hash: [u8; 32]) -> String {
+    hash.map(|byte| format!("{byte:02x}")).concat()
 }
 
 /// The number of documents that the hotel has issued until the end of a day.
