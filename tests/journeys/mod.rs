@@ -5,6 +5,7 @@ mod administrators;
 mod apps;
 mod assistants;
 mod cards;
+mod chains;
 mod changes;
 mod channels;
 mod clock;
