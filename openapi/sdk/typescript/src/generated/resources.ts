@@ -1239,8 +1239,9 @@ export class PropertiesResource extends Resource {
    * Get the books of a period as an archive.
    *
    * A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the trial balance, the
-   * cash book, and the invoices and credit notes that were issued in the period, at most 20,000, with their list. It is sent while
-   * it is written; after a failure, the connection ends early.
+   * cash book, and the invoices and credit notes that were issued in the period, at most 20,000, with their list. The folder
+   * `chains` has the hash chains of both days and invoices, which the script in the guide to the books verifies. The file is sent
+   * while it is written; after a failure, the connection ends early.
    *
    * Scope: `books:read` or `hotel:manage`.
    */
