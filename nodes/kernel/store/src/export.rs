@@ -17,46 +17,27 @@ const MAGIC: &[u8; 8] = b"aubrows1";
 const CHUNK_BYTES: usize = 256 << 10;
 /// A single row can make a chunk longer, but a longer one than this is corrupt.
 const CHUNK_BYTES_MAX: usize = 256 << 20;
-const SCAN_ROWS: usize = 512;
 /// Rows read from a pin at a time.
 const PINNED_ROWS: usize = 128;
 
-/// Writes the rows from `from` on to `to`, in key order. Returns their number. The caller ensures that nothing is
-/// committed meanwhile.
+/// Writes the rows from `from` on to `to`, in key order. Returns their number.
 ///
 /// # Errors
-/// If the state cannot be read or `to` cannot be written.
+/// As [`export_pinned`], and if the state does not support pins.
 pub fn export(state: &dyn State, from: Bound<&[u8]>, to: &mut dyn Write) -> Result<u64, Fault> {
-    let mut last: Option<Vec<u8>> = None;
-    let mut ended = false;
-    write(to, || {
-        if ended {
-            return Ok(None);
-        }
-        let start = last.as_deref().map_or(from, Bound::Excluded);
-        let rows = state.scan(start, Bound::Unbounded, SCAN_ROWS, false)?;
-        ended = rows.len() < SCAN_ROWS;
-        last = rows.last().map(|(key, _)| key.clone());
-        Ok(Some(rows))
-    })
+    let pin = state.pin(from).ok_or_else(|| Fault::Io("this state does not support pins".to_owned()))?;
+    export_pinned(state, &pin, to)
 }
 
 /// Writes the rows of a pin of `state` to `to`, while commits continue. Returns their number.
 ///
 /// # Errors
-/// If the state cannot be read or was replaced since, or `to` cannot be written.
+/// If the state cannot be read, has lost rows or was replaced since, or `to` cannot be written. The stream lacks its end then.
 pub fn export_pinned(state: &dyn State, pin: &Pin, to: &mut dyn Write) -> Result<u64, Fault> {
-    write(to, || state.pinned(pin, PINNED_ROWS))
-}
-
-fn write(
-    to: &mut dyn Write,
-    mut next: impl FnMut() -> Result<Option<Vec<Row>>, Fault>,
-) -> Result<u64, Fault> {
     to.write_all(MAGIC).map_err(io_error)?;
     let mut payload = Vec::with_capacity(CHUNK_BYTES + 4096);
     let mut count = 0u64;
-    while let Some(rows) = next()? {
+    while let Some(rows) = state.pinned(pin, PINNED_ROWS)? {
         for (key, value) in &rows {
             put(&mut payload, key)?;
             put(&mut payload, value)?;

@@ -7,6 +7,7 @@
 //! Invariants:
 //! - a batch is committed completely or not at all; flushed data survives a crash, or opening fails with
 //!   [`Fault::Corrupt`];
+//! - a pass over all rows of a state on disk fails if one has vanished, come back or returned to an earlier value;
 //! - a callback of the log reports success only after the data is on disk;
 //! - truncated log entries never reappear, and records that are still needed are never removed;
 //! - corruption is reported as an error with its location, never as a wrong result or a panic.

@@ -12,6 +12,7 @@ use std::ops::Bound;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
 use crate::batch::{Batch, Row};
+use crate::disk::PinTally;
 use crate::fault::Fault;
 use crate::memory::is_empty;
 use crate::state::State;
@@ -29,6 +30,8 @@ pub(crate) type PreservedRow = (Vec<u8>, Option<Vec<u8>>);
 #[derive(Debug)]
 pub struct Pin {
     progress: Arc<Mutex<Progress>>,
+    /// Of a state on disk, from the first call of [`State::pinned`] on.
+    pub(crate) tally: Mutex<Option<PinTally>>,
 }
 
 #[derive(Debug)]
@@ -71,7 +74,7 @@ impl Pins {
         let mut pins = self.lock();
         pins.0.retain(|pin| pin.strong_count() > 0);
         pins.0.push(Arc::downgrade(&progress));
-        Pin { progress }
+        Pin { progress, tally: Mutex::default() }
     }
 
     pub(crate) fn lock(&self) -> PinsGuard<'_> {
@@ -111,7 +114,7 @@ impl PinsGuard<'_> {
 impl Pin {
     /// The next rows, for one reader at a time. `None` at the end. Commits continue during the scan, and preserve its rows.
     pub(crate) fn read(&self, state: &dyn State, limit: usize) -> Result<Option<Vec<Row>>, Fault> {
-        let Some(next) = self.readable()?.next.clone() else { return Ok(None) };
+        let Some(next) = self.unread()? else { return Ok(None) };
         let present = state.scan(next.as_ref().map(Vec::as_slice), Bound::Unbounded, limit, false)?;
         let last = present.get(limit - 1).map(|(key, _)| key.clone());
         let mut rows: BTreeMap<Vec<u8>, Vec<u8>> = present.into_iter().collect();
@@ -130,6 +133,11 @@ impl Pin {
         }
         progress.next = last.map(Bound::Excluded);
         Ok(Some(rows.into_iter().collect()))
+    }
+
+    /// Where the unread rows begin. `None` if all were read.
+    pub(crate) fn unread(&self) -> Result<Option<Bound<Vec<u8>>>, Fault> {
+        Ok(self.readable()?.next.clone())
     }
 
     /// Sets the memory that previous values may take, in bytes.

@@ -113,6 +113,11 @@ impl State for PointInTime {
         Err(read_only())
     }
 
+    /// Verifies the state as it is now.
+    fn verify(&self, limit: usize) -> Result<bool, Fault> {
+        self.state.verify(limit)
+    }
+
     fn size(&self) -> u64 {
         self.state.size()
     }

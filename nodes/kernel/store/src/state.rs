@@ -73,6 +73,13 @@ pub trait State: Send + Sync + 'static {
         Ok(false)
     }
 
+    /// Reads the next `limit` rows on disk, and returns whether another step follows. The last step of a pass checks that the rows
+    /// were exactly those that were flushed. Operations continue between the steps, and all callers share one pass.
+    fn verify(&self, limit: usize) -> Result<bool, Fault> {
+        let _ = limit;
+        Ok(false)
+    }
+
     /// Size on disk, in bytes.
     fn size(&self) -> u64;
 
@@ -87,7 +94,8 @@ pub trait State: Send + Sync + 'static {
     /// added since. `None` after the last.
     ///
     /// # Errors
-    /// Also if the state was replaced since.
+    /// Also if the state was replaced since. [`Fault::Corrupt`] instead of the final `None` if the rows were not exactly those that
+    /// were committed: a copy is good only when it has got to the end.
     fn pinned(&self, pin: &Pin, limit: usize) -> Result<Option<Vec<Row>>, Fault> {
         let _ = (pin, limit);
         Err(Fault::Io("this state does not support pins".to_owned()))

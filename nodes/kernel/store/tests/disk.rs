@@ -3,7 +3,6 @@
 use std::ops::Bound;
 use std::path::Path;
 use std::sync::Arc;
-use std::time::Duration;
 
 use store::{Batch, Disk, Fault, LogSettings, Memory, NodeLog, Record, Row, RowReader, State, export, lock};
 
@@ -233,7 +232,7 @@ fn bit_flips_are_detected_or_harmless() {
     assert!(detected > 0);
 }
 
-fn copy_dir(from: &Path, to: &Path) {
+pub fn copy_dir(from: &Path, to: &Path) {
     std::fs::create_dir_all(to).unwrap();
     for entry in std::fs::read_dir(from).unwrap() {
         let entry = entry.unwrap();
@@ -478,16 +477,11 @@ fn damage_that_a_reader_finds_is_remembered_and_other_rows_stay_readable() {
     put(&disk, &[("a", "1"), ("b", "2")]);
     disk.flush().unwrap();
     drop(disk);
-    // Another row than the one that was written. sled gives up its lock a moment after the last handle was dropped.
-    let db = (0..100)
-        .find_map(|_| {
-            sled::open(dir.path().join("tree"))
-                .inspect_err(|_| std::thread::sleep(Duration::from_millis(50)))
-                .ok()
-        })
-        .expect("the files are still locked");
+    // Another value than the one that was written, with its checksum.
+    let db = crate::lost_rows::open_sled(&dir.path().join("tree"));
     let rows = db.open_tree("rows").unwrap();
-    let value = rows.get("a").unwrap().unwrap();
+    let mut value = rows.get("b").unwrap().unwrap().to_vec();
+    value[0] ^= 1;
     rows.insert("b", value).unwrap();
     drop((rows, db));
     let disk = Disk::open(dir.path(), CACHE).unwrap();

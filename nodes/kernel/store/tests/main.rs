@@ -3,6 +3,7 @@
 mod disk;
 mod finished;
 mod large_snapshot;
+mod lost_rows;
 mod point_in_time;
 mod power_loss;
 mod vacuum;

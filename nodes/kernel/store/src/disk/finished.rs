@@ -9,19 +9,28 @@ use fjall::config::{BlockSizePolicy, CompressionPolicy, PartitioningPolicy, Pinn
 use fjall::{CompressionType, Keyspace, KeyspaceCreateOptions, OwnedWriteBatch, PersistMode};
 
 use super::database::{DIRTY_FILE, mark_dirty};
+use super::tally::Tally;
 use crate::batch::KEY_BYTES_MAX;
 use crate::fault::Fault;
 use crate::fs::{io_fault, rewrite_all, sync_dirs};
 use crate::layers::{Found, directed};
 use crate::volume::{LocalVolume, Volume};
 
-/// Its value is the number of the last flush that has changed this database. No row has a key of this length.
+/// Its value is the [`LastFlush`], as three little-endian numbers. No row has a key of this length.
 const LAST_FLUSH: [u8; KEY_BYTES_MAX + 1] = [0; _];
 const CACHE_BYTES: u64 = 4 << 20;
 /// Small, because a node has one for each shard.
 const MEMTABLE_BYTES: u64 = 8 << 20;
 const TABLE_BYTES: u64 = 8 << 20;
 const BLOCK_BYTES: u32 = 8 << 10;
+
+/// The last flush that has changed the finished rows.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(super) struct LastFlush {
+    pub number: u64,
+    /// The finished rows after it.
+    pub tally: Tally,
+}
 
 pub(super) struct Finished {
     rows: Keyspace,
@@ -109,8 +118,8 @@ impl Finished {
         })
     }
 
-    /// Sets and removes rows as part of flush `number`, and syncs them.
-    pub fn write(&self, number: u64, changes: Vec<(&[u8], Option<&[u8]>)>) -> Result<(), Fault> {
+    /// Sets and removes rows as part of a flush, atomically, and syncs them.
+    pub fn write(&self, flush: LastFlush, changes: Vec<(&[u8], Option<&[u8]>)>) -> Result<(), Fault> {
         let mut batch = OwnedWriteBatch::with_capacity(self.db.clone(), changes.len() + 1);
         for (key, value) in changes {
             match value {
@@ -118,13 +127,17 @@ impl Finished {
                 None => batch.remove(&self.rows, key),
             }
         }
-        batch.insert(&self.rows, LAST_FLUSH.as_slice(), number.to_le_bytes());
+        let numbers = [flush.number, flush.tally.rows, flush.tally.sum];
+        batch.insert(&self.rows, LAST_FLUSH.as_slice(), numbers.map(u64::to_le_bytes).concat());
         batch.durability(Some(PersistMode::SyncAll)).commit().map_err(|error| fault(&self.path, &error))
     }
 
-    /// The number that was written last; 0 if there is none.
-    pub fn last_flush(&self) -> Result<u64, Fault> {
-        Ok(self.get(&LAST_FLUSH)?.and_then(|number| number.try_into().ok()).map_or(0, u64::from_le_bytes))
+    /// The flush that was written last; zeroes if there is none.
+    pub fn last_flush(&self) -> Result<LastFlush, Fault> {
+        let bytes = self.get(&LAST_FLUSH)?.unwrap_or_default();
+        let (&[number, rows, sum], []) = bytes.as_chunks() else { return Ok(LastFlush::default()) };
+        let [number, rows, sum] = [number, rows, sum].map(u64::from_le_bytes);
+        Ok(LastFlush { number, tally: Tally { rows, sum } })
     }
 
     /// Approximate size on disk, in bytes. The file of fjall's journal is sparse, and so has a misleading length.

@@ -50,7 +50,7 @@ impl Disk {
         self.write_overlay().end_flush();
         writer.last = number;
         if let Some(vacuum) = &mut writer.vacuum {
-            vacuum.follow(number, borrowed(&changes));
+            vacuum.follow(borrowed(&changes));
         }
         metrics::histogram!("auberge_store_flush_seconds").record(begun.elapsed().as_secs_f64());
         Ok(())
@@ -61,7 +61,8 @@ fn borrowed(changes: &Changes) -> impl Iterator<Item = (&[u8], Option<&[u8]>)> {
     changes.iter().map(|(key, value)| (key.as_slice(), value.as_deref()))
 }
 
-/// Opens the files of a state, completes a flush that a crash interrupted, and removes the generations that are not current.
+/// Opens the files of a state, completes a flush that a crash interrupted, verifies the live rows, and removes the generations that
+/// are not current.
 pub(super) fn open(
     path: &Path,
     cache_bytes: u64,
@@ -84,6 +85,7 @@ pub(super) fn open(
             number
         }
     };
+    current.verify_live()?;
     numbers
         .iter()
         .filter(|other| **other != number)

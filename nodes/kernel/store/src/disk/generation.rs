@@ -5,22 +5,27 @@
 
 use std::ops::Bound;
 use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Mutex, OnceLock};
 
-use super::IsFinished;
 use super::database::Database;
-use super::finished::Finished;
-use super::large::{Rows, Stored, checksum, decode};
+use super::finished::{Finished, LastFlush};
+use super::large::{Rows, Stored, decode, stored_checksum};
+use super::tally::{Tally, Verified, checksum};
+use super::{IsFinished, lock};
 use crate::fault::Fault;
 use crate::fs::{io_fault, private_dir, remove_dir, rewrite_all, sync_dir};
 use crate::layers::{Found, directed, merge};
 
 const LIVE: &str = "tree";
 const FINISHED: &str = "finished";
-/// The row of sled's default tree that has the [`Flushes`], as three little-endian numbers.
+/// The row of sled's default tree that has the [`Flushes`], as eight little-endian numbers.
 const FLUSHES: &[u8] = b"flushes";
 pub(super) const LOST: &str = "flushed data is missing";
+/// The number of all flushes into a generation that is not current yet. The flush that makes it current has a higher one.
+pub(super) const FILLING: u64 = 0;
+/// A flush reads so many live rows before it writes them: few enough that their pages stay in sled's cache.
+const COUNTED_ROWS: usize = 256;
 
 #[derive(Debug)]
 pub(super) struct Generation {
@@ -30,6 +35,7 @@ pub(super) struct Generation {
     finished: OnceLock<Finished>,
     live: Rows,
     flushed_size: AtomicU64,
+    pub verified: Mutex<Verified>,
     /// Last, so that it is dropped after its trees.
     pub database: Database,
 }
@@ -40,8 +46,14 @@ pub(super) struct Flushes {
     pub begun: u64,
     pub completed: u64,
     /// The last completed one that has changed the finished rows.
-    finished: u64,
+    finished: LastFlush,
+    /// The live rows, once the first `counted` changes of flush `begun` are applied.
+    live: Tally,
+    counted: u64,
 }
+
+/// A change of a row: its key, and its new value with the checksum.
+type Change<'a> = (&'a [u8], Option<(&'a [u8], u32)>);
 
 impl Generation {
     /// Creates an empty generation in the state's directory `dir`.
@@ -56,9 +68,16 @@ impl Generation {
             database.run(|db| Ok(Rows { rows: db.open_tree("rows")?, parts: db.open_tree("parts")? }))?;
         let path = path_of(dir, FINISHED, number);
         let finished = if path.exists() { Finished::open(&path)?.into() } else { OnceLock::new() };
-        let flushed_size = AtomicU64::default();
-        let opened =
-            Self { number, dir: dir.to_owned(), is_finished, finished, live, flushed_size, database };
+        let opened = Self {
+            number,
+            dir: dir.to_owned(),
+            is_finished,
+            finished,
+            live,
+            flushed_size: AtomicU64::default(),
+            verified: Mutex::default(),
+            database,
+        };
         opened.flushed_size.store(opened.size(), Ordering::Relaxed);
         Ok(opened)
     }
@@ -78,43 +97,106 @@ impl Generation {
         [FINISHED, LIVE].iter().try_for_each(|kind| remove_dir(&path_of(dir, kind, number)))
     }
 
-    /// The flushes that either database contains. Fails if fjall has lost one.
+    /// The flushes that either database of the current generation contains. Fails if fjall has lost one, or sled has lost the one
+    /// that made the generation current.
     pub fn flushes(&self) -> Result<Flushes, Fault> {
         let recorded = self.recorded()?;
-        let finished = self.finished.get().map_or(Ok(0), Finished::last_flush)?;
-        if finished < recorded.finished {
+        let finished = self.last_finished()?;
+        let has_finished = finished == recorded.finished || finished.number > recorded.finished.number;
+        if !has_finished || (self.number > 0 && recorded.completed == FILLING) {
             return Err(self.database.damaged(LOST));
         }
-        Ok(Flushes { begun: recorded.begun.max(finished), ..recorded })
+        Ok(Flushes { begun: recorded.begun.max(finished.number), ..recorded })
     }
 
-    /// Applies flush `number`, and syncs it. `repeated`: a crash may have interrupted the same flush before.
+    /// Applies flush `number`, and syncs it. No key occurs twice. `repeated`: a crash may have interrupted the same flush before.
+    ///
+    /// Each change must enter the tally once, also if it is repeated. fjall writes its rows and their tally in one batch. sled has
+    /// single writes only, and a repeated flush cannot read a value that the first attempt has replaced. But sled recovers its
+    /// writes in order. So some changes are counted first, then the tally is recorded with their number, and then they are written.
+    /// If the record says 512 after a crash, any of the first 512 changes may be there, and all are counted; no later one is either.
     pub fn apply<'a>(
         &self,
         number: u64,
         changes: impl Iterator<Item = (&'a [u8], Option<&'a [u8]>)>,
         repeated: bool,
     ) -> Result<(), Fault> {
-        let mut flushes = Flushes { begun: number, ..self.recorded()? };
-        // sled recovers its writes in order: if any of the changes is there after a crash, this record is as well.
-        self.record(flushes)?;
+        let changes: Vec<Change<'a>> =
+            changes.map(|(key, value)| (key, value.map(|value| (value, checksum(key, value))))).collect();
+        let recorded = self.recorded()?;
+        let counted = if repeated && recorded.begun == number { recorded.counted } else { 0 };
+        let mut flushes = Flushes { begun: number, counted, ..recorded };
+        let mut finished = self.last_finished()?;
         let mut for_finished = Vec::new();
-        for (key, value) in changes {
-            let is_finished = value.is_some_and(|value| (self.is_finished)(key, value));
-            let live = value.filter(|_| !is_finished);
-            let was_live = self.live.set(&self.database, key, live, repeated)?;
-            if is_finished || ((repeated || !was_live) && self.get_finished(key)?.is_some()) {
-                for_finished.push((key, value.filter(|_| is_finished)));
+        let mut verified = lock(&self.verified);
+        let sum = |value: Option<(&[u8], u32)>| value.map(|(_, sum)| sum);
+        for (changes, first) in changes.chunks(COUNTED_ROWS).zip((0..).step_by(COUNTED_ROWS)) {
+            let mut for_live = Vec::new();
+            for (&(key, value), position) in changes.iter().zip(first..) {
+                let is_finished = value.is_some_and(|(value, _)| (self.is_finished)(key, value));
+                let (as_live, as_finished) = if is_finished { (None, value) } else { (value, None) };
+                let was_live = self.live_checksum(key)?;
+                let was_finished =
+                    if repeated || was_live.is_none() { self.finished_checksum(key)? } else { None };
+                if position == flushes.counted {
+                    flushes.live.change(was_live, sum(as_live));
+                    flushes.counted += 1;
+                }
+                if repeated || was_live.is_some() || as_live.is_some() {
+                    for_live.push((key, as_live));
+                }
+                if is_finished || was_finished.is_some() {
+                    finished.tally.change(was_finished, sum(as_finished));
+                    for_finished.push((key, as_finished.map(|(value, _)| value)));
+                }
+                if Some(key) <= verified.last.as_deref() {
+                    verified.found.change(was_live.or(was_finished), sum(value));
+                }
+            }
+            self.record(flushes)?;
+            for (key, value) in for_live {
+                self.live.set(&self.database, key, value, repeated)?;
             }
         }
         if !for_finished.is_empty() {
-            self.open_finished()?.write(number, for_finished)?;
-            flushes.finished = number;
+            finished.number = number;
+            self.open_finished()?.write(finished, for_finished)?;
         }
-        self.record(Flushes { completed: number, ..flushes })?;
+        self.record(Flushes { completed: number, finished, ..flushes })?;
         self.database.sync()?;
         self.flushed_size.store(self.size(), Ordering::Relaxed);
         Ok(())
+    }
+
+    /// The rows that it should have. The caller ensures that no flush is in progress.
+    pub fn tally(&self) -> Result<Tally, Fault> {
+        self.recorded().map(|recorded| recorded.live.plus(recorded.finished.tally))
+    }
+
+    /// Reads all live rows, and compares them with their tally. The caller ensures that no flush is in progress.
+    pub fn verify_live(&self) -> Result<(), Fault> {
+        let mut found = Tally::default();
+        self.database.run(|_| {
+            let mut values = self.live.rows.iter().values();
+            values.try_for_each(|stored| {
+                stored.map(|stored| found.change(None, Some(stored_checksum(&stored))))
+            })
+        })?;
+        self.compare(found, self.recorded()?.live)
+    }
+
+    /// Records damage unless a pass has found the expected rows.
+    pub fn compare(&self, found: Tally, expected: Tally) -> Result<(), Fault> {
+        if found == expected {
+            return Ok(());
+        }
+        let counts = format!("{} found, {} expected", found.rows, expected.rows.cast_signed());
+        Err(self.database.damaged(&format!("rows are missing or out of date ({counts})")))
+    }
+
+    /// The checksum with which a row is in the tally. The caller ensures that no flush writes this row meanwhile.
+    pub fn checksum_of(&self, key: &[u8]) -> Result<Option<u32>, Fault> {
+        self.live_checksum(key)?.map_or_else(|| self.finished_checksum(key), |sum| Ok(Some(sum)))
     }
 
     /// The value of a row. The caller ensures that no flush writes this row meanwhile.
@@ -153,6 +235,18 @@ impl Generation {
     /// [`Generation::size`] as of the last flush, without a call of the file system.
     pub fn flushed_size(&self) -> u64 {
         self.flushed_size.load(Ordering::Relaxed)
+    }
+
+    fn live_checksum(&self, key: &[u8]) -> Result<Option<u32>, Fault> {
+        Ok(self.database.run(|_| self.live.rows.get(key))?.map(|stored| stored_checksum(&stored)))
+    }
+
+    fn finished_checksum(&self, key: &[u8]) -> Result<Option<u32>, Fault> {
+        Ok(self.get_finished(key)?.map(|value| checksum(key, &value)))
+    }
+
+    fn last_finished(&self) -> Result<LastFlush, Fault> {
+        self.finished.get().map_or(Ok(LastFlush::default()), Finished::last_flush)
     }
 
     fn get_finished(&self, key: &[u8]) -> Result<Option<Vec<u8>>, Fault> {
@@ -198,17 +292,18 @@ impl Generation {
 
     fn recorded(&self) -> Result<Flushes, Fault> {
         let Some(bytes) = self.database.run(|db| db.get(FLUSHES))? else { return Ok(Flushes::default()) };
-        let (&[begun, completed, finished], []) = bytes.as_chunks() else {
+        let numbers: Vec<u64> = bytes.as_chunks().0.iter().copied().map(u64::from_le_bytes).collect();
+        let [begun, completed, counted, rows, sum, number, finished_rows, finished_sum] = numbers[..] else {
             return Err(self.database.damaged("the record of its flushes is damaged"));
         };
-        let [begun, completed, finished] = [begun, completed, finished].map(u64::from_le_bytes);
-        Ok(Flushes { begun, completed, finished })
+        let finished = LastFlush { number, tally: Tally { rows: finished_rows, sum: finished_sum } };
+        Ok(Flushes { begun, completed, finished, live: Tally { rows, sum }, counted })
     }
 
-    fn record(&self, Flushes { begun, completed, finished }: Flushes) -> Result<(), Fault> {
-        self.database.run(|db| {
-            db.insert(FLUSHES, [begun, completed, finished].map(u64::to_le_bytes).concat()).map(drop)
-        })
+    fn record(&self, Flushes { begun, completed, finished, live, counted }: Flushes) -> Result<(), Fault> {
+        let LastFlush { number, tally } = finished;
+        let numbers = [begun, completed, counted, live.rows, live.sum, number, tally.rows, tally.sum];
+        self.database.run(|db| db.insert(FLUSHES, numbers.map(u64::to_le_bytes).concat()).map(drop))
     }
 }
 

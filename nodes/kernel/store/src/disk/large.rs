@@ -10,6 +10,7 @@
 //!   big-endian. Value: up to [`PART_BYTES`] of the value.
 
 use super::database::Database;
+use super::tally::checksum;
 use crate::fault::Fault;
 
 /// Longest part of a value, in bytes. 20 of them are below sled's limit.
@@ -29,27 +30,27 @@ pub(crate) struct Rows {
 pub(crate) enum Stored<'a> {
     Value(&'a [u8]),
     /// The value is in parts, and has this length in bytes.
-    Parts(usize, [u8; CHECKSUM_BYTES]),
+    Parts(usize, u32),
 }
 
 impl Rows {
-    /// Sets or removes a row. `repeated`: a crash may have interrupted the same change before. Returns whether the row existed.
+    /// Sets a row to a value with its checksum, or removes it. `repeated`: a crash may have interrupted the same change before.
     pub(crate) fn set(
         &self,
         database: &Database,
         key: &[u8],
-        value: Option<&[u8]>,
+        value: Option<(&[u8], u32)>,
         repeated: bool,
-    ) -> Result<bool, Fault> {
+    ) -> Result<(), Fault> {
         let mut parts = 0;
         let stored = match value {
-            Some(value) if key.len() + value.len() <= PART_BYTES => Some(encode(key, value, value, SMALL)),
-            Some(value) => {
+            Some((value, sum)) if key.len() + value.len() <= PART_BYTES => Some(encode(value, sum, SMALL)),
+            Some((value, sum)) => {
                 for part in value.chunks(PART_BYTES) {
                     database.change(&self.parts, &part_key(key, parts), Some(part))?;
                     parts += 1;
                 }
-                Some(encode(key, value, &(value.len() as u64).to_le_bytes(), LARGE))
+                Some(encode(&(value.len() as u64).to_le_bytes(), sum, LARGE))
             }
             None => None,
         };
@@ -61,7 +62,7 @@ impl Rows {
                 database.change(&self.parts, &part, None)?;
             }
         }
-        Ok(before.is_some())
+        Ok(())
     }
 
     /// Reads a value that is stored in parts. The caller ensures that the row is not changed meanwhile.
@@ -79,29 +80,27 @@ impl Rows {
 
 /// Decodes a row of the tree `rows`. `None` if it is damaged.
 pub(crate) fn decode<'a>(key: &[u8], stored: &'a [u8]) -> Option<Stored<'a>> {
-    let (kind, rest) = stored.split_last()?;
-    let (content, sum) = rest.split_last_chunk::<CHECKSUM_BYTES>()?;
-    match *kind {
-        SMALL => (checksum(key, content) == *sum).then_some(Stored::Value(content)),
-        LARGE => Some(Stored::Parts(u64::from_le_bytes(content.try_into().ok()?).try_into().ok()?, *sum)),
+    let (content, sum, kind) = split(stored)?;
+    match kind {
+        SMALL => (checksum(key, content) == sum).then_some(Stored::Value(content)),
+        LARGE => Some(Stored::Parts(u64::from_le_bytes(content.try_into().ok()?).try_into().ok()?, sum)),
         _ => None,
     }
 }
 
-/// Covers key and value, so that a value stored under another key is detected.
-pub(crate) fn checksum(key: &[u8], value: &[u8]) -> [u8; CHECKSUM_BYTES] {
-    let mut hasher = crc32fast::Hasher::new();
-    hasher.update(key);
-    hasher.update(value);
-    hasher.finalize().to_le_bytes()
+/// The checksum in a row of the tree `rows`, which is not verified. 0 if the row is too short to have one.
+pub(crate) fn stored_checksum(stored: &[u8]) -> u32 {
+    split(stored).map_or(0, |(_, sum, _)| sum)
 }
 
-fn encode(key: &[u8], value: &[u8], content: &[u8], kind: u8) -> Vec<u8> {
-    let mut stored = Vec::with_capacity(content.len() + CHECKSUM_BYTES + 1);
-    stored.extend_from_slice(content);
-    stored.extend_from_slice(&checksum(key, value));
-    stored.push(kind);
-    stored
+fn split(stored: &[u8]) -> Option<(&[u8], u32, u8)> {
+    let (kind, rest) = stored.split_last()?;
+    let (content, sum) = rest.split_last_chunk::<CHECKSUM_BYTES>()?;
+    Some((content, u32::from_le_bytes(*sum), *kind))
+}
+
+fn encode(content: &[u8], sum: u32, kind: u8) -> Vec<u8> {
+    [content, &sum.to_le_bytes(), &[kind]].concat()
 }
 
 fn part_key(key: &[u8], number: u32) -> Vec<u8> {

@@ -1,6 +1,6 @@
 //! A replica's state on disk. The changes since the last flush are in memory ([`overlay`]); [`flush`] writes them through the
 //! [`journal`] to the current [`generation`], whose live rows are in sled and whose finished rows are in fjall. [`replace`] makes
-//! another generation current.
+//! another generation current. [`tally`] detects the loss of rows.
 
 mod database;
 mod finished;
@@ -11,6 +11,7 @@ mod large;
 mod overlay;
 mod readers;
 mod replace;
+mod tally;
 #[cfg(test)]
 mod tests;
 
@@ -22,6 +23,7 @@ use self::flush::Writer;
 use self::generation::Generation;
 use self::overlay::Overlay;
 use self::readers::Readers;
+pub(crate) use self::tally::PinTally;
 use crate::batch::{Batch, Row, check_keys};
 use crate::fault::Fault;
 use crate::layers;
@@ -65,7 +67,7 @@ impl Disk {
     ///
     /// # Errors
     /// [`Fault::Io`] if the file system fails or another process has opened it; [`Fault::Corrupt`], with the path, if it
-    /// is damaged or lacks flushed data.
+    /// is damaged or lacks flushed data. It reads all live rows to find out.
     pub fn open_with(path: &Path, cache_bytes: u64, is_finished: IsFinished) -> Result<Self, Fault> {
         let (current, writer) = flush::open(path, cache_bytes, is_finished)?;
         Ok(Self {
@@ -210,6 +212,10 @@ impl State for Disk {
         self.vacuum_step(is_first_step)
     }
 
+    fn verify(&self, limit: usize) -> Result<bool, Fault> {
+        self.verify_step(limit)
+    }
+
     fn size(&self) -> u64 {
         self.with_current(|current| Ok(current.size())).unwrap_or_default()
     }
@@ -222,7 +228,7 @@ impl State for Disk {
     }
 
     fn pinned(&self, pin: &Pin, limit: usize) -> Result<Option<Vec<Row>>, Fault> {
-        pin.read(self, limit)
+        self.read_pinned(pin, limit)
     }
 
     fn stage(&self) -> Result<Box<dyn Staged>, Fault> {

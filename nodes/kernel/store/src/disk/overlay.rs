@@ -80,6 +80,13 @@ impl Overlay {
         Self { active, flushing: Arc::clone(&self.flushing), bytes: 0 }
     }
 
+    /// A copy of the changes from a key on.
+    pub(super) fn changes_from(&self, from: Bound<&[u8]>) -> Changes {
+        let layers = [&*self.flushing, &self.active].into_iter();
+        let changes = layers.flat_map(|changes| changes.range::<[u8], _>((from, Bound::Unbounded)));
+        changes.map(|(key, value)| (key.clone(), value.clone())).collect()
+    }
+
     /// The changes between two keys, in ascending order, or descending if `reverse`.
     pub(super) fn range(
         &self,

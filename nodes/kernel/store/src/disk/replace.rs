@@ -2,12 +2,13 @@
 //!
 //! An empty file `current-N` names the current generation, unless that is generation 0.
 
+use std::collections::BTreeMap;
 use std::ops::Bound::{Excluded, Unbounded};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Weak};
 
 use super::flush::Writer;
-use super::generation::Generation;
+use super::generation::{FILLING, Generation};
 use super::overlay::Overlay;
 use super::{Disk, lock};
 use crate::batch::Row;
@@ -46,7 +47,10 @@ impl Drop for Next {
 
 impl Staged for Next {
     fn add(&mut self, rows: Vec<Row>) -> Result<(), Fault> {
-        self.generation().apply(1, rows.iter().map(|(key, value)| (&**key, Some(&**value))), false)
+        // Of several rows with one key, the last applies.
+        let mut changes = BTreeMap::new();
+        changes.extend(rows.iter().map(|(key, value)| (&**key, Some(&**value))));
+        self.generation().apply(FILLING, changes.into_iter(), false)
     }
 }
 
@@ -60,9 +64,9 @@ pub(super) struct Vacuum {
 
 impl Vacuum {
     /// Applies a flush to the rows that are copied already. A fault ends the vacuum at its next step.
-    pub fn follow<'a>(&mut self, number: u64, changes: impl Iterator<Item = (&'a [u8], Option<&'a [u8]>)>) {
+    pub fn follow<'a>(&mut self, changes: impl Iterator<Item = (&'a [u8], Option<&'a [u8]>)>) {
         let copied = changes.take_while(|(key, _)| Some(*key) <= self.last.as_deref());
-        if let Err(fault) = self.next.generation().apply(number, copied, false) {
+        if let Err(fault) = self.next.generation().apply(FILLING, copied, false) {
             self.next.generation().database.poison(&fault);
         }
     }
@@ -112,12 +116,15 @@ impl Disk {
             }
         }
         let copies = rows.iter().map(|(key, value)| (key.as_slice(), value.as_deref()));
-        vacuum.next.generation().apply(writer.last, copies, false)?;
+        vacuum.next.generation().apply(FILLING, copies, false)?;
         if bytes >= STEP_BYTES {
             vacuum.last = rows.pop().map(|(key, _)| key);
             writer.vacuum = Some(vacuum);
             return Ok(true);
         }
+        // The copy has counted the rows that it got.
+        let copied = vacuum.next.generation().tally()?;
+        self.with_current(|current| current.compare(copied, current.tally()?))?;
         let old = self.switch(&mut writer, vacuum.next)?;
         Generation::remove(&self.path, old)?;
         writer.journal.remove_rows().map(|()| false)

@@ -6,7 +6,7 @@
 //! `tests/run all-power-cuts` runs 10,000 cuts in each test. The engines' threads make each record different, so a seed does not
 //! repeat a failure. A test therefore stops at the first record with one, and keeps that record and the files of its failed cuts.
 
-mod random;
+pub mod random;
 mod simulated_disk;
 mod trace;
 mod workload;

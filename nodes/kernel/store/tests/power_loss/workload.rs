@@ -219,8 +219,9 @@ impl Rows {
         }
     }
 
-    /// The difference between these rows and those of `disk`, if there is one.
+    /// The difference between these rows and those of `disk`, if there is one. Fails if those do not match their tally.
     pub fn difference(&self, disk: &Disk) -> Result<Option<String>, Fault> {
+        store::export(disk, Bound::Unbounded, &mut std::io::sink())?;
         let found = disk.scan(Bound::Unbounded, Bound::Unbounded, usize::MAX, false)?;
         let found: BTreeMap<Vec<u8>, Vec<u8>> = found.into_iter().collect();
         let mut differing =
