@@ -4,7 +4,7 @@
 //! step. So a failure or a crash leaves the old state as it was, and the next attempt starts from the first row.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Bound::{Excluded, Included, Unbounded};
+use std::ops::Bound::{Included, Unbounded};
 
 use protocol::codec;
 use store::{Fault, Row, State};
@@ -95,14 +95,15 @@ pub(super) fn layout_row(catalog: &Catalog) -> Option<Row> {
     (layout != Layout::default()).then(|| (LAYOUT.key(&0), codec::encode(&layout)))
 }
 
+/// Reads through a pin, which fails at its end if the state has lost rows. The new generation would hide that.
 fn each_chunk(state: &dyn State, visit: &mut dyn FnMut(Vec<Row>) -> Result<(), Halt>) -> Result<(), Halt> {
-    let mut last: Option<RowKey> = None;
-    loop {
-        let rows = state.scan(last.as_deref().map_or(Unbounded, Excluded), Unbounded, CHUNK_ROWS, false)?;
-        let Some((key, _)) = rows.last() else { return Ok(()) };
-        last = Some(key.clone());
-        visit(rows)?;
+    let pin = state.pin(Unbounded).ok_or_else(|| Fault::Io("this state does not support pins".to_owned()))?;
+    while let Some(rows) = state.pinned(&pin, CHUNK_ROWS)? {
+        if !rows.is_empty() {
+            visit(rows)?;
+        }
     }
+    Ok(())
 }
 
 /// Rewrites the rows of a state with an earlier layout.

@@ -54,6 +54,18 @@ impl BackgroundReader {
         }
     }
 
+    /// Checks that the store has not lost rows.
+    ///
+    /// # Errors
+    /// If it has, or cannot be read.
+    pub fn verify_store(&self) -> Result<(), Fault> {
+        while self.state.verify(CHUNK_ROWS)? {
+            self.count(CHUNK_ROWS);
+            self.pause()?;
+        }
+        Ok(())
+    }
+
     /// Counts rows that were read. A check whose count stays the same for long is given up.
     pub fn count(&self, rows: usize) {
         self.rows.fetch_add(rows as u64, Ordering::Relaxed);

@@ -177,6 +177,7 @@ fn check(
         true => Some(shortened(engine.violations_at(&state, clock)?)),
         false => None,
     };
+    state.verify_store().map_err(Halt::Store)?;
     let mut memory_violations = Vec::new();
     for part in 0.. {
         state.pause().map_err(Halt::Store)?;

@@ -9,7 +9,6 @@
 //! log stays closed, and an operator decides.
 
 use std::collections::{BTreeSet, HashMap};
-use std::ops::Bound;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Weak};
@@ -152,18 +151,12 @@ async fn verify(node: Weak<Node>) {
 
 /// Verifies the state of a replica. Returns whether it was read up to its end, or found to be damaged.
 async fn verify_state(node: &Weak<Node>, group: &str) -> bool {
-    let mut from = Bound::Unbounded;
-    while let Some(start) = pause(node, 1).await.then_some(from) {
+    while pause(node, 1).await {
         let state = node.upgrade().and_then(|node| node.with_handle(group, |handle| handle.state())?);
         let Some(state) = state else { return false };
-        let verified = spawn::blocking(move || {
-            state.scan(start.as_ref().map(Vec::as_slice), Bound::Unbounded, STATE_ROWS, false)
-        });
-        match verified.await {
-            Ok(Ok(mut rows)) if rows.len() == STATE_ROWS => {
-                from = Bound::Excluded(rows.swap_remove(STATE_ROWS - 1).0);
-            }
-            Ok(Ok(_)) => return true,
+        match spawn::blocking(move || state.verify(STATE_ROWS)).await {
+            Ok(Ok(true)) => {}
+            Ok(Ok(false)) => return true,
             Ok(Err(fault)) => {
                 if let Some(node) = node.upgrade() {
                     let advice = node.cluster.get().is_none().then_some("see `auberge cluster status`");

@@ -227,6 +227,10 @@ impl State for Handle {
         })
     }
 
+    fn verify(&self, limit: usize) -> Result<bool, Fault> {
+        self.with(|_, store| store.verify(limit))
+    }
+
     /// The true size differs between runs.
     fn size(&self) -> u64 {
         1 << 20
