@@ -1,6 +1,7 @@
 //! Fault tests: killed processes, full disks, damaged files, two servers on one directory, and backups.
 
 mod backup;
+mod bit_flips;
 mod copies;
 mod crash;
 mod damage;
