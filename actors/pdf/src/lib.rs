@@ -46,19 +46,10 @@ impl Service for Pdf {
 
     const TREES: &[&[group::Declaration]] = &[state::TREES];
 
-    fn version() -> u32 {
-        if is_next_version() { 2 } else { 1 }
-    }
-
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         match command {
             Command::PutTemplate(request) => apply::put(turn, request).map(Reply::from),
             Command::DeleteTemplate(request) => apply::delete(turn, &request).map(Reply::from),
-            #[cfg(debug_assertions)]
-            Command::PutTrimmedTemplate(contracts::pdf::PutTrimmedTemplate(mut request)) => {
-                request.source.truncate(request.source.trim_ascii_end().len());
-                apply::put(turn, request).map(Reply::from)
-            }
         }
     }
 
@@ -105,10 +96,4 @@ fn purpose(caller: &Principal, template: &str) -> Result<Purpose, Refusal> {
     } else {
         Err(Refusal::Reserved(template.to_owned()))
     }
-}
-
-/// Whether this process stands in for the next release, in upgrade tests: `pdf` then has one more command and another rule.
-/// Always false in release builds.
-fn is_next_version() -> bool {
-    cfg!(debug_assertions) && std::env::var_os("AUBERGE_NEXT_VERSION").is_some()
 }

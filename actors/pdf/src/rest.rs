@@ -150,17 +150,6 @@ impl Api {
         let source = template.0.source;
         self.call(&caller, CheckTemplate { name: name.0.clone(), source: source.clone() }).await?;
         let request = PutTemplate { name: name.0, source: source.clone(), expected_version };
-        // The next version, in tests of upgrades: uses its new command as soon as the group accepts it.
-        #[cfg(debug_assertions)]
-        if crate::is_next_version()
-            && let Ok(stored) = self.call(&caller, contracts::pdf::PutTrimmedTemplate(request.clone())).await
-        {
-            let template = stored.template;
-            return Ok(WithETag::new(
-                template.version,
-                with_source(template, source.trim_ascii_end().to_owned()),
-            ));
-        }
         let template = self.call(&caller, request).await?.template;
         Ok(WithETag::new(template.version, with_source(template, source)))
     }

@@ -141,7 +141,7 @@ pub fn api_error<R>(failure: Failure<R>, refused: impl FnOnce(R) -> Problem) -> 
                     "An internal failure. The request may still be processed: retry it with the same Idempotency-Key."
                 }
                 Why::Upgrading => {
-                    "The server is being upgraded and does not support this request yet. It was not processed. Retry it later."
+                    "The server is being upgraded. The request was not processed. Retry it later."
                 }
                 Why::TooMuchWork => return ApiError::too_much_work(unavailable.retry_after_secs),
                 Why::TooManyKeys => "Too many idempotency keys of this caller are stored at present.",

@@ -26,9 +26,8 @@ pub(crate) fn put(
     // No writes above this line, no refusals below it.
     // The same source is not a change: the version stays, so that a retry does not break the edits of others.
     let same = turn.get(&SOURCES, &name).is_some_and(|kept| kept == source);
-    // The next version, in tests of upgrades: each request is a change.
-    #[cfg(debug_assertions)]
-    let same = same && turn.version() < 2;
+    // For tests of upgrades, a debug build can have another rule: each request is a change.
+    let same = same && !(cfg!(debug_assertions) && std::env::var_os("AUBERGE_CHANGED_RULE").is_some());
     let kept = match before {
         Some(kept) if same => kept,
         Some(_) | None => {

@@ -175,17 +175,6 @@ pub struct StoredTemplate {
     pub created: bool,
 }
 
-/// [`PutTemplate`] of the next version, in tests of upgrades: without white space at the end of the source.
-#[cfg(debug_assertions)]
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = StoredTemplate,
-    route = Route::SINGLE,
-    access = Access::scopes(&[scope::TEMPLATES_MANAGE]).sensitive(),
-    since = 2,
-)]
-pub struct PutTrimmedTemplate(pub PutTemplate);
-
 /// Deletes a template. A built-in template that was overridden applies again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
@@ -270,8 +259,6 @@ protocol::contract! {
     pub enum Command {
         PutTemplate,
         DeleteTemplate,
-        #[cfg(debug_assertions)]
-        PutTrimmedTemplate,
     }
 
     /// Replies to commands, stored by position.

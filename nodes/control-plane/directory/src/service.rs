@@ -50,10 +50,6 @@ impl Service for Directory {
 
     const TREES: &[&[group::Declaration]] = &[state::TREES];
 
-    fn version() -> u32 {
-        2
-    }
-
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         let reply = match command {
             Command::InitCluster(request) => apply::init::init(turn, request).map(Reply::from),

@@ -414,7 +414,7 @@ fn a_node_takes_only_the_groups_that_its_program_can_run() {
     let bench = grown(2, &[("s", service(1, 1))]);
     let here = nodes_of(&bench, "s/0").remove(0);
     let there = name(if here == "n1" { "n2" } else { "n1" });
-    let old = Version::default();
+    let old = Version { engine: 1, service: 1 };
     let active = Version { service: 2, ..old };
     let measured = MeasuredGroup { group: name("s/0"), leader: here, bytes: 1, version: active };
     tell(&bench, RecordMeasurements { groups: vec![measured], ..RecordMeasurements::default() }).unwrap();
@@ -425,6 +425,7 @@ fn a_node_takes_only_the_groups_that_its_program_can_run() {
     };
     let refused = |rule| Err(Refusal::Rule { group: name("s/0"), node: there.clone(), rule });
     let service = || name("s");
+    up(&|profile| profile.versions = [(service(), old)].into());
     assert_eq!(
         act(&bench, relocation("s/0", None, &there, false)),
         refused(PlacementRule::OldProgram { service: service(), supported: old, active })

@@ -304,6 +304,17 @@ impl Replica {
         self.inner.id
     }
 
+    /// Waits until a sole voter has applied all that was proposed so far, so that its next start has nothing to replay. Waits without
+    /// a limit: use a timeout.
+    pub async fn drain(&self) {
+        // Raft handles this after the proposals that it has received.
+        let last = self.inner.raft.with_raft_state(|state| state.log_ids.last().map(|id| id.index)).await;
+        let last = last.ok().flatten().filter(|_| self.is_sole_voter() && self.is_leader());
+        while self.applied() < last && self.inner.shared.stop_reason().is_none() {
+            tokio::time::sleep(Duration::from_millis(2)).await;
+        }
+    }
+
     /// Stops the replica and flushes its state.
     ///
     /// # Errors

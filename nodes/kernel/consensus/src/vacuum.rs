@@ -21,6 +21,14 @@ impl Replica {
         let last = self.status().last_log;
         // Long enough for a backup to ship them, unless it fails.
         tokio::time::sleep(self.inner.keep_for / 3).await;
+        self.purge_through(last).await
+    }
+
+    /// Purges the entries up to `last`, whether or not a backup has shipped them.
+    ///
+    /// # Errors
+    /// As [`Replica::purge_whole_log`].
+    pub async fn purge_through(&self, last: Option<u64>) -> Result<(), Fault> {
         let begun = Instant::now();
         let trigger = self.inner.raft.trigger();
         loop {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::engine::Version;
 use crate::index::AnyIndex;
 use crate::migration::Migration;
 use crate::service::Service;
@@ -66,6 +67,8 @@ pub struct Catalog {
     /// By the prefix of their tree.
     indexes: BTreeMap<u8, Vec<&'static dyn AnyIndex>>,
     pub(crate) migrations: &'static [Migration],
+    /// The rules that read and write these trees.
+    pub version: Version,
 }
 
 /// The part of a catalog that a state records: the form in which its rows are.
@@ -83,7 +86,7 @@ impl Catalog {
     /// # Panics
     /// When two declarations have the same prefix, or the tree of an index is not declared.
     pub fn of<S: Service>() -> Self {
-        Self::new(S::TREES, S::MIGRATIONS)
+        Self { version: Version::supported::<S>(), ..Self::new(S::TREES, S::MIGRATIONS) }
     }
 
     /// As [`Catalog::of`], from its parts.
@@ -91,7 +94,12 @@ impl Catalog {
     /// # Panics
     /// As [`Catalog::of`].
     pub fn new(modules: &[&'static [Declaration]], migrations: &'static [Migration]) -> Self {
-        let mut catalog = Self { declarations: BTreeMap::new(), indexes: BTreeMap::new(), migrations };
+        let mut catalog = Self {
+            declarations: BTreeMap::new(),
+            indexes: BTreeMap::new(),
+            migrations,
+            version: Version::default(),
+        };
         for declaration in modules.iter().copied().flatten() {
             if let Some(other) = catalog.declarations.insert(declaration.prefix, declaration) {
                 panic!("`{}` and `{}` have the same prefix", other.name, declaration.name);

@@ -49,7 +49,7 @@ pub use index::{Counter, Index};
 pub use keyspace::{FIRST_PREFIX, Key, Keyspace, RowKey, Value};
 pub use migration::{Migration, Replacement};
 pub use ownership::Shard;
-pub use replica::{LastCheck, PoisonEntry, RaftRole, ReplicaStatus, StartMode};
+pub use replica::{BarrierStatus, LastCheck, PoisonEntry, RaftRole, Rehearsal, ReplicaStatus, StartMode};
 pub use scan::Scan;
 pub use service::{
     Answer, Command, Cost, Effects, IsFinal, NoEffects, Outcome, Query, Refusal, Reply, Service,

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::engine::Version;
+use crate::engine::{Digest, Upgrade, Version};
 
 /// The status of a group's replica on one node.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -53,9 +53,9 @@ pub struct ReplicaStatus {
     pub quarantined: Option<String>,
     /// Whether effects wait for an operator to release them, after a restore.
     pub effects_held: bool,
-    /// The version of the state machine that the group has activated, as far as this replica has applied.
+    /// The rules that the group has activated, as far as this replica has applied.
     pub version: Version,
-    /// The version that this replica's program supports.
+    /// The rules of this replica's program.
     pub supported: Version,
     /// How far the group's clock is ahead of this node's, in seconds; 0 while they agree.
     pub clock_ahead_secs: u64,
@@ -69,6 +69,33 @@ pub struct ReplicaStatus {
     pub poison: Option<PoisonEntry>,
     /// On the leader: the replicas that can be reached, but have not advanced for a while although they lack entries.
     pub stalled: BTreeSet<u64>,
+    /// The digest of the turns that were run here.
+    pub digest: Digest,
+    /// The latest digest that this replica has shared with a majority of the voters.
+    pub confirmed: Digest,
+    /// Set while the replica is behind a barrier, once that is on its disk.
+    pub barrier: Option<BarrierStatus>,
+}
+
+/// The status of a replica behind a barrier.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct BarrierStatus {
+    pub upgrade: Upgrade,
+    pub rehearsal: Rehearsal,
+}
+
+/// How far a replica has [rehearsed](crate::engine::EngineCore::rehearse) its migration.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub enum Rehearsal {
+    /// Its node does not run the rules of the upgrade yet.
+    #[default]
+    NotBegun,
+    /// With the percentage of its rows.
+    Running(u64),
+    /// With the digest of the result.
+    Passed(u128),
+    /// With the reason.
+    Failed(String),
 }
 
 /// A log entry with a turn that panics.

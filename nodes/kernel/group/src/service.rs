@@ -38,12 +38,9 @@ pub trait Service: Send + Sync + Sized + 'static {
     /// A change that a turn reports to the replica's memory (an index, a cache) once the turn is committed, or to [`Service::summarise`].
     type Note: Send + 'static;
 
-    /// The newest version of the state machine in this program. Raise it with each change after which the same commands would
-    /// lead to another state or reply, and with each new command or query; the old behaviour stays in place for groups that
-    /// have not activated the version yet ([`Turn::version`]).
-    fn version() -> u32 {
-        1
-    }
+    /// The number of the service's rules. A group's entries are run only by the rules with which they were proposed, so rules have no
+    /// branches for earlier releases. Each release raises it, unless the service's messages, rows and turns are all unchanged.
+    const RULES: u32 = 1;
 
     /// Whether turns need local time: [`Turn::time_zone`].
     const TIME_ZONES: bool = false;

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use store::State;
 
 use crate::catalog::Catalog;
-use crate::engine::{SERVICES, TIME_ZONES, TimeZoneCache, VACUUM};
+use crate::engine::{TIME_ZONES, TimeZoneCache, VACUUM};
 use crate::keyspace::{Key, Keyspace, Value};
 use crate::service::Service;
 use crate::source::RowsRead;
@@ -95,8 +95,6 @@ pub(crate) struct TurnContext<'a> {
     pub caller: Principal,
     pub now: Timestamp,
     pub entropy: u128,
-    /// The service's active version.
-    pub version: u32,
     pub generation: u32,
     pub time_zones: Option<&'a TimeZoneCache>,
     pub rows_read: Option<&'a RowsRead>,
@@ -135,28 +133,10 @@ impl<'a, S: Service> Turn<'a, S> {
         self.context.now
     }
 
-    /// The version of the service that the group has activated. A rule that changes is chosen by it, because replicas run
-    /// different programs during an upgrade: `if turn.version() >= 3 { … } else { … }`.
-    pub fn version(&self) -> u32 {
-        self.context.version
-    }
-
     /// 0 at first. It grows when the state is restored, recovered or copied, or takes over: turns that this state lacks may then have
     /// issued the next values of its counters. Two states with a common past can have the same generation.
     pub fn generation(&self) -> u32 {
         self.context.generation
-    }
-
-    /// Whether all groups of the receiving service accept `request`, as far as this group knows. An event that they do not accept yet
-    /// waits in the outbox, with all later ones of its key.
-    pub fn accepts<M: Variant>(&self, request: &M) -> bool {
-        let service = <M::Contract as Contract>::SERVICE;
-        let active = if service == <S::Contract as Contract>::SERVICE {
-            self.version()
-        } else {
-            self.get(&SERVICES, &service.to_owned()).unwrap_or(1)
-        };
-        active >= request.since()
     }
 
     /// The time zone of this IANA name, by the rules that the group stores. `None` if there is no such time zone. Only for

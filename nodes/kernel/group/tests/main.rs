@@ -10,5 +10,6 @@ mod long_poll;
 mod migrations;
 mod ownership;
 mod replies;
+mod rules;
 mod scans;
 mod world;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Bound::Unbounded;
 use std::sync::Arc;
 
-use group::engine::{Contents, Division, Engine, Halt, migrate};
+use group::engine::{Contents, Division, Engine, Halt, upgrade};
 use group::testing::{Adder, AdderQuery, Bench, Zero};
 use group::{
     Catalog, Counter, Declaration, Distribution, Index, Migration, Service, Shard, Tree, Turn, View,
@@ -144,7 +144,7 @@ fn contents(state: &dyn State) -> Vec<Row> {
 }
 
 fn migrate_to<S: Service>(state: &dyn State) -> Result<Vec<String>, Halt> {
-    migrate(&Catalog::of::<S>(), state, &mut |_| {})
+    upgrade(&Catalog::of::<S>(), state, &mut |_| {})
 }
 
 fn open<S: Service>(release: S, state: Arc<dyn State>) -> Result<Engine<S>, Halt> {
@@ -163,7 +163,7 @@ fn a_migrated_state_equals_one_that_the_new_release_wrote() {
         |state: &Memory| rows(state).into_iter().filter(|(key, _)| key[0] < 16).collect::<Vec<_>>();
     let before = of_kernel(&state);
     let mut progress = Vec::new();
-    let steps = migrate(&Catalog::of::<second::Release>(), &*state, &mut |percent| progress.push(percent));
+    let steps = upgrade(&Catalog::of::<second::Release>(), &*state, &mut |percent| progress.push(percent));
     assert_eq!(
         steps.unwrap(),
         [
@@ -225,15 +225,6 @@ fn opening_changes_neither_an_older_nor_a_newer_state() {
     assert_eq!([rows(&*older), rows(&*newer)], before);
 }
 
-#[test]
-fn a_snapshot_of_an_earlier_release_is_migrated() {
-    let snapshot = rows(&*state_of(first::Release, 0..GUESTS));
-    let state = Arc::new(Memory::new());
-    let engine = open(second::Release, state.clone()).unwrap();
-    engine.replace(&mut || state.replace(&mut snapshot.iter().cloned().map(Ok))).unwrap();
-    assert_eq!(contents(&*state), contents(&*expected()));
-}
-
 /// Copies the store's files while the migration runs, as a crash would leave them.
 #[test]
 fn after_a_crash_the_migration_starts_again() {
@@ -250,7 +241,7 @@ fn after_a_crash_the_migration_starts_again() {
             copy(&folder.path().join("running"), &folder.path().join("crashed"));
         }
     };
-    migrate(&Catalog::of::<second::Release>(), &disk, &mut crash).unwrap();
+    upgrade(&Catalog::of::<second::Release>(), &disk, &mut crash).unwrap();
     drop(disk);
     assert_eq!(contents(&open_disk("running")), contents(&*expected()));
 

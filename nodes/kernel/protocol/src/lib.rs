@@ -73,12 +73,4 @@ pub trait Contract: Send + Sync + 'static {
     fn query_name(_query: &Self::Query) -> &'static str {
         "query"
     }
-    /// The version of the service from which on a command is accepted: [`Request::since`].
-    fn command_since(_command: &Self::Command) -> u32 {
-        1
-    }
-    /// The version of the service from which on a query is answered.
-    fn query_since(_query: &Self::Query) -> u32 {
-        1
-    }
 }

@@ -8,19 +8,12 @@ use crate::{Access, Contract, Message, ReadConsistency, Route};
 
 /// A command or a query of one service.
 ///
-/// Derive it: `#[request(reply = Reservation, route = Route::Slot(self.hotel.slot()), access = STAFF)]`. The optional keys are
-/// `consistency` and `since`. `public` in place of `access` is a query that anyone may send, and that a nearby replica may answer.
+/// Derive it: `#[request(reply = Reservation, route = Route::Slot(self.hotel.slot()), access = STAFF)]`. The key
+/// `consistency` is optional. `public` in place of `access` is a query that anyone may send, and that a nearby replica may answer.
 /// Then append the struct to a list of [`contract!`](crate::contract), and handle it in the service.
 pub trait Request: Message {
     /// The service's reply on success.
     type Reply: Send + 'static;
-
-    /// The version of the service's state machine that introduced the request. A group accepts it as soon as all its
-    /// replicas run a program that supports this version; until then the caller gets an answer that says so. A request that has
-    /// gained a field needs the newer version only if it uses the field: `since = if self.note.is_some() { 2 } else { 1 }`.
-    fn since(&self) -> u32 {
-        1
-    }
 
     /// The shard, or for queries the shards, that it is for.
     fn route(&self) -> Route;
@@ -145,12 +138,6 @@ macro_rules! contract {
             fn query_name(query: &$Query) -> &'static str {
                 match *query { $($(#[$q_meta])* $Query::$QueryName(_) => stringify!($QueryName),)* }
             }
-            fn command_since(command: &$Command) -> u32 {
-                match *command { $($(#[$c_meta])* $Command::$CommandName(ref request) => $crate::Request::since(request),)* }
-            }
-            fn query_since(query: &$Query) -> u32 {
-                match *query { $($(#[$q_meta])* $Query::$QueryName(ref request) => $crate::Request::since(request),)* }
-            }
         }
 
         $(
@@ -247,7 +234,6 @@ mod tests {
         route = Route::AllShards,
         access = Access::ANYONE,
         consistency = ReadConsistency::BoundedStaleness,
-        since = 2,
     )]
     struct GetTotal;
 
@@ -285,7 +271,6 @@ mod tests {
         assert_eq!(Adder::command_access(&add), Access::scopes(&["adder:write"]));
         assert_eq!((Adder::route_query(&get), Adder::query_access(&get)), (Route::AllShards, Access::ANYONE));
         assert_eq!(Adder::query_consistency(&get), ReadConsistency::BoundedStaleness);
-        assert_eq!((Adder::command_since(&add), Adder::query_since(&get)), (1, 2));
     }
 
     #[test]

@@ -55,9 +55,9 @@ pub use checks::{
 };
 pub use clock_report::{clock_problem, duration, group_clock_problem};
 pub use cluster::view::{ClusterView, GroupLocation, NodeInfo, NodeStatus, ObservedNode, unconnected};
-pub use cluster_snapshot::{ClusterSnapshot, Cut, LogPart, SnapshotError};
+pub use cluster_snapshot::{ClusterSnapshot, Cut, LogPart, SnapshotError, Written};
 pub use consensus::LogPosition;
-pub use group::{RaftRole, ReplicaStatus, StartMode};
+pub use group::{BarrierStatus, RaftRole, Rehearsal, ReplicaStatus, StartMode};
 pub use health::{BackupReport, FailingChecks, HealthCheck, RESTORE_ADVICE};
 pub use limits::Limits;
 pub use node::{

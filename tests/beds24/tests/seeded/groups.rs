@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use channels::{ChannelEffects, Channels};
 use futures::future::BoxFuture;
-use group::engine::{Applied, CommandHead, Engine, Entry, EntryResult, LogEntry, ReportHead, Stamp, Version};
+use group::engine::{Applied, CommandHead, Engine, Entry, EntryResult, LogEntry, RELEASE, ReportHead, Stamp};
 use group::testing::TestServices;
 use group::{
     Answer, Attempt, Call, Client, Command, EffectContext, Effects, EncodedCommand, Failure, GroupHandle,
@@ -47,7 +47,8 @@ impl<S: Service> Group<S> {
         let engine = Engine::open(service, Arc::new(store::Memory::new()), Box::new(|_| {})).unwrap();
         let leader = Mutex::new(Leader { term: 0, elected_at: Instant::now(), effects: BTreeMap::new() });
         let group = Self { engine, seed: Arc::clone(seed), leader, changes: watch::Sender::new(()) };
-        group.apply(&Entry::Activate { version: Version::supported::<S>(), services: Vec::new() });
+        let version = group.engine.supported();
+        group.apply(&Entry::Activate { version, release: RELEASE.to_owned(), rows: None });
         if let Some(Entry::TimeZones { release, mut changed }) = group.engine.newer_time_zones().unwrap() {
             changed.retain(|(name, _)| name.eq_ignore_ascii_case("Europe/Lisbon"));
             group.apply(&Entry::TimeZones { release, changed });

@@ -136,11 +136,11 @@ pub struct RecordClockReset {
     pub secs: u64,
 }
 
-/// An operator's action on a node's process or on a backup. The directory has no part in it, and only records it.
+/// An operator's action on a node's process, a backup or an upgrade. The directory has no part in it, and only records it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = repair(), since = 2)]
+#[request(reply = (), route = Route::SINGLE, access = repair())]
 pub struct RecordOperation {
-    /// The node or the backup.
+    /// The node, the backup or the release.
     pub subject: String,
     pub operation: Operation,
 }

@@ -118,6 +118,9 @@ pub enum Operation {
     EntrySkipped {
         index: u64,
     },
+    /// Barriers were set for the upgrade to a release.
+    UpgradeBegun,
+    UpgradeCalledOff,
 }
 
 impl AuditAction {
@@ -151,6 +154,7 @@ impl AuditAction {
             Self::Operation(Operation::BackupDownloaded) => "download",
             Self::Operation(Operation::BackupDeleted) => "delete",
             Self::Operation(Operation::EntrySkipped { .. }) => "skip",
+            Self::Operation(Operation::UpgradeBegun | Operation::UpgradeCalledOff) => "upgrade",
         }
     }
 }
@@ -202,6 +206,8 @@ impl fmt::Display for AuditAction {
                 Operation::BackupCreated | Operation::BackupDownloaded | Operation::BackupDeleted,
             ) => Ok(()),
             Self::Operation(Operation::EntrySkipped { index }) => write!(f, "entry {index} of its log"),
+            Self::Operation(Operation::UpgradeBegun) => f.write_str("begun"),
+            Self::Operation(Operation::UpgradeCalledOff) => f.write_str("called off"),
             Self::ResetClock { secs } => write!(f, "its clock was {secs} s ahead"),
             Self::Recover { node } => {
                 write!(f, "from the replica on {node}; the other replicas were discarded")

@@ -81,8 +81,8 @@ pub enum Why {
     /// Within the kernel, which then waits: too many calls to another node are in progress.
     #[error("too many calls in progress")]
     Busy,
-    /// An upgrade is in progress: the request is accepted once all replicas of the group run a program that knows it.
-    #[error("an upgrade is in progress: not all nodes support this request yet")]
+    /// An upgrade is in progress: the group is behind a barrier, or its program does not know the request yet. Nothing was applied.
+    #[error("an upgrade is in progress")]
     Upgrading,
     /// The time is not certain: an operator has to confirm the clock of the leader's machine. Nothing was applied.
     #[error("the machine's clock is not confirmed")]

@@ -101,6 +101,7 @@ impl<S: Service> AnyEngine for Engine<S> {
                     EntryResult::Delivered(results) => Box::new(KernelResult::Delivered(results)),
                     EntryResult::More(more) => Box::new(KernelResult::More(more)),
                     EntryResult::Done => Box::new(KernelResult::Done),
+                    EntryResult::Paused => Box::new(KernelResult::Paused),
                 })
             })
             .collect())

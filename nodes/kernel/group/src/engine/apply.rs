@@ -32,14 +32,18 @@ impl<S: Service> Engine<S> {
     /// # Errors
     /// When the store fails or a turn panics; nothing of the batch is committed then.
     pub fn apply(&self, entries: &[LogEntry<'_>], marks: Vec<Row>) -> Result<Vec<Option<Applied<S>>>, Halt> {
+        if self.is_dormant() {
+            self.wake(entries, &|view| self.service().opened(view))?;
+        }
         let mut meta = lock(&self.meta);
-        let mut batch = self.begin_batch(*meta);
+        let mut batch = self.begin_batch(*meta, entries);
         let mut notes = Vec::new();
         let mut results = Vec::with_capacity(entries.len());
         // The payloads of one index are never divided between batches, so every replica gets the same summaries.
         for payloads in entries.chunk_by(|one, next| one.index == next.index) {
             let earlier_notes = notes.len();
             for entry in payloads {
+                batch.index = entry.index;
                 batch.turns = Turns::of(entry, self.skipped());
                 let mut applied = guarded(entry.index, || self.apply_one(&mut batch, &mut notes, entry));
                 if let Err(Halt::Poison { turn, .. }) = &mut applied {
@@ -73,6 +77,9 @@ impl<S: Service> Engine<S> {
         let codecs = S::Contract::codecs();
         // The command of an entry comes last.
         let (decoded, command): (Entry<()>, _) = codec::decode_head(entry.payload).map_err(unsupported)?;
+        if batch.meta.is_paused && !decoded.passes_barrier() {
+            return Ok(entry.awaited.then_some(EntryResult::Paused));
+        }
         let command = || codecs.command.decode_tail(command).map_err(unsupported);
         let result = match decoded {
             Entry::Command(head, ()) => {
@@ -125,9 +132,12 @@ impl<S: Service> Engine<S> {
                 batch.meta.skip_rows();
                 EntryResult::Done
             }
-            Entry::Activate { version, services } => {
-                self.check_supported(version)?;
-                batch.activate(state, version, services);
+            Entry::Barrier(upgrade) => {
+                self.set_barrier(batch, &upgrade);
+                EntryResult::Done
+            }
+            Entry::Activate { version, release, rows } => {
+                self.activate(batch, (version, release), rows.is_some())?;
                 EntryResult::Done
             }
             Entry::TimeZones { release, changed } => {
@@ -276,13 +286,11 @@ impl EngineCore {
         now: Timestamp,
         entropy: u128,
     ) -> TurnContext<'_> {
-        let version = batch.meta.version.service;
         let generation = batch.meta.generation;
         TurnContext {
             caller,
             now,
             entropy,
-            version,
             generation,
             time_zones: Some(&self.time_zones),
             rows_read: Some(&self.rows_read),

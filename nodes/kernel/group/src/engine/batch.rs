@@ -3,12 +3,9 @@
 use protocol::{Principal, Timestamp, codec};
 use store::State;
 
-use super::Committed;
-use super::rows::{
-    BUCKETS, Meta, OPEN_BUCKET, OUTBOX, PARKED, ParkReason, REPLIES, SERVICES, StoredParked, TIMERS,
-};
+use super::rows::{BUCKETS, Meta, OPEN_BUCKET, OUTBOX, PARKED, ParkReason, REPLIES, StoredParked, TIMERS};
 use super::skip::Turns;
-use super::version::Version;
+use super::{Committed, Digest};
 use crate::service::Service;
 use crate::turn::{Outgoing, Turn, TurnContext, TurnOutput};
 use crate::turn_rows::{Overlay, TurnRows};
@@ -24,6 +21,10 @@ pub(super) struct PendingBatch {
     /// The id of the awaited command that is being applied.
     pub cause: Option<u128>,
     pub turns: Turns,
+    /// The index of the entry that is being applied.
+    pub index: u64,
+    /// The digest after each turn, with the index of its entry.
+    pub digests: Vec<(Digest, u64)>,
 }
 
 impl PendingBatch {
@@ -34,6 +35,8 @@ impl PendingBatch {
             committed: Committed::default(),
             cause: None,
             turns: Turns::default(),
+            index: 0,
+            digests: Vec::new(),
         }
     }
 
@@ -51,6 +54,8 @@ impl PendingBatch {
     /// Adds a turn's writes and outputs.
     pub fn add(&mut self, now: Timestamp, writes: Overlay, output: TurnOutput) {
         self.meta.clock = now;
+        self.meta.digest = self.meta.digest.with(&writes, &output);
+        self.digests.push((self.meta.digest, self.index));
         self.overlay.extend(writes);
         if let Some(id) = self.cause {
             let effects =
@@ -163,18 +168,6 @@ impl PendingBatch {
         old.len() == limit
     }
 
-    /// Activates `version`, and records the versions of other services. Versions are never lowered.
-    pub fn activate(&mut self, state: &dyn State, version: Version, services: Vec<(String, u32)>) {
-        self.meta.version = self.meta.version.latest(version);
-        for (service, version) in services {
-            let key = SERVICES.key(&service);
-            let known = self.bytes(state, &key).map_or(1, |bytes| SERVICES.read_value(&bytes));
-            if version > known {
-                self.overlay.insert(key, Some(codec::encode(&version)));
-            }
-        }
-    }
-
     /// Reads the state including what earlier entries of the batch have written.
     pub fn reader<'a>(&'a self, state: &'a dyn State) -> TurnRows<'a> {
         TurnRows::new(state, &self.overlay, None, None)
@@ -186,7 +179,6 @@ impl PendingBatch {
             caller: Principal::default(),
             now: self.meta.clock,
             entropy: 0,
-            version: self.meta.version.service,
             generation: self.meta.generation,
             time_zones: None,
             rows_read: None,

@@ -1,7 +1,7 @@
 //! The part of an engine that runs no code of its service. It is compiled once, whereas [`Engine`](super::Engine) is compiled for each
 //! service.
 
-use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock};
 
 use parking_lot::RwLockReadGuard;
@@ -12,9 +12,12 @@ use tokio::sync::watch;
 use super::batch::PendingBatch;
 use super::changes::{self, AwaitedRows};
 use super::commit_lock::CommitLock;
+use super::digest::RecentDigests;
 use super::migrate::{Migrator, Status, layout_row, status};
-use super::rows::{BUCKETS, EFFECTS_HELD, META, OUTBOX, PARKED, ParkReason, TIME_ZONE_RELEASE, TIMERS};
-use super::{Halt, Listener, Meta, Parked, TimeZoneCache, Version, guarded, lock};
+use super::rows::{
+    BUCKETS, EFFECTS_HELD, LAYOUT, META, OUTBOX, PARKED, ParkReason, TIME_ZONE_RELEASE, TIMERS,
+};
+use super::{ActiveRules, Halt, Listener, LogEntry, Meta, OtherRules, Parked, TimeZoneCache, guarded, lock};
 use crate::catalog::Catalog;
 use crate::ownership::Shard;
 use crate::source::RowsRead;
@@ -27,7 +30,6 @@ const READ_BYTES_MAX: usize = 64 << 20;
 /// The constants of a service.
 pub(super) struct ServiceFacts {
     pub name: &'static str,
-    pub supported: Version,
     pub catalog: Catalog,
     /// See [`Service::TIME_ZONES`](crate::Service::TIME_ZONES).
     pub has_time_zones: bool,
@@ -46,8 +48,9 @@ pub struct EngineCore {
     pub(super) meta: Mutex<Meta>,
     /// The clock of `meta` (milliseconds) for readers, which do not wait for the batch in progress.
     pub(super) clock: AtomicI64,
-    /// The version of `meta` for readers: see [`EngineCore::version`].
-    pub(super) version: AtomicU64,
+    /// The rules of `meta` for readers.
+    pub(super) rules: watch::Sender<ActiveRules>,
+    pub(super) digests: Mutex<RecentDigests>,
     /// For turns.
     pub(super) time_zones: TimeZoneCache,
     /// The number of batches applied.
@@ -74,7 +77,8 @@ impl EngineCore {
             replacing: AtomicBool::new(false),
             meta: Mutex::new(Meta::default()),
             clock: AtomicI64::default(),
-            version: AtomicU64::default(),
+            rules: watch::Sender::default(),
+            digests: Mutex::default(),
             time_zones: TimeZoneCache::default(),
             batches: watch::Sender::new(0),
             awaited_rows: AwaitedRows::default(),
@@ -106,6 +110,21 @@ impl EngineCore {
     }
 
     fn read_again(&self, opened: &dyn Fn(&View<'_>)) -> Result<(), Halt> {
+        let meta = Meta::of(&*self.state)?;
+        match OtherRules::of(&self.facts.catalog, &*self.state)? {
+            None => self.open_service(&meta, opened)?,
+            Some(other) if other.is_earlier() && meta.is_paused => {
+                self.is_new.store(false, Ordering::Release)
+            }
+            Some(other) => return Err(Halt::OtherRules(other)),
+        }
+        self.clock.store(meta.clock.millis(), Ordering::Release);
+        *lock(&self.digests) = RecentDigests::starting_at(meta.digest);
+        *lock(&self.meta) = meta;
+        Ok(self.publish_rules(&meta)?)
+    }
+
+    fn open_service(&self, meta: &Meta, opened: &dyn Fn(&View<'_>)) -> Result<(), Halt> {
         let status = status(&self.facts.catalog, &*self.state)?;
         if let Status::Outdated(stored) = &status {
             // Fails if the layout is that of a later release.
@@ -113,25 +132,18 @@ impl EngineCore {
             return Err(Halt::Outdated);
         }
         self.is_new.store(matches!(status, Status::New), Ordering::Release);
-        let meta = guarded(0, || {
-            let view = View::new(&*self.state, Timestamp::default());
-            let meta = view.get(&META, &0).unwrap_or_default();
-            self.check_supported(meta.version)?;
+        guarded(0, || {
+            let view = View::new(&*self.state, meta.clock);
             self.time_zones.reset(view.has(&TIME_ZONE_RELEASE, &0));
-            opened(&View::new(&*self.state, meta.clock));
-            Ok::<_, Halt>(meta)
-        })??;
-        self.clock.store(meta.clock.millis(), Ordering::Release);
-        self.set_version(meta.version);
-        *lock(&self.meta) = meta;
-        Ok(())
+            opened(&view);
+        })
     }
 
     /// The first batch of a new state records its layout. That comes before the batch's entries, so that the state after an entry
     /// does not depend on where a replica's batches end.
-    pub(super) fn begin_batch(&self, meta: Meta) -> PendingBatch {
+    pub(super) fn begin_batch(&self, meta: Meta, entries: &[LogEntry<'_>]) -> PendingBatch {
         let mut batch = PendingBatch::new(meta);
-        if self.is_new.load(Ordering::Acquire) {
+        if !entries.is_empty() && self.is_new.load(Ordering::Acquire) {
             batch.overlay.extend(layout_row(&self.facts.catalog).map(|(key, value)| (key, Some(value))));
         }
         batch
@@ -145,19 +157,23 @@ impl EngineCore {
         marks: Vec<Row>,
         notify: &mut dyn FnMut(),
     ) -> Result<(), Halt> {
-        let PendingBatch { mut overlay, meta: changed, committed, .. } = batch;
+        let PendingBatch { mut overlay, meta: changed, committed, digests, .. } = batch;
         if changed != *meta {
             overlay.insert(META.key(&0), Some(codec::encode(&changed)));
         }
+        let has_layout = self.is_new.load(Ordering::Acquire) && overlay.contains_key(&LAYOUT.key(&0));
         let rows = marks.into_iter().map(|(key, value)| (key, Some(value))).chain(overlay).collect();
         let batch = Batch { rows };
         let waiting = self.awaited_rows.changed_by(&batch);
         let commits = self.commits.write();
         self.state.commit(batch)?;
-        self.is_new.store(false, Ordering::Release);
+        self.is_new.fetch_and(!has_layout, Ordering::AcqRel);
         guarded(0, notify)?;
         self.clock.store(changed.clock.millis(), Ordering::Release);
-        self.set_version(changed.version);
+        if changed.is_paused || meta.is_paused || changed.version != meta.version {
+            self.publish_rules(&changed)?;
+        }
+        lock(&self.digests).extend(digests);
         drop(commits);
         changes::wake(&waiting);
         *meta = changed;

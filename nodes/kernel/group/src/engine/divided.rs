@@ -17,10 +17,10 @@ use super::Halt;
 use super::inbox::Seen;
 use super::migrate::{Indexer, Migrator, layout_row};
 use super::rows::{
-    BUCKETS, EFFECTS_HELD, INBOX, LAST_CHECK, LAYOUT, META, Meta, OPEN_BUCKET, OUTBOX, PARKED,
-    RECENT_REPLIES, REPLIES, SERVICES, TIME_ZONE_RELEASE, TIME_ZONES, TIMERS, VACUUM,
+    BARRIER, BUCKETS, EFFECTS_HELD, INBOX, LAST_CHECK, LAYOUT, META, Meta, OPEN_BUCKET, OUTBOX, PARKED,
+    RECENT_REPLIES, RELEASE_OF_RULES, REPLIES, TIME_ZONE_RELEASE, TIME_ZONES, TIMERS, VACUUM,
 };
-use super::version::Version;
+use super::rules::{OtherRules, RELEASE, Version};
 use crate::catalog::Layout;
 use crate::distribution::Distribution;
 use crate::keyspace::FIRST_PREFIX;
@@ -106,6 +106,8 @@ pub struct Division<'a> {
     parked: BTreeMap<u64, u64>,
     /// The layout of that group. Like all rows of the kernel, it is read before those of the service.
     layout: Layout,
+    /// Its rules.
+    version: Version,
     /// For that layout, from the service's first row on.
     migrator: Option<Migrator>,
 }
@@ -114,7 +116,6 @@ pub struct Division<'a> {
 #[derive(Clone)]
 struct Last {
     clock: Timestamp,
-    version: Version,
     generation: u32,
     /// Rows that are combined from those of several shards.
     combined: BTreeMap<Vec<u8>, Vec<u8>>,
@@ -131,7 +132,6 @@ impl<'a> Division<'a> {
         }
         let last = Last {
             clock: Timestamp::default(),
-            version: Version::default(),
             generation: 0,
             combined: BTreeMap::new(),
             indexer: Indexer::new(distribution.catalog.layout().indexes.into_keys()),
@@ -146,6 +146,7 @@ impl<'a> Division<'a> {
             last_row: 0,
             parked: BTreeMap::new(),
             layout: Layout::default(),
+            version: Version::default(),
             migrator: None,
         }
     }
@@ -174,10 +175,10 @@ impl<'a> Division<'a> {
         }
         if is_of(&key, &META) {
             let meta: Meta = META.decode_value(&value)?;
+            self.version = meta.version;
             for heir in heirs {
                 let last = &mut self.last[usize::from(heir)];
                 last.clock = last.clock.max(meta.clock);
-                last.version = last.version.latest(meta.version);
                 last.generation = last.generation.max(meta.generation);
             }
         } else if is_of(&key, &REPLIES) || is_of(&key, &RECENT_REPLIES) {
@@ -216,12 +217,11 @@ impl<'a> Division<'a> {
             let (at, _) = TIMERS.decode_key(&key)?;
             let slot = self.distribution.timer(&TIMERS.decode_value(&value)?)?;
             put(slot.shard(self.shards), (TIMERS.key(&(at, self.next_row())), value))?;
-        } else if is_of(&key, &SERVICES) {
-            let version: u32 = SERVICES.decode_value(&value)?;
-            for heir in heirs {
-                let known = self.last[usize::from(heir)].combined.entry(key.clone());
-                let known = known.or_insert_with(|| value.clone());
-                *known = codec::encode(&version.max(SERVICES.decode_value(known)?));
+        } else if is_of(&key, &RELEASE_OF_RULES) {
+            let release = RELEASE_OF_RULES.decode_value(&value)?;
+            let other = OtherRules { release, version: self.version, own: self.distribution.catalog.version };
+            if !other.is_earlier() {
+                return Err(as_fault(Halt::OtherRules(other)));
             }
         } else if !is_dropped(&key) {
             return Err(Fault::Corrupt(format!("a newer program wrote rows of the kind {prefix}")));
@@ -277,10 +277,15 @@ impl<'a> Division<'a> {
     /// When a row is damaged.
     pub fn complete(&self, shard: u16) -> Result<Vec<Row>, Fault> {
         let catalog = &self.distribution.catalog;
-        let Last { clock, version, generation, combined, mut indexer } =
-            self.last[usize::from(shard)].clone();
-        let meta = Meta { clock, next_row: self.last_row, version, generation: generation + 1 };
-        let mut rows = vec![(META.key(&0), codec::encode(&meta)), (EFFECTS_HELD.key(&0), codec::encode(&()))];
+        let Last { clock, generation, combined, mut indexer } = self.last[usize::from(shard)].clone();
+        let version = catalog.version;
+        let meta =
+            Meta { clock, next_row: self.last_row, version, generation: generation + 1, ..Meta::default() };
+        let mut rows = vec![
+            (RELEASE_OF_RULES.key(&0), codec::encode(&RELEASE)),
+            (META.key(&0), codec::encode(&meta)),
+            (EFFECTS_HELD.key(&0), codec::encode(&())),
+        ];
         for row in combined {
             rows.extend(indexer.entries(catalog, &row)?);
             rows.push(row);
@@ -352,6 +357,7 @@ fn is_dropped(key: &[u8]) -> bool {
         || is_of(key, &OPEN_BUCKET)
         || is_of(key, &RECENT_REPLIES)
         || is_of(key, &EFFECTS_HELD)
+        || is_of(key, &BARRIER)
         || is_of(key, &LAST_CHECK)
         || is_of(key, &TIME_ZONES)
         || is_of(key, &TIME_ZONE_RELEASE)

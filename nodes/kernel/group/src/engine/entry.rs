@@ -3,7 +3,7 @@
 use protocol::{Principal, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
-use super::version::Version;
+use super::rules::{Upgrade, Version};
 use crate::client::{Failure, Unavailable, Why};
 use crate::replica::LastCheck;
 use crate::store_limit::StoreLimit;
@@ -73,8 +73,9 @@ pub enum Entry<C> {
     /// Row numbers continue beyond all that were given before. The first entry of a group that was recovered from a replica
     /// which may lack entries: receivers have seen the numbers that the lost entries gave.
     SkipRows,
-    /// Activates a version that all members support, and records the versions that other services have activated.
-    Activate { version: Version, services: Vec<(String, u32)> },
+    /// The following entries are run by these rules: the first entry of a group, and the end of a barrier. `rows` is set if the rules
+    /// change, to the replicas' [rehearsal](super::EngineCore::rehearse).
+    Activate { version: Version, release: String, rows: Option<u128> },
     /// Stores the rules of a release of the time zone database: those that differ from the stored ones.
     TimeZones { release: String, changed: Vec<(String, Vec<u8>)> },
     /// An operator sets the group's clock back to the time of the stamp. Without effect if the clock is not ahead of it.
@@ -88,6 +89,8 @@ pub enum Entry<C> {
     ForgetRecent { before: Timestamp, rows_max: u16 },
     /// A step of a vacuum: see [`Vacuum`](super::Vacuum).
     Vacuum { stamp: Stamp },
+    /// Ends the entries of the active rules: no turn runs until the next [`Entry::Activate`].
+    Barrier(Upgrade),
 }
 
 /// [`Entry`] with borrowed fields: the same bytes without a clone of them.
@@ -175,6 +178,8 @@ pub enum EntryResult<R, F> {
     Done,
     /// The command's turn left nothing, and no reply is stored.
     Dropped(Dropped),
+    /// The group is behind a barrier, and the entry was not applied.
+    Paused,
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use protocol::codec;
 use store::{Fault, Row, State};
 
 use super::rows::LAYOUT;
-use super::{Halt, guarded};
+use super::{Halt, Meta, guarded};
 use crate::catalog::{Catalog, Layout};
 use crate::index::amount;
 use crate::keyspace::{FIRST_PREFIX, RowKey};
@@ -24,50 +24,36 @@ const STAGED_BYTES: usize = 4 << 20;
 /// Migrates `state`, unless it is up to date. Returns the steps that it took, in words for operators. `progress` gets the
 /// percentage of rows that were read: 0 at the start, and then whenever it has passed a multiple of ten. The caller ensures that nothing is committed meanwhile.
 ///
-/// # Errors
-/// When a later release has migrated the state, a migration fails, or the store does. The state is unchanged then.
-pub fn migrate(
+/// Fails, and leaves the state unchanged, if the result is not that of the [rehearsal](rehearse) `expected`.
+pub(super) fn migrate(
     catalog: &Catalog,
     state: &dyn State,
+    expected: Option<u128>,
     progress: &mut dyn FnMut(u64),
 ) -> Result<Vec<String>, Halt> {
     let Status::Outdated(stored) = status(catalog, state)? else { return Ok(Vec::new()) };
     let migrator = Migrator::new(catalog, &stored)?;
-    let mut indexer = Indexer::new(migrator.stale.keys().copied());
-    progress(0);
-    let mut total = 0;
-    each_chunk(state, &mut |rows| {
-        total += rows.len() as u64;
-        Ok(())
-    })?;
-    let mut done = 0;
-    let mut reported = 0;
-
     let mut staged = state.stage()?;
-    let mut new = Vec::new();
-    each_chunk(state, &mut |rows| {
-        done += rows.len() as u64;
-        for row in rows.into_iter().filter(|(key, _)| !LAYOUT.contains(key)) {
-            for row in migrator.rewrite(row)? {
-                new.extend(guarded(0, || indexer.entries(catalog, &row))??);
-                new.push(row);
-            }
-        }
-        if new.iter().map(|(key, value)| key.len() + value.len()).sum::<usize>() >= STAGED_BYTES {
-            staged.add(std::mem::take(&mut new))?;
-        }
-        let percent = done * 10 / total * 10;
-        if percent > reported {
-            reported = percent;
-            progress(percent);
-        }
-        Ok(())
-    })?;
-    new.extend(indexer.sums());
-    new.extend(layout_row(catalog));
-    staged.add(new)?;
+    let digest = migrator.run(catalog, state, progress, &mut |rows| staged.add(rows))?;
+    if expected.is_some_and(|expected| expected != digest) {
+        return Err(Halt::Diverged);
+    }
     state.install(staged)?;
     Ok(migrator.steps())
+}
+
+/// Runs the migrations that `state` lacks, and writes nothing. Returns a digest of the service's new rows, or of its
+/// [turns](super::Digest) if there is nothing to migrate. `progress` gets the percentage of rows that were read.
+///
+/// # Errors
+/// When a later release has migrated the state, a migration fails, or the store does.
+pub fn rehearse(catalog: &Catalog, state: &dyn State, progress: &mut dyn FnMut(u64)) -> Result<u128, Halt> {
+    match status(catalog, state)? {
+        Status::Outdated(stored) => {
+            Migrator::new(catalog, &stored)?.run(catalog, state, progress, &mut |_| Ok(()))
+        }
+        Status::UpToDate | Status::New => Ok(Meta::of(state)?.digest.hash.into()),
+    }
 }
 
 /// A state compared with this program's catalog.
@@ -154,6 +140,55 @@ impl Migrator {
             }
         }
         Ok(rows)
+    }
+
+    /// Passes all rows of the migrated state to `add`. Returns a digest of the service's.
+    fn run(
+        &self,
+        catalog: &Catalog,
+        state: &dyn State,
+        progress: &mut dyn FnMut(u64),
+        add: &mut dyn FnMut(Vec<Row>) -> Result<(), Fault>,
+    ) -> Result<u128, Halt> {
+        let mut indexer = Indexer::new(self.stale.keys().copied());
+        progress(0);
+        let mut total = 0;
+        each_chunk(state, &mut |rows| {
+            total += rows.len() as u64;
+            Ok(())
+        })?;
+        let mut done = 0;
+        let mut reported = 0;
+        let mut digest = 0_u128;
+        let mut add = |rows: Vec<Row>| {
+            let of_service = rows.iter().filter(|(key, _)| key.first() >= Some(&FIRST_PREFIX));
+            digest =
+                of_service.fold(digest, |sum, (key, value)| sum.wrapping_add(codec::hash128(&[key, value])));
+            add(rows)
+        };
+        let mut new = Vec::new();
+        each_chunk(state, &mut |rows| {
+            done += rows.len() as u64;
+            for row in rows.into_iter().filter(|(key, _)| !LAYOUT.contains(key)) {
+                for row in self.rewrite(row)? {
+                    new.extend(guarded(0, || indexer.entries(catalog, &row))??);
+                    new.push(row);
+                }
+            }
+            if new.iter().map(|(key, value)| key.len() + value.len()).sum::<usize>() >= STAGED_BYTES {
+                add(std::mem::take(&mut new))?;
+            }
+            let percent = done * 10 / total.max(done) * 10;
+            if percent > reported {
+                reported = percent;
+                progress(percent);
+            }
+            Ok(())
+        })?;
+        new.extend(indexer.sums());
+        new.extend(layout_row(catalog));
+        add(new)?;
+        Ok(digest)
     }
 
     fn steps(&self) -> Vec<String> {

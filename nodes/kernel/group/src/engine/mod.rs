@@ -9,6 +9,7 @@ mod checkpoint;
 mod clock;
 mod commit_lock;
 mod core;
+mod digest;
 mod divided;
 mod entry;
 mod inbox;
@@ -17,16 +18,16 @@ mod poll;
 mod recent;
 mod restored;
 mod rows;
+mod rules;
 mod skip;
 mod time_zones;
 mod vacuum;
-mod version;
 
 use std::ops::Deref;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use protocol::{Principal, Timestamp};
+use protocol::{Contract, Principal, Timestamp};
 use store::{Fault, State};
 
 pub use self::core::EngineCore;
@@ -34,16 +35,17 @@ pub use any::{AnyEngine, KernelResult};
 pub use apply::Applied;
 pub use checkpoint::Checkpoint;
 pub use clock::AHEAD_MAX_MILLIS;
+pub use digest::Digest;
 pub use divided::{Contents, Division};
 pub use entry::{CommandHead, Dropped, Entry, EntryResult, ReportHead, Stamp};
-pub use migrate::migrate;
+pub use migrate::rehearse;
 pub use poll::poll;
 pub use restored::{begin_epoch, hold_effects, release_effects};
-pub(crate) use rows::{META, SERVICES, StoredReply, TIME_ZONES, VACUUM};
+pub(crate) use rows::{META, StoredReply, TIME_ZONES, VACUUM};
 pub use rows::{Meta, Parked};
+pub use rules::{ActiveRules, OtherRules, RELEASE, Upgrade, Version, upgrade};
 pub(crate) use time_zones::TimeZoneCache;
 pub use vacuum::Vacuum;
-pub use version::Version;
 
 use self::core::ServiceFacts;
 use crate::catalog::{Catalog, Declaration};
@@ -110,9 +112,20 @@ pub enum Halt {
     /// A newer program wrote the entry or the state. Replicas that run such a program go on.
     #[error("this program does not support {what}: upgrade it")]
     Unsupported { what: String },
-    /// The state was opened without [`migrate()`].
-    #[error("an earlier release wrote this data: start the server to migrate it")]
+    /// The state or an entry is of other rules than this program has.
+    #[error("{0}")]
+    OtherRules(OtherRules),
+    /// The state lacks a migration or an index, although it has the number of this program's rules.
+    #[error(
+        "this program has a new migration or index, but the same number of rules as the data: raise `Service::RULES`"
+    )]
     Outdated,
+    /// The replica is [dormant](EngineCore::is_dormant).
+    #[error("the group waits for its upgrade")]
+    Dormant,
+    /// The state is not the one that the other replicas have agreed on.
+    #[error("the migrated rows differ from those of the other replicas")]
+    Diverged,
     /// A migration has failed, and has changed nothing.
     #[error(
         "the migration \"{name}\" failed at {row}: {why}. The data is unchanged, and the previous release can still open it"
@@ -138,11 +151,10 @@ impl<S: Service> Engine<S> {
     /// Opens the service on a state and has it rebuild its in-memory data. It writes nothing.
     ///
     /// # Errors
-    /// When the state cannot be read, or needs [`migrate()`].
+    /// When the state cannot be read, or needs an [`upgrade`].
     pub fn open(service: S, state: Arc<dyn State>, listener: Listener) -> Result<Self, Halt> {
         let facts = ServiceFacts {
             name: service_name::<S>(),
-            supported: Version::supported::<S>(),
             catalog: Catalog::of::<S>(),
             has_time_zones: S::TIME_ZONES,
             refusal_text: refusal_text::<S>,
@@ -160,18 +172,14 @@ impl<S: Service> Engine<S> {
         self.replace_state(&mut || Ok(()), &|view| self.service.opened(view))
     }
 
-    /// Calls `replace` to replace the state, migrates it if need be, and reads it again. Reads fail with [`Halt::Replacing`] meanwhile, so that
+    /// Calls `replace` to replace the state, and reads it again. Reads fail with [`Halt::Replacing`] meanwhile, so that
     /// no reader sees rows of both states, or new rows with the service's memory of the old ones. The caller makes sure
     /// that nothing is applied at the same time.
     ///
     /// # Errors
     /// The error of `replace`, or that the new state cannot be read.
     pub fn replace(&self, replace: &mut dyn FnMut() -> Result<(), Fault>) -> Result<(), Halt> {
-        let mut replace = || {
-            replace()?;
-            migrate(&self.facts.catalog, &*self.state, &mut |_| {}).map(drop)
-        };
-        self.replace_state(&mut replace, &|view| self.service.opened(view))
+        self.replace_state(&mut || Ok(replace()?), &|view| self.service.opened(view))
     }
 
     /// Limits turns to the rows that this shard owns. To be called once, before the first entry is applied.
@@ -205,6 +213,7 @@ impl<S: Service> Engine<S> {
         now: Timestamp,
         query: Query<S>,
     ) -> Result<Result<Answer<S>, Refusal<S>>, Halt> {
+        self.check_awake()?;
         self.read(now, |view| self.service.query(&view.counted(&self.rows_read), caller, query))
     }
 
@@ -214,6 +223,7 @@ impl<S: Service> Engine<S> {
     /// # Errors
     /// When the state cannot be read.
     pub fn violations(&self) -> Result<Vec<String>, Halt> {
+        self.check_awake()?;
         self.between_commits(|view| {
             let in_memory = (0..).map_while(|part| self.service.memory_violations(view, part)).flatten();
             self.stored_violations(&*self.state, view.now()).into_iter().chain(in_memory).collect()
@@ -225,7 +235,18 @@ impl<S: Service> Engine<S> {
     /// # Errors
     /// When the state cannot be read.
     pub fn attention(&self) -> Result<Vec<String>, Halt> {
+        self.check_awake()?;
         self.read(Timestamp::default(), |view| self.service.attention(view))
+    }
+
+    /// The name of an encoded command, if this program can read it.
+    pub fn accepted(&self, command: &[u8]) -> Option<&'static str> {
+        let command = S::Contract::codecs().command.decode(command).ok()?;
+        Some(S::Contract::command_name(&command))
+    }
+
+    fn check_awake(&self) -> Result<(), Halt> {
+        if self.is_dormant() { Err(Halt::Dormant) } else { Ok(()) }
     }
 }
 
@@ -246,7 +267,7 @@ fn is_finished_in(modules: &[&[Declaration]], key: &[u8], value: &[u8]) -> bool 
 
 /// The name of a service, from its contract.
 pub fn service_name<S: Service>() -> &'static str {
-    <S::Contract as protocol::Contract>::SERVICE
+    S::Contract::SERVICE
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {

@@ -3,7 +3,7 @@
 use protocol::{Timestamp, codec};
 use store::{Batch, Fault, State};
 
-use super::rows::{EFFECTS_HELD, INBOX, META, Meta};
+use super::rows::{BARRIER, EFFECTS_HELD, INBOX, META, Meta};
 use crate::view::View;
 
 /// Prepares a restored state for the epoch `after`. Its row numbers continue beyond all numbers given before the restore.
@@ -14,13 +14,11 @@ use crate::view::View;
 /// When the state cannot be read or written.
 pub fn begin_epoch(state: &dyn State, before: u64, after: u64) -> Result<(), Fault> {
     let mut batch = Batch::default();
-    let key = META.key(&0);
-    let mut meta = match state.get(&key)? {
-        Some(bytes) => codec::decode::<Meta>(&bytes).map_err(|error| Fault::Corrupt(error.to_string()))?,
-        None => Meta::default(),
-    };
+    // The restored state gets a new log, which has no barrier.
+    let mut meta = Meta { rules_since: 0, is_paused: false, ..Meta::of(state)? };
     meta.skip_rows();
-    batch.put(key, codec::encode(&meta));
+    batch.put(META.key(&0), codec::encode(&meta));
+    batch.remove(BARRIER.key(&0));
     let old = format!("{before}/");
     for (source, seen) in View::new(state, Timestamp::default()).all(&INBOX) {
         batch.remove(INBOX.key(&source));

@@ -2,9 +2,11 @@
 
 use protocol::{Contract, Timestamp, codec};
 use serde::{Deserialize, Serialize};
+use store::{Fault, State};
 
+use super::digest::Digest;
 use super::entry::Dropped;
-use super::version::Version;
+use super::rules::{Upgrade, Version};
 use crate::catalog::Layout;
 use crate::replica::LastCheck;
 use crate::tree::Tree;
@@ -32,8 +34,8 @@ pub(super) const OPEN_BUCKET: Tree<u8, (u32, u64)> = Tree::kernel(8, "open bucke
 /// have newer data than the backup.
 pub(super) const EFFECTS_HELD: Tree<u8, ()> = Tree::kernel(9, "held");
 
-/// Name of another service → the version that all its groups have activated.
-pub(crate) const SERVICES: Tree<String, u32> = Tree::kernel(10, "services");
+/// `0` → the release that activated the group's rules.
+pub(super) const RELEASE_OF_RULES: Tree<u8, String> = Tree::kernel(10, "release");
 /// Name of a time zone in lower case → its rules, as a TZif file.
 pub(crate) const TIME_ZONES: Tree<String, Vec<u8>> = Tree::kernel(11, "time zones");
 /// `0` → the release of the time zone database that [`TIME_ZONES`] contains, such as `2026a`.
@@ -48,22 +50,37 @@ pub(super) const RECENT_REPLIES: Tree<u128, ()> = Tree::kernel(14, "recent repli
 pub(crate) const VACUUM: Tree<u8, super::Vacuum> = Tree::kernel(15, "vacuum");
 /// `0` → the migrations that have run, and the indexes that are built. Absent if there are none.
 pub(super) const LAYOUT: Tree<u8, Layout> = Tree::kernel(16, "layout");
+/// `0` → the upgrade for which the group waits. Present while it is behind a barrier.
+pub(super) const BARRIER: Tree<u8, Upgrade> = Tree::kernel(17, "barrier");
 
 /// The engine's metadata about the group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Default)]
 pub struct Meta {
     pub clock: Timestamp,
     pub(super) next_row: u64,
-    /// The active version.
+    /// The rules that run the entries.
     pub(super) version: Version,
     /// See [`crate::Turn::generation`].
     pub(crate) generation: u32,
+    /// See [`ActiveRules::since`](super::ActiveRules::since).
+    pub(super) rules_since: u64,
+    /// Whether the group is behind a barrier.
+    pub(super) is_paused: bool,
+    pub digest: Digest,
 }
 
 /// A state that may lack entries skips this many row numbers, so that numbers issued by the missing entries are not reused.
 pub(super) const SKIPPED_ROWS: u64 = 1 << 40;
 
 impl Meta {
+    /// The metadata of a state.
+    ///
+    /// # Errors
+    /// When it cannot be read.
+    pub fn of(state: &dyn State) -> Result<Self, Fault> {
+        Ok(state.get(&META.key(&0))?.map(|bytes| META.decode_value(&bytes)).transpose()?.unwrap_or_default())
+    }
+
     /// Continues the row numbers beyond all that were given in the present block of [`SKIPPED_ROWS`], and begins a generation.
     pub(super) fn skip_rows(&mut self) {
         self.generation += 1;

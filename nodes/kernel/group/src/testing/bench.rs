@@ -6,7 +6,7 @@ use protocol::{Contract, Principal, ReplyMessage, RequestMessage, Timestamp, Var
 use store::{Memory, State};
 
 use crate::catalog::Catalog;
-use crate::engine::{Applied, CommandHead, Committed, Engine, Entry, EntryResult, LogEntry, Stamp, migrate};
+use crate::engine::{Applied, CommandHead, Committed, Engine, Entry, EntryResult, LogEntry, Stamp, upgrade};
 use crate::service::{Answer, Command, Query, Refusal, Reply, Service};
 use crate::turn::Outgoing;
 
@@ -39,7 +39,7 @@ impl<S: Service> Bench<S> {
     /// # Panics
     /// When the service cannot be opened.
     pub fn on(service: S, memory: Arc<Memory>) -> Self {
-        migrate(&Catalog::of::<S>(), &*memory, &mut |_| {}).unwrap_or_else(|halt| panic!("{halt}"));
+        upgrade(&Catalog::of::<S>(), &*memory, &mut |_| {}).unwrap_or_else(|halt| panic!("{halt}"));
         let engine = Engine::open(service, Arc::<Memory>::clone(&memory), Box::new(|_: Committed| {}));
         let engine = engine.unwrap_or_else(|halt| panic!("{halt}"));
         super::activate(&engine);

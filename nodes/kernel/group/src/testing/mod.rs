@@ -16,13 +16,13 @@ pub use services::TestServices;
 
 use protocol::codec;
 
-use crate::engine::{Engine, Entry, LogEntry, Version};
+use crate::engine::{Engine, Entry, LogEntry};
 use crate::service::Service;
 
-/// Activates this program's version, as the leader of a new group does first. From then on, sensitive commands must be audited.
+/// Activates this program's rules, as the leader of a new group does first. From then on, sensitive commands must be audited.
 fn activate<S: Service>(engine: &Engine<S>) {
     engine.checks_audits.store(true, std::sync::atomic::Ordering::Relaxed);
-    let version = Entry::<()>::Activate { version: Version::supported::<S>(), services: Vec::new() };
+    let version = Entry::activate(engine.supported(), None);
     let time_zones = engine.newer_time_zones().unwrap_or_else(|halt| panic!("{halt}"));
     for entry in [Some(version), time_zones].into_iter().flatten() {
         let entry = LogEntry { index: 0, payload: &codec::encode(&entry), awaited: false };

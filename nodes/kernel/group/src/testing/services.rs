@@ -319,7 +319,10 @@ impl<S: Service, E: Effects<S>> GroupHandle<S::Contract> for Group<S, E> {
                 }
                 EntryResult::KeyReused => Err(Failure::KeyReused),
                 EntryResult::Dropped(why) => Err(why.into()),
-                EntryResult::Delivered(_) | EntryResult::More(_) | EntryResult::Done => {
+                EntryResult::Delivered(_)
+                | EntryResult::More(_)
+                | EntryResult::Done
+                | EntryResult::Paused => {
                     unreachable!("not the result of a command")
                 }
             }

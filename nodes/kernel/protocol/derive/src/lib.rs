@@ -22,7 +22,7 @@ pub fn derive_personal(input: TokenStream) -> TokenStream {
 
 fn implement(input: &DeriveInput) -> syn::Result<TokenStream> {
     let mut reply: Option<Type> = None;
-    let [mut route, mut access, mut consistency, mut since]: [Option<Expr>; 4] = Default::default();
+    let [mut route, mut access, mut consistency]: [Option<Expr>; 3] = Default::default();
     for attribute in input.attrs.iter().filter(|attribute| attribute.path().is_ident("request")) {
         attribute.parse_nested_meta(|key| {
             match key.path.require_ident()?.to_string().as_str() {
@@ -30,7 +30,6 @@ fn implement(input: &DeriveInput) -> syn::Result<TokenStream> {
                 "route" => route = Some(key.value()?.parse()?),
                 "access" => access = Some(key.value()?.parse()?),
                 "consistency" => consistency = Some(key.value()?.parse()?),
-                "since" => since = Some(key.value()?.parse()?),
                 "public" => {
                     access = Some(parse_quote!(::protocol::Access::ANYONE));
                     consistency = Some(parse_quote!(::protocol::ReadConsistency::BoundedStaleness));
@@ -46,14 +45,9 @@ fn implement(input: &DeriveInput) -> syn::Result<TokenStream> {
         return Err(Error::new(name.span(), "expected `#[request(reply = …, route = …, access = …)]`"));
     };
     let consistency = consistency.iter();
-    let since = since.iter();
     let implementation = quote! {
         impl ::protocol::Request for #name {
             type Reply = #reply;
-
-            #(fn since(&self) -> u32 {
-                #since
-            })*
 
             fn route(&self) -> ::protocol::Route {
                 #route

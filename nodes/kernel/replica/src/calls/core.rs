@@ -4,10 +4,11 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use consensus::{ApplyResult, ProposeError, StateError, StateMachine};
 use futures::future::BoxFuture;
-use group::engine::{AnyEngine, Engine, Entry, Halt, KernelResult, LogEntry, Stamp};
-use group::{PoisonEntry, Service, StateReader, Unavailable, View, Why};
+use group::engine::{AnyEngine, Digest, Engine, Entry, Halt, KernelResult, LogEntry, OtherRules, Stamp};
+use group::{BarrierStatus, PoisonEntry, Service, StateReader, Unavailable, View, Why};
 use protocol::{Timestamp, codec};
 use store::{Fault, Row};
+use tokio::sync::watch;
 
 use super::reads::SlowReads;
 use crate::cpu::CpuMeter;
@@ -28,6 +29,12 @@ pub(crate) struct Core {
     pub cpu: CpuMeter,
     pub traces: Traces,
     pub slow_reads: SlowReads,
+    /// For the replica's status.
+    pub barrier: watch::Sender<Option<BarrierStatus>>,
+    /// See [`group::ReplicaStatus::confirmed`].
+    pub confirmed: watch::Sender<Digest>,
+    /// Whether no turn had run in its state when it was opened.
+    pub began_empty: bool,
 }
 
 /// Held for reading by each proposal until it is applied; held for writing while nothing may be proposed.
@@ -43,6 +50,8 @@ impl Core {
         cpu: CpuMeter,
     ) -> Self {
         Self {
+            began_empty: engine.digest().turns == 0,
+            confirmed: watch::Sender::default(),
             name,
             service,
             engine,
@@ -51,6 +60,7 @@ impl Core {
             cpu,
             traces: Traces::default(),
             slow_reads: SlowReads::default(),
+            barrier: watch::Sender::default(),
         }
     }
 
@@ -61,13 +71,13 @@ impl Core {
 
     /// Has an entry committed and applied.
     pub async fn propose(&self, entry: &Entry<()>) -> Result<KernelResult, Unavailable> {
-        downcast(self.propose_encoded(codec::encode(entry)).await.map_err(unavailable)?)
+        self.propose_encoded(codec::encode(entry)).await
     }
 
     /// Has an encoded entry committed and applied.
-    pub async fn propose_encoded(&self, entry: Vec<u8>) -> Result<ApplyResult, ProposeError> {
+    pub async fn propose_encoded(&self, entry: Vec<u8>) -> Result<KernelResult, Unavailable> {
         let _gate = self.gate.read().await;
-        self.consensus.propose(entry).await
+        downcast(self.consensus.propose(entry).await.map_err(unavailable)?)
     }
 
     /// The engine with the types of its service.
@@ -85,13 +95,19 @@ impl Core {
             // A snapshot is being installed: other replicas have the state.
             return Unavailable::new(Why::NoLeader);
         }
-        tracing::error!(group = %self.name, %halt, "the state cannot be read");
+        if !matches!(halt, Halt::Dormant) {
+            tracing::error!(group = %self.name, %halt, "the state cannot be read");
+        }
         Unavailable::new(match halt {
             Halt::Store(fault) => Why::Store(fault.to_string()),
-            Halt::Poison { .. } | Halt::Unsupported { .. } | Halt::Outdated | Halt::Migration { .. } => {
-                Why::Quarantined
-            }
+            Halt::Poison { .. }
+            | Halt::Unsupported { .. }
+            | Halt::OtherRules(_)
+            | Halt::Outdated
+            | Halt::Diverged
+            | Halt::Migration { .. } => Why::Quarantined,
             Halt::Replacing => Why::NoLeader,
+            Halt::Dormant => Why::Upgrading,
         })
     }
 }
@@ -109,6 +125,9 @@ impl StateReader for Core {
 
 /// The result of an entry: of type [`group::engine::Applied`] for a command, else [`KernelResult`].
 pub(crate) fn downcast<T: 'static>(result: ApplyResult) -> Result<T, Unavailable> {
+    if matches!(result.downcast_ref(), Some(KernelResult::Paused)) {
+        return Err(Unavailable::new(Why::Upgrading));
+    }
     let wrong = |_| Unavailable::new(Why::Store("a result of the wrong type".to_owned()));
     result.downcast().map(|result| *result).map_err(wrong)
 }
@@ -130,11 +149,31 @@ pub(crate) fn unavailable(error: ProposeError) -> Unavailable {
 pub(crate) struct EngineStateMachine {
     pub engine: Arc<dyn AnyEngine>,
     pub poison: Arc<LastPoison>,
+    pub other_rules: Arc<RefusedRules>,
     pub cpu: CpuMeter,
 }
 
 /// The last entry of a replica with a turn that panicked. Kept while the replica is opened again.
 pub(crate) type LastPoison = Mutex<Option<PoisonEntry>>;
+
+/// The rules of the state or the entry that this program has refused, if it has.
+pub(crate) type RefusedRules = Mutex<Option<OtherRules>>;
+
+impl EngineStateMachine {
+    fn stopped(&self, halt: Halt) -> StateError {
+        let refused = if let Halt::OtherRules(other) = &halt {
+            Some(other.clone())
+        } else if matches!(halt, Halt::Diverged | Halt::Migration { .. }) {
+            // It is left behind with the earlier rules, like a replica that has missed the barrier.
+            tracing::error!(%halt, "a replica cannot follow the upgrade of its group");
+            self.engine.other_rules().ok().flatten()
+        } else {
+            None
+        };
+        *self.other_rules.lock().unwrap_or_else(PoisonError::into_inner) = refused;
+        state_error(halt)
+    }
+}
 
 impl StateMachine for EngineStateMachine {
     fn apply(
@@ -148,15 +187,17 @@ impl StateMachine for EngineStateMachine {
             .collect();
         let is_large = entries.iter().any(|entry| entry.payload.len() > LARGE_BYTES);
         let apply = || self.cpu.run(|| self.engine.apply(&entries, metadata));
-        let applied = if is_large { consensus::blocking::in_place(apply) } else { apply() };
+        // A dormant replica may migrate its state.
+        let applied =
+            if is_large || self.engine.is_dormant() { consensus::blocking::in_place(apply) } else { apply() };
         if let Err(Halt::Poison { index, turn: Some(turn), .. }) = applied {
             *self.poison.lock().unwrap_or_else(PoisonError::into_inner) = Some(PoisonEntry { index, turn });
         }
-        applied.map_err(state_error)
+        applied.map_err(|halt| self.stopped(halt))
     }
 
     fn replace(&self, replace: &mut dyn FnMut() -> Result<(), Fault>) -> Result<(), StateError> {
-        self.engine.replace(replace).map_err(state_error)
+        self.engine.replace(replace).map_err(|halt| self.stopped(halt))
     }
 
     fn replaced(&self) {
@@ -169,11 +210,11 @@ impl StateMachine for EngineStateMachine {
 fn state_error(halt: Halt) -> StateError {
     StateError::Store(match halt {
         Halt::Unsupported { what } => return StateError::Unsupported(what),
-        Halt::Outdated | Halt::Migration { .. } => {
+        Halt::OtherRules(_) | Halt::Outdated | Halt::Dormant | Halt::Migration { .. } => {
             return StateError::Unsupported(format!("this state ({halt})"));
         }
         Halt::Store(fault) => fault,
-        poison @ Halt::Poison { .. } => Fault::Corrupt(poison.to_string()),
+        Halt::Poison { .. } | Halt::Diverged => Fault::Corrupt(halt.to_string()),
         replacing @ Halt::Replacing => Fault::Io(replacing.to_string()),
     })
 }

@@ -18,7 +18,7 @@ use protocol::{Access, Contract, Principal, Timestamp, codec};
 use token::{Rejected, Verifier};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 
-use super::core::{Core, Gate, LastPoison, downcast, unavailable};
+use super::core::{Core, Gate, LastPoison, RefusedRules, downcast, unavailable};
 use super::key_counts::KeyCounts;
 use super::measure;
 use super::proposer::Proposals;
@@ -30,11 +30,6 @@ use crate::limits::Limits;
 
 /// The most that a heavy command is charged. Its time includes waiting for disks, peers and other turns, which is not work.
 const COMMAND_CHARGE_MAX: Duration = Duration::from_millis(20);
-
-/// The failure of a request that is not accepted before an upgrade is complete.
-pub(super) fn upgrading() -> Unavailable {
-    Unavailable { why: Why::Upgrading, retry_after_secs: 10 }
-}
 
 /// The parts of an open replica that calls use.
 pub(crate) struct OpenReplica {
@@ -55,6 +50,7 @@ pub(crate) struct ReplicaEndpoint {
     /// See [`Gate`].
     pub gate: Arc<Gate>,
     pub poison: Arc<LastPoison>,
+    pub other_rules: Arc<RefusedRules>,
     pub cpu: CpuMeter,
     /// The node's, which has the closed services.
     pub pause: Arc<DeliveryPause>,
@@ -75,10 +71,23 @@ pub(crate) enum ReplicaState {
     Open(Arc<OpenReplica>),
     /// Closed after repeated failures, with the reason.
     Quarantined(String),
-    /// Closed because a newer version of this program wrote its data, with the reason. Nothing is damaged.
+    /// Closed because its data is of another release, with the reason. Nothing is damaged.
     Unsupported(String),
+    /// Closed until the process ends, because it differs from the other replicas.
+    Diverged(Divergence),
     /// Shut down.
     Closed,
+}
+
+/// How a replica differs from the others of its group.
+#[derive(Debug, Clone, thiserror::Error)]
+pub(crate) enum Divergence {
+    /// This process has computed the difference.
+    #[error("{0}")]
+    Computed(String),
+    /// The state had it when it was opened.
+    #[error("{0}")]
+    Inherited(String),
 }
 
 impl ReplicaEndpoint {
@@ -96,6 +105,7 @@ impl ReplicaEndpoint {
             changes,
             gate: Arc::default(),
             poison: Arc::default(),
+            other_rules: Arc::default(),
             cpu: CpuMeter::default(),
             pause: Arc::default(),
             calls: AtomicU64::new(0),
@@ -129,7 +139,7 @@ impl ReplicaEndpoint {
         match &*self.state() {
             ReplicaState::Open(open) => Ok(Arc::clone(open)),
             ReplicaState::Opening | ReplicaState::Closed => Err(Unavailable::new(Why::NoLeader)),
-            ReplicaState::Quarantined(_) | ReplicaState::Unsupported(_) => {
+            ReplicaState::Quarantined(_) | ReplicaState::Unsupported(_) | ReplicaState::Diverged(_) => {
                 Err(Unavailable::new(Why::Quarantined))
             }
         }
@@ -142,6 +152,7 @@ impl ReplicaEndpoint {
             ReplicaState::Opening
             | ReplicaState::Closed
             | ReplicaState::Quarantined(_)
+            | ReplicaState::Diverged(_)
             | ReplicaState::Unsupported(_) => false,
         }
     }
@@ -154,6 +165,7 @@ impl ReplicaEndpoint {
     pub fn quarantined(&self) -> Option<String> {
         match &*self.state() {
             ReplicaState::Quarantined(why) | ReplicaState::Unsupported(why) => Some(why.clone()),
+            ReplicaState::Diverged(divergence) => Some(divergence.to_string()),
             ReplicaState::Opening | ReplicaState::Open(_) | ReplicaState::Closed => None,
         }
     }
@@ -161,6 +173,11 @@ impl ReplicaEndpoint {
     /// Whether the replica was closed after repeated failures, and is not opened again.
     pub fn is_quarantined(&self) -> bool {
         matches!(&*self.state(), ReplicaState::Quarantined(_))
+    }
+
+    /// How the replica differs from the others, if it was closed for that.
+    pub fn divergence(&self) -> Option<Divergence> {
+        if let ReplicaState::Diverged(divergence) = &*self.state() { Some(divergence.clone()) } else { None }
     }
 
     /// The number of calls in progress.
@@ -238,12 +255,18 @@ impl ReplicaEndpoint {
         timely.unwrap_or_else(|_| Err(Unavailable::new(Why::Deadline)))
     }
 
-    /// Refuses a request that the group does not accept yet. `since` is the version that introduced it.
-    fn check_version(open: &OpenReplica, since: u32) -> Result<(), Unavailable> {
-        if since <= open.core.engine.version().service {
-            return Ok(());
+    /// Refuses commands behind a barrier, and until the leader of a new group has stored its rules and time zones.
+    fn check_runs_turns(open: &OpenReplica) -> Result<(), Unavailable> {
+        let engine = &open.core.engine;
+        let rules = engine.rules();
+        if rules.barrier.is_some() {
+            return Err(Unavailable::new(Why::Upgrading));
         }
-        Err(upgrading())
+        if rules.version.is_set() && engine.has_time_zones() {
+            Ok(())
+        } else {
+            Err(Unavailable::new(Why::NoLeader))
+        }
     }
 
     /// The replica was closed while a proposal was in progress. The entry may be applied, unless it was the reason.
@@ -299,11 +322,7 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
                 return Err(Unavailable { why: Why::Replaced, retry_after_secs: 5 }.into());
             }
             let open = self.open_replica()?;
-            ReplicaEndpoint::check_version(&open, S::Contract::command_since(command.command()))?;
-            if !open.core.engine.has_time_zones() {
-                // The leader of a new group stores them before anything else.
-                return Err(Unavailable::new(Why::NoLeader).into());
-            }
+            ReplicaEndpoint::check_runs_turns(&open)?;
             let (id, digest) = match call.key {
                 Some(key) => (self.scoped_key(&caller, key, attempt.repeat)?, call.digest(command)),
                 // The id was generated for this command, and no other caller can use it.
@@ -328,7 +347,10 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
                 }
                 EntryResult::KeyReused => Err(Failure::KeyReused),
                 EntryResult::Dropped(why) => Err(why.into()),
-                EntryResult::Delivered(_) | EntryResult::More(_) | EntryResult::Done => Err(wrong_result()),
+                EntryResult::Delivered(_)
+                | EntryResult::More(_)
+                | EntryResult::Done
+                | EntryResult::Paused => Err(wrong_result()),
             }
         };
         Box::pin(async move { measured.end(applied.await, Some("command")) })
@@ -348,7 +370,9 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
         let answered = async move {
             let caller = self.authorize(call, S::Contract::query_access(&query))?;
             let open = self.open_replica()?;
-            ReplicaEndpoint::check_version(&open, S::Contract::query_since(&query))?;
+            if open.core.engine.is_dormant() {
+                return Err(Unavailable::new(Why::Upgrading).into());
+            }
             let _permit = self.enter()?;
             let answer = |query| answer::<S>(&open, call, &caller, query);
             let answering = poll(open.core.engine::<S>()?, query, call.deadline, answer);
@@ -376,9 +400,7 @@ impl Inbox for ReplicaEndpoint {
             }
             let open = self.open_replica()?;
             let Delivery { source, floor, rows, traces } = delivery;
-            if !open.core.engine.has_time_zones() {
-                return Err(Unavailable::new(Why::NoLeader).into());
-            }
+            Self::check_runs_turns(&open)?;
             let accepted = rows.iter().map_while(|(_, command)| open.core.engine.accepted(command));
             let accepted: Vec<&'static str> = accepted.collect();
             if accepted.is_empty() {
@@ -400,6 +422,7 @@ impl Inbox for ReplicaEndpoint {
                 | KernelResult::KeyReused
                 | KernelResult::Dropped(_)
                 | KernelResult::More(_)
+                | KernelResult::Paused
                 | KernelResult::Done => Err(wrong_result()),
             }
         })

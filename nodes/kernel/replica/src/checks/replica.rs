@@ -202,9 +202,13 @@ impl From<Halt> for ReplicaCheckFailure {
     fn from(halt: Halt) -> Self {
         match halt {
             Halt::Store(Fault::Io(why)) => Self::Interrupted(why),
-            Halt::Replacing | Halt::Unsupported { .. } | Halt::Outdated | Halt::Migration { .. } => {
-                Self::Interrupted(halt.to_string())
-            }
+            Halt::Replacing
+            | Halt::Unsupported { .. }
+            | Halt::OtherRules(_)
+            | Halt::Dormant
+            | Halt::Diverged
+            | Halt::Outdated
+            | Halt::Migration { .. } => Self::Interrupted(halt.to_string()),
             Halt::Store(Fault::Corrupt(_)) => Self::Damaged(halt.to_string()),
             Halt::Poison { why, .. } => Self::Damaged(why),
         }

@@ -27,7 +27,7 @@ pub struct NodeInfo {
     pub version: String,
     /// Services that the program was built without.
     pub missing_services: Vec<String>,
-    /// The state-machine versions of services that the program supports.
+    /// The program's rules of each service.
     pub versions: BTreeMap<String, Version>,
     /// SHA-256 fingerprint of the node's certificate, as `openssl x509 -fingerprint -sha256` prints it; empty without
     /// certificates.

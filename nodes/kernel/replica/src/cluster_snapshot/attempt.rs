@@ -154,9 +154,9 @@ impl Coordinator {
             let StepOutput::Pinned(groups) = output else {
                 return Err(AttemptError::at(node, WRONG_OUTPUT.into()));
             };
-            let all = groups
-                .into_iter()
-                .map(|PinnedGroup { group, position }| (group, Pinned { node: node.clone(), position }));
+            let all = groups.into_iter().map(|PinnedGroup { group, position, written }| {
+                (group, Pinned { node: node.clone(), position, written })
+            });
             pinned.extend(all);
         }
         self.at_leaders(leaders, |_| Step::Confirm).await?;

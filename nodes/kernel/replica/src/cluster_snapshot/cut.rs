@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use consensus::LogPosition;
+use group::engine::{Digest, Version};
 use serde::{Deserialize, Serialize};
 
 use super::coordinator::Coordinator;
@@ -20,6 +21,13 @@ const PART_BYTES: usize = 512 << 10;
 pub struct Cut {
     coordinator: Arc<Coordinator>,
     groups: BTreeMap<String, Pinned>,
+}
+
+/// What a group's turns have written up to a cut, and by which rules.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Written {
+    pub rules: Version,
+    pub digest: Digest,
 }
 
 /// Consecutive entries of a group's log.
@@ -56,6 +64,11 @@ impl Cut {
     /// The last entry of each group.
     pub fn positions(&self) -> BTreeMap<String, LogPosition> {
         self.groups.iter().map(|(group, pinned)| (group.clone(), pinned.position)).collect()
+    }
+
+    /// What each group has written, unless its state cannot be read.
+    pub fn written(&self) -> BTreeMap<String, Written> {
+        self.groups.iter().filter_map(|(group, pinned)| Some((group.clone(), pinned.written?))).collect()
     }
 
     /// The next entries of a group after a position, up to the cut. `None` if its log no longer has them, or has others.

@@ -38,7 +38,7 @@ use crate::pins::PINS_MAX;
 use crate::spawn;
 use attempt::AttemptError;
 use coordinator::Coordinator;
-pub use cut::{Cut, LogPart};
+pub use cut::{Cut, LogPart, Written};
 use steps::{End, Step, StepOutput};
 
 /// The service whose tokens authorize the steps.
@@ -84,6 +84,8 @@ pub struct ClusterSnapshot {
 struct Pinned {
     node: String,
     position: LogPosition,
+    /// `None` if the state cannot be read.
+    written: Option<Written>,
 }
 
 /// How much of each group a snapshot takes.

@@ -7,8 +7,8 @@ use std::time::{Duration, Instant};
 use consensus::LogPosition;
 use futures::future::{join_all, try_join_all};
 
-use super::Extent;
 use super::steps::{End, PinnedGroup, StepError};
+use super::{Extent, Written};
 use crate::delivery_pause::{PauseError, Work};
 use crate::node::Node;
 use crate::pins::{LEASE_MAX, Pin, PinReader, PinnedReplica};
@@ -96,8 +96,9 @@ impl Node {
         let gates = try_join_all(blocking).await?;
         let pinning = led.iter().map(|(group, handle)| async move {
             let term = confirmed_term(group, handle).await?;
+            let read = handle.applied_with_digest();
             let (index, reader) = match extent {
-                Extent::Positions => (handle.applied(), None),
+                Extent::Positions => (read.map_or_else(|| handle.applied(), |(index, ..)| index), None),
                 Extent::States => {
                     let replica = handle.clone();
                     let pinned = spawn::blocking(move || replica.pin()).await;
@@ -105,8 +106,11 @@ impl Node {
                     (index, Some(tokio::sync::Mutex::new(PinReader::new(state))))
                 }
             };
+            let read = read.filter(|(applied, ..)| *applied == index);
+            let written = read.map(|(_, rules, digest)| Written { rules, digest });
             // A confirmed leader has applied an entry of its own term.
-            let pinned = PinnedGroup { group: (*group).clone(), position: LogPosition { index, term } };
+            let pinned =
+                PinnedGroup { group: (*group).clone(), position: LogPosition { index, term }, written };
             Ok::<_, StepError>((pinned, PinnedReplica { id: handle.id, term, reader }))
         });
         let mut pinned = Vec::new();

@@ -7,7 +7,7 @@ use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};
 use token::Rejected;
 
-use super::{DIRECTORY, Extent, LogPart};
+use super::{DIRECTORY, Extent, LogPart, Written};
 use crate::node::Node;
 use crate::pins::PINS_MAX;
 use crate::spawn;
@@ -78,6 +78,7 @@ pub(super) enum StepOutput {
 pub(super) struct PinnedGroup {
     pub group: String,
     pub position: LogPosition,
+    pub written: Option<Written>,
 }
 
 /// Why a step failed.

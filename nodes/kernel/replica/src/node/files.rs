@@ -5,8 +5,6 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use consensus::StateError;
-use group::Catalog;
-use group::engine::Halt;
 use store::{Fault, IsFinished, Record, State};
 use tokio::sync::oneshot;
 
@@ -96,7 +94,7 @@ impl Node {
         Ok(())
     }
 
-    /// Opens the store of a group. With its service, also migrates it, which may take longer than a replica has to start.
+    /// Opens the store of a group.
     pub(super) async fn open_state(
         &self,
         group: &str,
@@ -106,17 +104,9 @@ impl Node {
         let path = self.path_of(group);
         let cache_bytes = self.options.cache_bytes;
         let is_finished: IsFinished = service.map_or(|_, _| false, |service| service.is_finished);
-        let catalog = service.map(|service| service.catalog);
-        let name = group.to_owned();
         let _permit = self.opening.acquire().await;
-        let opened = spawn::blocking(move || {
-            let state = volume.open_state(&path, cache_bytes, is_finished)?;
-            catalog.map_or(Ok(()), |catalog| migrate(&name, &catalog(), &*state)).map(|()| state)
-        });
-        opened.await.unwrap_or_else(|_| Err(panicked().into())).map_err(|halt| match halt {
-            Halt::Store(fault) => HostError::store(group, fault),
-            halt => HostError::Start { group: group.to_owned(), why: halt.to_string() },
-        })
+        let opened = spawn::blocking(move || volume.open_state(&path, cache_bytes, is_finished));
+        opened.await.unwrap_or_else(|_| Err(panicked())).map_err(|fault| HostError::store(group, fault))
     }
 
     pub(super) fn has_state(&self, group: &str) -> bool {
@@ -172,14 +162,4 @@ pub(super) fn generate_id() -> u64 {
 
 fn panicked() -> Fault {
     Fault::Io("opening a store panicked".to_owned())
-}
-
-/// Logs warnings, so that an operator sees by default why the start takes long.
-fn migrate(group: &str, catalog: &Catalog, state: &dyn State) -> Result<(), Halt> {
-    let progress = &mut |percent| tracing::warn!(group, percent, "migrating the data of an earlier release");
-    let steps = group::engine::migrate(catalog, state, progress)?;
-    if !steps.is_empty() {
-        tracing::warn!(group, steps = steps.join(", "), "the data was migrated");
-    }
-    Ok(())
 }

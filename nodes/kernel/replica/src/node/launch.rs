@@ -11,7 +11,6 @@ use protocol::Contract;
 use ractor::Actor;
 use store::State;
 
-use super::programs::KnownPrograms;
 use super::{HostError, Node};
 use crate::calls::endpoint::ReplicaEndpoint;
 use crate::checks::ReplicaChecks;
@@ -29,7 +28,6 @@ const START_MAX: Duration = Duration::from_secs(60);
 pub struct Launcher {
     service: &'static str,
     pub(super) is_finished: store::IsFinished,
-    pub(super) catalog: fn() -> group::Catalog,
     open: Arc<OpenEngine>,
     effects: Arc<dyn AnyEffects>,
     calls: fn(Arc<ReplicaEndpoint>) -> TypedCalls,
@@ -41,7 +39,6 @@ impl Launcher {
         Self {
             service: S::Contract::SERVICE,
             is_finished: group::engine::is_finished::<S>,
-            catalog: group::Catalog::of::<S>,
             open: Arc::new(move |state, listener| Ok(Arc::new(Engine::open(make(), state, listener)?))),
             effects: Arc::new(TypedEffects::<S, E>::new(Arc::new(effects))),
             calls: TypedCalls::new::<S>,
@@ -120,7 +117,7 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
         opening: Arc::clone(&node.opening),
         endpoint: Arc::clone(&endpoint),
         delivery_pause: Arc::clone(&node.delivery_pause),
-        programs: Arc::new(KnownPrograms(Arc::downgrade(&node))),
+        node: Arc::downgrade(&node),
         epoch: node.epoch(),
         checks: Arc::clone(&checks),
         outbox: Arc::clone(&outbox),
@@ -154,7 +151,7 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
     node.start_verifying();
     node.watch_progress();
     node.schedule_checks();
-    node.follow_active_services();
+    node.watch_digests();
     node.start_vacuums();
     Ok(())
 }

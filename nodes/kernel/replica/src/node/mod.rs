@@ -2,10 +2,11 @@
 //!
 //! [`Node`] and its parts: creating and opening replicas (`hosting`, `launch`, `files`, `stored`), routes to groups
 //! (`routing`), the exchange with other nodes (`membership`, `fenced`, `skipped`), changes of leaders (`succession`, `clock`),
-//! checks (`integrity`, `rollback`, `progress`, `readiness`), and upkeep (`vacuum`).
+//! checks (`integrity`, `divergence`, `rollback`, `progress`, `readiness`), and upkeep (`vacuum`, `upgrade`).
 
 mod clock;
 mod copies;
+mod divergence;
 mod fenced;
 mod files;
 mod hibernation;
@@ -14,7 +15,6 @@ mod integrity;
 mod launch;
 mod membership;
 mod outbox_rows;
-mod programs;
 mod progress;
 mod readiness;
 mod rollback;
@@ -22,6 +22,7 @@ mod routing;
 mod skipped;
 mod stored;
 mod succession;
+mod upgrade;
 mod vacuum;
 
 use std::collections::BTreeMap;
@@ -44,7 +45,6 @@ use crate::node_requests::Respond;
 use crate::outbox::CrashFiles;
 use crate::pins::Pins;
 use crate::supervision::ReplicaHandle;
-use crate::supervision::activation::ActiveServices;
 pub use integrity::{active_groups, give_up_log, give_up_replica, skipped_turns};
 use launch::LaunchOptions;
 pub use launch::Launcher;
@@ -111,10 +111,8 @@ pub struct Node {
     /// Limits how many states are opened at the same time.
     opening: Arc<Semaphore>,
     write_permits: consensus::WritePermits,
-    /// The versions that the services have activated. Their groups may be on other nodes.
-    active_services: watch::Sender<ActiveServices>,
-    /// Set once the task that updates `active_services` runs.
-    follows_active_services: OnceLock<()>,
+    /// Set once the task that compares digests runs.
+    watches_digests: OnceLock<()>,
     /// Set once the task that checks the progress of replicas runs.
     watches_progress: OnceLock<()>,
     failing: Mutex<FailingChecks>,
@@ -204,8 +202,7 @@ impl Node {
             check_permit: Arc::default(),
             opening: Arc::new(Semaphore::new(OPENED_AT_ONCE)),
             write_permits: consensus::WritePermits::default(),
-            active_services: watch::Sender::new(ActiveServices::default()),
-            follows_active_services: OnceLock::new(),
+            watches_digests: OnceLock::new(),
             watches_progress: OnceLock::new(),
             failing: Mutex::default(),
             backup: Mutex::default(),
@@ -353,6 +350,9 @@ impl Node {
     /// The status of each replica, with the costly parts as measured last.
     pub(crate) fn known_status(&self) -> Vec<ReplicaStatus> {
         let mut all: Vec<ReplicaStatus> = self.handles().values().map(|handle| handle.status()).collect();
+        for replica in all.iter_mut().filter(|replica| self.is_left_behind(replica)) {
+            replica.damaged = Some("it has missed the barrier of an upgrade".to_owned());
+        }
         all.extend(self.failed().iter().map(|(group, failed)| ReplicaStatus {
             group: group.clone(),
             id: failed.id,

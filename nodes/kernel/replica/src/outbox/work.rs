@@ -16,7 +16,7 @@ use tracing::Instrument;
 use super::queue::{Due, StreamName};
 use super::window::Waiting;
 use super::{OutboxContext, OutboxMessage};
-use crate::calls::core::{Core, unavailable};
+use crate::calls::core::Core;
 use crate::delivery_pause::InFlight;
 use crate::spawn;
 
@@ -287,6 +287,6 @@ async fn settle(context: &OutboxContext, row: u64, outcome: Outcome<Vec<u8>>) ->
             return Err(why);
         }
     };
-    core.propose_encoded(entry).await.map_err(|error| unavailable(error).to_string())?;
+    core.propose_encoded(entry).await.map_err(|why| why.to_string())?;
     Ok(parked)
 }

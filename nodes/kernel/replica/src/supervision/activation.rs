@@ -1,104 +1,134 @@
-//! Activates the upgrades that all replicas of a group support, on the leader: versions of the state machine, and newer time zone
-//! rules.
-//! See [`group::engine::Version`].
+//! A replica's part in changes of rules: see [`group::engine::ActiveRules`].
+//!
+//! Behind a barrier, every replica flushes its state, and rehearses its migration if its program is the new one. The leader activates
+//! the new rules once all groups of the upgrade are ready. It also activates the first rules of a new group, and newer time zones.
 
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 use std::time::Duration;
 
-use group::Unavailable;
-use group::engine::{Entry, Halt, Version};
-use protocol::codec;
-use tokio::sync::watch;
+use group::engine::{ActiveRules, Entry, Halt, Upgrade};
+use group::{BarrierStatus, Rehearsal, Unavailable};
 
-use crate::calls::core::{Core, unavailable};
+use crate::calls::core::Core;
+use crate::change_notifier::ChangeNotifier;
+use crate::node::Node;
+use crate::spawn;
 
-/// How often the leader checks whether the other replicas support a newer version, while its own program does.
-const CHECK_EVERY: Duration = Duration::from_secs(1);
-
-/// The programs of the other nodes, and the groups of other services.
-pub(crate) trait Programs: Send + Sync {
-    /// The newest version that the programs of all these replicas of a group support. `None` while one of them is unknown.
-    fn supported(&self, group: &str, replicas: &[u64]) -> Option<Version>;
-
-    /// For each service of which all groups are known: the version that all of them have activated, as it changes.
-    fn active_services(&self) -> watch::Receiver<ActiveServices>;
-}
-
-/// Names of services with the versions that all their groups have activated.
-pub(crate) type ActiveServices = Arc<[(String, u32)]>;
+/// How often a step is tried while it fails, or waits for other replicas.
+const RETRY: Duration = Duration::from_millis(100);
 
 #[derive(Debug, thiserror::Error)]
-enum ActivationError {
+enum Unfinished {
     #[error(transparent)]
     Read(#[from] Halt),
     #[error(transparent)]
     Propose(#[from] Unavailable),
+    #[error(transparent)]
+    Store(#[from] store::Fault),
+    #[error("{0}")]
+    Waiting(String),
 }
 
-/// Runs until the replica is closed. Wakes only for changes, unless something remains to be activated.
-pub(crate) async fn run(core: Arc<Core>, programs: Arc<dyn Programs>) {
+struct Activation {
+    core: Arc<Core>,
+    node: Weak<Node>,
+    /// Announces the node's status.
+    changes: Arc<ChangeNotifier>,
+    has_newest_time_zones: bool,
+}
+
+/// Runs until the replica is closed. Wakes only for changes, unless a step is unfinished.
+pub(crate) async fn run(core: Arc<Core>, node: Weak<Node>, changes: Arc<ChangeNotifier>) {
     let mut roles = core.consensus.role();
-    let mut services = programs.active_services();
-    let mut has_newest_time_zones = false;
+    let mut rules = core.engine.watch_rules();
+    let mut activation = Activation { core, node, changes, has_newest_time_zones: false };
     loop {
         let leads = roles.borrow_and_update().leader;
-        let active = Arc::clone(&services.borrow_and_update());
-        if leads && let Err(error) = activate(&core, &*programs, &active, &mut has_newest_time_zones).await {
-            tracing::debug!(group = %core.name, %error, "activating a version failed, retrying");
-        } else if !leads || core.engine.version() == core.engine.supported() {
-            let changed = tokio::select! {
-                changed = roles.changed() => changed,
-                changed = services.changed() => changed,
-            };
-            if changed.is_err() {
-                return;
-            }
-            continue;
+        let active = rules.borrow_and_update().clone();
+        let unfinished = activation.step(&active, leads).await.err();
+        if let Some(why) = &unfinished {
+            tracing::debug!(group = %activation.core.name, %why, "the rules are not activated yet");
         }
-        if let Ok(Err(_)) = tokio::time::timeout(CHECK_EVERY, roles.changed()).await {
+        let changed = tokio::select! {
+            changed = roles.changed() => changed,
+            changed = rules.changed() => changed,
+            () = tokio::time::sleep(RETRY), if unfinished.is_some() => Ok(()),
+        };
+        if changed.is_err() {
             return;
         }
     }
 }
 
-async fn activate(
-    core: &Core,
-    programs: &dyn Programs,
-    active_services: &[(String, u32)],
-    has_newest_time_zones: &mut bool,
-) -> Result<(), ActivationError> {
-    let engine = &core.engine;
-    if !*has_newest_time_zones {
-        if let Some(entry) = engine.newer_time_zones()? {
-            core.propose_encoded(codec::encode(&entry)).await.map_err(unavailable)?;
+impl Activation {
+    async fn step(&mut self, active: &ActiveRules, leads: bool) -> Result<(), Unfinished> {
+        if let Some(upgrade) = &active.barrier {
+            return self.cross_barrier(upgrade, leads).await;
         }
-        *has_newest_time_zones = true;
+        let core = &self.core;
+        if core.barrier.send_replace(None).is_some() {
+            self.changes.notify();
+        }
+        if leads && !active.version.is_set() {
+            core.propose(&Entry::activate(core.engine.supported(), None)).await?;
+        }
+        if leads && !self.has_newest_time_zones {
+            if let Some(entry) = core.engine.newer_time_zones()? {
+                core.propose(&entry).await?;
+            }
+            self.has_newest_time_zones = true;
+        }
+        // A new replica must get a snapshot instead of entries that it cannot run.
+        if active.since > core.consensus.status().purged.unwrap_or_default() {
+            core.consensus.purge_through(Some(active.since)).await?;
+        }
+        Ok(())
     }
-    let version = newest(core, programs);
-    let known = engine.known_services()?;
-    let is_known = |service: &str, version: u32| {
-        version <= known.iter().find(|(name, _)| name == service).map_or(1, |(_, known)| *known)
-    };
-    let is_new =
-        |(service, version): &&(String, u32)| *service != core.service && !is_known(service, *version);
-    let services: Vec<_> = active_services.iter().filter(is_new).cloned().collect();
-    if version != engine.version() || !services.is_empty() {
-        tracing::info!(group = %core.name, %version, ?services, "activating a version");
-        core.propose(&Entry::Activate { version, services }).await?;
+
+    async fn cross_barrier(&self, upgrade: &Upgrade, leads: bool) -> Result<(), Unfinished> {
+        let core = &self.core;
+        let own = core.engine.supported();
+        let is_next = upgrade.rules.get(core.service) == Some(&own);
+        if core.barrier.borrow().as_ref().is_none_or(|known| known.upgrade != *upgrade) {
+            // The new program opens the state only if the barrier is in it.
+            core.consensus.flush().await?;
+            let rehearsal = if is_next { self.rehearse(upgrade).await } else { Rehearsal::NotBegun };
+            announce(core, &self.changes, upgrade, rehearsal);
+        }
+        let rehearsal = core.barrier.borrow().as_ref().map(|status| status.rehearsal.clone());
+        let (true, Some(Rehearsal::Passed(rows))) = (leads, rehearsal) else { return Ok(()) };
+        let Some(node) = self.node.upgrade() else { return Ok(()) };
+        if let Some(obstacle) = node.upgrade_obstacles(upgrade).into_iter().next() {
+            return Err(Unfinished::Waiting(obstacle));
+        }
+        drop(node);
+        tracing::warn!(group = %core.name, rules = %own, release = upgrade.release, "activating new rules");
+        core.propose(&Entry::activate(own, Some(rows))).await?;
+        Ok(())
     }
-    Ok(())
+
+    async fn rehearse(&self, upgrade: &Upgrade) -> Rehearsal {
+        let core = Arc::clone(&self.core);
+        let changes = Arc::clone(&self.changes);
+        let upgrade = upgrade.clone();
+        let rehearsed = spawn::blocking(move || {
+            core.engine
+                .rehearse(&mut |percent| announce(&core, &changes, &upgrade, Rehearsal::Running(percent)))
+        });
+        let why = match rehearsed.await {
+            Ok(Ok(digest)) => return Rehearsal::Passed(digest),
+            Ok(Err(halt)) => halt.to_string(),
+            Err(panic) => panic.to_string(),
+        };
+        // A replica that catches up may migrate its rows, or get a snapshot, while they are read here.
+        if self.core.engine.is_dormant() {
+            tracing::error!(group = %self.core.name, why, "the upgrade cannot be completed");
+        }
+        Rehearsal::Failed(why)
+    }
 }
 
-/// The newest version that all members of the group support; never lower than the active one.
-fn newest(core: &Core, programs: &dyn Programs) -> Version {
-    let active = core.engine.version();
-    let own = core.engine.supported();
-    if own == active {
-        return active;
-    }
-    let status = core.consensus.status();
-    let others: Vec<u64> =
-        status.voters.keys().chain(status.learners.keys()).copied().filter(|id| *id != status.id).collect();
-    let common = if others.is_empty() { Some(own) } else { programs.supported(&core.name, &others) };
-    active.latest(common.map_or(active, |common| common.common(own)))
+fn announce(core: &Core, changes: &ChangeNotifier, upgrade: &Upgrade, rehearsal: Rehearsal) {
+    core.barrier.send_replace(Some(BarrierStatus { upgrade: upgrade.clone(), rehearsal }));
+    changes.notify();
 }

@@ -6,15 +6,15 @@ use std::ops::{Bound, Deref};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::{Duration, Instant};
 
-use group::engine::{AHEAD_MAX_MILLIS, Entry, KernelResult, Vacuum, Version};
-use group::{GroupHandle, Inbox, LastCheck, RaftRole, ReplicaStatus, Service, Unavailable};
+use group::engine::{AHEAD_MAX_MILLIS, Digest, Entry, KernelResult, Meta, Upgrade, Vacuum, Version};
+use group::{GroupHandle, Inbox, LastCheck, RaftRole, ReplicaStatus, Service, Unavailable, Why};
 use protocol::Timestamp;
 use ractor::ActorRef;
 
 use super::pinned_state::PinnedState;
 use super::supervisor::SupervisorMessage;
 use crate::calls::core::{Core, Gate};
-use crate::calls::endpoint::{ReplicaEndpoint, TypedEndpoint};
+use crate::calls::endpoint::{Divergence, ReplicaEndpoint, TypedEndpoint};
 use crate::calls::serve::Serve;
 use crate::checks::{ReplicaCheckProgress, ReplicaChecks};
 use crate::cpu::Rate;
@@ -119,6 +119,11 @@ impl ReplicaHandle {
         let _ = self.supervisor.cast(SupervisorMessage::Open);
     }
 
+    /// Closes the replica until the process ends.
+    pub fn stop_diverged(&self, divergence: Divergence) {
+        let _ = self.supervisor.cast(SupervisorMessage::Diverged(divergence));
+    }
+
     /// Makes the outbox send rows that waited: they were released, or a delivery pause has ended.
     pub fn resume_outbox(&self) {
         let _ = self.supervisor.cast(SupervisorMessage::Released);
@@ -166,7 +171,8 @@ impl Operations {
         self.measured.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn core(&self) -> Result<Arc<Core>, String> {
+    /// The engine and the consensus, while the replica is open.
+    pub fn core(&self) -> Result<Arc<Core>, String> {
         let open = self.endpoint.open_replica().map_err(|why| format!("{}: {why}", self.group))?;
         Ok(Arc::clone(&open.core))
     }
@@ -198,8 +204,18 @@ impl Operations {
             found.cpu_micros = measured.cpu_micros.per_second;
             found.stalled.clone_from(&measured.stalled);
         }
+        if let Some(Divergence::Inherited(why)) = self.endpoint.divergence() {
+            found.damaged = Some(why);
+        }
+        if let Some(other) = &*self.endpoint.other_rules.lock().unwrap_or_else(PoisonError::into_inner) {
+            (found.version, found.supported) = (other.version, other.own);
+        }
         let Ok(open) = self.endpoint.open_replica() else { return found };
-        (found.version, found.supported) = (open.core.engine.version(), open.core.engine.supported());
+        let rules = open.core.engine.rules();
+        (found.version, found.supported) = (rules.version, open.core.engine.supported());
+        found.barrier = open.core.barrier.borrow().clone().filter(|_| rules.barrier.is_some());
+        found.digest = open.core.engine.digest();
+        found.confirmed = *open.core.confirmed.borrow();
         let consensus = &open.core.consensus;
         let status = consensus.status();
         let role = consensus.role().borrow().clone();
@@ -326,6 +342,31 @@ impl Operations {
         Ok(())
     }
 
+    /// Ends the entries of the active rules, unless they are those of `upgrade`.
+    pub async fn set_barrier(&self, upgrade: Upgrade) -> Result<(), Unavailable> {
+        self.endpoint.open_replica()?.core.propose(&Entry::Barrier(upgrade)).await.map(drop)
+    }
+
+    /// Activates the rules before the barrier again.
+    pub async fn lift_barrier(&self) -> Result<(), Unavailable> {
+        let core = Arc::clone(&self.endpoint.open_replica()?.core);
+        if core.engine.is_dormant() {
+            return Err(Unavailable::new(Why::Upgrading));
+        }
+        core.propose(&Entry::activate(core.engine.supported(), None)).await.map(drop)
+    }
+
+    /// The last applied entry, with the rules and the digest as of it. `None` if the state cannot be read. May block.
+    pub fn applied_with_digest(&self) -> Option<(u64, Version, Digest)> {
+        let engine = Arc::clone(&self.core().ok()?.engine);
+        let state = &**engine.state();
+        let read = engine.between_commits(|_| {
+            let applied = consensus::applied_index(state).ok()?.unwrap_or_default();
+            Some((applied, engine.rules().version, Meta::of(state).ok()?.digest))
+        });
+        read.ok()?
+    }
+
     /// Begins a generation, as a recovery does.
     pub async fn begin_generation(&self) -> Result<(), Unavailable> {
         self.endpoint.open_replica()?.core.propose(&Entry::SkipRows).await?;
@@ -384,9 +425,9 @@ impl Operations {
         self.endpoint.open_replica().ok().map(|open| open.core.consensus.clone())
     }
 
-    /// The version of the state machine that the group has activated.
+    /// The rules that the group has activated.
     pub fn version(&self) -> Option<Version> {
-        self.endpoint.open_replica().ok().map(|open| open.core.engine.version())
+        self.endpoint.open_replica().ok().map(|open| open.core.engine.rules().version)
     }
 
     pub fn leads(&self) -> bool {

@@ -1,10 +1,10 @@
 //! The supervisor of a replica: opens the replica, starts its actors, reopens it after failures, and quarantines it
-//! when failures repeat. A replica that needs a newer version of the program is not quarantined: it stays closed, and
-//! is tried again from time to time, because the nodes that run the newer version may be rolled back. A quarantined replica
+//! when failures repeat. A replica that needs another release is not quarantined: it stays closed, and
+//! is tried again from time to time. A quarantined replica
 //! is tried again from time to time as well, unless its data is damaged: the disk may have been full for a while.
 
 use std::collections::VecDeque;
-use std::sync::Arc;
+use std::sync::{Arc, PoisonError, Weak};
 use std::time::{Duration, Instant};
 
 use consensus::{StartError, StopReason};
@@ -15,18 +15,22 @@ use tokio::sync::{Semaphore, mpsc};
 use tokio::task::JoinHandle;
 
 use crate::calls::core::{Core, EngineStateMachine};
-use crate::calls::endpoint::{OpenReplica, ReplicaEndpoint, ReplicaState};
+use crate::calls::endpoint::{Divergence, OpenReplica, ReplicaEndpoint, ReplicaState};
 use crate::calls::proposer::Proposals;
 use crate::change_notifier::ChangeNotifier;
 use crate::checks::{ReplicaChecks, check_queued};
 use crate::delivery_pause::DeliveryPause;
+use crate::node::Node;
 use crate::outbox::{AnyEffects, CrashFiles, OpenOutbox, Outbox, OutboxContext, OutboxMessage};
 use crate::spawn;
-use crate::supervision::activation::{self, Programs};
+use crate::supervision::activation;
 use crate::supervision::clock::{Clock, ClockMessage};
 
 /// Failures are counted within this window.
 const FAILURE_WINDOW: Duration = Duration::from_secs(60);
+
+/// How long a closing replica waits for its last entries.
+const DRAIN_MAX: Duration = Duration::from_secs(2);
 
 /// Opens the engine of a service on a state; the listener is told of each committed batch.
 pub(crate) type OpenEngine =
@@ -52,7 +56,7 @@ pub(crate) struct Plan {
     pub opening: Arc<Semaphore>,
     pub endpoint: Arc<ReplicaEndpoint>,
     pub delivery_pause: Arc<DeliveryPause>,
-    pub programs: Arc<dyn Programs>,
+    pub node: Weak<Node>,
     pub epoch: u64,
     pub checks: Arc<ReplicaChecks>,
     pub outbox: Arc<OpenOutbox>,
@@ -69,6 +73,8 @@ pub(crate) enum SupervisorMessage {
     Open,
     /// Outbox rows that waited may be sent: an operator released them, or a delivery pause ended.
     Released,
+    /// Close the replica, and do not open it again.
+    Diverged(Divergence),
     /// Close the replica and stop.
     Close(ractor::RpcReplyPort<()>),
 }
@@ -85,7 +91,7 @@ pub(crate) struct SupervisorState {
 
 /// Why a replica was closed, or does not open.
 enum Failure {
-    /// It needs a newer version of the program.
+    /// It needs another release.
     Unsupported(String),
     Other(String),
 }
@@ -104,7 +110,10 @@ impl From<StopReason> for Failure {
 impl From<ActorProcessingErr> for Failure {
     fn from(error: ActorProcessingErr) -> Self {
         let unsupported = matches!(error.downcast_ref(), Some(StartError::Unsupported(_)))
-            || matches!(error.downcast_ref(), Some(Halt::Unsupported { .. }));
+            || matches!(
+                error.downcast_ref(),
+                Some(Halt::Unsupported { .. } | Halt::OtherRules(_) | Halt::Outdated)
+            );
         let why = error.to_string();
         if unsupported { Self::Unsupported(why) } else { Self::Other(why) }
     }
@@ -116,7 +125,7 @@ struct Open {
     proposals: Proposals,
     outbox: ActorRef<OutboxMessage>,
     clock: ActorRef<ClockMessage>,
-    /// Forward committed entries and role changes to the actors, activate versions, and run checks.
+    /// Forward committed entries and role changes to the actors, activate rules, and run checks.
     tasks: [JoinHandle<()>; 4],
 }
 
@@ -148,6 +157,7 @@ impl Actor for Supervisor {
             SupervisorMessage::Stopped(reason) => state.fail(&myself, reason.into()).await,
             SupervisorMessage::Open => {
                 if state.open.is_none()
+                    && state.plan.endpoint.divergence().is_none()
                     && let Err(error) = state.open(&myself).await
                 {
                     state.fail(&myself, error.into()).await;
@@ -158,7 +168,13 @@ impl Actor for Supervisor {
                     let _ = open.outbox.cast(OutboxMessage::Released);
                 }
             }
+            SupervisorMessage::Diverged(divergence) => {
+                tracing::error!(group = %state.plan.name, why = %divergence, "a replica differs from the others, and is stopped");
+                state.close().await;
+                state.plan.endpoint.set(ReplicaState::Diverged(divergence));
+            }
             SupervisorMessage::Close(reply) => {
+                let _gate = state.drain().await;
                 state.close().await;
                 state.plan.endpoint.set(ReplicaState::Closed);
                 let _ = reply.send(());
@@ -204,8 +220,11 @@ impl SupervisorState {
         let open_engine = Arc::clone(&plan.open);
         let state = Arc::clone(&plan.state);
         let permit = plan.opening.acquire().await;
-        let engine = spawn::blocking(move || open_engine(state, listener)).await??;
+        let engine = spawn::blocking(move || open_engine(state, listener)).await?;
         drop(permit);
+        let other_rules = if let Err(Halt::OtherRules(other)) = &engine { Some(other.clone()) } else { None };
+        *plan.endpoint.other_rules.lock().unwrap_or_else(PoisonError::into_inner) = other_rules;
+        let engine = engine?;
         engine.skip_turns((plan.skipped_turns)()?);
         engine.set_shard(plan.shard);
         let crash_guard = match plan.crash_files.clone() {
@@ -221,6 +240,7 @@ impl SupervisorState {
         let machine = Arc::new(EngineStateMachine {
             engine: Arc::clone(&engine),
             poison,
+            other_rules: Arc::clone(&plan.endpoint.other_rules),
             cpu: plan.endpoint.cpu.clone(),
         });
         let checking =
@@ -261,10 +281,14 @@ impl SupervisorState {
         let outbox = Actor::spawn_linked(None, Outbox, context, me.clone()).await?.0;
         let clock = Actor::spawn_linked(None, Clock, (Arc::clone(&core), limits), me).await?.0;
         let tasks = [
-            spawn::task(activation::run(Arc::clone(&core), Arc::clone(&plan.programs))),
+            spawn::task(activation::run(
+                Arc::clone(&core),
+                Weak::clone(&plan.node),
+                Arc::clone(&plan.endpoint.changes),
+            )),
             spawn::task(forward_commits(Arc::clone(&core), commits, outbox.clone(), clock.clone())),
             spawn::task(forward_roles(
-                core.consensus.clone(),
+                Arc::clone(&core),
                 outbox.clone(),
                 clock.clone(),
                 myself.clone(),
@@ -279,6 +303,17 @@ impl SupervisorState {
         })));
         self.open = Some(Open { core, proposals, outbox, clock, tasks });
         Ok(())
+    }
+
+    /// Lets a sole voter apply its whole log, so that another release can open its state. Nothing is proposed while the result is held.
+    async fn drain(&self) -> Option<tokio::sync::OwnedRwLockWriteGuard<()>> {
+        let core = &self.open.as_ref().filter(|open| open.core.consensus.status().voters.len() == 1)?.core;
+        let draining = async {
+            let gate = Arc::clone(&core.gate).write_owned().await;
+            core.consensus.drain().await;
+            gate
+        };
+        tokio::time::timeout(DRAIN_MAX, draining).await.ok()
     }
 
     async fn close(&mut self) {
@@ -303,13 +338,19 @@ impl SupervisorState {
 
     /// Handles a failure: reopens the replica after a pause, or quarantines it after too many failures in a minute.
     async fn fail(&mut self, myself: &ActorRef<SupervisorMessage>, failure: Failure) {
+        if self.plan.endpoint.divergence().is_some() {
+            return;
+        }
         if self.open.is_none() && self.plan.endpoint.is_quarantined() {
             self.retry_later(myself);
             return;
         }
         let why = match failure {
             Failure::Unsupported(why) => {
-                tracing::error!(group = %self.plan.name, why, "a replica needs a newer version of this program");
+                let other_rules =
+                    self.plan.endpoint.other_rules.lock().unwrap_or_else(PoisonError::into_inner).clone();
+                let why = other_rules.map_or(why, |other| other.to_string());
+                tracing::error!(group = %self.plan.name, why, "a replica needs another release");
                 self.close().await;
                 self.plan.endpoint.set(ReplicaState::Unsupported(why));
                 myself.send_after(self.plan.endpoint.limits.backoff_max, || SupervisorMessage::Open);
@@ -362,13 +403,14 @@ async fn forward_commits(
 }
 
 async fn forward_roles(
-    consensus: consensus::Replica,
+    core: Arc<Core>,
     outbox: ActorRef<OutboxMessage>,
     clock: ActorRef<ClockMessage>,
     supervisor: ActorRef<SupervisorMessage>,
     changes: Arc<ChangeNotifier>,
 ) {
-    let mut roles = consensus.role();
+    let mut roles = core.consensus.role();
+    let mut rules = core.engine.watch_rules();
     // With the term, because leading in another term restarts the outbox and the clock.
     let mut known = (false, 0);
     loop {
@@ -378,13 +420,19 @@ async fn forward_roles(
             let _ = supervisor.cast(SupervisorMessage::Stopped(why));
             return;
         }
-        let now = (role.leader, if role.leader { role.term } else { 0 });
+        // Behind a barrier, they rest as on a follower.
+        let is_active = rules.borrow_and_update().barrier.is_none() && role.leader;
+        let now = (is_active, if is_active { role.term } else { 0 });
         if now != known {
             known = now;
-            let _ = outbox.cast(OutboxMessage::Leading(role.leader));
-            let _ = clock.cast(ClockMessage::Leading(role.leader));
+            let _ = outbox.cast(OutboxMessage::Leading(is_active));
+            let _ = clock.cast(ClockMessage::Leading(is_active));
         }
-        if roles.changed().await.is_err() {
+        let changed = tokio::select! {
+            changed = roles.changed() => changed,
+            changed = rules.changed() => changed,
+        };
+        if changed.is_err() {
             return;
         }
     }

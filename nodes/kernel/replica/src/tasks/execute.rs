@@ -151,7 +151,12 @@ impl Node {
                 Ok(TaskOutput { id: Some(id), ..self.output(&group) })
             }
             Task::AddLearner { group, id, node } => {
-                let (_, consensus) = self.leading(&group)?;
+                let (handle, consensus) = self.leading(&group)?;
+                // Right after an upgrade, the log still has entries that the learner cannot run.
+                let since = handle.core().map_err(refused)?.engine.rules().since;
+                if since > 0 {
+                    consensus.purge_through(Some(since)).await.map_err(|fault| refused(fault.to_string()))?;
+                }
                 consensus.add_learner(id, RaftNode { node }).await.map_err(change_error)?;
                 Ok(self.output(&group))
             }
@@ -206,6 +211,16 @@ impl Node {
                 self.leading(&group)?;
                 let released = self.release_effects(&group).await;
                 released.map_err(|why| refused(why.to_string()))?;
+                Ok(self.output(&group))
+            }
+            Task::SetBarrier { group, upgrade } => {
+                self.leading(&group)?;
+                self.set_barrier(&group, upgrade).await.map_err(|why| refused(why.to_string()))?;
+                Ok(self.output(&group))
+            }
+            Task::LiftBarrier { group } => {
+                self.leading(&group)?;
+                self.lift_barrier(&group).await.map_err(|why| refused(why.to_string()))?;
                 Ok(self.output(&group))
             }
             Task::ResetClock { group } => {

@@ -5,6 +5,7 @@ mod execute;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use group::engine::Upgrade;
 use group::{ReplicaStatus, StartMode};
 use serde::{Deserialize, Serialize};
 
@@ -107,6 +108,18 @@ pub enum Task {
         /// SHA-256 fingerprints, as `openssl x509 -fingerprint -sha256` prints them.
         fingerprints: Vec<String>,
     },
+    /// Set a barrier in a group, unless it has the rules of the upgrade already.
+    SetBarrier {
+        /// The group.
+        group: String,
+        /// What the barrier waits for.
+        upgrade: Upgrade,
+    },
+    /// Reopen a group behind a barrier with the rules that it had. Refused by a leader with the new program.
+    LiftBarrier {
+        /// The group.
+        group: String,
+    },
 }
 
 impl Task {
@@ -124,6 +137,8 @@ impl Task {
             | Self::GetReplicaCheck { group, .. }
             | Self::ReleaseEffects { group }
             | Self::ResetClock { group }
+            | Self::SetBarrier { group, .. }
+            | Self::LiftBarrier { group }
             | Self::Recover { group } => Some(group),
             Self::DenyCertificates { .. } => None,
         }
@@ -131,10 +146,16 @@ impl Task {
 
     /// Whether a node's own credential authorizes the task. Service tokens cannot be signed before the directory and
     /// the auth service are available, so tasks that create or recover these need none. Neither can they while the clock of the
-    /// auth service is ahead. Checks change nothing, and are needed when these services fail.
+    /// auth service is ahead, or it is behind a barrier. Checks change nothing, and are needed when these services fail.
     fn precedes_tokens(&self) -> bool {
-        matches!(self, Self::ResetClock { .. } | Self::CheckGroup { .. } | Self::GetReplicaCheck { .. })
-            || self.group().is_some_and(|group| group.starts_with("directory/") || group.starts_with("auth/"))
+        matches!(
+            self,
+            Self::ResetClock { .. }
+                | Self::SetBarrier { .. }
+                | Self::LiftBarrier { .. }
+                | Self::CheckGroup { .. }
+                | Self::GetReplicaCheck { .. }
+        ) || self.group().is_some_and(|group| group.starts_with("directory/") || group.starts_with("auth/"))
     }
 }
 

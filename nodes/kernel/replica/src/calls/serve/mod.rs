@@ -4,12 +4,12 @@
 use futures::future::{BoxFuture, poll_fn};
 use group::wire::{self, CallKind};
 use group::work::Meter;
-use group::{Failure, GroupHandle, Inbox, Service};
+use group::{Failure, GroupHandle, Inbox, Service, Unavailable, Why};
 use protocol::Contract;
 use protocol::codec::{self, DecodeError};
 use tokio::time::Instant;
 
-use crate::calls::endpoint::{TypedEndpoint, upgrading};
+use crate::calls::endpoint::TypedEndpoint;
 
 /// A replica as other nodes call it.
 pub(crate) trait Serve: Send + Sync {
@@ -27,7 +27,7 @@ impl<S: Service> Serve for TypedEndpoint<S> {
             let call = &request.call;
             let codecs = S::Contract::codecs();
             // The caller's node may run a newer program, whose requests this one does not know.
-            let unknown = || codec::encode(&Err::<(), Failure<()>>(upgrading().into()));
+            let unknown = || codec::encode(&Err::<(), Failure<()>>(Unavailable::new(Why::Upgrading).into()));
             Ok(match request.kind {
                 CallKind::Command { attempt, .. } => match request.command() {
                     Ok(command) => wire::encode_result(

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use consensus::testing::InMemoryNetwork;
 use consensus::{Options, RaftNode};
-use group::engine::Engine;
+use group::engine::{Engine, Entry};
 use group::testing::{Adder, AdderQuery as Query, Sum, Zero};
 use group::{
     Attempt, Call, Client, Delivery, Failure, Placement, Target, Transport, TransportError, Unavailable, Why,
@@ -60,6 +60,7 @@ async fn open(
     let machine = Arc::new(EngineStateMachine {
         engine: Arc::<Engine<Sum>>::clone(&engine),
         poison: Arc::default(),
+        other_rules: Arc::default(),
         cpu: CpuMeter::default(),
     });
     let consensus =
@@ -113,7 +114,14 @@ impl Group {
                 }
             });
         }
-        while group.leader().is_none() {
+        // No supervisor runs here, which would activate the first rules.
+        while group.replicas.values().any(|replica| !replica.core.engine.rules().version.is_set()) {
+            if let Some(leader) = group.leader() {
+                let core = &group.replicas[&leader].core;
+                if !core.engine.rules().version.is_set() {
+                    let _ = core.propose(&Entry::activate(core.engine.supported(), None)).await;
+                }
+            }
             tokio::time::sleep(Duration::from_millis(10)).await;
         }
         group
