@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use contracts::payments::{FindingKind, ListFindings, PAGE_MAX, ResolveFinding};
 use contracts::reservations::{Status, TimelineEntry, TimelineEvent};
-use group::engine::{Contents, Division, Engine, begin_epoch};
-use group::{Distribution, Service};
+use group::engine::{Contents, Division, Engine, begin_epoch, upgrade};
+use group::{Catalog, Distribution, Service};
 use payments::Payments;
 use protocol::Timestamp;
 use reservations::Reservations;
@@ -14,7 +14,7 @@ use store::{Batch, Fault, Memory, Row, State};
 use token::ClusterKey;
 use ui::Ui;
 
-use crate::cluster::{Archive, rows_of};
+use crate::cluster::{Archive, counter, rows_of};
 use crate::workload::fixtures::administrator;
 use crate::world::World;
 use crate::{Violation, invariants, machine, trace};
@@ -154,6 +154,10 @@ fn divided(archive: &Archive, epoch: u64, shards: &Shards) -> Result<Archive, Fa
                         if contents.keeps(&group, row)? {
                             put(&memory, row.clone())?;
                         }
+                    }
+                    if group == counter::GROUP {
+                        upgrade(&Catalog::of::<counter::second::Counter>(), &memory, &mut |_| {})
+                            .map_err(|halt| Fault::Corrupt(halt.to_string()))?;
                     }
                     begin_epoch(&memory, epoch, epoch + 1)?;
                     restored.insert(group, rows_of(&memory));

@@ -1,7 +1,7 @@
 //! Four machines that run the product's nodes in turns, on simulated time, and the faults that befall them.
 
 mod bootstrap;
-mod counter;
+pub mod counter;
 mod disk;
 mod faults;
 mod inspect;
@@ -21,7 +21,6 @@ use tokio::sync::oneshot::{self, error::TryRecvError};
 use crate::rng::Rng;
 use crate::{Violation, machine, trace};
 pub use bootstrap::Archive;
-pub use counter::Counter;
 pub use disk::Disk;
 use disk::Syncs;
 pub use faults::{Fault, Scheduled};

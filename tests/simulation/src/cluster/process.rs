@@ -5,7 +5,6 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use directory::{ChangeNotifier, ReconcilerOptions};
-use group::engine::Version;
 use mesh::{Handler, MeshError};
 use protocol::Timestamp;
 use protocol::clock::{self, ProcessClock};
@@ -16,7 +15,7 @@ use tokio::runtime::Runtime;
 use super::disk::Disk;
 use super::network::{self, Network};
 use super::program::Program;
-use super::{Machine, NAMES};
+use super::{Machine, NAMES, counter};
 use crate::{machine, trace};
 
 const DATA: &str = "/data";
@@ -72,7 +71,7 @@ impl Process {
             let changes = ChangeNotifier::default();
             node.register(1, services::directory(changes.clone()));
             program.register(&node, on.is_upgraded);
-            let counter = Version { service: 1 + u32::from(on.is_upgraded), ..Version::default() };
+            let counter = counter::rules(on.is_upgraded);
             let info = NodeInfo {
                 versions: services::versions().into_iter().chain([("adder".to_owned(), counter)]).collect(),
                 address: format!("{name}:1"),

@@ -16,7 +16,7 @@ use store::State;
 use token::{AUDIENCE, Claims, ClusterKey, PublicKeys, Seal, SigningKey, Verifier};
 use tokio::sync::oneshot;
 
-use super::counter::Counter;
+use super::counter::{self, first, second};
 use crate::machine::START;
 use crate::outside::bank::Bank;
 use crate::outside::channel_manager::ChannelManager;
@@ -137,7 +137,8 @@ impl Program {
         program.add(SHARDS, move || reservations::Reservations::new(booking_links.clone()));
         program.add_with(SHARDS, || Payments, at_bank);
         program.add_with(1, || Channels, program.at_portals());
-        program.add(1, || Counter::<2>);
+        let launcher = Launcher::new(|| second::Counter, NoEffects);
+        program.services.insert("adder", Hosted { shards: 1, launcher, inspect: Box::new(counter::inspect) });
         program
     }
 
@@ -176,11 +177,11 @@ impl Program {
         self.services.insert(S::Contract::SERVICE, Hosted { shards, launcher, inspect });
     }
 
-    /// Registers the services with a node. Its build differs in the version of the counter.
+    /// Registers the services with a node. Its build differs in the release of the counter.
     pub fn register(&self, node: &replica::Node, is_upgraded: bool) {
         self.services.values().for_each(|hosted| node.register(hosted.shards, hosted.launcher.clone()));
         if !is_upgraded {
-            node.register(1, Launcher::new(|| Counter::<1>, NoEffects));
+            node.register(1, Launcher::new(|| first::Counter, NoEffects));
         }
     }
 

@@ -20,3 +20,4 @@ mod rooms;
 mod stores;
 mod terms;
 mod test_clocks;
+mod upgrade;

@@ -9,7 +9,7 @@ use directory::{
 use replica::Task;
 
 use super::fixtures::administrator;
-use crate::cluster::{Fault, NAMES, NODES, Scheduled};
+use crate::cluster::{Fault, NAMES, NODES};
 use crate::world::World;
 use crate::{Violation, machine, trace};
 
@@ -56,12 +56,9 @@ impl World {
         self.send::<Directory>(&operator, command).map(drop)
     }
 
-    /// Automatic balancing needs an uneven but calm cluster of one version, which a run seldom has by chance. Its move is in progress
+    /// Automatic balancing needs an uneven but calm cluster, which a run seldom has by chance. Its move is in progress
     /// during the next steps.
-    fn await_balancing(&mut self) -> Result<(), Violation> {
-        if self.cluster.machines.windows(2).any(|two| two[0].is_upgraded != two[1].is_upgraded) {
-            return Ok(());
-        }
+    pub(super) fn await_balancing(&mut self) -> Result<(), Violation> {
         let node = NAMES[self.rng.below(NODES)].to_owned();
         let _ = self.call::<Directory, _>(&administrator(), DrainNode { node, force: false })?;
         self.cluster.wait(1_000)?;
@@ -78,7 +75,7 @@ impl World {
         Ok(())
     }
 
-    fn set_balancing(&mut self, enabled: bool) -> Result<(), Violation> {
+    pub(super) fn set_balancing(&mut self, enabled: bool) -> Result<(), Violation> {
         self.call::<Directory, _>(&administrator(), SetBalancing { enabled })?
             .map_err(|refused| refused.to_string())
     }
@@ -112,22 +109,6 @@ impl World {
                 Some(_) => self.cluster.wait(200)?,
             }
         }
-    }
-
-    /// Restarts a node with the next build, after it has handed its groups over. After the last node, balancing resumes.
-    pub fn upgrade(&mut self) -> Result<(), Violation> {
-        let Some(node) = (0..NODES).find(|node| !self.cluster.machines[*node].is_upgraded) else {
-            return self.await_balancing();
-        };
-        trace::note(format_args!("{} is upgraded", NAMES[node]));
-        self.cluster.run(node, 5_000, async |node| node.shutdown().await)?;
-        let now = machine::elapsed();
-        self.cluster.schedule([Scheduled {
-            fault: Fault::Kill(node),
-            during: now..now + self.rng.between(50, 1_000),
-        }]);
-        self.cluster.machines[node].is_upgraded = true;
-        self.cluster.tick()
     }
 
     /// Copies a node's disk, or lets the node return on that copy. The others notice, as long as they have no faults of their own.
