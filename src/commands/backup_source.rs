@@ -29,6 +29,9 @@ pub struct BackupSource {
     /// The latest point that is not after this time, or this id from `auberge backup list` [default: the latest of all].
     #[arg(long, value_name = "TIME", value_parser = catalogue::parse_time)]
     pub at: Option<Timestamp>,
+    /// Use only the full backup, and not the changes that were shipped after it. Any later release can restore that.
+    #[arg(long)]
+    full_only: bool,
 }
 
 /// A source whose files were read.
@@ -39,6 +42,7 @@ pub struct OpenSource {
     pub recovery: Option<RecoveryFile>,
     place: String,
     at: Option<Timestamp>,
+    full_only: bool,
 }
 
 impl BackupSource {
@@ -76,13 +80,14 @@ impl BackupSource {
             recovery,
             place: place.context("name an archive, a folder or s3://BUCKET/PREFIX")?,
             at: self.at,
+            full_only: self.full_only,
         })
     }
 }
 
 impl OpenSource {
     /// The target of the scheduled backups of a data directory, whose server has this settings file.
-    pub fn of_store(data: &Path, config: Option<&Path>, at: Option<Timestamp>) -> anyhow::Result<Self> {
+    pub fn of_store(data: &Path, config: Option<&Path>, options: &BackupSource) -> anyhow::Result<Self> {
         let file = data.join("cluster.key");
         let key_file = NamedTempFile::new()?;
         let key = ClusterKey::load(&file).context("the cluster key")?;
@@ -90,7 +95,14 @@ impl OpenSource {
         let settings = settings::load(config)?.with_stored(&settings::stored::load(data, &key).1)?;
         let recovery = RecoveryFile::of(&settings, data)?;
         let place = recovery.backups.target.clone().unwrap_or_default();
-        Ok(Self { key, key_file, recovery: Some(recovery), place, at })
+        Ok(Self {
+            key,
+            key_file,
+            recovery: Some(recovery),
+            place,
+            at: options.at,
+            full_only: options.full_only,
+        })
     }
 
     /// The target of scheduled backups; `None` for an archive.
@@ -132,12 +144,20 @@ impl OpenSource {
             if self.at.is_some() {
                 bail!("an archive has one point in time: leave out --at");
             }
-            return Ok(Fetched { source: std::path::absolute(&self.place)?.into(), damaged: Vec::new() });
+            return Ok(Fetched {
+                source: std::path::absolute(&self.place)?.into(),
+                full_at: None,
+                damaged: Vec::new(),
+            });
         };
         let progress = admin_client::progress::bar(0, "bytes");
         let fetched =
             fetch::fetch(&target, &self.key, self.at, &std::path::absolute(scratch)?, &progress).await;
         progress.finish_and_clear();
-        fetched
+        let mut fetched = fetched?;
+        if self.full_only {
+            fetched.source = Source { point: fetched.full_at, ..fetched.source.archive.into() };
+        }
+        Ok(fetched)
     }
 }

@@ -182,7 +182,7 @@ async fn restore_group(arguments: &Arguments, group: &str) -> anyhow::Result<()>
         .with_context(|| format!("{} has no store: name yours with --data", data.display()))?;
     let source = match arguments.source.is_given() {
         true => arguments.source.open()?,
-        false => OpenSource::of_store(data, arguments.config.as_deref(), arguments.source.at)?,
+        false => OpenSource::of_store(data, arguments.config.as_deref(), &arguments.source)?,
     };
     let scratch = restore::scratch_in(data)?;
     let fetched = match arguments.empty {

@@ -8,7 +8,7 @@ use replica::{HealthCheck, Node};
 
 use crate::backups::epochs::TargetEpochs;
 use crate::going_live::{BankChoice, Unconfirmed};
-use crate::{Server, backups, reconciliation, retention, rollback};
+use crate::{Server, backups, reconciliation, retention, rollback, upgrade};
 
 const RETRY: Duration = Duration::from_millis(250);
 /// Until another node may have confirmed the change of the bank.
@@ -33,7 +33,9 @@ impl Server {
         let node = Arc::clone(&self.node);
         let mut target_epochs = TargetEpochs::of(self);
         let rollbacks = rollback::watch::run(self);
-        let task = tokio::spawn(async move {
+        let upgraded = upgrade::watch::follow_up(self);
+        let rules = upgrade::watch::record_rules(Arc::clone(&self.node), Arc::clone(&self.data));
+        let work = async move {
             if checks_settings {
                 reload.confirmed().await;
                 adopt(&bank, &node).await;
@@ -45,8 +47,12 @@ impl Server {
                 health,
                 epoch,
                 retention,
-                backups
+                backups,
+                upgraded
             );
+        };
+        let task = tokio::spawn(async move {
+            tokio::join!(work, rules);
         });
         *self.background.lock().unwrap_or_else(PoisonError::into_inner) = Some(task);
     }

@@ -1,21 +1,17 @@
 //! Turns the store of a stopped single machine into the first node of a cluster. The rows go through an archive, because a restore
 //! can divide them among more shards. Unlike a restore, it loses no period, and ends no session.
 
-use std::fs::{self, File};
-use std::io::{BufWriter, Write};
+use std::fs;
 use std::path::Path;
-use std::sync::Arc;
 
 use anyhow::{Context, anyhow, bail, ensure};
-use group::engine::LogEntry;
 use indicatif::ProgressBar;
 use local_files::{AdminFile, copy_private, write_private};
-use store::{Disk, NodeLog, State};
 
 use crate::data_dir::{self, DataDir};
 use crate::restore::{self, Shards};
 use crate::settings::Settings;
-use crate::{archive, take_over};
+use crate::{stopped, take_over};
 
 /// Locks the store of a single machine for its conversion.
 ///
@@ -75,33 +71,11 @@ pub fn convert(
 
 fn write_archive(single: &DataDir, file: &Path) -> anyhow::Result<()> {
     let log = crate::open_log(&single.path, false).map_err(|fault| crate::log_error(&single.path, &fault))?;
-    let mut to = BufWriter::new(File::create(file)?);
-    let state_of = |group: &str| {
-        current_state(single, &log, group).with_context(|| {
-            format!("{group} cannot be read: start the server, and see `auberge cluster status`")
-        })
-    };
-    let written = archive::write_stopped(&single.key, &single.metadata(), state_of, &mut to);
+    let written = stopped::back_up(single, file, |group| {
+        stopped::catch_up(single, &log, group, stopped::flushed_state(single, group)?)
+    });
     log.close();
-    written.and_then(|()| Ok(to.flush()?))
-}
-
-/// A state is flushed lazily, so after a crash the latest bookings are only in the log.
-fn current_state(single: &DataDir, log: &NodeLog, group: &str) -> anyhow::Result<Arc<Disk>> {
-    ensure!(restore::store_of(&single.path, group).is_dir(), "its store is missing");
-    let state = Arc::new(restore::open_store(&single.path, group)?);
-    let service = services::stored_with_key(restore::service_of(group), &single.key);
-    let service = service.context("this program was built without its service")?;
-    let engine =
-        service.open(state.clone(), single.metadata().shard_of(group)).map_err(|halt| anyhow!("{halt}"))?;
-    engine.skip_turns(replica::skipped_turns(&single.path, group)?);
-    consensus::replay_as_sole_voter(group, log, &*state, |index, payloads, metadata| {
-        let entries: Vec<_> =
-            payloads.into_iter().map(|payload| LogEntry { index, payload, awaited: false }).collect();
-        engine.apply(&entries, metadata).map(drop).map_err(|halt| anyhow!("{halt}"))
-    })?;
-    state.flush()?;
-    Ok(state)
+    written.context("start the server, and see `auberge cluster status`")
 }
 
 /// Copies the files that no archive has.

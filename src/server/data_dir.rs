@@ -17,6 +17,8 @@
 //! DATA/scheduled-backups/  unless they have another target
 //! DATA/rollback/       groups that were restored alone, until the next start
 //! DATA/damaged/        the stores that these have replaced
+//! DATA/upgrade/        the backup from before the last upgrade
+//! DATA/cluster-upgrade.json  the last upgrade of the cluster
 //! DATA/scratch/        temporary files, removed at each start
 //! DATA/recovered.toml  the settings file of the original, after a restore with a recovery file (0600)
 //! ```
@@ -30,6 +32,7 @@ use std::time::Duration;
 
 use anyhow::{Context, bail};
 use contracts::payments::BankMode;
+use group::engine::{OtherRules, RELEASE, Version};
 use local_files::write_private;
 pub use local_files::{ClusterNodeMetadata, NODE_FILE, SINGLE_NODE_NAME};
 use protocol::Timestamp;
@@ -55,6 +58,15 @@ pub struct NodeMetadata {
     /// The version of the directory's format; absent in those of builds whose records could not grow.
     #[serde(default)]
     pub format_version: u16,
+    /// The release that has `rules`.
+    #[serde(default)]
+    pub release: String,
+    /// The latest rules that the stores of each service have.
+    #[serde(default)]
+    pub rules: BTreeMap<String, Version>,
+    /// The last upgrade of a single machine.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub upgrade: Option<crate::upgrade::Record>,
     /// Starts at 1 and grows by 1 with each restore, which distinguishes outbox rows from those before the restore.
     pub epoch: u64,
     /// Shards of each service.
@@ -169,6 +181,7 @@ impl DataDir {
             None => NodeMetadata {
                 node: Some(node),
                 shards: settings.cluster_shards(),
+                rules: BTreeMap::new(),
                 ..NodeMetadata::new(settings)
             },
         };
@@ -246,6 +259,9 @@ impl NodeMetadata {
     fn new(settings: &Settings) -> Self {
         Self {
             format_version: FORMAT,
+            release: RELEASE.to_owned(),
+            rules: services::versions(),
+            upgrade: None,
             epoch: 1,
             shards: settings.shards(),
             bank: None,
@@ -366,7 +382,7 @@ fn same_node<'a>(
     Ok(before)
 }
 
-/// Checks that this program reads the format.
+/// Checks that this program reads the format, and has the same rules or later ones.
 ///
 /// # Errors
 /// When another version wrote it.
@@ -380,6 +396,11 @@ pub fn check_format(metadata: &NodeMetadata) -> anyhow::Result<()> {
             "the data was written by a build before the first release, which this one cannot read: name an empty directory \
              with --data"
         );
+    }
+    for (service, own) in services::versions() {
+        if let Some(&version) = metadata.rules.get(&service).filter(|version| !own.includes(**version)) {
+            bail!("{service}: {}", OtherRules { release: metadata.release.clone(), version, own });
+        }
     }
     Ok(())
 }

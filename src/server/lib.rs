@@ -52,9 +52,11 @@ mod sealed;
 mod security_log;
 pub mod settings;
 mod single_node;
+mod stopped;
 pub mod take_over;
 mod traces;
 pub mod trust;
+pub mod upgrade;
 
 use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -86,6 +88,7 @@ pub struct Options<'a> {
     /// Hold the log's writes in memory until they are synced, so that a killed process loses what a power failure would
     /// lose (states keep their writes in memory between flushes anyway). For crash tests.
     pub drop_unsynced: bool,
+    pub leftovers: upgrade::Leftovers,
 }
 
 /// A process with its groups.
@@ -132,7 +135,7 @@ impl Server {
     /// # Errors
     /// When something cannot be opened.
     pub async fn start(options: Options<'_>) -> anyhow::Result<Self> {
-        let Options { data, settings: file_settings, public_url, drop_unsynced } = options;
+        let Options { data, settings: file_settings, public_url, drop_unsynced, leftovers } = options;
         let data = Arc::new(DataDir::open(data, &file_settings)?);
         let (settings_version, stored) = settings::stored::load(&data.path, &data.key);
         let settings = file_settings.with_stored(&stored)?;
@@ -141,6 +144,7 @@ impl Server {
         clock::start(&data.path, &settings);
         let log = open_log(&data.path, drop_unsynced).map_err(|fault| log_error(&data.path, &fault))?;
         rollback::apply(&data, &log).await?;
+        consensus::blocking::in_place(|| upgrade::run(&data, &log, leftovers))?;
         let verifier = Arc::new(Verifier::new(public_url.clone(), &data.key));
         operators::load(&data.path, &data.key, &verifier);
         let node = Node::new(NodeOptions {

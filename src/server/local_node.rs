@@ -1,8 +1,8 @@
-//! The cluster API's interface to the data directory: the node's identity, and the format of archives.
+//! The cluster API's interface to the data directory: the node's identity, the format of archives, and the records of upgrades.
 
 use std::io;
 
-use cluster_api::ProcessChange;
+use cluster_api::{LastUpgradeResponse, ProcessChange, UpgradeRecord};
 use futures::future::BoxFuture;
 use replica::ClusterSnapshot;
 
@@ -10,6 +10,9 @@ use super::archive;
 use super::data_dir::DataDir;
 use super::data_dir::groups_of;
 use super::{node_processes, restore};
+
+/// The record of the cluster's latest upgrade, or `null`.
+const CLUSTER_UPGRADE_FILE: &str = "cluster-upgrade.json";
 
 impl cluster_api::LocalNode for DataDir {
     fn name(&self) -> String {
@@ -50,5 +53,26 @@ impl cluster_api::LocalNode for DataDir {
 
     fn effects_released(&self) -> io::Result<()> {
         self.update_metadata(|metadata| metadata.effects_held = false).map_err(io::Error::other)
+    }
+
+    fn last_upgrade(&self) -> Option<LastUpgradeResponse> {
+        let record = self.metadata().upgrade?;
+        Some(LastUpgradeResponse {
+            from_release: record.from,
+            to_release: record.to,
+            completed_at: record.at.into(),
+            backup: record.backup.map(|path| path.display().to_string()),
+            steps: record.steps,
+        })
+    }
+
+    fn cluster_upgrade(&self) -> Option<UpgradeRecord> {
+        let json = std::fs::read(self.path.join(CLUSTER_UPGRADE_FILE)).ok()?;
+        serde_json::from_slice::<Option<UpgradeRecord>>(&json).ok().flatten()
+    }
+
+    fn store_cluster_upgrade(&self, record: Option<&UpgradeRecord>) -> io::Result<()> {
+        let json = serde_json::to_vec_pretty(&record)?;
+        local_files::write_private(&self.path.join(CLUSTER_UPGRADE_FILE), &json).map_err(io::Error::other)
     }
 }

@@ -133,6 +133,18 @@ pub fn into_node(
     data.update_metadata(|metadata| set_restored(metadata, &head, source, &behind))
 }
 
+/// Restores a full backup into `folder` for the earlier release that wrote its rows. Returns the metadata of that store. Blocks.
+pub(crate) fn unmigrated(source: &Source, key: &ClusterKey, folder: &Path) -> anyhow::Result<NodeMetadata> {
+    let archive = Archive { source, key, progress: &ProgressBar::hidden() };
+    let (_, head) = archive.open()?;
+    archive.fill_each(&head, folder)?;
+    head.groups.iter().try_for_each(|group| begin_epoch(&open_store(folder, group)?, group, &head))?;
+    copy_settings(folder)?;
+    let mut metadata = head.metadata.clone();
+    set_restored(&mut metadata, &head, source, &Behind::new());
+    Ok(NodeMetadata { release: head.metadata.release, rules: head.metadata.rules, ..metadata })
+}
+
 /// Reads an archive to its end without restoring it. Returns its groups and the number of their rows. Blocks.
 ///
 /// # Errors
@@ -155,6 +167,9 @@ pub fn verify(archive: impl Read, key: &ClusterKey) -> anyhow::Result<(usize, u6
 /// Sets the metadata of a store that was restored from `head`.
 fn set_restored(metadata: &mut NodeMetadata, head: &Head, source: &Source, behind: &Behind) {
     metadata.epoch = head.metadata.epoch + 1;
+    metadata.release = group::engine::RELEASE.to_owned();
+    metadata.rules = services::versions();
+    metadata.upgrade = None;
     metadata.shards.clone_from(&head.metadata.shards);
     metadata.set_up = head.metadata.set_up;
     metadata.demo_settled = head.metadata.demo_settled;
@@ -206,7 +221,9 @@ impl Archive<'_> {
         } else if self.source.changes.is_empty() {
             self.restore_divided(before, head, data)
         } else {
-            bail!("--shards needs a full backup: choose one from `auberge backup list` with --at")
+            bail!(
+                "--shards needs a full backup: add --full-only, or choose one from `auberge backup list` with --at"
+            )
         };
         let restored = restored.and_then(|()| copy_settings(data));
         if restored.is_err() {
@@ -215,16 +232,24 @@ impl Archive<'_> {
         restored
     }
 
-    /// Restores each store, and reads the archive to its end.
     fn restore_each(&self, head: &Head, data: &Path) -> anyhow::Result<()> {
+        replay::check_rules(self.source, head, &head.groups, self.key)?;
+        self.fill_each(head, data)?;
+        replay::replay(self.source, head, &head.groups, self.key, data, self.progress)?;
+        for group in &head.groups {
+            begin_epoch(&upgraded(open_store(data, group)?, group, self.progress)?, group, head)?;
+        }
+        Ok(())
+    }
+
+    /// Writes each store, and reads the archive to its end.
+    fn fill_each(&self, head: &Head, data: &Path) -> anyhow::Result<()> {
         self.begin(1)?;
         let (mut opened, _) = self.open()?;
         for group in &head.groups {
-            fill(&mut store::RowReader::new(&mut opened), group, data, self.progress)?;
+            fill(&mut store::RowReader::new(&mut opened), group, data)?;
         }
-        read_to_end(&mut opened)?;
-        replay::replay(self.source, head, &head.groups, self.key, data, self.progress)?;
-        head.groups.iter().try_for_each(|group| begin_epoch(&open_store(data, group)?, group, head))
+        read_to_end(&mut opened)
     }
 
     /// As [`Archive::restore_each`], with other numbers of shards.
@@ -245,7 +270,11 @@ impl Archive<'_> {
                     let kept = row.and_then(|row| Ok(contents.keeps(group, &row)?.then_some(row)));
                     kept.transpose()
                 });
-                begin_epoch(&fill(&mut { rows }, group, data, self.progress)?, group, head)?;
+                begin_epoch(
+                    &upgraded(fill(&mut { rows }, group, data)?, group, self.progress)?,
+                    group,
+                    head,
+                )?;
             }
         }
         read_to_end(&mut opened)
@@ -265,19 +294,23 @@ pub(crate) fn open_store(data: &Path, group: &str) -> anyhow::Result<store::Disk
         .map_err(|fault| anyhow::anyhow!("{group}: {fault}"))
 }
 
-/// Writes the store of a group, and migrates it if an earlier release made the backup.
+/// Writes the store of a group.
 fn fill(
     rows: &mut dyn Iterator<Item = Result<store::Row, store::Fault>>,
     group: &str,
     data: &Path,
-    progress: &ProgressBar,
 ) -> anyhow::Result<store::Disk> {
     let disk = open_store(data, group)?;
     let filled = store::State::replace(&disk, rows).and_then(|()| store::State::flush(&disk));
     filled.map_err(|fault| anyhow::anyhow!("{group}: {fault}"))?;
+    Ok(disk)
+}
+
+/// Brings a restored store to this program's rules.
+fn upgraded(disk: store::Disk, group: &str, progress: &ProgressBar) -> anyhow::Result<store::Disk> {
     if let Some(service) = services::stored(service_of(group)) {
         let progress = &mut |percent| progress.println(format!("Migrating {group}: {percent} %"));
-        let migrated = group::engine::migrate(&service.catalog, &disk, progress);
+        let migrated = group::engine::upgrade(&service.catalog, &disk, progress);
         migrated.map_err(|halt| anyhow::anyhow!("{group}: {halt}"))?;
     }
     Ok(disk)

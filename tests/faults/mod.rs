@@ -12,11 +12,11 @@ mod erasure;
 pub mod health;
 mod ledger;
 mod load;
-mod migration;
 mod one_group;
 mod shards;
 mod shared_bank;
 pub(crate) mod shipping;
+mod upgrade;
 
 use serde_json::Value;
 

@@ -14,6 +14,7 @@ use super::process::{self, Ending, Stop};
 use banner::Banner;
 use server::health::HealthChecks;
 use server::settings::{self, Settings};
+use server::upgrade::Leftovers;
 use server::{Options, Server, demo, edge, trust};
 
 /// Run all services on this machine. No other program is needed.
@@ -38,6 +39,10 @@ pub struct Arguments {
     /// Let a restored, copied or moved store send emails and act on the bank in place of the original, which you must have stopped.
     #[arg(long, conflicts_with = "nodes")]
     take_over: bool,
+    /// When upgrading after a crash: run the last entries of the earlier release by the new rules. Their results may then differ from
+    /// what was answered, so use it only if the earlier release cannot start.
+    #[arg(long, conflicts_with = "nodes")]
+    replay_with_new_rules: bool,
     /// A settings file; `cluster.toml` is the commented sample.
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
@@ -87,6 +92,11 @@ async fn single_node(arguments: Arguments, settings: Settings) -> anyhow::Result
         settings: settings.clone(),
         public_url: public_url.clone(),
         drop_unsynced: arguments.drop_unsynced,
+        leftovers: if arguments.replay_with_new_rules {
+            Leftovers::RunWithNewRules
+        } else {
+            Leftovers::Refuse
+        },
     })
     .await
     .with_context(|| format!("starting on {}", arguments.data.display()))?;

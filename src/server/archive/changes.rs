@@ -6,7 +6,7 @@ use std::io::{BufRead, BufReader, Read, Write};
 
 use anyhow::Context;
 use protocol::Timestamp;
-use replica::{Cut, LogPosition};
+use replica::{Cut, LogPosition, Written};
 use serde::{Deserialize, Serialize};
 use token::ClusterKey;
 
@@ -19,6 +19,8 @@ pub(crate) struct Point {
     /// The epochs of the store and of its instance. After a restore or a copy, the same positions mean other entries.
     pub lineage: (u64, Option<Timestamp>),
     pub positions: BTreeMap<String, LogPosition>,
+    /// What each group had written, unless its state could not be read.
+    pub written: BTreeMap<String, Written>,
     /// The groups that are not part of the cut. They keep their earlier positions.
     pub behind: Behind,
 }
@@ -37,14 +39,24 @@ impl Point {
         self.lineage.1.unwrap_or_default()
     }
 
+    /// Whether a group has activated other rules between the two. No program could replay the entries of both.
+    fn has_other_rules_than(&self, other: &Self) -> bool {
+        self.written.iter().any(|(group, Written { rules, .. })| {
+            other.written.get(group).is_some_and(|other| other.rules != *rules && other.rules.is_set())
+        })
+    }
+
     pub fn indexes(&self) -> BTreeMap<String, u64> {
         self.positions.iter().map(|(group, position)| (group.clone(), position.index)).collect()
     }
 }
 
-/// Writes the entries that lead to a cut. Returns `false` if the logs do not have them. Blocks.
+/// Writes the entries that lead to a cut. Returns `false` if the logs do not have them, or the rules have changed. Blocks.
 pub(crate) fn write(head: &Head, cut: &Cut, key: &ClusterKey, to: &mut dyn Write) -> anyhow::Result<bool> {
-    if head.from.lineage != head.to.lineage || !head.from.positions.keys().eq(head.to.positions.keys()) {
+    if head.from.lineage != head.to.lineage
+        || head.to.has_other_rules_than(&head.from)
+        || !head.from.positions.keys().eq(head.to.positions.keys())
+    {
         return Ok(false);
     }
     let runtime = tokio::runtime::Handle::current();

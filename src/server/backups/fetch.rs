@@ -23,6 +23,8 @@ const DOWNLOADS: usize = 8;
 
 pub struct Fetched {
     pub source: Source,
+    /// The time of its full backup, if it is known.
+    pub full_at: Option<Timestamp>,
     /// The objects that would have been used if they were not damaged, one sentence each.
     pub damaged: Vec<String>,
 }
@@ -98,7 +100,11 @@ pub async fn fetch(
     });
     let damaged = relevant.map(|(object, why)| format!("{} is damaged ({why})", object.name())).collect();
     let changes: Vec<PathBuf> = plan.changes.iter().map(file).collect();
-    Ok(Fetched { source: Source { archive: file(&plan.full), changes, point: Some(plan.point()) }, damaged })
+    Ok(Fetched {
+        source: Source { archive: file(&plan.full), changes, point: Some(plan.point()) },
+        full_at: Some(plan.full.at),
+        damaged,
+    })
 }
 
 fn verify(object: &Object, path: &Path, key: &ClusterKey) -> anyhow::Result<()> {

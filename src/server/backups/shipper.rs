@@ -229,7 +229,8 @@ impl Shipper {
             None => self.node.take_cut(taken).await?,
         });
         let lineage = (metadata.epoch, metadata.instance.epoch);
-        let mut to = Point { at, lineage, positions: cut.positions(), behind: Behind::new() };
+        let mut to =
+            Point { at, lineage, positions: cut.positions(), written: cut.written(), behind: Behind::new() };
         let is_covered =
             self.coverage.zip(self.tip.as_ref()).is_some_and(|(coverage, tip)| coverage.point == tip.at);
         let mut coverage = self.coverage.filter(|_| is_covered);
@@ -248,6 +249,8 @@ impl Shipper {
             if is_behind {
                 let known = self.tip.as_ref().and_then(|tip| tip.behind.get(&group).copied());
                 to.behind.insert(group.clone(), known.unwrap_or(until));
+                to.written.remove(&group);
+                to.written.extend(kept.and_then(|tip| Some((group.clone(), *tip.written.get(&group)?))));
                 to.positions.insert(group, before);
             }
         }

@@ -14,10 +14,35 @@ use token::ClusterKey;
 
 use super::{Source, open_store, service_of};
 use crate::archive::Head;
-use crate::archive::changes::Reader;
+use crate::archive::changes::{self, Reader};
+use crate::backups::catalogue::{id, readable};
 
 /// A store is flushed when this much of it is in memory only, in bytes.
 const UNFLUSHED_BYTES: usize = 32 << 20;
+
+/// Fails if other rules than this program's have proposed entries of `groups`.
+pub(super) fn check_rules(
+    source: &Source,
+    head: &Head,
+    groups: &[String],
+    key: &ClusterKey,
+) -> anyhow::Result<()> {
+    let Some(last) = source.changes.last() else { return Ok(()) };
+    let end = Reader::open(key, File::open(last)?)?.head.to;
+    let own = services::versions();
+    let release = &head.metadata.release;
+    for (group, written) in end.written.iter().filter(|(group, _)| groups.contains(group)) {
+        let has_entries =
+            end.positions.get(group).map(|end| end.index) != head.log_indexes.get(group).copied();
+        ensure!(
+            !has_entries || !written.rules.is_set() || own.get(service_of(group)) == Some(&written.rules),
+            "the changes of {group} since the last full backup can only be replayed by Auberge {release} (rules {}). Restore with \
+             {release}, and upgrade afterwards; or add --full-only, and lose those changes",
+            written.rules
+        );
+    }
+    Ok(())
+}
 
 /// Applies the entries of `groups`.
 pub(super) fn replay(
@@ -58,11 +83,32 @@ pub(super) fn replay(
             }
             apply(&*engines[&group], &frames).context(group)?;
         }
+        engines.iter().try_for_each(|(group, engine)| compare(group, &**engine, &changes.head, head))?;
         applied = changes.head.to.indexes();
     }
     engines
         .iter()
         .try_for_each(|(group, engine)| engine.state().flush().map_err(|fault| anyhow!("{group}: {fault}")))
+}
+
+/// Fails unless the turns have written the same as on the server that shipped them.
+fn compare(group: &str, engine: &dyn AnyEngine, changes: &changes::Head, full: &Head) -> anyhow::Result<()> {
+    let changes::Head { from, to, .. } = changes;
+    let Some(written) = to.written.get(group).filter(|written| written.digest != engine.digest()) else {
+        return Ok(());
+    };
+    bail!(
+        "{group}: this program computes other writes than the server did, in the entries {} to {}, between {} and {} (digest {}, not {}). \
+         Its rules differ under the same number. Restore with the program that made the backup (Auberge {}), or only until then with --at {}",
+        from.positions[group].index.saturating_add(1),
+        to.positions[group].index,
+        readable(from.at),
+        readable(to.at),
+        engine.digest(),
+        written.digest,
+        full.metadata.release,
+        id(from.at)
+    )
 }
 
 fn apply(engine: &dyn AnyEngine, frames: &[u8]) -> anyhow::Result<()> {

@@ -8,7 +8,7 @@ use indicatif::ProgressBar;
 use tempfile::TempDir;
 use token::ClusterKey;
 
-use super::{Archive, Source, fill, open_store, read_to_end, replay, service_of};
+use super::{Archive, Source, fill, open_store, read_to_end, replay, service_of, upgraded};
 use crate::data_dir::{NodeMetadata, SCRATCH};
 
 /// A temporary directory on the disk that is known to be large enough for a store. The next start removes one that is left over.
@@ -35,10 +35,11 @@ pub(crate) fn groups(
         let is_same = head.metadata.shards.get(service) == metadata.shards.get(service);
         ensure!(is_same, "the backup has another number of shards of {service}");
     }
+    replay::check_rules(source, &head, groups, key)?;
     for group in &head.groups {
         let mut rows = store::RowReader::new(&mut opened);
         if groups.contains(group) {
-            fill(&mut rows, group, folder, &progress)?;
+            fill(&mut rows, group, folder)?;
         } else {
             rows.try_for_each(|row| row.map(drop)).map_err(|fault| anyhow!("{group}: {fault}"))?;
         }
@@ -46,7 +47,7 @@ pub(crate) fn groups(
     read_to_end(&mut opened)?;
     replay::replay(source, &head, groups, key, folder, &progress)?;
     let open = |group: &String| {
-        let disk = open_store(folder, group)?;
+        let disk = upgraded(open_store(folder, group)?, group, &progress)?;
         group::engine::begin_epoch(&disk, head.metadata.epoch, metadata.epoch)?;
         Ok((group.clone(), disk))
     };

@@ -1,0 +1,201 @@
+//! The upgrade of a single machine, at the first start of another release, and its way back.
+//!
+//! ```text
+//! DATA/upgrade/before.backup   all groups as the earlier release left them
+//! DATA/upgrade/undone.backup   all groups as the later release left them, after `auberge upgrade --undo`
+//! ```
+//!
+//! Nothing is changed until every migration was rehearsed and the backup was read back. From then on `node.json` has the new rules, so
+//! the earlier program refuses the directory, and a start after a crash continues the upgrade.
+
+pub mod undo;
+pub(crate) mod watch;
+
+use std::collections::BTreeMap;
+use std::fs::File;
+use std::io::BufReader;
+use std::path::PathBuf;
+
+use anyhow::{Context, anyhow, bail, ensure};
+use group::Catalog;
+use group::engine::{self, Meta, OtherRules, RELEASE};
+use protocol::Timestamp;
+use serde::{Deserialize, Serialize};
+use store::{NodeLog, State};
+
+use crate::data_dir::{DataDir, groups_of};
+use crate::{restore, stopped};
+
+const FOLDER: &str = "upgrade";
+const BEFORE: &str = "before.backup";
+
+/// The last upgrade, in `node.json`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Record {
+    /// The release before.
+    pub from: String,
+    pub to: String,
+    pub at: Timestamp,
+    /// The full backup from before, until it expires. `None` as well if no rules have changed.
+    pub backup: Option<PathBuf>,
+    /// What was changed, one line each.
+    pub steps: Vec<String>,
+    stage: Stage,
+    /// The number of turns that each group had run.
+    turns: BTreeMap<String, u64>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Stage {
+    Migrating,
+    /// The security log does not have it yet.
+    Migrated,
+    Done,
+    Undoing,
+}
+
+/// What to do with entries that an earlier release has left to run.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Leftovers {
+    #[default]
+    Refuse,
+    /// Run them by the new rules, although they may have been answered by the old ones.
+    RunWithNewRules,
+}
+
+/// Upgrades the directory, if another release or other rules ran in it last. No group may be open. Blocks.
+pub(crate) fn run(data: &DataDir, log: &NodeLog, leftovers: Leftovers) -> anyhow::Result<()> {
+    let metadata = data.metadata();
+    let rules = services::versions();
+    let from = metadata.release.clone();
+    let changed = metadata.rules.iter().filter_map(|(service, before)| {
+        let now = rules.get(service).filter(|now| *now != before && metadata.shards.contains_key(service))?;
+        Some(format!("{service}: rules {before} to {now}"))
+    });
+    let steps: Vec<_> = changed.collect();
+    let record = match metadata.upgrade {
+        Some(Record { stage: Stage::Undoing, .. }) => {
+            bail!("`auberge upgrade --undo` was interrupted: run it again")
+        }
+        Some(record @ Record { stage: Stage::Migrating, .. }) => record,
+        Some(_) | None if steps.is_empty() && from == RELEASE => return Ok(()),
+        Some(_) | None => {
+            tracing::warn!(from, to = RELEASE, "upgrading");
+            let mut record = Record {
+                from,
+                to: RELEASE.to_owned(),
+                at: Timestamp::wall_clock(),
+                backup: None,
+                steps,
+                stage: Stage::Migrating,
+                turns: BTreeMap::new(),
+            };
+            if !record.steps.is_empty() {
+                prepare(data, log, leftovers, &mut record).with_context(|| {
+                    format!("the upgrade was not begun, and Auberge {} still runs on this data", record.from)
+                })?;
+            }
+            record
+        }
+    };
+    data.update_metadata(|metadata| {
+        metadata.release = RELEASE.to_owned();
+        metadata.rules = rules;
+        metadata.upgrade = Some(record.clone());
+    })?;
+    let record = migrate(data, record)
+        .context("the upgrade is incomplete: start again, or run `auberge upgrade --undo`")?;
+    let backup = record.backup.as_ref().map(|file| file.display().to_string());
+    let way_back = backup.as_ref().map(|_| "stop the server, and run `auberge upgrade --undo`");
+    tracing::warn!(
+        from = record.from,
+        to = RELEASE,
+        steps = record.steps.join("; "),
+        backup,
+        way_back,
+        "audit: upgraded"
+    );
+    data.update_metadata(|metadata| metadata.upgrade = Some(record))
+}
+
+/// Checks that each group can be upgraded, and takes the backup.
+fn prepare(data: &DataDir, log: &NodeLog, leftovers: Leftovers, record: &mut Record) -> anyhow::Result<()> {
+    for (group, catalog) in stored_groups(data) {
+        let turns = prepare_group(data, log, leftovers, &group, &catalog).context(group.clone())?;
+        record.turns.insert(group, turns);
+    }
+    let file = std::path::absolute(data.path.join(FOLDER).join(BEFORE))?;
+    // A service that the earlier release lacked has no store yet.
+    stopped::back_up(data, &file, |group| {
+        match data.metadata().rules.contains_key(restore::service_of(group)) {
+            true => stopped::flushed_state(data, group),
+            false => Ok(restore::open_store(&data.path, group)?.into()),
+        }
+    })?;
+    restore::verify(BufReader::new(File::open(&file)?), &data.key).context("reading the backup back")?;
+    record.backup = Some(file);
+    Ok(())
+}
+
+/// Returns the number of the group's turns.
+fn prepare_group(
+    data: &DataDir,
+    log: &NodeLog,
+    leftovers: Leftovers,
+    group: &str,
+    catalog: &Catalog,
+) -> anyhow::Result<u64> {
+    let state = stopped::flushed_state(data, group)?;
+    let Some(other) = OtherRules::of(catalog, &*state)? else {
+        return Ok(Meta::of(&*stopped::catch_up(data, log, group, state)?)?.digest.turns);
+    };
+    ensure!(other.is_earlier(), "{other}");
+    let entries = stopped::entries_to_run(log, group, &state)?;
+    if entries > 0 {
+        let release = data.metadata().release;
+        ensure!(
+            leftovers == Leftovers::RunWithNewRules,
+            "Auberge {release} was not stopped cleanly, and has left {entries} entries that only its own rules may run. Start {release} \
+             once, stop it, and start this release again. If {release} cannot run them, add --replay-with-new-rules"
+        );
+        tracing::warn!(
+            group,
+            entries,
+            "audit: entries of the earlier rules are run by the new ones, and the backup lacks them"
+        );
+    }
+    engine::rehearse(catalog, &*state, &mut |percent| {
+        tracing::warn!(group, percent, "rehearsing the migration")
+    })?;
+    Ok(Meta::of(&*state)?.digest.turns)
+}
+
+fn migrate(data: &DataDir, mut record: Record) -> anyhow::Result<Record> {
+    for (group, catalog) in stored_groups(data) {
+        if !record.turns.contains_key(&group) {
+            continue;
+        }
+        let state = stopped::flushed_state(data, &group).context(group.clone())?;
+        let progress = &mut |percent| tracing::warn!(group, percent, "migrating");
+        let steps =
+            engine::upgrade(&catalog, &*state, progress).map_err(|halt| anyhow!("{group}: {halt}"))?;
+        state.flush().context(group.clone())?;
+        for step in steps.iter().map(|step| format!("{}: {step}", restore::service_of(&group))) {
+            if !record.steps.contains(&step) {
+                record.steps.push(step);
+            }
+        }
+    }
+    Ok(Record { stage: Stage::Migrated, ..record })
+}
+
+/// The groups of the services that `node.json` has rules of, with their catalogs in this program.
+fn stored_groups(data: &DataDir) -> impl Iterator<Item = (String, Catalog)> + use<> {
+    let metadata = data.metadata();
+    groups_of(&metadata.shards).into_iter().filter_map(move |group| {
+        let service = restore::service_of(&group);
+        let stored = services::stored(service).filter(|_| metadata.rules.contains_key(service))?;
+        Some((group, stored.catalog))
+    })
+}
