@@ -1,7 +1,7 @@
 // Finds or builds the programs that are measured.
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { options, OUTPUT, ROOT, TARGET, WORK } from "./options.mjs";
 import { run } from "./processes.mjs";
 
@@ -29,6 +29,14 @@ async function buildBefore() {
 export async function binaries() {
   const now = { name: "now", program: resolve(process.env.AUBERGE_BIN ?? release(ROOT, TARGET)) };
   return options.alone ? [now] : [now, { name: "before", program: resolve(process.env.BEFORE_BIN ?? await buildBefore()) }];
+}
+
+// A later release than `build`: the program that `variable` names, or the sources with a patch. A debug build can raise its own rules instead.
+export function nextRelease(build, variable, name, patch) {
+  if (process.env[variable]) return { name, program: resolve(process.env[variable]) };
+  if (basename(dirname(build.program)) === "debug") return { name, program: build.program, variables: { AUBERGE_NEXT_RULES: "all" } };
+  execFileSync(join(ROOT, "tests/build-patched"), [name, patch, "--release", "--bin", "auberge"], { stdio: "inherit" });
+  return { name, program: join(ROOT, "target", name, "release/auberge") };
 }
 
 // The stand-in for Beds24.

@@ -9,6 +9,8 @@ import { sum, until } from "./timing.mjs";
 
 // A server would read AUBERGE_BIN, and any other such variable, as a setting.
 const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("AUBERGE_")));
+// The options of `run` and `start` for a build that needs variables.
+export const withVariables = ({ variables }) => ({ env: { ...env, ...variables } });
 const running = new Set();
 const remove = (path) => rmSync(path, { recursive: true, force: true, maxRetries: 5 });
 
@@ -24,6 +26,7 @@ export function start(name, program, words, more) {
   const ended = new Promise((resolve) => child.on("exit", resolve).on("error", resolve)).then(() => running.delete(handle));
   const handle = {
     pid: child.pid,
+    log,
     printed: (pattern) => until(`${pattern} in ${log}`, () => {
       const text = readFileSync(log, "utf8");
       assert(running.has(handle), `${program} has ended: ${text.slice(-1000)}`);

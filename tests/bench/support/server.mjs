@@ -3,7 +3,7 @@ import { appendFileSync, copyFileSync, existsSync, readdirSync, readFileSync, wr
 import { join } from "node:path";
 import { hidden, json, ok, send, Visitor } from "./http.mjs";
 import { WORK } from "./options.mjs";
-import { cpuMs, run, start } from "./processes.mjs";
+import { cpuMs, run, start, withVariables } from "./processes.mjs";
 import { list, sleep, sum, until } from "./timing.mjs";
 
 const PORTS_PER_SERVER = 10;
@@ -36,7 +36,7 @@ class Server {
   pid = (node) => this.nodes.length > 1 ? Number(readFileSync(join(this.data, node, "pid"))) : this.process.pid;
   pids = () => this.nodes.map(this.pid);
   cpuMs = () => sum(this.pids().map(cpuMs));
-  command = (...words) => run(this.build.program, [...words, "--admin", join(this.data, "admin.json"), "--url", this.url]);
+  command = (...words) => run(this.build.program, [...words, "--admin", join(this.data, "admin.json"), "--url", this.url], withVariables(this.build));
   api = async (method, path, body) => json(await this.send(method, path, body));
   status = () => this.api("GET", "/v1/cluster");
 
@@ -45,12 +45,16 @@ class Server {
     if (this.nodes.length > 1) words.push("--nodes", this.nodes.length);
     if (!this.demo) words.push("--no-demo");
     this.#admin.renewAt = 0;
-    this.process = start(`server-${this.port}`, this.build.program, words);
+    this.process = start(`server-${this.port}`, this.build.program, words, withVariables(this.build));
     await this.process.printed(/^Auberge is ready/m);
   }
 
-  async startNode(node, config = join(this.data, "nodes.toml")) {
-    start(`server-${this.port}-${node}`, this.build.program, ["node", "--config", config, "--name", node]);
+  spawnNode(node, config = join(this.data, "nodes.toml")) {
+    start(`server-${this.port}-${node}`, this.build.program, ["node", "--config", config, "--name", node], withVariables(this.build));
+  }
+
+  async startNode(node, config) {
+    this.spawnNode(node, config);
     await until(`${node} to be ready`, () => send("GET", `${this.edge(node)}/readyz`).then(({ status }) => status === 200, () => false));
   }
 
