@@ -26,6 +26,7 @@ pub mod process;
 mod restore;
 mod serve;
 mod shell;
+mod upgrade;
 mod user;
 
 use clap::Parser;
@@ -80,6 +81,7 @@ pub enum Command {
     Backup(backup::Arguments),
     /// Restore a backup into an empty data directory, for a single node or a new cluster's first node.
     Restore(restore::Arguments),
+    Upgrade(upgrade::Arguments),
     /// List the payments and guests that a recovery or restore has affected, and act on them.
     #[command(subcommand)]
     Findings(findings::Arguments),
@@ -126,6 +128,7 @@ impl Command {
             Self::Openapi(arguments) => openapi::run(&arguments),
             Self::Backup(arguments) => backup::run(arguments).await,
             Self::Restore(arguments) => restore::run(arguments).await,
+            Self::Upgrade(arguments) => upgrade::run(arguments).await,
             Self::Findings(arguments) => findings::run(arguments).await,
             Self::Cert(arguments) => cert::run(arguments),
             Self::Doctor(arguments) => doctor::run(arguments).await,

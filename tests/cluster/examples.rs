@@ -27,6 +27,12 @@ async fn the_examples_of_the_cluster_succeed() {
     let cluster = Cluster::plan(4).hotels(Vec::new()).open().await;
     cluster.wait_until_healthy().await;
     let admin = cluster.admin("n1").await;
+    // With the active rules, so that nothing pauses.
+    let programs = admin.get("/v1/cluster/upgrade").await.expect(200).json();
+    send(&admin, "beginUpgrade", "", |example| {
+        example["services"] = programs["nodes"][0]["services"].clone()
+    })
+    .await;
     send(&admin, "configureCluster", "", |_| {}).await;
 
     let group = admin.get("/v1/cluster/groups/reservations/0").await.expect(200).json();

@@ -31,9 +31,9 @@ mod node_crash;
 mod one_machine;
 mod read_your_writes;
 mod rolling_restart;
-mod rolling_upgrade;
 mod shards;
 mod untrusted_nodes;
+mod upgrade;
 
 use serde_json::Value;
 

@@ -8,7 +8,8 @@ spec:
   replicas: 3
   selector:
     matchLabels: *labels
-  # A node is ready when its groups have leaders, which needs a majority: all nodes start at once. Updates are still one by one.
+  # A node is ready when its groups have leaders, which needs a majority: all nodes start at once. Updates are still one by one,
+  # unless you delete all pods together, as an upgrade that changes rules needs (README.md).
   podManagementPolicy: Parallel
   # A node that was restarted gets what it missed before the next one stops.
   minReadySeconds: 15

@@ -387,9 +387,14 @@ impl Cluster {
 
     /// Runs a CLI command against a node, with the administrator's credentials.
     pub fn operate(&self, at: &str, arguments: &[&str]) -> Ran {
-        let mut command = self.command(&binary());
+        Ran::of(&mut self.operator_command(at, None, arguments))
+    }
+
+    /// The command that [`Self::operate`] runs, optionally with another program.
+    pub fn operator_command(&self, at: &str, program: Option<&Path>, arguments: &[&str]) -> Command {
+        let mut command = self.command(&program.map_or_else(binary, Path::to_owned));
         command.args(arguments).arg("--admin").arg(&self.admin).args(["--url", &self.url(at)]);
-        Ran::of(&mut command)
+        command
     }
 
     fn import(&self, hotels: &[Value]) {

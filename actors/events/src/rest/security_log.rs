@@ -45,6 +45,10 @@ struct SecurityEntry {
     reservation_id: Option<String>,
     /// The amount of the charge or the credit
     amount: Option<api_types::Money>,
+    /// The release before an upgrade
+    from_release: Option<String>,
+    /// The release after it
+    to_release: Option<String>,
 }
 
 impl From<contract::SecurityEntry> for SecurityEntry {
@@ -57,6 +61,7 @@ impl From<contract::SecurityEntry> for SecurityEntry {
         let charge = action.charge;
         let money = charge.map(|charge| (charge.reservation, charge.amount)).or(action.credit);
         let payment = action.refund.map(|(payment, _)| payment).or(charge.map(|charge| charge.payment));
+        let (from_release, to_release) = action.releases.unzip();
         Self {
             id: id.to_string(),
             kind: action.kind.as_str().to_owned(),
@@ -72,6 +77,8 @@ impl From<contract::SecurityEntry> for SecurityEntry {
             backup_id: action.backup,
             reservation_id: money.map(|(reservation, _)| reservation.to_string()),
             amount: money.map(|(_, money)| api_types::Money::new(money.amount, money.currency)),
+            from_release,
+            to_release,
         }
     }
 }

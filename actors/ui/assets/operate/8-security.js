@@ -19,6 +19,7 @@ const securityKinds = {
   "backup.deleted": "Backup deleted", "signing_key.rotated": "Signing keys rotated", "signing_key.withdrawn": "Signing key withdrawn",
   "webhook_endpoint.created": "Webhook endpoint created", "webhook_endpoint.updated": "Webhook endpoint updated", "webhook_endpoint.secret_rotated": "Webhook secret rotated",
   "template.changed": "Template changed", "settings.tested": "Settings tested", "inbox.read": "Inbox read",
+  "upgrade.begun": "Upgrade begun", "upgrade.cancelled": "Upgrade called off", "upgrade.completed": "Upgrade completed",
 };
 
 /** The email address of each account that was shown, as a promise. A closed account has none. */
@@ -41,7 +42,7 @@ function securityEntry(entry) {
   return [time(entry.created_at), party(entry.actor),
     [kind.endsWith(".failed") ? pill(name, "bad") : h("b", {}, name), occurrences > 1 ? h("small", {}, count(occurrences, "attempt")) : ""],
     kind === "sign_in.failed" && !entry.user_id ? "Unknown address" : party(entry.user_id),
-    [role ? h("div", {}, words(role)) : "", ...ids.map((id) => h("small", { className: "code" }, id))]];
+    [role ? h("div", {}, words(role)) : "", entry.to_release ? h("div", {}, `${entry.from_release} to ${entry.to_release}`) : "", ...ids.map((id) => h("small", { className: "code" }, id))]];
 }
 
 function securityLog() {

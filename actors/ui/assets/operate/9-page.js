@@ -61,6 +61,7 @@ let ageing = null;
 /** Reads the whole state: the sentences about what needs an operator are not in the events. */
 async function refresh() {
   refreshed = Date.now();
+  readUpgrade().catch(() => {});
   const next = await call("GET", "cluster");
   // Moves that have ended stay on the page, with their result.
   const known = cluster.moves.filter((move) => !next.moves.some((one) => one.id === move.id));
@@ -140,14 +141,14 @@ function start() {
   if (name) document.title = `${name} · ${document.title}`;
   const parts = h("div", { className: "wrap page loading" },
     h("div", { className: "row between" }, h("h1", {}, name ? `${subject.node ? "Node" : "Group"} ${name}` : "Operate"), h("span", { className: "soft small" }, live)),
-    overview, attention, notices, lastBackup,
+    overview, attention, notices, name ? "" : upgradeNotice, lastBackup,
     name ? [subjectFacts, map, moves, parked, subject.node && hours()]
       : [reviewsToCheck(), map, balancing, moves, parked, hours(), backupList(), settings(), mails(), bankCalls(), refunds(), findings(), affectedGuests(), audit(), securityLog(), clients(), accounts()]);
   page.replaceChildren(parts, panel);
   watch();
   // The age of the backup is in no event.
   ageing ??= setInterval(() => cluster && session && !document.hidden && Date.now() - refreshed > 9_000 && refresh().catch(() => {}), 5_000);
-  Promise.race([Promise.all([firstDrawn, keepReading()]), pause(3000)]).then(() => parts.classList.remove("loading"));
+  Promise.race([Promise.all([firstDrawn, keepReading(), readUpgrade().catch(() => {})]), pause(3000)]).then(() => parts.classList.remove("loading"));
 }
 
 if (session || page.dataset.csrf) start();

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use cluster_model::ClusterResponse;
+use cluster_model::{ClusterResponse, ClusterState};
 use directory::{Contract as Directory, GetState, Operation, RecordOperation, State};
 use edge::{ApiError, Cursors, SignedIn};
 use group::{Call, Client};
@@ -17,6 +17,7 @@ use crate::backups::BackupFiles;
 use crate::history::History;
 use crate::local_view::LocalView;
 use crate::replies::Replies;
+use crate::upgrade::Records;
 use crate::view::{self, ClusterIdentity};
 use crate::{Dependencies, Guard, LocalNode, SecurityLog, TakeOver, problems};
 
@@ -54,14 +55,21 @@ pub struct Context {
     /// The backups on this node's disk.
     pub backups: Arc<BackupFiles>,
     pub remove_erased_files: crate::RemoveErasedFiles,
-    /// Records exports.
+    /// This node's record of the latest upgrade.
+    pub upgrades: Arc<Records>,
+    /// Records exports and upgrades.
     pub security_log: Arc<dyn SecurityLog>,
     /// For retries of operations that are no command.
     pub replies: Replies,
 }
 
 impl Context {
-    pub fn new(dependencies: Dependencies, history: History, backups: Arc<BackupFiles>) -> Self {
+    pub fn new(
+        dependencies: Dependencies,
+        history: History,
+        backups: Arc<BackupFiles>,
+        upgrades: Arc<Records>,
+    ) -> Self {
         let Dependencies {
             node,
             client,
@@ -87,6 +95,7 @@ impl Context {
             data_dir,
             history,
             backups,
+            upgrades,
             remove_erased_files,
             security_log,
             replies: Replies::default(),
@@ -113,7 +122,14 @@ impl Context {
         };
         // The directory's answer may have taken a while.
         let view = if asked { self.local_view() } else { view };
-        view::cluster(&self.identity(), records.as_ref(), &view)
+        let mut cluster = view::cluster(&self.identity(), records.as_ref(), &view);
+        if let Some(advice) = self.upgrade_advice() {
+            cluster.attention.insert(0, advice);
+            if cluster.state == ClusterState::Healthy {
+                cluster.state = ClusterState::Degraded;
+            }
+        }
+        cluster
     }
 
     /// The directory's state. With a short timeout: without it, the response still shows what this node sees.

@@ -36,6 +36,7 @@ mod replies;
 mod settings;
 mod tasks;
 mod tokens;
+mod upgrade;
 mod vacuum;
 mod view;
 
@@ -53,8 +54,10 @@ use token::Verifier;
 
 pub use backup::OMITTED_GROUPS;
 use backups::BackupFiles;
+pub use cluster_model::LastUpgradeResponse;
 use context::{Context, allows};
 pub use damage::{damage_advice, is_restored_alone};
+pub use upgrade::UpgradeRecord;
 pub use vacuum::RemoveErasedFiles;
 
 const NAME: &str = "cluster";
@@ -63,7 +66,7 @@ const TITLE: &str = "Auberge cluster";
 const READ: Access = Access::scopes(&[scope::CLUSTER_READ, scope::CLUSTER_MANAGE]).or_services(&["node"]);
 /// Who may change something.
 const MANAGE: Access = Access::scopes(&[scope::CLUSTER_MANAGE]);
-/// Who may recover a lost group. A node's own credential may, too.
+/// Who may recover a lost group, or begin and call off an upgrade. A node's own credential may, too.
 const RECOVER: Access =
     Access::scopes(&[scope::CLUSTER_MANAGE, scope::CLUSTER_RECOVER]).or_services(&["node"]);
 
@@ -94,7 +97,7 @@ pub struct Dependencies {
     pub remove_erased_files: RemoveErasedFiles,
     /// Called before the effects of a restored or copied store are released.
     pub take_over: TakeOver,
-    /// Records exports.
+    /// Records exports and upgrades.
     pub security_log: Arc<dyn SecurityLog>,
 }
 
@@ -110,6 +113,28 @@ pub trait SecurityLog: Send + Sync {
         export: Export,
         backup: Option<&'a str>,
     ) -> BoxFuture<'a, Result<(), String>>;
+
+    /// Records a step of the upgrade between two releases.
+    ///
+    /// # Errors
+    /// The reason why the entry may be missing.
+    fn record_upgrade<'a>(
+        &'a self,
+        step: UpgradeStep<'a>,
+        from: &'a str,
+        to: &'a str,
+    ) -> BoxFuture<'a, Result<(), String>>;
+}
+
+/// A step of a cluster's upgrade.
+#[derive(Debug, Clone, Copy)]
+pub enum UpgradeStep<'a> {
+    Begun(&'a protocol::Principal),
+    CalledOff(&'a protocol::Principal),
+    /// Every node reports it. Reports with the same time share one entry.
+    Completed {
+        begun_at: protocol::Timestamp,
+    },
 }
 
 /// An action with a backup.
@@ -163,6 +188,18 @@ pub trait LocalNode: Send + Sync {
     /// # Errors
     /// When the record cannot be written.
     fn effects_released(&self) -> io::Result<()>;
+
+    /// The last upgrade of this directory as a single machine.
+    fn last_upgrade(&self) -> Option<LastUpgradeResponse>;
+
+    /// The stored record of the cluster's latest upgrade. May block.
+    fn cluster_upgrade(&self) -> Option<UpgradeRecord>;
+
+    /// Replaces or removes that record. May block.
+    ///
+    /// # Errors
+    /// When it cannot be written.
+    fn store_cluster_upgrade(&self, record: Option<&UpgradeRecord>) -> io::Result<()>;
 }
 
 /// A change to the process of a node.
@@ -179,8 +216,10 @@ pub enum ProcessChange {
 pub fn mount(server: edge::Server, dependencies: Dependencies) -> edge::Server {
     let history = history::start(&dependencies.node, dependencies.local.name(), &dependencies.data_dir);
     let backups = BackupFiles::new(&dependencies.data_dir, Arc::clone(&dependencies.local));
-    peers::respond(&dependencies.node, &history, &backups, &dependencies.remove_erased_files);
-    let context = Context::new(dependencies, history, backups);
+    let upgrades =
+        upgrade::Records::start(&dependencies.node, &dependencies.local, &dependencies.security_log);
+    peers::respond(&dependencies.node, &history, &backups, &dependencies.remove_erased_files, &upgrades);
+    let context = Context::new(dependencies, history, backups, upgrades);
     let observed = context.clone();
     let node = Arc::clone(&context.node);
     let verifier = Arc::clone(&context.verifier);
@@ -221,6 +260,7 @@ fn apis(server: edge::Server, context: Option<&Context>) -> edge::Server {
         rebalance::RebalanceApi(guard()),
         check::CheckApi(guard()),
         vacuum::VacuumApi(guard()),
+        upgrade::UpgradeApi(guard()),
         (
             events::EventsApi(guard(), events::StreamLimit::default()),
             audit::AuditApi(guard()),

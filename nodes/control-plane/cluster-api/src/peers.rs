@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::backups::BackupFiles;
 use crate::history::History;
+use crate::upgrade::{Records, UpgradeRecord};
 use crate::vacuum::{RemoveErasedFiles, vacuum_now};
 
 /// A request to another node. Variants are only appended.
@@ -27,10 +28,19 @@ pub enum PeerRequest {
     OutboxRows(OutboxList),
     /// Begin the requested vacuums. Returns [`replica::NodeVacuums`].
     Vacuum,
+    /// Replace or remove the record of the latest upgrade.
+    RecordUpgrade(Option<UpgradeRecord>),
 }
 
 /// Responds to the requests of other nodes from now on.
-pub fn respond(node: &Arc<Node>, history: &History, backups: &Arc<BackupFiles>, files: &RemoveErasedFiles) {
+pub fn respond(
+    node: &Arc<Node>,
+    history: &History,
+    backups: &Arc<BackupFiles>,
+    files: &RemoveErasedFiles,
+    upgrades: &Arc<Records>,
+) {
+    let upgrades = Arc::clone(upgrades);
     let files = Arc::clone(files);
     let history = history.clone();
     let backups = Arc::clone(backups);
@@ -40,9 +50,10 @@ pub fn respond(node: &Arc<Node>, history: &History, backups: &Arc<BackupFiles>, 
         let backups = Arc::clone(&backups);
         let own = Weak::clone(&own);
         let files = Arc::clone(&files);
+        let upgrades = Arc::clone(&upgrades);
         Box::pin(async move {
             let request = codec::decode(&bytes).map_err(|unreadable| unreadable.to_string())?;
-            let responding = move || response(request, &own, &history, &backups, &files);
+            let responding = move || response(request, &own, &history, &backups, &files, &upgrades);
             tokio::task::spawn_blocking(responding).await.map_err(|panicked| panicked.to_string())?
         })
     });
@@ -56,6 +67,7 @@ fn response(
     history: &History,
     backups: &Arc<BackupFiles>,
     files: &RemoveErasedFiles,
+    upgrades: &Records,
 ) -> Result<Vec<u8>, String> {
     Ok(match request {
         PeerRequest::Samples { of, after } => codec::encode(&history.after(&of, after)),
@@ -70,6 +82,10 @@ fn response(
         }
         PeerRequest::Vacuum => {
             codec::encode(&vacuum_now(&*node.upgrade().ok_or("this node is shut down")?, files))
+        }
+        PeerRequest::RecordUpgrade(record) => {
+            upgrades.store(record).map_err(|error| error.to_string())?;
+            Vec::new()
         }
         PeerRequest::OutboxRows(list) => {
             let node = node.upgrade().ok_or("this node is shut down")?;

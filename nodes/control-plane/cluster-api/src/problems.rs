@@ -44,6 +44,10 @@ edge::problems! {
     NO_PROCESSES = "no-processes", "The nodes are not run by `auberge serve --nodes`", 409;
     /// Another replica that can be reached has more log entries.
     BEHIND = "replica-behind", "Another replica has more entries", 409;
+    /// A check before an upgrade has failed.
+    UPGRADE_BLOCKED = "upgrade-blocked", "The upgrade cannot begin", 409;
+    /// A node runs the new rules, a group has activated them, or no upgrade is in progress.
+    UPGRADE_NOT_CANCELLABLE = "upgrade-not-cancellable", "The upgrade cannot be called off", 409;
 }
 
 /// The response to a failed call of the directory.
@@ -154,6 +158,8 @@ mod tests {
 409 quorum-at-risk: A group would lose its quorum
 409 replica-behind: Another replica has more entries
 409 too-late-to-cancel: The move cannot be cancelled any more
+409 upgrade-blocked: The upgrade cannot begin
+409 upgrade-not-cancellable: The upgrade cannot be called off
 409 wrong-node: A different node is registered under this name
 409 wrong-place: The group's placement does not match this move
 ";

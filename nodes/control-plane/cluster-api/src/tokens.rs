@@ -34,7 +34,7 @@ impl TokensApi {
     /// Create a token for an outage
     ///
     /// For clients that may read or manage the cluster. Any node issues the token by itself, also while `auth` and the directory
-    /// have lost their majority. It is valid for ten minutes, for reading the cluster and for recovering groups only. For
+    /// have lost their majority. It is valid for ten minutes, for reading the cluster, recovering groups and upgrades only. For
     /// everything else use `/oauth/token`.
     #[oai(path = "/cluster/token", method = "post", operation_id = "createClusterToken")]
     async fn create(

@@ -21,6 +21,7 @@ mod outage;
 mod outbox;
 mod rebalance;
 mod settings;
+mod upgrade;
 mod vacuum;
 
 pub use directory::{MovePhase, NodeState};
@@ -48,5 +49,9 @@ pub use rebalance::{
 pub use settings::{
     ChangeResponse, Configure, ConfigureService, Configured, PlacementViolationResponse, ServiceResponse,
     SettingsResponse,
+};
+pub use upgrade::{
+    ActiveRulesResponse, BeginUpgrade, LastUpgradeResponse, NodeProgramResponse, ServiceRules, UpgradePlan,
+    UpgradeResponse, UpgradeState,
 };
 pub use vacuum::VacuumProgress;

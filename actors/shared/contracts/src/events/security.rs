@@ -97,6 +97,10 @@ kinds! {
     DisputeDecided = "dispute.decided",
     /// An invite code of a channel manager was entered, or the connection was deleted.
     ConnectionChanged = "channel_connection.changed",
+    /// The services of a cluster whose rules change were paused.
+    UpgradeBegun = "upgrade.begun",
+    UpgradeCalledOff = "upgrade.cancelled",
+    UpgradeCompleted = "upgrade.completed",
 }
 
 /// The role in an entry about a role or an invitation.
@@ -135,6 +139,9 @@ pub struct RecordSecurityEntry {
     /// The amount that the guest of a reservation gets back.
     #[serde(default)]
     pub credit: Option<(ReservationId, Money)>,
+    /// The releases before and after an upgrade.
+    #[serde(default)]
+    pub releases: Option<(String, String)>,
 }
 
 /// The charge in an entry about a saved card.
@@ -161,6 +168,7 @@ impl RecordSecurityEntry {
             backup: None,
             charge: None,
             credit: None,
+            releases: None,
         }
     }
 
