@@ -249,7 +249,7 @@ async fn a_replica_with_other_rules_under_the_same_number_is_stopped_and_damaged
     let mut group = Group::with(1).await;
     group.restart(2, unnumbered).await;
     group.put(2).await.unwrap();
-    group.until_stopped(2, "it has computed other writes than n1 and n2").await;
+    group.until_stopped(2, "it has computed other writes than the majority").await;
     assert_eq!(group.put(2).await, Ok(2));
 
     // Its digest is stored, so the right program does not hide the difference.

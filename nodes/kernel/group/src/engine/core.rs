@@ -114,7 +114,7 @@ impl EngineCore {
         match OtherRules::of(&self.facts.catalog, &*self.state)? {
             None => self.open_service(&meta, opened)?,
             Some(other) if other.is_earlier() && meta.is_paused => {
-                self.is_new.store(false, Ordering::Release)
+                self.is_new.store(false, Ordering::Release);
             }
             Some(other) => return Err(Halt::OtherRules(other)),
         }

@@ -56,7 +56,7 @@ impl Node {
                 let since = agreed.remove(&handle.id).or(core.began_empty.then_some(0));
                 let after = since.map(|since| format!("after entry {since} and ")).unwrap_or_default();
                 let differs = format!(
-                    "it has computed other writes than {node} and a majority, {after}up to entry {entry}"
+                    "it has computed other writes than the majority, which includes {node}, {after}up to entry {entry}"
                 );
                 handle.stop_diverged(match since {
                     Some(_) => Divergence::Computed(format!(
