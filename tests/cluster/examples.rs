@@ -30,7 +30,7 @@ async fn the_examples_of_the_cluster_succeed() {
     // With the active rules, so that nothing pauses.
     let programs = admin.get("/v1/cluster/upgrade").await.expect(200).json();
     send(&admin, "beginUpgrade", "", |example| {
-        example["services"] = programs["nodes"][0]["services"].clone()
+        example["services"] = programs["nodes"][0]["services"].clone();
     })
     .await;
     send(&admin, "configureCluster", "", |_| {}).await;

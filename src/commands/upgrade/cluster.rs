@@ -150,7 +150,7 @@ impl UpgradeCommand {
                     self.target.options()
                 ),
                 UpgradeState::SettingBarriers => {
-                    show("Pausing the services. Do not restart a node yet.".to_owned())
+                    show("Pausing the services. Do not restart a node yet.".to_owned());
                 }
                 UpgradeState::WaitingForRestarts => {
                     show(format!("Now restart {} with this program.", state.nodes_to_restart.join(", ")));

@@ -15,13 +15,14 @@ use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::BufReader;
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use anyhow::{Context, anyhow, bail, ensure};
-use group::Catalog;
-use group::engine::{self, Meta, OtherRules, RELEASE};
-use protocol::Timestamp;
+use group::engine::{self, Entry, LogEntry, Meta, OtherRules, RELEASE};
+use group::{Catalog, Shard};
+use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};
-use store::{NodeLog, State};
+use store::{Disk, NodeLog, State};
 
 use crate::data_dir::{DataDir, groups_of};
 use crate::{restore, stopped};
@@ -147,10 +148,12 @@ fn prepare_group(
     catalog: &Catalog,
 ) -> anyhow::Result<u64> {
     let state = stopped::flushed_state(data, group)?;
-    let Some(other) = OtherRules::of(catalog, &*state)? else {
+    if data.metadata().rules.get(restore::service_of(group)) == Some(&catalog.version) {
         return Ok(Meta::of(&*stopped::catch_up(data, log, group, state)?)?.digest.turns);
-    };
-    ensure!(other.is_earlier(), "{other}");
+    }
+    if let Some(later) = OtherRules::of(catalog, &*state)?.filter(|other| !other.is_earlier()) {
+        bail!("{later}");
+    }
     let entries = stopped::entries_to_run(log, group, &state)?;
     if entries > 0 {
         let release = data.metadata().release;
@@ -166,7 +169,7 @@ fn prepare_group(
         );
     }
     engine::rehearse(catalog, &*state, &mut |percent| {
-        tracing::warn!(group, percent, "rehearsing the migration")
+        tracing::warn!(group, percent, "rehearsing the migration");
     })?;
     Ok(Meta::of(&*state)?.digest.turns)
 }
@@ -180,7 +183,7 @@ fn migrate(data: &DataDir, mut record: Record) -> anyhow::Result<Record> {
         let progress = &mut |percent| tracing::warn!(group, percent, "migrating");
         let steps =
             engine::upgrade(&catalog, &*state, progress).map_err(|halt| anyhow!("{group}: {halt}"))?;
-        state.flush().context(group.clone())?;
+        activate(&group, &state).and_then(|()| Ok(state.flush()?)).context(group.clone())?;
         for step in steps.iter().map(|step| format!("{}: {step}", restore::service_of(&group))) {
             if !record.steps.contains(&step) {
                 record.steps.push(step);
@@ -188,6 +191,17 @@ fn migrate(data: &DataDir, mut record: Record) -> anyhow::Result<Record> {
         }
     }
     Ok(Record { stage: Stage::Migrated, ..record })
+}
+
+/// Gives this program's rules to a state that has none, because it was never flushed. Its log would activate the earlier ones.
+fn activate(group: &str, state: &Arc<Disk>) -> anyhow::Result<()> {
+    let service = services::stored(restore::service_of(group));
+    if let Some(service) = service.filter(|_| Meta::of(&**state).is_ok_and(|meta| meta == Meta::default())) {
+        let payload = &codec::encode(&Entry::activate(service.catalog.version, None));
+        let engine = service.open(state.clone(), Shard { index: 0, count: 1 })?;
+        engine.apply(&[LogEntry { index: 0, payload, awaited: false }], Vec::new())?;
+    }
+    Ok(())
 }
 
 /// The groups of the services that `node.json` has rules of, with their catalogs in this program.

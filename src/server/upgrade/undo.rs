@@ -68,7 +68,7 @@ impl Undo {
         let metadata = restore::unmigrated(&source, &data.key, scratch.path())?;
 
         data.update_metadata(|metadata| {
-            metadata.upgrade = Some(Record { stage: Stage::Undoing, ..upgrade })
+            metadata.upgrade = Some(Record { stage: Stage::Undoing, ..upgrade });
         })?;
         for name in ["groups", "log"].into_iter().filter(|name| path.join(name).exists()) {
             fs::rename(path.join(name), scratch.path().join(format!("undone-{name}")))?;

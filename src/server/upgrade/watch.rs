@@ -25,7 +25,7 @@ pub(crate) fn follow_up(server: &Server) -> impl Future<Output = ()> + use<> {
             let is_reported = log.upgraded(&record.from, &record.to, record.at).await.is_ok();
             let done = || {
                 data.update_metadata(|metadata| {
-                    metadata.upgrade.iter_mut().for_each(|record| record.stage = Stage::Done)
+                    metadata.upgrade.iter_mut().for_each(|record| record.stage = Stage::Done);
                 })
             };
             if !is_reported || done().is_err() {

@@ -76,7 +76,8 @@ async fn a_released_pin_cannot_be_read_or_renewed() {
     let test = TestNode::open().await;
     assert_eq!(test.add(LONG).await, Ok(1));
     let Ok(StepOutput::Pinned(pinned)) = test.pin(1).await else { panic!("not pinned") };
-    let [PinnedGroup { group, position: consensus::LogPosition { index: log_index, .. } }] = &*pinned else {
+    let [PinnedGroup { group, position: consensus::LogPosition { index: log_index, .. }, .. }] = &*pinned
+    else {
         panic!("{pinned:?}")
     };
     assert!(group == GROUP && *log_index > 0, "{pinned:?}");
