@@ -316,6 +316,38 @@ func (group *ClientsAPI) Update(ctx context.Context, clientID string, body *OAut
 // ClusterAPI has the operations of this group.
 type ClusterAPI struct{ client *Client }
 
+// BeginUpgradeParams are the parameters of Cluster.BeginUpgrade.
+type BeginUpgradeParams struct {
+	// Only check, and return the plan
+	DryRun *bool
+}
+
+func (params *BeginUpgradeParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// BeginUpgrade: Begin an upgrade.
+//
+// Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until
+// their nodes run the new program. Create a backup first, and restart the nodes once the state is
+// `waiting_for_restarts`; `auberge upgrade` guides you through these steps. Repeating the request sets the
+// barriers that are missing. A token from `/v1/cluster/token` is accepted.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) BeginUpgrade(ctx context.Context, body *ClusterUpgradeBegin, params *BeginUpgradeParams, options ...Option) (*ClusterUpgradePlan, error) {
+	return send[ClusterUpgradePlan](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/upgrade"),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // CancelMove: Cancel a move.
 //
 // Possible until the move is switching. Added replicas are removed again.
@@ -325,6 +357,20 @@ func (group *ClusterAPI) CancelMove(ctx context.Context, moveID string, options 
 	return send[ReplicaMove](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/cluster/moves/{move_id}/cancel", moveID),
+		keyed:  true,
+	}, options)
+}
+
+// CancelUpgrade: Call an upgrade off.
+//
+// Lifts the barriers, so that the groups continue with the rules that they had. Refused while a node runs the
+// new rules, and once a group has activated them. A token from `/v1/cluster/token` is accepted.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) CancelUpgrade(ctx context.Context, options ...Option) (*ClusterUpgrade, error) {
+	return send[ClusterUpgrade](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/upgrade/cancel"),
 		keyed:  true,
 	}, options)
 }
@@ -422,8 +468,8 @@ func (group *ClusterAPI) CreateMove(ctx context.Context, body *ReplicaMoveCreate
 // CreateToken: Create a token for an outage.
 //
 // For clients that may read or manage the cluster. Any node issues the token by itself, also while `auth` and
-// the directory have lost their majority. It is valid for ten minutes, for reading the cluster and for
-// recovering groups only. For everything else use `/oauth/token`.
+// the directory have lost their majority. It is valid for ten minutes, for reading the cluster, recovering
+// groups and upgrades only. For everything else use `/oauth/token`.
 //
 // The reply is a secret, so `Idempotency-Key` is refused.
 func (group *ClusterAPI) CreateToken(ctx context.Context, body *ClusterTokenCreate, options ...Option) (*ClusterToken, error) {
@@ -622,6 +668,19 @@ func (group *ClusterAPI) GetSettings(ctx context.Context, options ...Option) (*C
 	return send[ClusterSettings](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/cluster/settings"),
+	}, options)
+}
+
+// GetUpgrade: Get the state of upgrades.
+//
+// The rules that the services run, the program of each node, the upgrade in progress, and the last completed
+// one.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) GetUpgrade(ctx context.Context, options ...Option) (*ClusterUpgrade, error) {
+	return send[ClusterUpgrade](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/upgrade"),
 	}, options)
 }
 

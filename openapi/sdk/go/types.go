@@ -34,6 +34,16 @@ type Accounting struct {
 	FiscalYearMonth *int32 `json:"fiscal_year_month,omitempty"`
 }
 
+// The rules that the groups of a service run.
+type ActiveRules struct {
+	// The number that the upgrade leads to; absent if it does not change these rules
+	NextRules string `json:"next_rules,omitempty"`
+	// Their number; the lowest one while its groups differ
+	Rules string `json:"rules"`
+	// `reservations`
+	Service string `json:"service"`
+}
+
 // The availability, rates and restrictions of a property.
 type Ari struct {
 	// The currency of all amounts.
@@ -1752,6 +1762,61 @@ type ClusterTokenCreate struct {
 	// The client's secret
 	ClientSecret string `json:"client_secret"`
 }
+
+// The rules that the cluster runs, and the upgrade in progress.
+type ClusterUpgrade struct {
+	// The last completed upgrade, as the node that answers has recorded it
+	Last *LastUpgrade `json:"last,omitempty"`
+	// The program of each node, sorted by name
+	Nodes []NodeProgram `json:"nodes"`
+	// The nodes that still have to restart with the new program
+	NodesToRestart []string `json:"nodes_to_restart"`
+	// Why the new rules are not activated yet: one line for each group
+	Obstacles []string `json:"obstacles"`
+	// The release that the upgrade in progress leads to
+	Release string `json:"release,omitempty"`
+	// The active rules of each service, sorted by name
+	Services []ActiveRules `json:"services"`
+	// Whether this is a single machine, which is upgraded by restarting it with the new program
+	SingleNode bool `json:"single_node"`
+	// The state of an upgrade.
+	State ClusterUpgradeState `json:"state"`
+}
+
+// The program to upgrade to. `auberge upgrade` sends its own release and rules.
+type ClusterUpgradeBegin struct {
+	// The backup that was made for this upgrade, to be shown as the way back
+	BackupID string `json:"backup_id,omitempty"`
+	// Its release
+	Release string `json:"release"`
+	// Its rules. Services that are not listed keep theirs
+	Services []ServiceRules `json:"services"`
+}
+
+// The result of beginning an upgrade, or of a dry run.
+type ClusterUpgradePlan struct {
+	// The backup that was made for this upgrade
+	BackupID string `json:"backup_id,omitempty"`
+	// Whether this is a dry run: nothing was changed
+	DryRun bool `json:"dry_run"`
+	// The nodes that have to restart with the new program during the pause
+	NodesToRestart []string `json:"nodes_to_restart"`
+	// Whether groups were behind the barriers of this upgrade already
+	Repeated bool `json:"repeated"`
+	// The services whose rules change, and which pause. If there are none, restart the nodes one at a time
+	Services []ActiveRules `json:"services"`
+}
+
+// The state of an upgrade.
+type ClusterUpgradeState string
+
+const (
+	ClusterUpgradeStateNone               ClusterUpgradeState = "none"
+	ClusterUpgradeStateSettingBarriers    ClusterUpgradeState = "setting_barriers"
+	ClusterUpgradeStateWaitingForRestarts ClusterUpgradeState = "waiting_for_restarts"
+	ClusterUpgradeStateMigrating          ClusterUpgradeState = "migrating"
+	ClusterUpgradeStateFailed             ClusterUpgradeState = "failed"
+)
 
 // The progress of removing erased data from the disks
 type ClusterVacuum struct {
@@ -3899,6 +3964,20 @@ const (
 	KeyStateRetired   KeyState = "retired"
 )
 
+// A completed upgrade.
+type LastUpgrade struct {
+	// The full backup that was made before it: its path on a single machine, its id in a cluster
+	Backup string `json:"backup,omitempty"`
+	// When it was completed
+	CompletedAt time.Time `json:"completed_at"`
+	// The release before it
+	FromRelease string `json:"from_release"`
+	// Its steps, one line each
+	Steps []string `json:"steps"`
+	// The release after it
+	ToRelease string `json:"to_release"`
+}
+
 // The balance of a reservation, a company or a portal.
 type LedgerBalance struct {
 	// Its parts. A deposit has one for each rate of VAT.
@@ -4119,6 +4198,18 @@ type NodeLoad struct {
 	Leaders int32 `json:"leaders"`
 	// Number of replicas
 	Replicas int32 `json:"replicas"`
+}
+
+// The program that a node runs, or ran last.
+type NodeProgram struct {
+	// The node's name
+	Node string `json:"node"`
+	// The program's release
+	Release string `json:"release"`
+	// The program's rules; empty on a single machine
+	Services []ServiceRules `json:"services"`
+	// Whether it can be reached
+	Up bool `json:"up"`
 }
 
 // A node's measurements over a few seconds.
@@ -5042,6 +5133,8 @@ const (
 	ProblemCodeUnprocessable           ProblemCode = "unprocessable"
 	ProblemCodeUnsupportedMediaType    ProblemCode = "unsupported-media-type"
 	ProblemCodeUnverifiedAddress       ProblemCode = "unverified-address"
+	ProblemCodeUpgradeBlocked          ProblemCode = "upgrade-blocked"
+	ProblemCodeUpgradeNotCancellable   ProblemCode = "upgrade-not-cancellable"
 	ProblemCodeUriTooLong              ProblemCode = "uri-too-long"
 	ProblemCodeWebhookEndpointDisabled ProblemCode = "webhook-endpoint-disabled"
 	ProblemCodeWrongDay                ProblemCode = "wrong-day"
@@ -7225,6 +7318,8 @@ type SecurityEntry struct {
 	ClientID string `json:"client_id,omitempty"`
 	// When it happened
 	CreatedAt time.Time `json:"created_at"`
+	// The release before an upgrade
+	FromRelease string `json:"from_release,omitempty"`
 	// The hotel of a role, an invitation, an export, bank details, or money
 	HotelID string `json:"hotel_id,omitempty"`
 	// `log_…`. Ids grow with time.
@@ -7241,6 +7336,8 @@ type SecurityEntry struct {
 	ReservationID string `json:"reservation_id,omitempty"`
 	// The role that was granted, revoked or offered
 	Role string `json:"role,omitempty"`
+	// The release after it
+	ToRelease string `json:"to_release,omitempty"`
 	// The account that it concerns
 	UserID string `json:"user_id,omitempty"`
 }
@@ -7254,6 +7351,14 @@ type SecurityEntryPage struct {
 	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
 	// again later, from the first page.
 	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// A program's rules of a service.
+type ServiceRules struct {
+	// The numbers of the engine's rules and of the service's: `1.2`
+	Rules string `json:"rules"`
+	// `reservations`
+	Service string `json:"service"`
 }
 
 // The settings of a service.

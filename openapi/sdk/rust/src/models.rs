@@ -46,6 +46,20 @@ pub struct Accounting {
     pub fiscal_year_month: Option<i32>,
 }
 
+/// The rules that the groups of a service run.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ActiveRules {
+    /// The number that the upgrade leads to; absent if it does not change these rules
+    #[serde(rename = "next_rules", skip_serializing_if = "Option::is_none")]
+    pub next_rules: Option<String>,
+    /// Their number; the lowest one while its groups differ
+    #[serde(rename = "rules")]
+    pub rules: String,
+    /// `reservations`
+    #[serde(rename = "service")]
+    pub service: String,
+}
+
 /// The availability, rates and restrictions of a property.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Ari {
@@ -316,6 +330,14 @@ crate::values::open_enum! {
         Bunk = "bunk",
         Sofa = "sofa",
     }
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BeginUpgradeParams {
+    /// Only check, and return the plan
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
 }
 
 /// Rooms that are set aside for a group.
@@ -2440,6 +2462,80 @@ pub struct ClusterTokenCreate {
     /// The client's secret
     #[serde(rename = "client_secret")]
     pub client_secret: String,
+}
+
+/// The rules that the cluster runs, and the upgrade in progress.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterUpgrade {
+    /// The last completed upgrade, as the node that answers has recorded it
+    #[serde(rename = "last", skip_serializing_if = "Option::is_none")]
+    pub last: Option<models::LastUpgrade>,
+    /// The program of each node, sorted by name
+    #[serde(rename = "nodes")]
+    pub nodes: Vec<models::NodeProgram>,
+    /// The nodes that still have to restart with the new program
+    #[serde(rename = "nodes_to_restart")]
+    pub nodes_to_restart: Vec<String>,
+    /// Why the new rules are not activated yet: one line for each group
+    #[serde(rename = "obstacles")]
+    pub obstacles: Vec<String>,
+    /// The release that the upgrade in progress leads to
+    #[serde(rename = "release", skip_serializing_if = "Option::is_none")]
+    pub release: Option<String>,
+    /// The active rules of each service, sorted by name
+    #[serde(rename = "services")]
+    pub services: Vec<models::ActiveRules>,
+    /// Whether this is a single machine, which is upgraded by restarting it with the new program
+    #[serde(rename = "single_node")]
+    pub single_node: bool,
+    /// The state of an upgrade.
+    #[serde(rename = "state")]
+    pub state: models::ClusterUpgradeState,
+}
+
+/// The program to upgrade to. `auberge upgrade` sends its own release and rules.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterUpgradeBegin {
+    /// The backup that was made for this upgrade, to be shown as the way back
+    #[serde(rename = "backup_id", skip_serializing_if = "Option::is_none")]
+    pub backup_id: Option<String>,
+    /// Its release
+    #[serde(rename = "release")]
+    pub release: String,
+    /// Its rules. Services that are not listed keep theirs
+    #[serde(rename = "services")]
+    pub services: Vec<models::ServiceRules>,
+}
+
+/// The result of beginning an upgrade, or of a dry run.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterUpgradePlan {
+    /// The backup that was made for this upgrade
+    #[serde(rename = "backup_id", skip_serializing_if = "Option::is_none")]
+    pub backup_id: Option<String>,
+    /// Whether this is a dry run: nothing was changed
+    #[serde(rename = "dry_run")]
+    pub dry_run: bool,
+    /// The nodes that have to restart with the new program during the pause
+    #[serde(rename = "nodes_to_restart")]
+    pub nodes_to_restart: Vec<String>,
+    /// Whether groups were behind the barriers of this upgrade already
+    #[serde(rename = "repeated")]
+    pub repeated: bool,
+    /// The services whose rules change, and which pause. If there are none, restart the nodes one at a time
+    #[serde(rename = "services")]
+    pub services: Vec<models::ActiveRules>,
+}
+
+crate::values::open_enum! {
+    /// The state of an upgrade.
+    ClusterUpgradeState {
+        None = "none",
+        SettingBarriers = "setting_barriers",
+        WaitingForRestarts = "waiting_for_restarts",
+        Migrating = "migrating",
+        Failed = "failed",
+    }
 }
 
 /// The progress of removing erased data from the disks
@@ -5650,6 +5746,26 @@ crate::values::open_enum! {
     }
 }
 
+/// A completed upgrade.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct LastUpgrade {
+    /// The full backup that was made before it: its path on a single machine, its id in a cluster
+    #[serde(rename = "backup", skip_serializing_if = "Option::is_none")]
+    pub backup: Option<String>,
+    /// When it was completed
+    #[serde(rename = "completed_at")]
+    pub completed_at: String,
+    /// The release before it
+    #[serde(rename = "from_release")]
+    pub from_release: String,
+    /// Its steps, one line each
+    #[serde(rename = "steps")]
+    pub steps: Vec<String>,
+    /// The release after it
+    #[serde(rename = "to_release")]
+    pub to_release: String,
+}
+
 /// The balance of a reservation, a company or a portal.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct LedgerBalance {
@@ -6955,6 +7071,23 @@ pub struct NodeLoad {
     pub replicas: i32,
 }
 
+/// The program that a node runs, or ran last.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct NodeProgram {
+    /// The node's name
+    #[serde(rename = "node")]
+    pub node: String,
+    /// The program's release
+    #[serde(rename = "release")]
+    pub release: String,
+    /// The program's rules; empty on a single machine
+    #[serde(rename = "services")]
+    pub services: Vec<models::ServiceRules>,
+    /// Whether it can be reached
+    #[serde(rename = "up")]
+    pub up: bool,
+}
+
 /// A node's measurements over a few seconds.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct NodeSample {
@@ -8157,6 +8290,8 @@ crate::values::open_enum! {
         Unprocessable = "unprocessable",
         UnsupportedMediaType = "unsupported-media-type",
         UnverifiedAddress = "unverified-address",
+        UpgradeBlocked = "upgrade-blocked",
+        UpgradeNotCancellable = "upgrade-not-cancellable",
         UriTooLong = "uri-too-long",
         WebhookEndpointDisabled = "webhook-endpoint-disabled",
         WrongDay = "wrong-day",
@@ -11215,6 +11350,9 @@ pub struct SecurityEntry {
     /// When it happened
     #[serde(rename = "created_at")]
     pub created_at: String,
+    /// The release before an upgrade
+    #[serde(rename = "from_release", skip_serializing_if = "Option::is_none")]
+    pub from_release: Option<String>,
     /// The hotel of a role, an invitation, an export, bank details, or money
     #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
     pub hotel_id: Option<String>,
@@ -11239,6 +11377,9 @@ pub struct SecurityEntry {
     /// The role that was granted, revoked or offered
     #[serde(rename = "role", skip_serializing_if = "Option::is_none")]
     pub role: Option<String>,
+    /// The release after it
+    #[serde(rename = "to_release", skip_serializing_if = "Option::is_none")]
+    pub to_release: Option<String>,
     /// The account that it concerns
     #[serde(rename = "user_id", skip_serializing_if = "Option::is_none")]
     pub user_id: Option<String>,
@@ -11257,6 +11398,17 @@ pub struct SecurityEntryPage {
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
     pub unreachable: Option<Vec<String>>,
+}
+
+/// A program's rules of a service.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ServiceRules {
+    /// The numbers of the engine's rules and of the service's: `1.2`
+    #[serde(rename = "rules")]
+    pub rules: String,
+    /// `reservations`
+    #[serde(rename = "service")]
+    pub service: String,
 }
 
 /// The settings of a service.

@@ -261,6 +261,22 @@ impl Clients<'_> {
 pub struct Cluster<'c>(&'c Client);
 
 impl Cluster<'_> {
+    /// Begin an upgrade.
+    ///
+    /// Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until
+    /// their nodes run the new program. Create a backup first, and restart the nodes once the state is
+    /// `waiting_for_restarts`; `auberge upgrade` guides you through these steps. Repeating the request sets the
+    /// barriers that are missing. A token from `/v1/cluster/token` is accepted.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn begin_upgrade(
+        &self,
+        body: &ClusterUpgradeBegin,
+        params: &models::BeginUpgradeParams,
+    ) -> Request<models::ClusterUpgradePlan> {
+        Request::new(self.0, Method::POST, "/v1/cluster/upgrade", &[], json).query(params).keyed().body(body)
+    }
+
     /// Cancel a move.
     ///
     /// Possible until the move is switching. Added replicas are removed again.
@@ -268,6 +284,16 @@ impl Cluster<'_> {
     /// Scope: `cluster:manage`.
     pub fn cancel_move(&self, move_id: &str) -> Request<models::ReplicaMove> {
         Request::new(self.0, Method::POST, "/v1/cluster/moves/{move_id}/cancel", &[&move_id], json).keyed()
+    }
+
+    /// Call an upgrade off.
+    ///
+    /// Lifts the barriers, so that the groups continue with the rules that they had. Refused while a node runs the
+    /// new rules, and once a group has activated them. A token from `/v1/cluster/token` is accepted.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn cancel_upgrade(&self) -> Request<models::ClusterUpgrade> {
+        Request::new(self.0, Method::POST, "/v1/cluster/upgrade/cancel", &[], json).keyed()
     }
 
     /// Check every invariant.
@@ -322,8 +348,8 @@ impl Cluster<'_> {
     /// Create a token for an outage.
     ///
     /// For clients that may read or manage the cluster. Any node issues the token by itself, also while `auth` and
-    /// the directory have lost their majority. It is valid for ten minutes, for reading the cluster and for
-    /// recovering groups only. For everything else use `/oauth/token`.
+    /// the directory have lost their majority. It is valid for ten minutes, for reading the cluster, recovering
+    /// groups and upgrades only. For everything else use `/oauth/token`.
     ///
     /// The reply is a secret, so `Idempotency-Key` is refused.
     pub fn create_token(&self, body: &ClusterTokenCreate) -> Request<models::ClusterToken> {
@@ -449,6 +475,16 @@ impl Cluster<'_> {
     /// Scope: `cluster:read` or `cluster:manage`.
     pub fn get_settings(&self) -> Request<models::ClusterSettings> {
         Request::new(self.0, Method::GET, "/v1/cluster/settings", &[], json)
+    }
+
+    /// Get the state of upgrades.
+    ///
+    /// The rules that the services run, the program of each node, the upgrade in progress, and the last completed
+    /// one.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn get_upgrade(&self) -> Request<models::ClusterUpgrade> {
+        Request::new(self.0, Method::GET, "/v1/cluster/upgrade", &[], json)
     }
 
     /// Kill a node to try out a failure.

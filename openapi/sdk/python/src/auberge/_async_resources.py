@@ -628,13 +628,60 @@ class AsyncCluster(_Resource):
         """Create a token for an outage.
 
         For clients that may read or manage the cluster. Any node issues the token by itself, also while `auth` and the directory
-        have lost their majority. It is valid for ten minutes, for reading the cluster and for recovering groups only. For
+        have lost their majority. It is valid for ten minutes, for reading the cluster, recovering groups and upgrades only. For
         everything else use `/oauth/token`.
 
         The reply is a secret, so `Idempotency-Key` is refused.
         """
         response = await self._transport.send(Call("POST", path("/v1/cluster/token"), body=body))
         return response.model(models.ClusterToken)
+
+    async def get_upgrade(self) -> models.ClusterUpgrade:
+        """Get the state of upgrades.
+
+        The rules that the services run, the program of each node, the upgrade in progress, and the last completed one.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/cluster/upgrade")))
+        return response.model(models.ClusterUpgrade)
+
+    async def begin_upgrade(
+        self, body: models.ClusterUpgradeBegin, *, dry_run: bool | None = None, idempotency_key: str | None = None
+    ) -> models.ClusterUpgradePlan:
+        """Begin an upgrade.
+
+        Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until their nodes run the
+        new program. Create a backup first, and restart the nodes once the state is `waiting_for_restarts`; `auberge upgrade` guides you
+        through these steps. Repeating the request sets the barriers that are missing. A token from `/v1/cluster/token` is accepted.
+
+        Scope: `cluster:manage`.
+
+        - `dry_run`: Only check, and return the plan
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/upgrade"),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ClusterUpgradePlan)
+
+    async def cancel_upgrade(self, *, idempotency_key: str | None = None) -> models.ClusterUpgrade:
+        """Call an upgrade off.
+
+        Lifts the barriers, so that the groups continue with the rules that they had. Refused while a node runs the new rules, and once a
+        group has activated them. A token from `/v1/cluster/token` is accepted.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/upgrade/cancel"), idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.ClusterUpgrade)
 
     async def vacuum(self, *, idempotency_key: str | None = None) -> models.ClusterVacuum:
         """Remove erased data from the disks.

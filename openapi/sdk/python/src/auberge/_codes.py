@@ -103,6 +103,8 @@ class ProblemCode:
     UNPROCESSABLE = "unprocessable"
     UNSUPPORTED_MEDIA_TYPE = "unsupported-media-type"
     UNVERIFIED_ADDRESS = "unverified-address"
+    UPGRADE_BLOCKED = "upgrade-blocked"
+    UPGRADE_NOT_CANCELLABLE = "upgrade-not-cancellable"
     URI_TOO_LONG = "uri-too-long"
     WEBHOOK_ENDPOINT_DISABLED = "webhook-endpoint-disabled"
     WRONG_DAY = "wrong-day"

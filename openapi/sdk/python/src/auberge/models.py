@@ -34,6 +34,25 @@ class AccountNumber(Model):
     """
 
 
+class ActiveRules(Model):
+    """
+    The rules that the groups of a service run.
+    """
+
+    next_rules: str | None = None
+    """
+    The number that the upgrade leads to; absent if it does not change these rules
+    """
+    rules: str
+    """
+    Their number; the lowest one while its groups differ
+    """
+    service: str
+    """
+    `reservations`
+    """
+
+
 class AriNight(Model):
     """
     A night of a rate plan.
@@ -1071,6 +1090,33 @@ class ClusterTokenCreate(Model):
     client_secret: str
     """
     The client's secret
+    """
+
+
+class ClusterUpgradePlan(Model):
+    """
+    The result of beginning an upgrade, or of a dry run.
+    """
+
+    backup_id: str | None = None
+    """
+    The backup that was made for this upgrade
+    """
+    dry_run: bool
+    """
+    Whether this is a dry run: nothing was changed
+    """
+    nodes_to_restart: list[str]
+    """
+    The nodes that have to restart with the new program during the pause
+    """
+    repeated: bool
+    """
+    Whether groups were behind the barriers of this upgrade already
+    """
+    services: list[ActiveRules]
+    """
+    The services whose rules change, and which pause. If there are none, restart the nodes one at a time
     """
 
 
@@ -2252,6 +2298,33 @@ class JournalPosting(Model):
     tax_percent: float | None = None
     """
     The rate of a tax. For revenue and deposits, that of their VAT.
+    """
+
+
+class LastUpgrade(Model):
+    """
+    A completed upgrade.
+    """
+
+    backup: str | None = None
+    """
+    The full backup that was made before it: its path on a single machine, its id in a cluster
+    """
+    completed_at: datetime
+    """
+    When it was completed
+    """
+    from_release: str
+    """
+    The release before it
+    """
+    steps: list[str]
+    """
+    Its steps, one line each
+    """
+    to_release: str
+    """
+    The release after it
     """
 
 
@@ -4515,6 +4588,10 @@ class SecurityEntry(Model):
     """
     When it happened
     """
+    from_release: str | None = None
+    """
+    The release before an upgrade
+    """
     hotel_id: str | None = None
     """
     The hotel of a role, an invitation, an export, bank details, or money
@@ -4547,6 +4624,10 @@ class SecurityEntry(Model):
     """
     The role that was granted, revoked or offered
     """
+    to_release: str | None = None
+    """
+    The release after it
+    """
     user_id: str | None = None
     """
     The account that it concerns
@@ -4569,6 +4650,21 @@ class SecurityEntryPage(Model):
     unreachable: list[str] | None = None
     """
     Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class ServiceRules(Model):
+    """
+    A program's rules of a service.
+    """
+
+    rules: str
+    """
+    The numbers of the engine's rules and of the service's: `1.2`
+    """
+    service: str
+    """
+    `reservations`
     """
 
 
@@ -6736,6 +6832,28 @@ class ClusterSettingsUpdate(Model):
     """
 
 
+class ClusterUpgradeBegin(Model):
+    """
+    The program to upgrade to. `auberge upgrade` sends its own release and rules.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    backup_id: str | None = None
+    """
+    The backup that was made for this upgrade, to be shown as the way back
+    """
+    release: str
+    """
+    Its release
+    """
+    services: list[ServiceRules]
+    """
+    Its rules. Services that are not listed keep theirs
+    """
+
+
 class Company(Model):
     """
     A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
@@ -8205,6 +8323,29 @@ class NodeHistory(Model):
     samples: list[NodeSample]
     """
     Oldest first. While the node was down there are none
+    """
+
+
+class NodeProgram(Model):
+    """
+    The program that a node runs, or ran last.
+    """
+
+    node: str
+    """
+    The node's name
+    """
+    release: str
+    """
+    The program's release
+    """
+    services: list[ServiceRules]
+    """
+    The program's rules; empty on a single machine
+    """
+    up: bool
+    """
+    Whether it can be reached
     """
 
 
@@ -10268,6 +10409,44 @@ class ClusterHistory(Model):
     step_seconds: int
     """
     Seconds that one sample is for
+    """
+
+
+class ClusterUpgrade(Model):
+    """
+    The rules that the cluster runs, and the upgrade in progress.
+
+    - `last`: The last completed upgrade, as the node that answers has recorded it
+    """
+
+    last: LastUpgrade | None = None
+    nodes: list[NodeProgram]
+    """
+    The program of each node, sorted by name
+    """
+    nodes_to_restart: list[str]
+    """
+    The nodes that still have to restart with the new program
+    """
+    obstacles: list[str]
+    """
+    Why the new rules are not activated yet: one line for each group
+    """
+    release: str | None = None
+    """
+    The release that the upgrade in progress leads to
+    """
+    services: list[ActiveRules]
+    """
+    The active rules of each service, sorted by name
+    """
+    single_node: bool
+    """
+    Whether this is a single machine, which is upgraded by restarting it with the new program
+    """
+    state: Literal["none", "setting_barriers", "waiting_for_restarts", "migrating", "failed"] | str
+    """
+    The state of an upgrade.
     """
 
 

@@ -106,6 +106,8 @@ export type ProblemCode =
   | "unprocessable"
   | "unsupported-media-type"
   | "unverified-address"
+  | "upgrade-blocked"
+  | "upgrade-not-cancellable"
   | "uri-too-long"
   | "webhook-endpoint-disabled"
   | "wrong-day"
@@ -608,13 +610,49 @@ export class ClusterResource extends Resource {
    * Create a token for an outage.
    *
    * For clients that may read or manage the cluster. Any node issues the token by itself, also while `auth` and the directory
-   * have lost their majority. It is valid for ten minutes, for reading the cluster and for recovering groups only. For
+   * have lost their majority. It is valid for ten minutes, for reading the cluster, recovering groups and upgrades only. For
    * everything else use `/oauth/token`.
    *
    * The reply is a secret, so `Idempotency-Key` is refused.
    */
   createToken(body: types.ClusterTokenCreate, options?: CallOptions): Promise<types.ClusterToken> {
     return this.transport.json({ method: "POST", path: path`/v1/cluster/token`, body }, options);
+  }
+
+  /**
+   * Get the state of upgrades.
+   *
+   * The rules that the services run, the program of each node, the upgrade in progress, and the last completed one.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  getUpgrade(options?: CallOptions): Promise<types.ClusterUpgrade> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster/upgrade` }, options);
+  }
+
+  /**
+   * Begin an upgrade.
+   *
+   * Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until their nodes run the
+   * new program. Create a backup first, and restart the nodes once the state is `waiting_for_restarts`; `auberge upgrade` guides you
+   * through these steps. Repeating the request sets the barriers that are missing. A token from `/v1/cluster/token` is accepted.
+   *
+   * Scope: `cluster:manage`.
+   */
+  beginUpgrade(body: types.ClusterUpgradeBegin, query?: types.BeginUpgradeQuery, options?: CallOptions & KeyOption): Promise<types.ClusterUpgradePlan> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/upgrade`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * Call an upgrade off.
+   *
+   * Lifts the barriers, so that the groups continue with the rules that they had. Refused while a node runs the new rules, and once a
+   * group has activated them. A token from `/v1/cluster/token` is accepted.
+   *
+   * Scope: `cluster:manage`.
+   */
+  cancelUpgrade(options?: CallOptions & KeyOption): Promise<types.ClusterUpgrade> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/upgrade/cancel`, takesKey: true }, options);
   }
 
   /**

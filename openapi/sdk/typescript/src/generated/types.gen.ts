@@ -87,6 +87,24 @@ export type AccountingOrNull = {
 } | null;
 
 /**
+ * The rules that the groups of a service run.
+ */
+export type ActiveRules = {
+    /**
+     * The number that the upgrade leads to; absent if it does not change these rules
+     */
+    next_rules?: string;
+    /**
+     * Their number; the lowest one while its groups differ
+     */
+    rules: string;
+    /**
+     * `reservations`
+     */
+    service: string;
+};
+
+/**
  * The availability, rates and restrictions of a property.
  */
 export type Ari = {
@@ -2835,6 +2853,89 @@ export type ClusterTokenCreate = {
      */
     client_secret: string;
 };
+
+/**
+ * The rules that the cluster runs, and the upgrade in progress.
+ *
+ * - `last`: The last completed upgrade, as the node that answers has recorded it
+ */
+export type ClusterUpgrade = {
+    last?: LastUpgrade;
+    /**
+     * The program of each node, sorted by name
+     */
+    nodes: Array<NodeProgram>;
+    /**
+     * The nodes that still have to restart with the new program
+     */
+    nodes_to_restart: Array<string>;
+    /**
+     * Why the new rules are not activated yet: one line for each group
+     */
+    obstacles: Array<string>;
+    /**
+     * The release that the upgrade in progress leads to
+     */
+    release?: string;
+    /**
+     * The active rules of each service, sorted by name
+     */
+    services: Array<ActiveRules>;
+    /**
+     * Whether this is a single machine, which is upgraded by restarting it with the new program
+     */
+    single_node: boolean;
+    state: ClusterUpgradeState;
+};
+
+/**
+ * The program to upgrade to. `auberge upgrade` sends its own release and rules.
+ */
+export type ClusterUpgradeBegin = {
+    /**
+     * The backup that was made for this upgrade, to be shown as the way back
+     */
+    backup_id?: string;
+    /**
+     * Its release
+     */
+    release: string;
+    /**
+     * Its rules. Services that are not listed keep theirs
+     */
+    services: Array<ServiceRules>;
+};
+
+/**
+ * The result of beginning an upgrade, or of a dry run.
+ */
+export type ClusterUpgradePlan = {
+    /**
+     * The backup that was made for this upgrade
+     */
+    backup_id?: string;
+    /**
+     * Whether this is a dry run: nothing was changed
+     */
+    dry_run: boolean;
+    /**
+     * The nodes that have to restart with the new program during the pause
+     */
+    nodes_to_restart: Array<string>;
+    /**
+     * Whether groups were behind the barriers of this upgrade already
+     */
+    repeated: boolean;
+    /**
+     * The services whose rules change, and which pause. If there are none, restart the nodes one at a time
+     */
+    services: Array<ActiveRules>;
+};
+
+/**
+ * The state of an upgrade.
+ */
+export type ClusterUpgradeState = 'none' | 'setting_barriers' | 'waiting_for_restarts' | 'migrating' | 'failed' | (string & {});
 
 /**
  * The progress of removing erased data from the disks
@@ -6388,6 +6489,32 @@ export type JournalPosting = {
 export type KeyState = 'announced' | 'active' | 'retired' | (string & {});
 
 /**
+ * A completed upgrade.
+ */
+export type LastUpgrade = {
+    /**
+     * The full backup that was made before it: its path on a single machine, its id in a cluster
+     */
+    backup?: string;
+    /**
+     * When it was completed
+     */
+    completed_at: string;
+    /**
+     * The release before it
+     */
+    from_release: string;
+    /**
+     * Its steps, one line each
+     */
+    steps: Array<string>;
+    /**
+     * The release after it
+     */
+    to_release: string;
+};
+
+/**
  * The balance of a reservation, a company or a portal.
  *
  * - `balance`: Positive if it is owed to the property. A deposit is negative.
@@ -6721,6 +6848,28 @@ export type NodeLoad = {
      * Number of replicas
      */
     replicas: number;
+};
+
+/**
+ * The program that a node runs, or ran last.
+ */
+export type NodeProgram = {
+    /**
+     * The node's name
+     */
+    node: string;
+    /**
+     * The program's release
+     */
+    release: string;
+    /**
+     * The program's rules; empty on a single machine
+     */
+    services: Array<ServiceRules>;
+    /**
+     * Whether it can be reached
+     */
+    up: boolean;
 };
 
 /**
@@ -11594,6 +11743,10 @@ export type SecurityEntry = {
      */
     created_at: string;
     /**
+     * The release before an upgrade
+     */
+    from_release?: string;
+    /**
      * The hotel of a role, an invitation, an export, bank details, or money
      */
     hotel_id?: string;
@@ -11626,6 +11779,10 @@ export type SecurityEntry = {
      */
     role?: string;
     /**
+     * The release after it
+     */
+    to_release?: string;
+    /**
      * The account that it concerns
      */
     user_id?: string;
@@ -11647,6 +11804,20 @@ export type SecurityEntryPage = {
      * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
      */
     unreachable?: Array<string>;
+};
+
+/**
+ * A program's rules of a service.
+ */
+export type ServiceRules = {
+    /**
+     * The numbers of the engine's rules and of the service's: `1.2`
+     */
+    rules: string;
+    /**
+     * `reservations`
+     */
+    service: string;
 };
 
 /**
@@ -13107,6 +13278,16 @@ export type ListOutboxQuery = {
 export type RebalanceClusterQuery = {
     /**
      * Only return the plan
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `cluster.beginUpgrade`.
+ */
+export type BeginUpgradeQuery = {
+    /**
+     * Only check, and return the plan
      */
     dry_run?: boolean;
 };

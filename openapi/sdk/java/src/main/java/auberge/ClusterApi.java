@@ -13,6 +13,30 @@ public final class ClusterApi {
     }
 
     /**
+     * Begin an upgrade.
+     *
+     * Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until
+     * their nodes run the new program. Create a backup first, and restart the nodes once the state is
+     * {@code waiting_for_restarts}; {@code auberge upgrade} guides you through these steps. Repeating the request sets the
+     * barriers that are missing. A token from {@code /v1/cluster/token} is accepted.
+     *
+     * Scope: {@code cluster:manage}.
+     */
+    public ClusterUpgradePlan beginUpgrade(ClusterUpgradeBegin body) {
+        return beginUpgrade(body, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ClusterUpgradePlan beginUpgrade(ClusterUpgradeBegin body, BeginUpgradeParams params) {
+        return beginUpgrade(body, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ClusterUpgradePlan beginUpgrade(ClusterUpgradeBegin body, BeginUpgradeParams params, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/cluster/upgrade", List.of(), params, body, true), options, ClusterUpgradePlan.class);
+    }
+
+    /**
      * Cancel a move.
      *
      * Possible until the move is switching. Added replicas are removed again.
@@ -27,6 +51,23 @@ public final class ClusterApi {
     public ReplicaMove cancelMove(String moveId, RequestOptions options) {
         return transport.send(
                 new Call("POST", "/v1/cluster/moves/{move_id}/cancel", List.of(moveId), null, null, true), options, ReplicaMove.class);
+    }
+
+    /**
+     * Call an upgrade off.
+     *
+     * Lifts the barriers, so that the groups continue with the rules that they had. Refused while a node runs the
+     * new rules, and once a group has activated them. A token from {@code /v1/cluster/token} is accepted.
+     *
+     * Scope: {@code cluster:manage}.
+     */
+    public ClusterUpgrade cancelUpgrade() {
+        return cancelUpgrade(RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ClusterUpgrade cancelUpgrade(RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/cluster/upgrade/cancel", List.of(), null, null, true), options, ClusterUpgrade.class);
     }
 
     /**
@@ -114,8 +155,8 @@ public final class ClusterApi {
      * Create a token for an outage.
      *
      * For clients that may read or manage the cluster. Any node issues the token by itself, also while {@code auth} and
-     * the directory have lost their majority. It is valid for ten minutes, for reading the cluster and for
-     * recovering groups only. For everything else use {@code /oauth/token}.
+     * the directory have lost their majority. It is valid for ten minutes, for reading the cluster, recovering
+     * groups and upgrades only. For everything else use {@code /oauth/token}.
      *
      * The reply is a secret, so {@code Idempotency-Key} is refused.
      */
@@ -339,6 +380,23 @@ public final class ClusterApi {
     /** The same with options for this request. */
     public ClusterSettings getSettings(RequestOptions options) {
         return transport.send(new Call("GET", "/v1/cluster/settings", List.of(), null, null, false), options, ClusterSettings.class);
+    }
+
+    /**
+     * Get the state of upgrades.
+     *
+     * The rules that the services run, the program of each node, the upgrade in progress, and the last completed
+     * one.
+     *
+     * Scope: {@code cluster:read} or {@code cluster:manage}.
+     */
+    public ClusterUpgrade getUpgrade() {
+        return getUpgrade(RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ClusterUpgrade getUpgrade(RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/cluster/upgrade", List.of(), null, null, false), options, ClusterUpgrade.class);
     }
 
     /**

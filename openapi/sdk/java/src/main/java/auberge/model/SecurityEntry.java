@@ -18,6 +18,8 @@ public final class SecurityEntry {
 
     @JsonProperty("created_at") private Instant createdAt;
 
+    @JsonProperty("from_release") private String fromRelease;
+
     @JsonProperty("hotel_id") private String hotelId;
 
     @JsonProperty("id") private String id;
@@ -33,6 +35,8 @@ public final class SecurityEntry {
     @JsonProperty("reservation_id") private String reservationId;
 
     @JsonProperty("role") private String role;
+
+    @JsonProperty("to_release") private String toRelease;
 
     @JsonProperty("user_id") private String userId;
 
@@ -98,6 +102,19 @@ public final class SecurityEntry {
     /** Sets {@link #createdAt()}. */
     public SecurityEntry createdAt(Instant createdAt) {
         this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * The release before an upgrade
+     */
+    public String fromRelease() {
+        return fromRelease;
+    }
+
+    /** Sets {@link #fromRelease()}. */
+    public SecurityEntry fromRelease(String fromRelease) {
+        this.fromRelease = fromRelease;
         return this;
     }
 
@@ -202,6 +219,19 @@ public final class SecurityEntry {
     /** Sets {@link #role()}. */
     public SecurityEntry role(String role) {
         this.role = role;
+        return this;
+    }
+
+    /**
+     * The release after it
+     */
+    public String toRelease() {
+        return toRelease;
+    }
+
+    /** Sets {@link #toRelease()}. */
+    public SecurityEntry toRelease(String toRelease) {
+        this.toRelease = toRelease;
         return this;
     }
 
