@@ -2,11 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use serde_json::{Value, json};
+
 use super::model::{Format, KERNEL, Member, Schema, Service, Shape, Tree, Type};
 use super::roots::Formats;
 use super::types::BASIC;
 
 const ONLY_APPEND: &str = "No migration can change it: undo this, and append a field or a variant instead.";
+/// The entries of a group's log.
+pub const ENTRY: &str = "group::engine::entry::Entry";
 
 /// One line for each change and each tree or value that it affects: `PLACE: CHANGE. REMEDY`.
 pub fn breaking_changes(old: &Schema, new: &Schema, formats: &Formats) -> Vec<String> {
@@ -31,6 +35,33 @@ pub fn breaking_changes(old: &Schema, new: &Schema, formats: &Formats) -> Vec<St
         }
     }
     report.lines
+}
+
+/// One line for each service whose number of rules has fallen, or is the same although one of its types differs in any way.
+pub fn stale_numbers(old: &Schema, new: &Schema) -> Vec<String> {
+    let mut lines = Vec::new();
+    for (name, was) in &old.services {
+        let Some(is) = new.services.get(name) else { continue };
+        let constant = if name == KERNEL { "ENGINE_RULES" } else { "Service::RULES" };
+        if is.rules < was.rules {
+            lines.push(format!("{name}: `{constant}` is below {}. A number only rises.", was.rules));
+        } else if is.rules == was.rules && declarations(old, name) != declarations(new, name) {
+            lines.push(format!("{name}: its rows or messages have changed. Raise `{constant}`."));
+        }
+    }
+    lines
+}
+
+/// A service's trees, indexes, migrations, contract, effects and timers, with all the types in them.
+fn declarations(schema: &Schema, name: &str) -> Value {
+    let service = &schema.services[name];
+    let suffix = format!(" of {name}");
+    let is_own = |value: &str| if name == KERNEL { value == ENTRY } else { value.ends_with(&suffix) };
+    let values: Vec<_> = schema.values.values().flatten().filter(|(value, _)| is_own(value)).collect();
+    let trees = service.trees.values().chain(service.migrations.iter().map(|step| &step.source));
+    let roots = trees.flat_map(|tree| [&tree.key, &tree.value]).chain(values.iter().map(|(_, of)| *of));
+    let types: Vec<_> = schema.reached(roots).iter().map(|path| json!([path, schema.types[path]])).collect();
+    json!([service, values, types])
 }
 
 /// A type that was listed by its path may have become a part of another since.

@@ -13,7 +13,7 @@ mod types;
 use std::cell::LazyCell;
 use std::path::{Path, PathBuf};
 
-use self::compare::breaking_changes;
+use self::compare::{breaking_changes, stale_numbers};
 use self::model::Schema;
 use self::roots::Formats;
 use self::source::Source;
@@ -34,10 +34,12 @@ fn changes_since_a_release_append_or_have_a_migration() {
     let releases = folders.map(|entry| entry.unwrap().path()).filter(|path| path.is_dir());
     let files = releases.map(|release| release.join("schema.json"));
     for file in files.chain(std::env::var_os("SCHEMA_RELEASED").map(PathBuf::from)) {
-        let found = breaking_changes(&Schema::parse(&read(&file)), &schema, &formats(&workspace));
+        let released = Schema::parse(&read(&file));
+        let mut found = breaking_changes(&released, &schema, &formats(&workspace));
+        found.extend(stale_numbers(&released, &schema));
         assert!(
             found.is_empty(),
-            "this build cannot read data of {} (see docs/internals/extending.md):\n{}",
+            "this build cannot follow {} (see docs/internals/extending.md):\n{}",
             file.display(),
             found.join("\n")
         );

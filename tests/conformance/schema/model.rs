@@ -17,12 +17,21 @@ pub struct Schema {
     pub types: BTreeMap<String, Definition>,
 }
 
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(default)]
 pub struct Service {
+    /// `Service::RULES`, or `ENGINE_RULES` for the kernel.
+    pub rules: u32,
     /// Trees and indexes, by prefix.
     pub trees: BTreeMap<u8, Tree>,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub migrations: Vec<Migration>,
+}
+
+impl Default for Service {
+    fn default() -> Self {
+        Self { rules: 1, trees: BTreeMap::new(), migrations: Vec::new() }
+    }
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]

@@ -73,6 +73,9 @@ impl Roots<'_> {
                 ImplItem::Type(one) if one.ident == "Timer" => {
                     values.push(("timers", self.types.convert(module, &one.ty)));
                 }
+                ImplItem::Const(one) if one.ident == "RULES" => {
+                    service.rules = number(self.source, module, &one.expr);
+                }
                 ImplItem::Const(one) if one.ident == "TREES" => service.trees = self.trees(module, &one.expr),
                 ImplItem::Const(one) if one.ident == "MIGRATIONS" => {
                     let (module, list) = elements(self.source, module, &one.expr);
@@ -142,13 +145,17 @@ impl Roots<'_> {
         panic!("the schema expects `Migration::new(\"name\", &TREE.rewrite(…))` in `{module}`")
     }
 
-    /// A tree of the kernel, or `const NEW: Packed<Quote> = Packed::named("offer");`.
+    /// A tree of the kernel, the number of its rules, or `const NEW: Packed<Quote> = Packed::named("offer");`.
     fn constant(&mut self, module: &str, constant: &ItemConst) {
         let syn::Type::Path(of) = &*constant.ty else { return };
         match (last(&of.path).as_str(), &*constant.expr) {
             ("Tree", _) if module.starts_with("group::") => {
                 let tree = self.tree(module, constant);
                 self.schema.services.entry(KERNEL.to_owned()).or_default().trees.extend([tree]);
+            }
+            ("u32", value) if constant.ident == "ENGINE_RULES" => {
+                let rules = number(self.source, module, value);
+                self.schema.services.entry(KERNEL.to_owned()).or_default().rules = rules;
             }
             ("Packed", Expr::Call(named)) => {
                 let name = format!("sealed {}", text(self.source, module, &named.args[0]));

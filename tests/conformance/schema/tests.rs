@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::compare::breaking_changes;
+use super::compare::{ENTRY, breaking_changes, stale_numbers};
 use super::model::{Format, KERNEL, Member, Migration, Schema, Shape, Type};
 use super::roots::{self, Formats};
 use super::source::Source;
@@ -185,6 +185,39 @@ fn other_changes_are_reported_with_their_place_and_remedy() {
     for (edits, expected) in table {
         let found = changes(&released, &inn(edits).unwrap());
         assert!(matches!(&found[..], [only] if only.contains(expected)), "{edits:?}: {found:#?}");
+    }
+}
+
+#[test]
+fn any_change_of_a_service_needs_a_higher_number() {
+    const RAISED: (&str, &str) = ("type Effect", "const RULES: u32 = 2; type Effect");
+    let table: &[Edits<'_>] = &[
+        &[("city: String", "city: String, zip: String")],
+        &[(".version(2)", ".version(3)")],
+        &[("/* next */", r#"Migration::new("repair", &state::GUESTS.rewrite(step)),"#)],
+        &[("party: (u8, u8)", "party: (u8, u8), note: String")],
+        &[("type Effect = ()", "type Effect = u8")],
+        &[("Expire(u64)", "Expire(u64), Remind")],
+    ];
+    let released = inn(&[]).unwrap();
+    let found = |edits: Edits<'_>| stale_numbers(&released, &inn(edits).unwrap());
+    for &edits in table {
+        assert_eq!(
+            found(edits),
+            ["inn: its rows or messages have changed. Raise `Service::RULES`."],
+            "{edits:?}"
+        );
+        assert_eq!(found(&[edits, &[RAISED]].concat()), [""; 0], "{edits:?}");
+    }
+    assert_eq!(found(&[("percent: u8", "percent: u8, peak: u8")]), [""; 0], "not a type of the service");
+    let fallen = stale_numbers(&inn(&[RAISED]).unwrap(), &released);
+    assert_eq!(fallen, ["inn: `Service::RULES` is below 2. A number only rises."]);
+
+    for path in [ENTRY, "group::turn::Outgoing"] {
+        let mut doctored = current();
+        members(&mut doctored, path).push("more".to_owned().into());
+        let found = stale_numbers(&current(), &doctored);
+        assert!(found.iter().any(|line| line.contains("Raise `ENGINE_RULES`")), "{path}: {found:?}");
     }
 }
 
