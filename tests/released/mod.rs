@@ -11,16 +11,35 @@ pub use past::{Past, Site};
 pub use recording::Recording;
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use serde_json::Value;
+use test_support::Ran;
 
 /// The program serves the past of a recording from its data directory, and after a restore of each of its backups.
-async fn is_opened(program: &Path, recording: &Recording) {
+///
+/// If the recording has the program's `rules`, its shipped changes are replayed, and the restore compares their digests. That is what
+/// allows a release to keep a number. Otherwise they are refused.
+async fn is_opened(program: &Path, rules: &Value, recording: &Recording) {
     let files = recording.unpack();
-    for (name, backup) in [("full", files.full_backup()), ("shipped", files.target())] {
-        let (restore, data) = files.restore(program, &backup, name, &[]);
+    let (restore, data) = files.restore(program, &files.full_backup(), "full", &[]);
+    restore.done();
+    recording.assert_served_from(program, &data).await;
+
+    let (restore, data) = files.restore(program, &files.target(), "shipped", &[]);
+    // No backup has the directory, and a service that is new has no changes.
+    let recorded = files.rules();
+    let mut services = recorded.as_object().unwrap().iter().filter(|(name, _)| *name != "directory");
+    if services.all(|(name, number)| rules[name] == *number) {
         restore.done();
         recording.assert_served_from(program, &data).await;
+    } else {
+        let refusal = restore.refused();
+        assert!(refusal.contains("--full-only"), "{refusal}");
+        // That full backup is from before the past.
+        let (restore, data) = files.restore(program, &files.target(), "early", &["--full-only"]);
+        restore.done();
+        Ran::of(Command::new(program).args(["check", "--data"]).arg(data)).done();
     }
     // Last, because the restores copy its bank.
     recording.assert_served_from(program, &files.data()).await;
@@ -34,11 +53,13 @@ async fn the_recordings_of_this_build_and_of_every_release_are_opened() {
     let releases: Vec<_> = here.map(|entry| entry.unwrap().path()).filter(|path| path.is_dir()).collect();
     let folder = std::env::var_os("RECORD_TO").map_or_else(|| scratch.path().join("own"), PathBuf::from);
     let Some(own) = Recording::make(&program, &folder).await else { return };
-    trees::assert_all_have_rows(&own.unpack().data());
-    is_opened(&program, &own).await;
+    let files = own.unpack();
+    trees::assert_all_have_rows(&files.data());
+    let rules = files.rules();
+    is_opened(&program, &rules, &own).await;
     for release in releases {
         eprintln!("opening {}", release.display());
-        is_opened(&program, &Recording::open(&release)).await;
+        is_opened(&program, &rules, &Recording::open(&release)).await;
     }
 }
 
@@ -49,7 +70,7 @@ fn text(value: &Value) -> &str {
 }
 
 /// The items of all pages of a list. `path` has a query.
-async fn items(caller: &test_support::Caller, path: &str) -> Vec<Value> {
+pub async fn items(caller: &test_support::Caller, path: &str) -> Vec<Value> {
     let (mut items, mut cursor) = (Vec::new(), String::new());
     loop {
         let page = caller.get(&format!("{path}{cursor}")).await.expect(200).json();

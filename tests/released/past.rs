@@ -176,7 +176,6 @@ async fn use_website(scene: &mut Scene<Site>) {
 
 impl Site {
     /// Each of its nodes needs [`Past::variables`].
-    #[expect(dead_code, reason = "for the upgrade of a cluster")]
     pub fn of_cluster(cluster: &Cluster) -> Self {
         Self {
             program: test_support::binary(),

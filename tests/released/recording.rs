@@ -94,6 +94,12 @@ impl Files {
         self.0.path().join("data")
     }
 
+    /// The numbers of the rules that have made the recording, by service.
+    pub fn rules(&self) -> serde_json::Value {
+        let metadata = std::fs::read(self.data().join("node.json")).unwrap();
+        serde_json::from_slice::<serde_json::Value>(&metadata).unwrap()["rules"].take()
+    }
+
     pub fn full_backup(&self) -> PathBuf {
         self.0.path().join("full.backup")
     }
