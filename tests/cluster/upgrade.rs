@@ -146,6 +146,39 @@ async fn an_upgrade_is_called_off_and_then_completed_under_load() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_group_reopens_under_a_program_that_changes_more_than_the_barriers_cover() {
+    let mut cluster = Cluster::plan(3).hotels(Vec::new()).open().await;
+    cluster.wait_until_healthy().await;
+    let mut alone = cluster.operator_command("n1", None, &["upgrade", "--service", "pdf"]);
+    let refusal = eventually("a cluster without moves", || {
+        let ran = Ran::of(alone.envs(next_rules("all")));
+        std::future::ready((!ran.err.contains("is being moved")).then(|| ran.refused()))
+    });
+    let refusal = refusal.await;
+    assert!(refusal.contains("whose rules change too"), "{refusal}");
+
+    begin_upgrade(&cluster, None, &next_rules("pdf")).await;
+    for node in ["n1", "n2", "n3"] {
+        restart(&mut cluster, node, next_rules("all"));
+    }
+    let is_blocked = |state: &Value| {
+        state["nodes_to_restart"] == json!([])
+            && state["obstacles"].to_string().contains("which has no barrier")
+    };
+    wait_for_upgrade(&cluster, "the obstacle", is_blocked).await;
+    for node in ["n1", "n2", "n3"] {
+        restart(&mut cluster, node, Vec::new());
+    }
+    let is_back = |state: &Value| {
+        state["state"] == "waiting_for_restarts" && state["nodes_to_restart"] == json!(["n1", "n2", "n3"])
+    };
+    wait_for_upgrade(&cluster, "the earlier program", is_back).await;
+    cluster.operate("n1", &["upgrade", "--cancel"]).done();
+    cluster.wait_until_healthy().await;
+    put(&cluster.admin("n1").await).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_changed_rule_without_a_new_number_is_found() {
     let changed = NodePlan { variables: changed_rule(), ..NodePlan::default() };
     let mut cluster = Cluster::plan(3).node("n3", changed).hotels(Vec::new()).open().await;

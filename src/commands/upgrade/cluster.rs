@@ -5,7 +5,8 @@ use std::time::{Duration, Instant};
 use admin_client::{ApiClient, RetryingClient, Target};
 use anyhow::{Context, bail};
 use cluster_model::{
-    BackupResponse, BackupState, BeginUpgrade, ServiceRules, UpgradePlan, UpgradeResponse, UpgradeState,
+    BackupResponse, BackupState, BeginUpgrade, ClusterResponse, ServiceRules, UpgradePlan, UpgradeResponse,
+    UpgradeState,
 };
 use group::engine::RELEASE;
 use serde::Serialize;
@@ -49,8 +50,17 @@ impl UpgradeCommand {
         }
         let plan: UpgradePlan = server.post(&format!("{PATH}?dry_run=true"), &program).await?;
         if plan.services.is_empty() {
-            self.say("No rules change, so nothing has to pause: restart the nodes with this program, one at a time.");
+            self.say(&match before.last.as_ref().filter(|last| last.to_release == RELEASE) {
+                Some(last) if before.nodes.iter().all(|node| node.release == RELEASE) => format!(
+                    "The upgrade to {RELEASE} is complete. The backup from before it is {}.",
+                    last.backup.as_deref().unwrap_or("not known")
+                ),
+                Some(_) | None => "No rules change, so nothing has to pause: restart the nodes with this program, one at a time.".to_owned(),
+            });
             return self.finish(&plan);
+        }
+        if !chosen.is_empty() && !plan.repeated {
+            check_alone(&server.get("/v1/cluster").await?, &before, &plan)?;
         }
         self.describe(&plan);
         if self.dry_run {
@@ -156,7 +166,7 @@ impl UpgradeCommand {
                     show(format!("Now restart {} with this program.", state.nodes_to_restart.join(", ")));
                 }
                 UpgradeState::Migrating => show(match state.obstacles.first() {
-                    Some(obstacle) => format!("Migrating ({obstacle})."),
+                    Some(obstacle) => format!("Waiting: {obstacle}."),
                     None => "Activating the new rules.".to_owned(),
                 }),
             }
@@ -203,6 +213,32 @@ fn this_program(chosen: &[String]) -> anyhow::Result<BeginUpgrade> {
     let rules =
         versions.into_iter().map(|(service, rules)| ServiceRules { service, rules: rules.to_string() });
     Ok(BeginUpgrade { release: RELEASE.to_owned(), services: rules.collect(), backup_id: None })
+}
+
+/// Fails if a node that has to restart also hosts a service that is left out of the plan, and that this program has other rules of.
+fn check_alone(
+    cluster: &ClusterResponse,
+    before: &UpgradeResponse,
+    plan: &UpgradePlan,
+) -> anyhow::Result<()> {
+    let own = services::versions();
+    let is_left_out = |service: &String| {
+        let active = before.services.iter().find(|active| active.service == *service);
+        active.zip(own.get(service)).is_some_and(|(active, own)| active.rules != own.to_string())
+            && plan.services.iter().all(|planned| planned.service != *service)
+    };
+    for group in cluster.groups.iter().filter(|group| is_left_out(&group.service)) {
+        if let Some(replica) =
+            group.replicas.iter().find(|replica| plan.nodes_to_restart.contains(&replica.node))
+        {
+            bail!(
+                "{} also runs {}, whose rules change too: leave out --service, or give the service its own nodes with `only_on`",
+                replica.node,
+                group.service
+            );
+        }
+    }
+    Ok(())
 }
 
 fn has_new_rules(state: &UpgradeResponse, plan: &UpgradePlan) -> bool {

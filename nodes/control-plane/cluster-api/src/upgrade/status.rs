@@ -206,11 +206,16 @@ impl Status {
             UpgradeState::None | UpgradeState::SettingBarriers => {
                 "run `auberge upgrade` with the new program again, or call it off with `auberge upgrade --cancel`".to_owned()
             }
+            UpgradeState::WaitingForRestarts
+                if self.groups_of(upgrade).into_iter().any(|(group, next)| self.has_activated(group, next)) =>
+            {
+                format!("restart {} with the new program", self.nodes_to_restart(upgrade).join(", "))
+            }
             UpgradeState::WaitingForRestarts => format!(
                 "restart {} with the new program, or call it off with `auberge upgrade --cancel`",
                 self.nodes_to_restart(upgrade).join(", ")
             ),
-            UpgradeState::Migrating => "the nodes are migrating their data; `auberge upgrade` shows the progress".to_owned(),
+            UpgradeState::Migrating => "its groups are not ready yet; `auberge upgrade` shows what they wait for".to_owned(),
             UpgradeState::Failed => {
                 "a migration has failed; restart the nodes with the earlier program, and run `auberge upgrade --cancel`".to_owned()
             }

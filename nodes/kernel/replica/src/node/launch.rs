@@ -117,7 +117,13 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
         opening: Arc::clone(&node.opening),
         endpoint: Arc::clone(&endpoint),
         delivery_pause: Arc::clone(&node.delivery_pause),
-        node: Arc::downgrade(&node),
+        upgrade_obstacles: {
+            let node = Arc::downgrade(&node);
+            let stopping = || vec!["the node is stopping".to_owned()];
+            Arc::new(move |upgrade| {
+                node.upgrade().map_or_else(stopping, |node| node.upgrade_obstacles(upgrade))
+            })
+        },
         epoch: node.epoch(),
         checks: Arc::clone(&checks),
         outbox: Arc::clone(&outbox),

@@ -37,6 +37,19 @@ impl Node {
                 obstacles.extend(obstacle(&replicas, *next).map(|why| format!("{group}: {why}")));
             }
         }
+        if obstacles.is_empty() {
+            let live = view.nodes.iter().filter(|(node, observed)| observed.live && ***node != *cluster.name);
+            for (node, status) in live.filter_map(|(node, observed)| Some((node, observed.status.as_ref()?)))
+            {
+                obstacles.extend(without_barrier(node, &status.replicas, upgrade));
+            }
+            let own = self.known_status();
+            obstacles.extend(without_barrier(&cluster.name, &own, upgrade));
+            // Until a replica was opened, its rules are not known.
+            let stored = self.stored.all().unwrap_or_default();
+            let opening = stored.keys().find(|group| own.iter().all(|replica| replica.group != **group));
+            obstacles.extend(opening.map(|group| format!("{} is opening {group}", cluster.name)));
+        }
         obstacles
     }
 
@@ -64,6 +77,22 @@ impl Node {
                 view.leader(&replica.group).is_some_and(|(_, leader)| has_moved_on(leader))
             })
     }
+}
+
+/// An obstacle if the node's program has other rules for a group that is not part of the upgrade. Once the other groups had activated
+/// theirs, neither program could run all of them.
+fn without_barrier(node: &str, replicas: &[ReplicaStatus], upgrade: &Upgrade) -> Option<String> {
+    let is_left_out = |replica: &&ReplicaStatus| {
+        let service = replica.group.split('/').next().unwrap_or_default();
+        replica.version.is_set()
+            && replica.version != replica.supported
+            && !upgrade.rules.contains_key(service)
+    };
+    let group = &replicas.iter().find(is_left_out)?.group;
+    Some(format!(
+        "the program on {node} also has other rules for {group}, which has no barrier: start the earlier program, call the upgrade off, \
+         and begin it with the right one"
+    ))
 }
 
 /// Why a group with these reachable replicas cannot activate `next` yet. Replicas that are down or closed are not waited for, as long as
@@ -118,6 +147,17 @@ mod tests {
             barrier: Some(BarrierStatus { rehearsal, ..BarrierStatus::default() }),
             ..ReplicaStatus::default()
         }
+    }
+
+    #[test]
+    fn no_group_reopens_while_a_program_cannot_run_a_group_without_a_barrier() {
+        let upgrade = Upgrade { rules: [("pdf".to_owned(), NEXT)].into(), ..Upgrade::default() };
+        let blocks = |group: &str, supported| {
+            let replica =
+                ReplicaStatus { group: group.into(), version: OLD, supported, ..ReplicaStatus::default() };
+            without_barrier("n1", &[replica], &upgrade).is_some()
+        };
+        assert!(blocks("auth/0", NEXT) && !blocks("auth/0", OLD) && !blocks("pdf/0", NEXT));
     }
 
     #[test]

@@ -3,7 +3,7 @@
 //! Behind a barrier, every replica flushes its state, and rehearses its migration if its program is the new one. The leader activates
 //! the new rules once all groups of the upgrade are ready. It also activates the first rules of a new group, and newer time zones.
 
-use std::sync::{Arc, Weak};
+use std::sync::Arc;
 use std::time::Duration;
 
 use group::engine::{ActiveRules, Entry, Halt, Upgrade};
@@ -11,11 +11,13 @@ use group::{BarrierStatus, Rehearsal, Unavailable};
 
 use crate::calls::core::Core;
 use crate::change_notifier::ChangeNotifier;
-use crate::node::Node;
 use crate::spawn;
 
 /// How often a step is tried while it fails, or waits for other replicas.
 const RETRY: Duration = Duration::from_millis(100);
+
+/// Returns why the groups of an upgrade cannot activate its rules yet.
+pub(crate) type Obstacles = Arc<dyn Fn(&Upgrade) -> Vec<String> + Send + Sync>;
 
 #[derive(Debug, thiserror::Error)]
 enum Unfinished {
@@ -31,17 +33,17 @@ enum Unfinished {
 
 struct Activation {
     core: Arc<Core>,
-    node: Weak<Node>,
+    obstacles: Obstacles,
     /// Announces the node's status.
     changes: Arc<ChangeNotifier>,
     has_newest_time_zones: bool,
 }
 
 /// Runs until the replica is closed. Wakes only for changes, unless a step is unfinished.
-pub(crate) async fn run(core: Arc<Core>, node: Weak<Node>, changes: Arc<ChangeNotifier>) {
+pub(crate) async fn run(core: Arc<Core>, obstacles: Obstacles, changes: Arc<ChangeNotifier>) {
     let mut roles = core.consensus.role();
     let mut rules = core.engine.watch_rules();
-    let mut activation = Activation { core, node, changes, has_newest_time_zones: false };
+    let mut activation = Activation { core, obstacles, changes, has_newest_time_zones: false };
     loop {
         let leads = roles.borrow_and_update().leader;
         let active = rules.borrow_and_update().clone();
@@ -97,11 +99,9 @@ impl Activation {
         }
         let rehearsal = core.barrier.borrow().as_ref().map(|status| status.rehearsal.clone());
         let (true, Some(Rehearsal::Passed(rows))) = (leads, rehearsal) else { return Ok(()) };
-        let Some(node) = self.node.upgrade() else { return Ok(()) };
-        if let Some(obstacle) = node.upgrade_obstacles(upgrade).into_iter().next() {
+        if let Some(obstacle) = (self.obstacles)(upgrade).into_iter().next() {
             return Err(Unfinished::Waiting(obstacle));
         }
-        drop(node);
         tracing::warn!(group = %core.name, rules = %own, release = upgrade.release, "activating new rules");
         core.propose(&Entry::activate(own, Some(rows))).await?;
         Ok(())

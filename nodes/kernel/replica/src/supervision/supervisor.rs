@@ -4,7 +4,7 @@
 //! is tried again from time to time as well, unless its data is damaged: the disk may have been full for a while.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, PoisonError, Weak};
+use std::sync::{Arc, PoisonError};
 use std::time::{Duration, Instant};
 
 use consensus::{StartError, StopReason};
@@ -20,7 +20,6 @@ use crate::calls::proposer::Proposals;
 use crate::change_notifier::ChangeNotifier;
 use crate::checks::{ReplicaChecks, check_queued};
 use crate::delivery_pause::DeliveryPause;
-use crate::node::Node;
 use crate::outbox::{AnyEffects, CrashFiles, OpenOutbox, Outbox, OutboxContext, OutboxMessage};
 use crate::spawn;
 use crate::supervision::activation;
@@ -56,7 +55,7 @@ pub(crate) struct Plan {
     pub opening: Arc<Semaphore>,
     pub endpoint: Arc<ReplicaEndpoint>,
     pub delivery_pause: Arc<DeliveryPause>,
-    pub node: Weak<Node>,
+    pub upgrade_obstacles: activation::Obstacles,
     pub epoch: u64,
     pub checks: Arc<ReplicaChecks>,
     pub outbox: Arc<OpenOutbox>,
@@ -283,7 +282,7 @@ impl SupervisorState {
         let tasks = [
             spawn::task(activation::run(
                 Arc::clone(&core),
-                Weak::clone(&plan.node),
+                Arc::clone(&plan.upgrade_obstacles),
                 Arc::clone(&plan.endpoint.changes),
             )),
             spawn::task(forward_commits(Arc::clone(&core), commits, outbox.clone(), clock.clone())),
