@@ -132,6 +132,8 @@ async fn the_script_in_the_guide_verifies_a_download_and_finds_changes() {
         ([&format!("{note}.xml"), "Zebulon", "Ann"], format!("{note}.xml was changed")),
         ([&format!("{last}.md"), "Flowers", "Dinner"], format!("{last}.md was changed")),
         (["invoices.txt", &line_with("number", note), ""], format!("{second} does not follow {first}")),
+        // The text of an invoice that is passed off as erased.
+        (["invoices.txt", r"\A([^\t]*\t[^\t]*\t)[^\t]*", r"\g<1>"], format!("{first}.md belongs to no link")),
         (["entries.jsonl", &night, r"\g<1>1"], format!("the entries of {} were changed", day(2))),
         (["entries.jsonl", r"\Z", "{}\n"], "some entries belong to no day".to_owned()),
         (["days.txt", &format!(r#"({}","entries":)"#, day(5)), r"\g<1>1"], format!("{} was changed", day(5))),
