@@ -81,7 +81,10 @@ async fn every_page_mail_and_file_is_translated() {
 fn the_templates_of_mails_contain_no_text_of_their_own() {
     let mut reader = Reader::new();
     for service in ["payments", "reservations", "shared/guest-texts", "users"] {
-        for (path, source) in sources(&format!("actors/{service}/templates")) {
+        // The Markdown files are documents, not mails.
+        let templates = sources(&format!("actors/{service}/templates")).into_iter();
+        for (path, source) in templates.filter(|(path, _)| Path::new(path).extension() != Some("md".as_ref()))
+        {
             let text =
                 [("{#", "#}"), ("{%", "%}"), ("{{", "}}")].iter().fold(source, |text, (start, end)| {
                     text.split(start)
