@@ -121,6 +121,7 @@ pub(super) fn check_store(data: &Path) -> anyhow::Result<CheckResult> {
     groups.sort_by_key(std::fs::DirEntry::file_name);
     found.groups_total = groups.len() as u32;
     let metadata = server::data_dir::read(data)?;
+    metadata.iter().try_for_each(server::data_dir::check_upgraded)?;
     let progress = admin_client::progress::spinner("checking");
     for entry in groups {
         let name = entry.file_name().to_string_lossy().into_owned();

@@ -399,6 +399,25 @@ pub fn check_format(metadata: &NodeMetadata) -> anyhow::Result<()> {
     }
     for (service, own) in services::versions() {
         if let Some(&version) = metadata.rules.get(&service).filter(|version| !own.includes(**version)) {
+            let way_back = match &metadata.upgrade {
+                Some(upgrade) if upgrade.backup.is_some() => {
+                    ". To go back to the release before, first run `auberge upgrade --undo` with that one"
+                }
+                Some(_) | None => "",
+            };
+            bail!("{service}: {}{way_back}", OtherRules { release: metadata.release.clone(), version, own });
+        }
+    }
+    Ok(())
+}
+
+/// Checks that the stores need no upgrade, for commands that work on them without a server.
+///
+/// # Errors
+/// When they have earlier rules.
+pub fn check_upgraded(metadata: &NodeMetadata) -> anyhow::Result<()> {
+    for (service, own) in services::versions() {
+        if let Some(&version) = metadata.rules.get(&service).filter(|version| **version != own) {
             bail!("{service}: {}", OtherRules { release: metadata.release.clone(), version, own });
         }
     }

@@ -54,6 +54,7 @@ pub mod settings;
 mod single_node;
 mod stopped;
 pub mod take_over;
+mod times;
 mod traces;
 pub mod trust;
 pub mod upgrade;

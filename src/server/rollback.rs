@@ -41,6 +41,7 @@ pub fn stage(
 ) -> anyhow::Result<Option<Timestamp>> {
     let metadata = data_dir::read(data)?.with_context(|| format!("{} has no store", data.display()))?;
     metadata.check_key(key)?;
+    data_dir::check_upgraded(&metadata)?;
     let name = group.to_owned();
     ensure!(groups_of(&metadata.shards).contains(&name), "there is no group {group}");
     ensure!(

@@ -74,6 +74,8 @@ async fn a_restart_upgrades_and_one_command_goes_back() {
 
     server.set_variables(&[NEXT_RELEASE]);
     assert_says(&refused(&server, &["check", "--data", &data]), &["`auberge serve` upgrades it"]);
+    let one_group = ["restore", "--group", "search/0", "--empty", "--data", &data];
+    assert_says(&refused(&server, &one_group), &["`auberge serve` upgrades it"]);
     assert_eq!(rows(&server), older, "a check migrates nothing");
     server.start().await;
     assert_says(
@@ -94,7 +96,7 @@ async fn a_restart_upgrades_and_one_command_goes_back() {
 
     server.set_variables(&[]);
     let newer = rows(&server);
-    assert_says(&server.try_start().await.unwrap_err(), &["rules 1.2", "or a later release"]);
+    assert_says(&server.try_start().await.unwrap_err(), &["rules 1.2", "or a later release", "--undo"]);
     assert_eq!(rows(&server), newer);
 
     server.set_variables(&[NEXT_RELEASE]);
@@ -103,8 +105,9 @@ async fn a_restart_upgrades_and_one_command_goes_back() {
         &["is lost", "reservations: ", "--yes"],
     );
     assert_eq!(rows(&server), newer);
-    assert_says(&server.auberge(&["upgrade", "--undo", "--data", &data, "--yes"]).done(), &["undone.backup"]);
-    let undone = format!("{data}/upgrade/undone.backup");
+    let said = server.auberge(&["upgrade", "--undo", "--data", &data, "--yes"]).done();
+    let undone =
+        said.split_whitespace().find(|word| word.contains("/undone-")).expect("the lost data").to_owned();
     let key = format!("{data}/cluster.key");
     server.auberge(&["backup", "verify", &undone, "--key", &key, "--drill"]).done();
 
@@ -141,6 +144,8 @@ async fn entries_that_a_crash_has_left_are_run_by_their_own_rules() {
     server.start_with(&["serve", "--data", &data, "--http", &address, "--replay-with-new-rules"]).await;
     assert_eq!(status_of(&server, &booking).await, 200);
     server.assert_invariants().await;
+    server.stop();
+    assert_says(&refused(&server, &["upgrade", "--undo", "--data", &data]), &["BEFORE that time are lost"]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -12,8 +12,17 @@ pub fn run(data: &Path, yes: bool, dry_run: bool) -> anyhow::Result<()> {
     let from = undo.upgrade.from.clone();
     let at = readable(undo.upgrade.at);
     println!("This returns {} to Auberge {from}, as it was on {at}.", data.display());
-    if undo.lost.is_empty() {
-        println!("Nothing has happened since, so nothing is lost.");
+    if undo.upgrade.is_backup_incomplete {
+        println!(
+            "That upgrade followed a crash, with --replay-with-new-rules. So the last minutes BEFORE that time are lost as well, with their bookings."
+        );
+    }
+    if undo.upgrade.is_being_undone() {
+        println!(
+            "It completes an undo that was interrupted. Everything since then is lost, as was accepted at that time."
+        );
+    } else if undo.lost.is_empty() {
+        println!("Nothing has happened since.");
     } else {
         println!("Everything since then is lost, including bookings, payments and invoices:");
         for (service, changes) in &undo.lost {
@@ -25,7 +34,7 @@ pub fn run(data: &Path, yes: bool, dry_run: bool) -> anyhow::Result<()> {
     if dry_run {
         return Ok(());
     }
-    if !undo.lost.is_empty() && !yes {
+    if (!undo.lost.is_empty() || undo.upgrade.is_backup_incomplete) && !yes {
         bail!("nothing was changed: add --yes to accept the loss");
     }
     let undone = undo.run()?;

@@ -116,7 +116,8 @@ pub fn write(
         });
     }
     // An archive is of no node, and its groups were set up before it was made.
-    let metadata = NodeMetadata { set_up: true, demo_settled: true, node: None, ..metadata.clone() };
+    let metadata =
+        NodeMetadata { set_up: true, demo_settled: true, node: None, upgrade: None, ..metadata.clone() };
     let head = Head { metadata, groups: log_indexes.keys().cloned().collect(), log_indexes, behind };
     write_head(&mut sealer, &head)?;
     for group in &head.groups {
@@ -153,8 +154,12 @@ pub(crate) fn write_stopped(
 ) -> anyhow::Result<()> {
     let mut sealer = Sealer::begin(key, to)?;
     let groups = groups_of(&metadata.shards);
-    let head =
-        Head { metadata: metadata.clone(), groups, log_indexes: BTreeMap::new(), behind: Behind::new() };
+    let head = Head {
+        metadata: NodeMetadata { upgrade: None, ..metadata.clone() },
+        groups,
+        log_indexes: BTreeMap::new(),
+        behind: Behind::new(),
+    };
     write_head(&mut sealer, &head)?;
     for group in &head.groups {
         store::export(&*state_of(group)?, consensus::REPLICATED_FROM, &mut sealer).context(group.clone())?;

@@ -15,7 +15,7 @@ use token::ClusterKey;
 use super::{Source, open_store, service_of};
 use crate::archive::Head;
 use crate::archive::changes::{self, Reader};
-use crate::backups::catalogue::{id, readable};
+use crate::times::{id, readable};
 
 /// A store is flushed when this much of it is in memory only, in bytes.
 const UNFLUSHED_BYTES: usize = 32 << 20;

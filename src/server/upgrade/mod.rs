@@ -1,8 +1,8 @@
 //! The upgrade of a single machine, at the first start of another release, and its way back.
 //!
 //! ```text
-//! DATA/upgrade/before.backup   all groups as the earlier release left them
-//! DATA/upgrade/undone.backup   all groups as the later release left them, after `auberge upgrade --undo`
+//! DATA/upgrade/before.backup        all groups as the earlier release left them
+//! DATA/upgrade/undone-TIME.backup   all groups as the later release left them, after `auberge upgrade --undo`
 //! ```
 //!
 //! Nothing is changed until every migration was rehearsed and the backup was read back. From then on `node.json` has the new rules, so
@@ -41,6 +41,8 @@ pub struct Record {
     pub backup: Option<PathBuf>,
     /// What was changed, one line each.
     pub steps: Vec<String>,
+    /// Whether the backup lacks the last commands before a crash: see [`Leftovers::RunWithNewRules`].
+    pub is_backup_incomplete: bool,
     stage: Stage,
     /// The number of turns that each group had run.
     turns: BTreeMap<String, u64>,
@@ -89,6 +91,7 @@ pub(crate) fn run(data: &DataDir, log: &NodeLog, leftovers: Leftovers) -> anyhow
                 at: Timestamp::wall_clock(),
                 backup: None,
                 steps,
+                is_backup_incomplete: false,
                 stage: Stage::Migrating,
                 turns: BTreeMap::new(),
             };
@@ -108,7 +111,9 @@ pub(crate) fn run(data: &DataDir, log: &NodeLog, leftovers: Leftovers) -> anyhow
     let record = migrate(data, record)
         .context("the upgrade is incomplete: start again, or run `auberge upgrade --undo`")?;
     let backup = record.backup.as_ref().map(|file| file.display().to_string());
-    let way_back = backup.as_ref().map(|_| "stop the server, and run `auberge upgrade --undo`");
+    let way_back = backup
+        .as_ref()
+        .map(|_| format!("stop the server, and run `auberge upgrade --undo --data {}`", data.path.display()));
     tracing::warn!(
         from = record.from,
         to = RELEASE,
@@ -123,8 +128,10 @@ pub(crate) fn run(data: &DataDir, log: &NodeLog, leftovers: Leftovers) -> anyhow
 /// Checks that each group can be upgraded, and takes the backup.
 fn prepare(data: &DataDir, log: &NodeLog, leftovers: Leftovers, record: &mut Record) -> anyhow::Result<()> {
     for (group, catalog) in stored_groups(data) {
-        let turns = prepare_group(data, log, leftovers, &group, &catalog).context(group.clone())?;
+        let (turns, has_leftovers) =
+            prepare_group(data, log, leftovers, &group, &catalog).context(group.clone())?;
         record.turns.insert(group, turns);
+        record.is_backup_incomplete |= has_leftovers;
     }
     let file = std::path::absolute(data.path.join(FOLDER).join(BEFORE))?;
     // A service that the earlier release lacked has no store yet.
@@ -139,17 +146,17 @@ fn prepare(data: &DataDir, log: &NodeLog, leftovers: Leftovers, record: &mut Rec
     Ok(())
 }
 
-/// Returns the number of the group's turns.
+/// Returns the number of the group's turns, and whether the new rules will run entries of the old ones.
 fn prepare_group(
     data: &DataDir,
     log: &NodeLog,
     leftovers: Leftovers,
     group: &str,
     catalog: &Catalog,
-) -> anyhow::Result<u64> {
+) -> anyhow::Result<(u64, bool)> {
     let state = stopped::flushed_state(data, group)?;
     if data.metadata().rules.get(restore::service_of(group)) == Some(&catalog.version) {
-        return Ok(Meta::of(&*stopped::catch_up(data, log, group, state)?)?.digest.turns);
+        return Ok((Meta::of(&*stopped::catch_up(data, log, group, state)?)?.digest.turns, false));
     }
     if let Some(later) = OtherRules::of(catalog, &*state)?.filter(|other| !other.is_earlier()) {
         bail!("{later}");
@@ -171,7 +178,7 @@ fn prepare_group(
     engine::rehearse(catalog, &*state, &mut |percent| {
         tracing::warn!(group, percent, "rehearsing the migration");
     })?;
-    Ok(Meta::of(&*state)?.digest.turns)
+    Ok((Meta::of(&*state)?.digest.turns, entries > 0))
 }
 
 fn migrate(data: &DataDir, mut record: Record) -> anyhow::Result<Record> {

@@ -28,12 +28,13 @@ impl Undo {
     /// When it runs, or has no upgrade that can be undone.
     pub fn plan(path: &Path) -> anyhow::Result<Self> {
         let place = path.display();
-        let metadata =
-            data_dir::read(path)?.with_context(|| format!("{place} has no store: name yours with --data"))?;
+        let metadata = data_dir::read(path)?;
         ensure!(
-            metadata.node.is_none(),
+            metadata.as_ref().is_none_or(|metadata| metadata.node.is_none())
+                && !path.join(data_dir::LOCAL_CLUSTER_FILE).exists(),
             "a cluster goes back by a restore of the backup that `auberge upgrade` took"
         );
+        let metadata = metadata.with_context(|| format!("{place} has no store: name yours with --data"))?;
         let upgrade = metadata.upgrade.with_context(|| format!("{place} has not been upgraded"))?;
         let from = &upgrade.from;
         if upgrade.turns.is_empty() {
@@ -59,7 +60,7 @@ impl Undo {
         let Self { data, upgrade, lost } = self;
         let path = data.path.clone();
         let folder = path.join(FOLDER);
-        let undone = folder.join("undone.backup");
+        let undone = folder.join(format!("undone-{}.backup", crate::times::id(upgrade.at)));
         if !lost.is_empty() && lost.values().all(Option::is_some) {
             stopped::back_up(&data, &undone, |group| stopped::flushed_state(&data, group))?;
         }
@@ -85,6 +86,11 @@ impl Undo {
 }
 
 impl Record {
+    /// Whether an undo has begun to replace the stores, after its loss was accepted.
+    pub fn is_being_undone(&self) -> bool {
+        self.stage == Stage::Undoing
+    }
+
     /// Whether the new rules have run anything that still exists.
     fn has_served(&self) -> bool {
         matches!(self.stage, Stage::Migrated | Stage::Done)

@@ -1,12 +1,12 @@
 //! What a running server has left to do after an upgrade.
 
 use std::sync::Arc;
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 use group::engine::RELEASE;
 use replica::Node;
 
-use super::{FOLDER, Stage};
+use super::{BEFORE, FOLDER, Stage};
 use crate::Server;
 use crate::data_dir::DataDir;
 use crate::security_log::SecurityLog;
@@ -42,11 +42,16 @@ pub(crate) fn follow_up(server: &Server) -> impl Future<Output = ()> + use<> {
 }
 
 fn expire(data: &DataDir, kept_for: Duration) -> anyhow::Result<()> {
-    let folder = data.path.join(FOLDER);
-    let age = folder.metadata().and_then(|folder| folder.modified()).ok();
-    if age.and_then(|at| SystemTime::now().duration_since(at).ok()).is_some_and(|age| age > kept_for) {
-        data.update_metadata(|metadata| metadata.upgrade.iter_mut().for_each(|record| record.backup = None))?;
-        std::fs::remove_dir_all(folder)?;
+    for file in std::fs::read_dir(data.path.join(FOLDER)).into_iter().flatten() {
+        let file = file?;
+        if file.metadata()?.modified()?.elapsed().is_ok_and(|age| age > kept_for) {
+            if file.file_name() == BEFORE {
+                data.update_metadata(|metadata| {
+                    metadata.upgrade.iter_mut().for_each(|record| record.backup = None)
+                })?;
+            }
+            std::fs::remove_file(file.path())?;
+        }
     }
     Ok(())
 }
