@@ -47,7 +47,7 @@ fn expire(data: &DataDir, kept_for: Duration) -> anyhow::Result<()> {
         if file.metadata()?.modified()?.elapsed().is_ok_and(|age| age > kept_for) {
             if file.file_name() == BEFORE {
                 data.update_metadata(|metadata| {
-                    metadata.upgrade.iter_mut().for_each(|record| record.backup = None)
+                    metadata.upgrade.iter_mut().for_each(|record| record.backup = None);
                 })?;
             }
             std::fs::remove_file(file.path())?;
