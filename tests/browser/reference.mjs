@@ -53,7 +53,7 @@ async function viewer(page) {
 
   await page.setViewportSize({ width: 1440, height: 900 });
   for (const [colorScheme, rules] of [["dark", { runOnly: ["color-contrast"] }], ["light", {}]]) {
-    await page.emulateMedia({ colorScheme });
+    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     await page.goto(`${SERVER_URL}/docs/problems/wrong-status`);
     // The name of this tag has two words.
     const link = page.locator("main a[href^='/docs/api#tag/front-desk/']").first();
@@ -62,10 +62,13 @@ async function viewer(page) {
     await shown(title);
     await accessible(page, `viewer-${colorScheme}`, rules);
     // A section above it that is drawn late must not push it away.
-    await page.evaluate(() => {
+    const transitions = await page.evaluate(() => {
+      const main = document.querySelector("main");
       document.documentElement.style.overflowAnchor = "none";
-      document.querySelector("main").style.paddingTop = "2000px";
+      main.style.paddingTop = "2000px";
+      return main.getAnimations().length;
     });
+    assert.equal(transitions, 0, "with reduced motion, styles change at once");
     await shown(title);
   }
 
