@@ -28,12 +28,16 @@ const [, , name] = process.argv;
 try {
   await journeys[name]();
 } catch (error) {
+  // The error comes first, and the pages are cut short: CI keeps only the start of a long output.
+  console.log(error);
   console.log(`complaints: ${JSON.stringify(complaints)}`);
   for (const [index, page] of pages.filter((page) => !page.isClosed()).entries()) {
+    // The screenshot resizes the window, which can change the address.
+    const url = page.url();
     await page.screenshot({ path: join(SCREENSHOTS, `failed-${name}-${index}.png`), fullPage: true });
-    console.log(`at ${page.url()}: ${await page.locator("main").innerText()}`);
+    console.log(`at ${url}: ${(await page.locator("main").innerText()).slice(0, 2000)}`);
   }
-  throw error;
+  process.exit(1);
 }
 assert.deepEqual(complaints, [], "the pages complained");
 console.log(`journey ${name}: done`);
