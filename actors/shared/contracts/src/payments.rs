@@ -17,7 +17,7 @@ mod recovery_record;
 mod refund;
 mod refusal;
 
-pub use at_hotel::HotelMethod;
+pub use at_hotel::{EnteredPayment, HotelMethod, RestoreVoid, VoidPayment};
 pub use bank::{
     BankCard, BankEvent, BankEventReply, BankMode, BankReport, BankReported, GetBankMode, IntentSnapshot,
     IntentState, SetBankMode,
@@ -53,8 +53,8 @@ pub use reconciliation::{
 };
 pub use recovery_record::{EnterRecoveryRecord, RecoveryRecord, RecoveryRecordKind, WriteRecoveryRecord};
 pub use refund::{
-    Refund, RefundPayment, RefundReason, RefundStatus, RefundSums, RequestRefund, RetryRefund, SettleRefund,
-    SettledRefunds,
+    CheckRefund, Refund, RefundPayment, RefundReason, RefundStatus, RefundSums, Refundable, RequestRefund,
+    RetryRefund, SettleRefund, SettledRefunds, WithdrawRefunds,
 };
 pub use refusal::Refusal;
 
@@ -105,6 +105,10 @@ protocol::contract! {
         AccountEvent,
         AccountPassAdvanced,
         DecideDispute,
+        CheckRefund,
+        WithdrawRefunds,
+        VoidPayment,
+        RestoreVoid,
     }
 
     /// The replies to commands.
@@ -116,6 +120,7 @@ protocol::contract! {
         Parked(Parked),
         Finding(Finding),
         Epoch(Option<Timestamp>),
+        Refundable(Refundable),
     }
 
     /// Queries.
@@ -193,7 +198,7 @@ impl VariantOf<Reply> for BankEventReply {
         match message {
             Reply::Done(()) => Some(Self::Accepted),
             Reply::Parked(Parked) => Some(Self::Parked),
-            Reply::RefundStarted(_) | Reply::Finding(_) | Reply::Epoch(_) => None,
+            Reply::RefundStarted(_) | Reply::Finding(_) | Reply::Epoch(_) | Reply::Refundable(_) => None,
         }
     }
 }
@@ -209,7 +214,7 @@ impl VariantOf<Reply> for Option<RefundId> {
         match message {
             Reply::Done(()) => Some(None),
             Reply::RefundStarted(refund) => Some(Some(refund)),
-            Reply::Parked(_) | Reply::Finding(_) | Reply::Epoch(_) => None,
+            Reply::Parked(_) | Reply::Finding(_) | Reply::Epoch(_) | Reply::Refundable(_) => None,
         }
     }
 }

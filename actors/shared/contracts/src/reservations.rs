@@ -3,9 +3,13 @@
 mod address;
 mod applied;
 mod ari;
+mod billing;
 mod block;
 mod book_for_guest;
+mod booker;
 mod booking_filter;
+mod booking_origin;
+mod booking_terms;
 mod books;
 mod calendar;
 mod calendar_history;
@@ -19,17 +23,21 @@ mod company;
 mod company_account;
 mod compulsory;
 mod confirm;
+mod correspondence;
 mod day;
 mod deposit;
 mod desk;
 mod details;
 mod discount;
+mod dues;
 mod external;
 mod extras;
+mod fee_prices;
 mod feed;
 mod figures;
 mod folio;
 mod going_live;
+mod goodwill;
 mod guest_record;
 mod head_count;
 mod hold;
@@ -60,9 +68,11 @@ mod portal;
 mod post_line;
 mod privacy;
 mod progress;
+mod received;
 mod reconciliation;
 mod refusal;
 mod register;
+mod reinstate;
 mod report;
 mod reservation;
 mod revenue;
@@ -80,17 +90,22 @@ mod timeline;
 mod totals;
 mod transfer;
 mod translated;
+mod write_off;
 
 pub use address::PostalAddress;
 pub use applied::AwaitPaymentApplied;
 pub use ari::{Ari, AriNight, AriPlan, AriRate, GetAri, InexpressibleRule, WatchAri};
+pub use billing::Billing;
 pub use block::{
     BLOCK_CODE_PREFIX, BLOCK_LINES_MAX, BLOCK_NAME_CHARS_MAX, BLOCK_PAGE_MAX, BLOCK_ROOMS_MAX, Block,
     BlockDetails, BlockInvitation, BlockRooms, BlockStatus, GetBlock, GetBlockInvitation, GetBlockedRooms,
     ListBlockReservations, ListBlocks, PutBlock, ReleaseBlock, RoomNights, block_code,
 };
 pub use book_for_guest::{BookForGuest, DeskPayment, DeskTerms};
+pub use booker::{Booker, Guest};
 pub use booking_filter::{BookingFilter, DateType, LISTED_MAX, ListHotelReservations};
+pub use booking_origin::BookingOrigin;
+pub use booking_terms::BookingTerms;
 pub use books::{BooksFilter, FolioLinePage, LinePosition, ListFolioLines, ListedLine};
 pub use calendar::{
     CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight,
@@ -122,6 +137,7 @@ pub use company_account::{
     STATEMENT_ROWS_MAX, Statement, Uninvoiced,
 };
 pub use confirm::{Awaited, Confirm, EmailCheck, EmailCode, NotAnEmailCode, UnpaidLimit};
+pub use correspondence::Correspondence;
 pub use day::{
     BookingSummary, Day, DayList, FoundStays, GetDay, GetDayList, ListPaymentRequests, ListStays, ListedStay,
     Occupant, TASKS_LISTED_MAX,
@@ -132,8 +148,9 @@ pub use details::{
     DetailsChange, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress,
     VAT_ID_CHARS_MAX,
 };
-pub use discount::{DiscountKind, WAIVER_REASON_CHARS_MAX};
+pub use discount::DiscountSize;
 pub use domain::{FeeKind, Payer};
+pub use dues::{Dues, LostChange};
 pub use external::{
     EXTERNAL_ID_CHARS_MAX, ExternalCharge, ExternalDetails, ExternalReservation, ExternalStatus,
     ExternalStay, GetChannelReservation, PreviewRecording, RECORDED_MAX, RecordOutcome, RecordReservations,
@@ -146,8 +163,9 @@ pub use feed::{
     REOPENING_SECS, RecordPublication, ReplaceFeedKey, ReportFeed,
 };
 pub use figures::{Breakdown, ClosedDay, Figures, JournalRow, Measure};
-pub use folio::{Folio, FolioItem, FolioLine, LineReference, ReceivedPayment, Refund, RefundStatus};
+pub use folio::{Folio, FolioItem, FolioLine, LineReference};
 pub use going_live::{GetRehearsal, Rehearsal, SetBankMode, TEST_BOOKINGS_SHOWN, TestBooking};
+pub use goodwill::{BeyondCredit, ExplainRefund, PrepareRefund};
 pub use guest_record::{
     ALIASES_MAX, AddGuestNote, ContactDetails, CreateGuest, GetGuest, GuestAlias, GuestNote, GuestPage,
     GuestPosition, GuestRecord, IMPORTED_NAME, ListGuestReservations, ListGuests, MERGED_MAX, MergeGuests,
@@ -194,19 +212,24 @@ pub use open_payment::{PaymentOpening, RecordPayment, StartPayment};
 pub use option::{Deadline, ExtendDeadline, ListDeadlines};
 pub use owner::Owner;
 pub use part::BookedPart;
-pub use payer::{MoveLines, NAMED_LINES_MAX, PaidBy, Routing, SetRouting};
-pub use payment::{GetPayable, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
+pub use payer::{MoveLines, NAMED_LINES_MAX, PaidBy, Routing, SetRouting, SplitLine};
+pub use payment::{
+    GetPayable, PaymentAccepted, PaymentFailed, PaymentSucceeded, PaymentVoided, RefundChanged,
+    ReplacingPayment,
+};
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
 pub use portal::{ApplyChannelBooking, DismissChannelBooking, PortalRecord, PortalStay};
 pub use post_line::{
-    DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, ReverseLine,
+    DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, REASON_CHARS_MAX,
+    ReverseLine,
 };
 pub use privacy::{
     BeginExport, EraseGuest, EraseGuestRecord, ErasureCause, ErasureObstacle, FindGuestRecords,
     FindGuestReservations, FoundGuest, GuestReservation, ListPastRetention, PastRetention, RecordPart,
     RequestVacuum, RetentionPosition,
 };
+pub use received::{PaymentOutcome, ReceivedPayment, Refund, RefundStatus};
 pub use reconciliation::{
     BeginPass, BookingState, ChargePostponed, CompareCaptured, Compared, GetBookingStates, GetReceiptDetails,
     GetReconciledUntil, ListPaid, MarkReconciled, PaidReservation, ReconcilePayment, ReconcileRecoveryRecord,
@@ -217,24 +240,24 @@ pub use register::{
     GetRegistrations, IdentityDocument, IdentityDocumentKind, ListRegister, PersonDetail, REGISTER_PAGE_MAX,
     REGISTERED_MAX, Register, RegisterEntry, RegisterPosition, RegisteredPerson, Registration,
 };
+pub use reinstate::{NotReinstatable, REINSTATEMENTS_MAX, Reinstate};
 pub use report::{
     AuditTask, Comparison, CountryFigures, GetNightAudit, GetReport, GroupFigures, NightAudit, Overbooking,
     PICK_UP_DAYS, PaymentFigures, PaymentKind, Performance, Report, ReportDay, TaxFigures, TouristTaxFigures,
 };
-pub use reservation::{Guest, Reservation};
+pub use reservation::Reservation;
 pub use revenue::{Reduction, Revenue, RevenueKind, tourist_taxes_with_vat, vat_due_on};
 pub use review::ReviewStay;
 pub use room::{
     AddOutage, AddRooms, Condition, EndOutage, ListRooms, NUMBERED_ROOMS_MAX, Outage, OutageInput,
-    REASON_CHARS_MAX, ROOM_NUMBER_CHARS_MAX, RemoveRoom, Room, RoomInput, RoomStatus, SetCondition,
-    Signature, UpdateRoom,
+    ROOM_NUMBER_CHARS_MAX, RemoveRoom, Room, RoomInput, RoomStatus, SetCondition, Signature, UpdateRoom,
 };
 pub use rooming_list::{
     BookRoomingList, BookedRoomingList, PriceRoomingList, PricedRoomingList, ROOMING_LINES_MAX, RoomingLine,
 };
 pub use schedule::{PaymentSchedule, ScheduledCharge};
 pub use settings::{Configure, Reindex, Settings};
-pub use state::{CancelledBy, Settlement, State, Status, StayState, StayStatus};
+pub use state::{CancelledBy, CancelledCharges, Settlement, State, Status, StayState, StayStatus};
 pub use stay::{Night, Stay, continued_stays};
 pub use tape_chart::{
     AssignRoom, Bar, CHART_NIGHTS_MAX, GetChartRevision, GetTapeChart, RoomWarning, SwapRooms, SwappedStay,
@@ -246,11 +269,13 @@ pub use test_clock::{
 };
 pub use text_field::TextField;
 pub use timeline::{TimelineEntry, TimelineEvent};
-pub use totals::Totals;
+pub use totals::{Automatic, Totals};
 pub use transfer::{
-    BooksHeader, ExportRecords, ImportRecords, MOVED_RECORDS_MAX, RecordOriginal, RecordPage, RecordPosition,
-    TransferredBooks, TransferredEntry, TransferredRecord, TransferredReservation,
+    ARCHIVE_VERSION, BooksHeader, ExportRecords, ImportRecords, MOVED_RECORDS_MAX, RecordOriginal,
+    RecordPage, RecordPosition, TransferredBooks, TransferredEntry, TransferredRecord,
+    TransferredReservation,
 };
+pub use write_off::{WriteOff, WriteOffCompanyItem, WriteOffKind};
 
 pub use domain::party::{CHILD_AGE_MAX, PartyError, ROOMS_MAX, check_children, check_party, default_guests};
 use domain::{Hotel, ReservationId};
@@ -321,6 +346,10 @@ protocol::contract! {
         AssignRoom,
         PostLine,
         ReverseLine,
+        WriteOff,
+        PrepareRefund,
+        ExplainRefund,
+        PaymentVoided,
         RecordReservations,
         IssueInvoice,
         IssueCreditNote,
@@ -345,6 +374,8 @@ protocol::contract! {
         KeepReply,
         BeginExport,
         MoveLines,
+        SplitLine,
+        Reinstate,
         SetRouting,
         ExtendDeadline,
         CreateCompany,
@@ -354,6 +385,7 @@ protocol::contract! {
         RecordCompanyPayment,
         ReverseCompanyPayment,
         AllocateCompanyPayment,
+        WriteOffCompanyItem,
         AddStays,
         PutBlock,
         ReleaseBlock,
@@ -394,6 +426,7 @@ protocol::contract! {
         RoomingList(BookedRoomingList),
         CashEntry(CashEntry),
         PaymentOpening(PaymentOpening),
+        Amount(i64),
     }
 
     /// Queries.

@@ -95,7 +95,7 @@ event_types! {
     BlockReleased = "block.released",
     CompanyCreated = "company.created",
     CompanyUpdated = "company.updated",
-    /// A payment of a company, a refund of its credit, or the reversal of either.
+    /// A payment of a company, a refund of its credit, a write-off on its account, or the reversal of one.
     CompanyPaymentCreated = "company_payment.created",
     /// It settles other invoices, or was refunded or reversed.
     CompanyPaymentUpdated = "company_payment.updated",
@@ -305,11 +305,11 @@ impl From<&Reservation> for ReservationChange {
             guests: reservation.guests(),
             total: reservation.total(),
             paid: totals.paid,
-            payment: reservation.open_payment.or(reservation.first_payment()),
-            owner: reservation.owner.subject().into_owned(),
-            reference: reservation.reference.clone(),
+            payment: reservation.dues.open_payment.or(reservation.first_payment()),
+            owner: reservation.booker.owner.subject().into_owned(),
+            reference: reservation.booker.reference.clone(),
             hold_expires_at: reservation.hold_expires_at(),
-            created_at: reservation.created_at,
+            created_at: reservation.created_at(),
             updated_at: reservation.updated_at,
             balance: totals.balance,
             payment_requested: reservation.payment_request().map(|request| request.amount),

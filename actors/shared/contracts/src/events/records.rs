@@ -48,6 +48,7 @@ pub enum LineKind {
     Incidental,
     PaidElsewhere,
     Chargeback,
+    WriteOff,
 }
 
 impl LineKind {
@@ -64,6 +65,7 @@ impl LineKind {
             Self::Incidental => "incidental",
             Self::PaidElsewhere => "paid_elsewhere",
             Self::Chargeback => "chargeback",
+            Self::WriteOff => "write_off",
         }
     }
 }
@@ -73,14 +75,15 @@ impl PostedLine {
         let (kind, payment) = match line.item {
             FolioItem::RoomNight { .. } => (LineKind::RoomNight, None),
             FolioItem::Tax { .. } => (LineKind::Tax, None),
-            FolioItem::Fee(_) => (LineKind::Fee, None),
-            FolioItem::Discount => (LineKind::Discount, None),
-            FolioItem::Payment(payment) => (LineKind::Payment, Some(payment)),
-            FolioItem::Refund(payment) => (LineKind::Refund, Some(payment)),
+            FolioItem::Fee { .. } => (LineKind::Fee, None),
+            FolioItem::Discount | FolioItem::TaxWaiver => (LineKind::Discount, None),
+            FolioItem::Payment { payment } => (LineKind::Payment, Some(payment)),
+            FolioItem::Refund { payment } => (LineKind::Refund, Some(payment)),
             FolioItem::Extra { .. } => (LineKind::Extra, None),
             FolioItem::Incidental { .. } => (LineKind::Incidental, None),
             FolioItem::PaidElsewhere => (LineKind::PaidElsewhere, None),
-            FolioItem::Chargeback(payment) => (LineKind::Chargeback, Some(payment)),
+            FolioItem::Chargeback { payment } => (LineKind::Chargeback, Some(payment)),
+            FolioItem::WriteOff { .. } => (LineKind::WriteOff, None),
         };
         let tax = line.taxes.iter().map(|tax| tax.amount).sum();
         let FolioLine { date, amount, reverses, stay, payer, moved_from, .. } = *line;
@@ -113,7 +116,7 @@ pub struct InvoiceChange {
     pub updated_at: Timestamp,
 }
 
-/// A company's payment, a refund to it, or the reversal of either, without its reference. Amounts are in minor units.
+/// A company's payment, refund or write-off, or the reversal of one, without its texts. Amounts are in minor units.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CompanyPaymentChange {
     pub hotel: HotelId,
@@ -121,7 +124,8 @@ pub struct CompanyPaymentChange {
     /// The number of its entry.
     pub entry: u32,
     pub kind: crate::reservations::EntryKind,
-    pub method: crate::payments::HotelMethod,
+    /// `None` for a write-off.
+    pub method: Option<crate::payments::HotelMethod>,
     pub currency: Currency,
     /// Positive.
     pub amount: i64,

@@ -101,6 +101,10 @@ kinds! {
     UpgradeBegun = "upgrade.begun",
     UpgradeCalledOff = "upgrade.cancelled",
     UpgradeCompleted = "upgrade.completed",
+    /// Staff has taken back a payment that was entered by mistake.
+    PaymentVoided = "payment.voided",
+    /// Staff has written off a debt or a small credit.
+    WrittenOff = "write_off.created",
 }
 
 /// The role in an entry about a role or an invitation.
@@ -136,7 +140,7 @@ pub struct RecordSecurityEntry {
     /// The id of a backup that a node keeps.
     pub backup: Option<String>,
     pub charge: Option<LoggedCharge>,
-    /// The amount that the guest of a reservation gets back.
+    /// The amount that the guest of a reservation gets back, or that of a voided payment.
     #[serde(default)]
     pub credit: Option<(ReservationId, Money)>,
     /// The releases before and after an upgrade.

@@ -1,7 +1,7 @@
 //! Payments opened by `reservations`. No other caller can start a payment, so no client can choose the
 //! amount.
 
-use domain::{InvoiceId, Payer, PaymentId, ReservationId};
+use domain::{Date, InvoiceId, Payer, PaymentId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -52,6 +52,9 @@ pub enum Tender {
         invoice: Option<InvoiceId>,
         /// The user or client that took the money.
         by: String,
+        value_date: Option<Date>,
+        /// Whether the guest was erased. The payment then keeps no personal data, and no mail is sent.
+        is_erased: bool,
     },
 }
 

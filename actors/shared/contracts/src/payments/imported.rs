@@ -26,11 +26,14 @@ pub struct ImportPayment {
     pub refunded: i64,
     /// The time of the latest refund.
     pub refunded_at: Timestamp,
-    /// The refund that staff still have to pay out, in minor units.
+    /// The refund that the other server's bank has not made, and that staff still have to resolve, in minor units.
     pub owed: i64,
     /// The reason for both `refunded` and `owed`.
     pub reason: RefundReason,
     /// See [`super::RefundSums::settled`].
     pub settled: SettledRefunds,
     pub disputes: DisputeSums,
+    pub value_date: Option<domain::Date>,
+    /// Present if it was voided.
+    pub void_reason: Option<String>,
 }

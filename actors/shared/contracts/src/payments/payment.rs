@@ -1,6 +1,6 @@
 //! Payments of reservations.
 
-use domain::{HotelId, InvoiceId, Money, PaymentId, RefundId, ReservationId};
+use domain::{Date, HotelId, InvoiceId, Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -23,6 +23,8 @@ pub enum PaymentStatus {
     Failed,
     PartiallyRefunded,
     Refunded,
+    /// See [`super::VoidPayment`].
+    Voided,
 }
 
 /// Why a payment failed.
@@ -63,7 +65,8 @@ pub struct Payment {
     pub test: Option<bool>,
     /// Stable event names: `started`, `known_to_bank`, `requires_action`, `bank_processing`, `succeeded`, `failed`,
     /// `refund_started`, `refund_succeeded`, `refund_failed`, `paid_twice`, `cancel_requested`, `bank_mismatch`,
-    /// `refund_settled_otherwise`, `entered_again`, `booking_lost`, `card_saved`, and `dispute_` with the status of a dispute.
+    /// `refund_settled_otherwise`, `entered_again`, `booking_lost`, `card_saved`, `voided`, `refunds_withdrawn`, and
+    /// `dispute_` with the status of a dispute.
     pub timeline: Vec<(Timestamp, String)>,
     /// Increases with each change. Used as the ETag.
     pub version: u64,
@@ -88,6 +91,10 @@ pub struct Payment {
     pub disputes: Vec<Dispute>,
     /// See [`GetPayable::payer`](crate::reservations::GetPayable::payer).
     pub payer: Option<domain::Payer>,
+    /// See [`RecordPayment::value_date`](crate::reservations::RecordPayment::value_date).
+    pub value_date: Option<Date>,
+    /// Present while the status is [`PaymentStatus::Voided`]. It is empty for guests, and after an erasure.
+    pub void_reason: Option<String>,
 }
 
 impl Payment {

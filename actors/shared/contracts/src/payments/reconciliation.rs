@@ -13,7 +13,7 @@ use protocol::{Access, Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{BankMode, FindingOutcome, IntentSnapshot, Payable, PaymentCursor, RefundReason, RefundStatus};
-use super::{Dispute, RefundSums};
+use super::{Dispute, EnteredPayment, RefundSums};
 
 /// The maximum number of objects in one page of a pass.
 pub const PAGE_MAX: u32 = 100;
@@ -321,9 +321,8 @@ pub struct CapturedPayment {
     pub refunds: RefundSums,
     /// Whether a refund was made because the reservation was cancelled or the guest did not arrive.
     pub cancelled: bool,
-    /// The amount and lines of each refund requested by staff, oldest first. Empty unless at least one refund
-    /// specifies [lines](super::RequestRefund::lines).
-    pub named: Vec<(i64, Vec<u32>)>,
+    /// `None` for a payment by card.
+    pub entered: Option<EnteredPayment>,
     /// When the payment last changed.
     pub changed_at: Timestamp,
     /// The payment's version.
@@ -331,9 +330,13 @@ pub struct CapturedPayment {
 }
 
 impl CapturedPayment {
-    /// The captured amount less refunds and lost disputes.
+    pub fn is_voided(&self) -> bool {
+        self.entered.as_ref().is_some_and(|entered| entered.is_voided)
+    }
+
+    /// The captured amount less refunds and lost disputes; 0 if it was voided.
     pub fn left(&self) -> i64 {
-        self.captured.amount.saturating_sub(self.refunds.returned()).max(0)
+        if self.is_voided() { 0 } else { self.captured.amount.saturating_sub(self.refunds.returned()).max(0) }
     }
 }
 

@@ -28,9 +28,11 @@ pub enum RecoveryRecordKind {
     /// The amount due from the saved card has changed: the stay was changed, a no-show was undone, or part
     /// was settled at the front desk.
     Changed {
-        /// See [`Reservation::changes_at_bank`](crate::reservations::Reservation::changes_at_bank).
+        /// See [`Dues::changes_at_bank`](crate::reservations::Dues::changes_at_bank).
         number: u16,
     },
+    /// Its cancellation was taken back. This counts as a change, and so does any later cancellation.
+    Reinstated { number: u16 },
 }
 
 /// From `reservations`: writes a recovery record at the bank.

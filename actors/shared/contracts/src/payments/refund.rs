@@ -13,8 +13,7 @@ pub enum RefundReason {
     Cancelled,
     /// The payment succeeded after the hold had ended.
     TooLate,
-    /// Requested by hotel staff or an administrator, with this reason. It counts as a discount, so the amount
-    /// does not become due again.
+    /// Requested by hotel staff or an administrator, with this reason.
     Requested(String),
     /// The captured amount, currency or mode does not match the request.
     BankMismatch,
@@ -22,11 +21,7 @@ pub enum RefundReason {
     BookingLost,
     /// The stay was changed, and costs less.
     Changed,
-    /// Staff reversed a payment that was recorded by mistake, or that the guest will make in another way. The
-    /// amount is due again.
-    Correction,
-    /// Made in the bank's dashboard. Like a refund requested by staff, it counts as a discount unless the
-    /// guest was owed the amount.
+    /// Made in the bank's dashboard.
     AtBank,
 }
 
@@ -56,6 +51,15 @@ pub struct Refund {
     pub settled_otherwise: Option<String>,
     /// See [`SettleRefund::method`].
     pub settled_with: Option<HotelMethod>,
+    /// Whether it failed and is not owed any more: see [`WithdrawRefunds`].
+    pub is_withdrawn: bool,
+}
+
+impl Refund {
+    /// Whether it failed, and staff still has to retry or settle it.
+    pub fn is_unresolved(&self) -> bool {
+        self.status == RefundStatus::Failed && self.retried_as.is_none() && !self.is_withdrawn
+    }
 }
 
 /// The refunds and disputes of a payment. Amounts are in minor units.
@@ -66,11 +70,6 @@ pub struct RefundSums {
     pub pending: i64,
     /// Failed refunds that staff have to resolve.
     pub failed: i64,
-    /// The part of `failed` that the hotel must pay out itself, because the payment was taken at the hotel or
-    /// imported.
-    pub at_hotel: i64,
-    /// The part of the sums above that has [`RefundReason::Correction`].
-    pub corrections: i64,
     /// The part of `refunded` that staff paid out by hand instead of through the original payment.
     pub settled: SettledRefunds,
     pub disputes: DisputeSums,
@@ -121,7 +120,8 @@ impl RefundSums {
     }
 }
 
-/// From `reservations`: refunds a payment that succeeded. The reply is the refund, or `None` if there was nothing to refund.
+/// From `reservations`: refunds a payment that succeeded. The reply is the refund, or `None` if there was nothing to refund, or if the
+/// payment is not at the bank.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Option<RefundId>,
@@ -135,14 +135,53 @@ pub struct RefundPayment {
     /// The total that the guest should get back, capped at the captured amount.
     ///
     /// Earlier refunds, pending refunds and lost disputes count towards it. For example, if staff have
-    /// refunded 30 of a payment of 200 and a cancellation asks for 150, the new refund is 120.
+    /// refunded 30 of a payment of 200 and a cancellation asks for 150, the new refund is 120. It replaces
+    /// all refunds that have failed.
     ///
     /// Nothing is refunded while a chargeback is open; `reservations` repeats the request once it is decided.
     pub amount: Money,
     pub reason: RefundReason,
 }
 
-/// Staff of the hotel or an administrator refunds a payment.
+/// From `reservations`: the failed refunds of a payment are not owed any more, because the payer's credit is used up.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
+pub struct WithdrawRefunds {
+    pub payment: PaymentId,
+    pub reservation: ReservationId,
+}
+
+/// Has the refusals of the [`RequestRefund`] with these fields, and changes nothing. It comes before
+/// [`PrepareRefund`](crate::reservations::PrepareRefund), so that no discount is posted for a refund that cannot be made.
+///
+/// It is a command because a retry under the same idempotency key needs the first reply, although the refund has been made since.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Refundable,
+    route = Route::Slot(self.payment.slot()),
+    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive(),
+)]
+pub struct CheckRefund {
+    pub payment: PaymentId,
+    pub amount: Option<i64>,
+    pub method: Option<HotelMethod>,
+    pub expect: Option<u64>,
+}
+
+/// The reply to [`CheckRefund`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Refundable {
+    pub reservation: ReservationId,
+    /// Whether the reservation was told of the payment. It was not if the booking is lost, or another payment has taken its place.
+    pub is_booked: bool,
+    /// The amount that can still be refunded, in minor units.
+    pub left: i64,
+    /// The version of the payment for which that holds.
+    pub version: u64,
+}
+
+/// Staff of the hotel or an administrator refunds a payment. That only moves money: see
+/// [`PrepareRefund`](crate::reservations::PrepareRefund). A payment that the hotel has taken itself or has imported is paid out at once.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = RefundId,
@@ -155,11 +194,8 @@ pub struct RequestRefund {
     pub amount: Option<i64>,
     /// Free text for the guest and for staff.
     pub reason: String,
-    /// Overrides `reason`: see [`RefundReason::Correction`].
-    pub is_correction: bool,
-    /// The folio lines that the resulting discount applies to.
-    /// [`Reservation::refund_for`](crate::reservations::Reservation::refund_for) checks them.
-    pub lines: Vec<u32>,
+    /// How staff pays out a payment that is not at the bank. `None`: in the way in which it came.
+    pub method: Option<HotelMethod>,
     /// Refused if the payment has another version.
     #[serde(default)]
     pub expect: Option<u64>,

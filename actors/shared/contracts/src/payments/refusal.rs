@@ -59,4 +59,10 @@ pub enum Refusal {
     Disputed,
     /// The payment has no imported dispute, or the dispute has already been won.
     NoDisputeToDecide,
+    /// Only a payment that staff has entered for a booking, and that has no refund, can be voided.
+    NotVoidable,
+    /// A failed refund exceeds its payer's present credit.
+    MoreThanCredit {
+        credit: domain::Money,
+    },
 }

@@ -10,9 +10,11 @@ use serde::{Deserialize, Serialize};
 #[request(
     reply = bool,
     route = Route::Slot(self.reservation.slot()),
-    access = crate::any_of!(PAYMENTS_WRITE, BILLING_WRITE).or_services(&["ui", "payments"]),
+    access = crate::any_of!(PAYMENTS_WRITE, BILLING_WRITE, REFUNDS_WRITE).or_services(&["ui", "payments"]),
 )]
 pub struct AwaitPaymentApplied {
     pub reservation: ReservationId,
     pub payment: PaymentId,
+    /// Also waits for a refund or a void, after which at most this many minor units of the payment are left.
+    pub left: Option<i64>,
 }

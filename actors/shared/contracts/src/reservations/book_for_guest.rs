@@ -39,7 +39,7 @@ pub struct BookForGuest {
     /// The reason for overriding restrictions and closed nights, saved as a note. See
     /// [`super::GetOffers::overrides_restrictions`].
     pub override_reason: Option<String>,
-    /// [`Reservation::is_day_use`]. The quote is for one night, and the guest pays at the hotel.
+    /// [`BookingTerms::is_day_use`](super::BookingTerms::is_day_use). The quote is for one night, and the guest pays at the hotel.
     pub is_day_use: bool,
     /// The room to assign, as with [`super::AssignRoom`]: to the first stay of its type, or else to the first
     /// stay. A held reservation gets it on payment, if it is still free.

@@ -105,7 +105,6 @@ pub enum AgreedPrice {
 pub struct WithdrawChange {
     pub reservation: ReservationId,
     /// Refused if the reservation has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 
@@ -153,7 +152,7 @@ pub struct StayChange {
     pub expires_at: Option<Timestamp>,
     /// The payment that is open or has succeeded.
     pub payment: Option<PaymentId>,
-    /// The part of the saving that earlier discounts already cover, and that is therefore not refunded.
+    /// The discounts that lapse with their charges. This part of the saving is not refunded.
     pub discount_used: i64,
     /// The number of the stay, if the change is the cancellation of one room.
     pub cancelled_room: Option<u16>,

@@ -25,7 +25,7 @@ impl ChannelBooking {
         self.channel = id(&self.channel).unwrap_or_else(|| "channel".to_owned());
         self.id = id(&self.id).unwrap_or_default();
         self.guest.name = name(&self.guest.name).unwrap_or_default();
-        self.guest.email = valid::<Email>(&self.guest.email).unwrap_or_default();
+        self.guest.email = self.guest.email.and_then(|email| valid::<Email>(&email));
         self.guest.phone = self.guest.phone.and_then(|phone| valid::<Phone>(&without_card_numbers(&phone)));
         self.country =
             self.country.and_then(|code| match code.trim_matches(is_space).to_ascii_uppercase().as_str() {

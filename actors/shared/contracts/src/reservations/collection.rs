@@ -87,7 +87,6 @@ pub struct RequestPayment {
     /// taxes paid at the hotel.
     pub amount: Option<Money>,
     /// Refused if the reservation has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 
@@ -99,7 +98,6 @@ pub struct RetryCharge {
     /// A part of the balance. `None`: as much of [`Reservation::overdue_at`] as can be charged.
     pub amount: Option<Money>,
     /// Refused if the reservation has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 
@@ -109,14 +107,13 @@ pub struct RetryCharge {
 pub struct WaiveFees {
     pub reservation: ReservationId,
     /// Refused if the reservation has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 
 impl Reservation {
     /// The request that the guest has not paid yet.
     pub const fn payment_request(&self) -> Option<PaymentRequest> {
-        if let Some(Collection::Requested(request)) = self.collection { Some(request) } else { None }
+        if let Some(Collection::Requested(request)) = self.dues.collection { Some(request) } else { None }
     }
 
     /// The fees that are neither paid nor waived, in minor units. Payments and discounts cover fees first.

@@ -243,6 +243,14 @@ pub enum CompanyRefusal {
     TooManyAllocations { max: u32 },
     RefundExceedsCredit,
     RefundNamesInvoices,
+    /// The value date is in the future, or too long ago.
+    ValueDate { years_max: u32 },
+    /// See [`RecordCompanyPayment::refuses_excess`](super::RecordCompanyPayment::refuses_excess).
+    Excess,
+    /// A write-off is not positive, or exceeds the open amount of its item.
+    WriteOffAmount,
+    /// Credit is only written off as rounding.
+    WriteOffOfCredit,
 }
 
 impl CompanyRefusal {
@@ -256,7 +264,9 @@ impl CompanyRefusal {
             Self::MixedOffers => "stays",
             Self::PaymentReference { .. } => "reference",
             Self::InvoiceNotOpen | Self::RefundNamesInvoices => "invoice_ids",
-            Self::RefundExceedsCredit => "amount",
+            Self::RefundExceedsCredit | Self::Excess | Self::WriteOffAmount => "amount",
+            Self::ValueDate { .. } => "value_date",
+            Self::WriteOffOfCredit => "kind",
             Self::PeriodTooLong { .. } => "to",
             Self::NotFound
             | Self::OnlyReversals

@@ -7,7 +7,7 @@ use domain::{CompanyId, Currency, Date, HotelId, Percent, ReservationId};
 use protocol::{Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{FolioLine, InvoiceReference, InvoiceStatus, Nights};
+use super::{FolioLine, InvoiceReference, InvoiceStatus, Nights, WriteOffKind};
 use crate::payments::{BankMode, HotelMethod};
 
 /// The maximum number of reservations on one invoice.
@@ -35,8 +35,8 @@ pub struct AccountEntry {
     /// Positive if it raises the company's debt.
     pub amount: i64,
     pub currency: Currency,
-    /// For an invoice or a refund, the payments allocated to it. For a payment, the invoices and refunds that
-    /// it covers. Empty for a cancelled entry.
+    /// For an invoice or a refund, the payments and write-offs allocated to it. For a payment or a write-off, the
+    /// entries that it settles. Empty for a cancelled entry.
     pub allocations: Vec<Allocation>,
     /// The number of the entry that this one cancels.
     pub cancels: Option<u32>,
@@ -46,6 +46,8 @@ pub struct AccountEntry {
     pub updated_at: Timestamp,
     /// The test bank in use when it was posted, if any. The entry stops counting once that bank is replaced.
     pub test_bank: Option<BankMode>,
+    /// Why staff has posted a write-off or a reversal.
+    pub reason: Option<String>,
 }
 
 /// The subject of an entry. Stored: variants are only appended.
@@ -61,7 +63,13 @@ pub enum AccountItem {
         counterpart: Option<InvoiceReference>,
     },
     /// A payment, a refund of credit, or the reversal of either. The sign of the amount tells them apart.
-    Payment { method: HotelMethod, reference: Option<String> },
+    Payment { method: HotelMethod, reference: Option<String>, value_date: Option<Date> },
+    /// A write-off, which is allocated in full to one other entry, or its reversal.
+    WriteOff {
+        kind: WriteOffKind,
+        /// The amount without its sign, divided among the VAT rates of the invoice.
+        parts: Vec<(Option<Percent>, i64)>,
+    },
 }
 
 // Omits the transfer reference, which can contain a person's name.
@@ -70,16 +78,17 @@ impl std::fmt::Debug for AccountItem {
         match self {
             Self::Document { document, .. } => f.write_str(&document.number),
             Self::Payment { method, .. } => f.write_str(method.as_str()),
+            Self::WriteOff { kind, .. } => f.write_str(kind.as_str()),
         }
     }
 }
 
-/// The part of a payment that settles an invoice, or that was refunded.
+/// The part of a payment or a write-off that settles another entry.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Allocation {
     /// The number of the other entry.
     pub entry: u32,
-    /// `None` for a refund.
+    /// `None` if neither entry is an invoice.
     pub invoice: Option<InvoiceReference>,
     /// Positive.
     pub amount: i64,
@@ -94,6 +103,8 @@ pub enum EntryKind {
     Reversal,
     Refund,
     RefundReversal,
+    WriteOff,
+    WriteOffReversal,
 }
 
 impl EntryKind {
@@ -106,6 +117,8 @@ impl EntryKind {
             Self::Reversal => "reversal",
             Self::Refund => "refund",
             Self::RefundReversal => "refund_reversal",
+            Self::WriteOff => "write_off",
+            Self::WriteOffReversal => "write_off_reversal",
         }
     }
 }
@@ -119,6 +132,8 @@ impl AccountEntry {
             (AccountItem::Payment { .. }, None) => EntryKind::Payment,
             (AccountItem::Payment { .. }, Some(_)) if self.amount < 0 => EntryKind::RefundReversal,
             (AccountItem::Payment { .. }, Some(_)) => EntryKind::Reversal,
+            (AccountItem::WriteOff { .. }, None) => EntryKind::WriteOff,
+            (AccountItem::WriteOff { .. }, Some(_)) => EntryKind::WriteOffReversal,
         }
     }
 
@@ -170,7 +185,7 @@ pub struct CompanyInvoiced {
 impl super::Reservation {
     /// The invoices of companies that no credit note has cancelled.
     pub fn valid_company_invoices(&self) -> impl Iterator<Item = &CompanyInvoiced> {
-        self.company_invoices.iter().filter(|invoiced| invoiced.credit_note.is_none())
+        self.billing.company_invoices.iter().filter(|invoiced| invoiced.credit_note.is_none())
     }
 
     /// The companies' charges that are not on a valid invoice, each with its company and line number. A
@@ -208,7 +223,7 @@ pub struct InvoiceCompany {
     pub letterhead: String,
 }
 
-/// Records a payment from a company. Any part that is not allocated to an invoice remains as credit.
+/// Records a payment from a company. An excess first reverses [write-offs](super::WriteOffCompanyItem), and the rest remains as credit.
 ///
 /// A negative amount records a refund of credit, which also needs `refunds:write` and a recent sign-in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
@@ -221,20 +236,26 @@ pub struct RecordCompanyPayment {
     pub method: HotelMethod,
     /// The payment reference of the transfer.
     pub reference: Option<String>,
-    /// The open invoices to settle, in order; at most [`ALLOCATIONS_MAX`], and none for a refund. If empty,
-    /// the oldest are settled first.
+    /// The day on which the money moved, today at the latest. It is journalled on the open day all the same.
+    pub value_date: Option<Date>,
+    /// The open or written-off invoices to settle, in order; at most [`ALLOCATIONS_MAX`], and none for a refund.
+    /// If empty, the oldest are settled first.
     pub invoices: Vec<domain::InvoiceId>,
+    /// Refuses a payment that would leave credit, so that staff can check the amount.
+    pub refuses_excess: bool,
 }
 
-/// Reverses a payment or refund that was recorded by mistake, and reopens the items that it settled. No money
-/// moves. Repeating it returns the same reversal.
+/// Reverses a payment, a refund or a write-off that was recorded by mistake, and reopens the items that it settled.
+/// No money moves. Repeating it returns the same reversal. For a payment or a refund it needs a recent sign-in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(REFUNDS_WRITE))]
 pub struct ReverseCompanyPayment {
     pub hotel: HotelId,
     pub company: CompanyId,
     /// The number of its entry.
     pub entry: u32,
+    /// One line of at most [`REASON_CHARS_MAX`](super::REASON_CHARS_MAX) characters.
+    pub reason: String,
 }
 
 /// Allocates a payment's credit to open invoices, and returns the payment's entry.

@@ -24,7 +24,6 @@ pub struct Confirm {
     /// and do so when they confirm an option.
     pub by_transfer: bool,
     /// Refused if the reservation has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 
@@ -132,10 +131,10 @@ impl Reservation {
         (self.status() == Status::Held).then(|| {
             if self.due_now() > 0 {
                 Awaited::Payment
-            } else if self.card.is_none() && self.needs_card() {
+            } else if self.dues.card.is_none() && self.needs_card() {
                 Awaited::Card
-            } else if self.email_check.code.is_some()
-                || (self.email_check.is_used_up() && !self.email_check.is_confirmed)
+            } else if self.booker.email_check.code.is_some()
+                || (self.booker.email_check.is_used_up() && !self.booker.email_check.is_confirmed)
             {
                 Awaited::EmailCode
             } else {
@@ -147,13 +146,13 @@ impl Reservation {
     /// Whether emails to the guest may include text typed into the booking. A visitor can enter anybody's
     /// address, so this needs a verified address or a payment.
     pub fn may_mail_typed_texts(&self) -> bool {
-        !self.owner.is_guest() || self.email_check.is_confirmed || self.was_paid()
+        !self.booker.owner.is_guest() || self.booker.email_check.is_confirmed || self.was_paid()
     }
 
     /// Whether a hold needs a saved card, unless it is paid in full.
     pub fn needs_card(&self) -> bool {
-        let is_asked = self.unpaid_limit == Some(UnpaidLimit::OfHotel)
+        let is_asked = self.terms.unpaid_limit == Some(UnpaidLimit::OfHotel)
             || self.parts.iter().any(|part| part.payment.due.saves_card());
-        is_asked && self.booked_total() > 0 && self.deposit.is_none() && !self.is_billed_to_company()
+        is_asked && self.booked_total() > 0 && self.terms.deposit.is_none() && !self.is_billed_to_company()
     }
 }

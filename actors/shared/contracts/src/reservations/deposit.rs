@@ -57,7 +57,7 @@ impl Reservation {
     /// The unpaid part of its [`Deposit`], in minor units. After check-in it is 0, and the amount is simply
     /// part of the balance.
     pub fn deposit_due(&self) -> i64 {
-        match self.deposit.as_ref().map(|_| self.status()) {
+        match self.terms.deposit.as_ref().map(|_| self.status()) {
             Some(Status::Held) => self.due_in_advance(),
             Some(Status::Confirmed) => self.overdue_at(BOOKING),
             _ => 0,
@@ -66,12 +66,12 @@ impl Reservation {
 
     /// The due date of a deposit that is unpaid.
     pub fn deposit_due_on(&self) -> Option<Date> {
-        self.deposit.as_ref().filter(|_| self.deposit_due() > 0).map(|deposit| deposit.due_on)
+        self.terms.deposit.as_ref().filter(|_| self.deposit_due() > 0).map(|deposit| deposit.due_on)
     }
 
     /// The account that the guest was given for transfers.
     pub fn transfer_account(&self) -> Option<&BankAccount> {
-        self.deposit.as_ref()?.account.as_ref()
+        self.terms.deposit.as_ref()?.account.as_ref()
     }
 
     /// The terms on which the guest of a hold can choose a transfer.

@@ -18,7 +18,6 @@ pub struct CheckIn {
     /// The number of the stay. `None`: all stays for which it is possible now.
     pub stay: Option<u16>,
     /// Refused if the reservation has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 
@@ -42,7 +41,6 @@ pub struct CheckOut {
     /// such a check-out is refused until the stay is extended.
     pub keep_price: bool,
     /// Refused if the reservation has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 
@@ -69,7 +67,6 @@ pub struct NoShow {
     /// The number of the stay. `None`: all stays for which it is possible now.
     pub stay: Option<u16>,
     /// Refused if the reservation has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 

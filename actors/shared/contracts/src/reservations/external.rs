@@ -86,7 +86,6 @@ pub struct ExternalReservation {
     pub source: Source,
     #[impersonal]
     pub status: ExternalStatus,
-    /// The email address may be empty.
     pub guest: Guest,
     /// [`GuestDetails::country`](super::GuestDetails::country).
     pub country: Option<String>,
@@ -105,7 +104,7 @@ pub struct ExternalDetails {
     /// The charges other than nights. `None` means that they are unknown: the amount paid on a cancelled
     /// booking is then taken as its fee, and a paid past stay is assumed to have paid its tourist tax too.
     pub charges: Option<Vec<ExternalCharge>>,
-    /// [`Reservation::is_day_use`](super::Reservation::is_day_use). Its stays have one night, whose total is the price of the day.
+    /// [`BookingTerms::is_day_use`](super::BookingTerms::is_day_use). Its stays have one night, whose total is the price of the day.
     pub is_day_use: bool,
     /// The company's current commission rate applies. Charges go to its account only if nothing has been
     /// paid; otherwise they were settled in the previous system.
@@ -117,7 +116,7 @@ pub struct ExternalDetails {
     pub commission: i64,
 }
 
-/// A line of a folio other than a night.
+/// An incidental or a fee. Discounts are deducted from the prices that they reduce.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct ExternalCharge {
     pub date: Date,

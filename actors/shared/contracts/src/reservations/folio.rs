@@ -1,11 +1,17 @@
-//! The folio: the account of a confirmed reservation. Everything that states an amount reads [`Reservation::totals`].
+//! The folio: the account of a confirmed reservation. Each line does one thing, and a payer's balance is the sum of their lines.
+//!
+//! | Line | Changes | Leaves alone |
+//! |---|---|---|
+//! | charge, discount | revenue, taxes, a balance | money |
+//! | payment, refund, chargeback | money, a balance | revenue, taxes |
+//! | write-off | an expense, a balance | revenue, taxes, money |
+//! | reversal | exactly the line that it names | |
 
-use domain::{Date, FeeKind, PaymentId, TaxAmount};
+use domain::{Date, ExtraId, FeeKind, PaymentId, TaxAmount};
 use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{DiscountKind, Payer, Reduction, Reservation, RevenueKind, Routing};
-use crate::payments::{DisputeState, HotelMethod, RefundSums};
+use super::{Payer, Reduction, RevenueKind, Routing, WriteOffKind};
 
 /// Charges and payments, in the order of their posting. Lines are only appended: a correction is a reversing line.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
@@ -16,6 +22,9 @@ pub struct Folio {
     /// The amount that each payer had paid for charges that have moved to another one, in minor units. Only staff refunds it: a change or a
     /// cancellation does not.
     pub withheld: Vec<(Payer, i64)>,
+    /// The part of the booker's balance that only staff collects, in minor units: money that was refunded beyond the credit, or whose
+    /// payment was voided. It falls with the balance.
+    pub left_to_staff: i64,
 }
 
 /// A line of a folio.
@@ -38,11 +47,12 @@ pub struct FolioLine {
     /// The user or client that posted it by hand. Only staff are shown it.
     #[impersonal]
     pub by: Option<String>,
-    #[serde(default)]
     #[personal(erased = None)]
     pub reference: Option<Box<LineReference>>,
     /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
     pub moved_from: Option<u32>,
+    /// Of the reversal and the two parts by which a charge was split, and of their copies: the number of the charge's first line.
+    pub split_from: Option<u32>,
     /// Of a night: the part of its price that is for meals, as prices are quoted.
     pub meals: i64,
     /// Its kind of revenue, if that does not follow from `item`. It outlasts the erasure of a description.
@@ -51,10 +61,11 @@ pub struct FolioLine {
     /// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are the sum of theirs.
     #[impersonal]
     pub reduces: Vec<Reduction>,
-    /// Of such a line: how it has come by these.
-    pub discount: DiscountKind,
-    /// Of the reversal and the new line by which it has followed its charges: the number of its first line.
+    /// Of the reversal and the new line by which a discount has followed its charges, or a write-off has shrunk: the number of its first
+    /// line.
     pub replaces: Option<u32>,
+    /// Why staff has posted a discount, a waiver, a write-off or a reversal. Only staff are shown it.
+    pub reason: Option<String>,
 }
 
 /// The poster's own name for a line, such as the number of a till's check. It prevents a second posting.
@@ -70,101 +81,75 @@ pub struct LineReference {
 pub enum FolioItem {
     /// One night in one room, with its taxes other than tourist taxes.
     #[impersonal]
-    RoomNight {
-        room_name: String,
-    },
+    RoomNight { room_name: String },
     /// A tourist tax of one night with any VAT on it, or the rounding difference of a tax after a change.
     #[impersonal]
-    Tax {
-        name: String,
-        at_hotel: bool,
-    },
+    Tax { name: String, at_hotel: bool },
     /// It has its share of the taxes of the nights that it replaces. Negative if staff waives it.
-    Fee(FeeKind),
-    /// Staff has lowered some charges, waived a tourist tax, or refunded money that was not owed. It is negative.
+    Fee { kind: FeeKind },
+    /// Staff has lowered the charges that it [reduces](FolioLine::reduces). It is negative.
     Discount,
-    Payment(PaymentId),
+    /// A discount by which some guests of a stay owe no tourist tax.
+    TaxWaiver,
+    /// Negative. Its reversal is a void.
+    Payment { payment: PaymentId },
     /// Positive while the money is on its way or has arrived, and negative if it has come back.
-    Refund(PaymentId),
+    Refund { payment: PaymentId },
     /// One charge of an extra, with its tax.
     #[impersonal]
-    Extra {
-        name: String,
-        quantity: u32,
-    },
+    Extra { name: String, quantity: u32, extra: ExtraId },
     /// A charge that staff has posted, such as the minibar. It is no part of the total, and is due at the hotel.
     Incidental {
         #[personal(erased = crate::privacy::ERASED_ITEM.to_owned())]
         name: String,
         quantity: u32,
+        /// The article or extra, if it is from the price list.
+        #[impersonal]
+        extra: Option<ExtraId>,
     },
     /// Money that a portal has collected, or that was paid in a former system. Negative, unless it was refunded there. It cannot be
     /// refunded here.
     PaidElsewhere,
     /// The cardholder has got back money of this payment by a dispute. Negative if the hotel has won it after all.
-    Chargeback(PaymentId),
-}
-
-/// A payment that has succeeded, with its refunds. Amounts are in minor units.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ReceivedPayment {
-    pub id: PaymentId,
-    /// `false` if it came too late or was not due. Then it is refunded in full, and is not on the folio.
-    pub is_accepted: bool,
-    pub captured: i64,
-    /// The part that paid charges which [are due at the hotel](FolioItem::is_due_at_hotel).
-    pub for_due_at_hotel: i64,
-    /// The total of its refunds that the reservation has ordered. Disputes that were lost count towards it.
-    pub promised: i64,
-    pub refunds: RefundSums,
-    /// `None`: by card, at the bank.
-    pub method: Option<HotelMethod>,
-    /// The invoice that it settles, if staff has named one.
-    pub invoice: Option<domain::InvoiceId>,
-    /// Its refunds have this payer, and so have its lines, except the [shares](Reservation::shares_of_payment) for other guests.
-    pub payer: Payer,
-}
-
-/// The status of a reservation's refunds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum RefundStatus {
-    Pending,
-    Succeeded,
-    /// The bank could not refund the money, possibly after the refund had succeeded. Staff has to resolve it.
-    Failed,
-    /// The hotel has taken the payment itself or has imported it, and has not paid the refund out yet.
-    DueAtHotel,
-}
-
-impl RefundStatus {
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Pending => "pending",
-            Self::Succeeded => "succeeded",
-            Self::Failed => "failed",
-            Self::DueAtHotel => "due_at_hotel",
-        }
-    }
-}
-
-/// The refunds of a reservation that have one status.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Refund {
-    /// In minor units.
-    pub amount: i64,
-    pub status: RefundStatus,
+    Chargeback { payment: PaymentId },
+    /// Negative for an amount that the hotel will not get, and positive for a small credit that it keeps.
+    #[impersonal]
+    WriteOff { kind: WriteOffKind },
 }
 
 impl FolioItem {
+    /// Tells the lines of one stay and date apart: the name of a tax, or the id of an extra. A night has neither.
+    pub fn key(&self) -> (Option<&str>, Option<ExtraId>) {
+        match self {
+            Self::Tax { name, .. } => (Some(name), None),
+            Self::Extra { extra, .. } => (None, Some(*extra)),
+            _ => (None, None),
+        }
+    }
+
     /// Whether it is the price or a tax of a night.
     pub const fn is_of_night(&self) -> bool {
         matches!(self, Self::RoomNight { .. } | Self::Tax { .. })
     }
 
-    /// Whether it is not a payment, a refund or a chargeback.
+    /// Whether it changes revenue or taxes: a charge or a discount.
     pub const fn is_charge(&self) -> bool {
-        !matches!(self, Self::Payment(_) | Self::Refund(_) | Self::PaidElsewhere | Self::Chargeback(_))
+        !self.is_money() && !self.is_write_off()
+    }
+
+    pub const fn is_money(&self) -> bool {
+        matches!(
+            self,
+            Self::Payment { .. } | Self::Refund { .. } | Self::PaidElsewhere | Self::Chargeback { .. }
+        )
+    }
+
+    pub const fn is_write_off(&self) -> bool {
+        matches!(self, Self::WriteOff { .. })
+    }
+
+    pub const fn is_fee(&self) -> bool {
+        matches!(self, Self::Fee { .. })
     }
 
     pub const fn is_extra(&self) -> bool {
@@ -187,7 +172,7 @@ impl FolioItem {
     }
 
     pub const fn is_discount(&self) -> bool {
-        matches!(self, Self::Discount)
+        matches!(self, Self::Discount | Self::TaxWaiver)
     }
 
     pub const fn is_tax_at_hotel(&self) -> bool {
@@ -224,17 +209,40 @@ impl FolioLine {
             by: None,
             reference: None,
             moved_from: None,
+            split_from: None,
             meals: 0,
             revenue_kind: None,
             reduces: Vec::new(),
-            discount: DiscountKind::Spread,
             replaces: None,
+            reason: None,
         }
+    }
+
+    /// Whether staff can reverse it. Nights, extras and fees follow from the stay, and a payment is voided.
+    pub fn is_reversible(&self) -> bool {
+        self.reverses.is_none()
+            && (self.item.is_incidental() || self.item.is_write_off() || self.is_reducing())
     }
 
     /// Whether it takes a charge from the payer that it has moved from. No stay has changed then.
     pub const fn is_moved_away(&self) -> bool {
         self.moved_from.is_some() && self.reverses.is_some()
+    }
+
+    /// Whether staff can split it, provided that it has not been reversed. Nights, their taxes, extras and the price of a day use are
+    /// posted again whenever the stay changes, so each stays one line.
+    pub fn is_splittable(&self) -> bool {
+        self.is_reducible() && (self.item.is_fee() || (self.item.is_incidental() && !self.is_day_price()))
+    }
+
+    /// Whether it reverses a charge that two parts replace.
+    pub const fn is_split_away(&self) -> bool {
+        self.split_from.is_some() && self.reverses.is_some()
+    }
+
+    /// The number of the line with which a charge was posted, before any move or split. `number` is its own.
+    pub fn original(&self, number: u32) -> u32 {
+        self.split_from.or(self.moved_from).unwrap_or(number)
     }
 
     /// Whether it is for one of the stays with these numbers.
@@ -279,11 +287,11 @@ impl Folio {
         self.lines.get((number as usize).checked_sub(1)?)
     }
 
-    /// The number of the latest copy of a charge that has moved or of a discount that was replaced, and otherwise `number`.
+    /// The number of the latest copy of a charge that has moved or of a discount or write-off that was replaced, and otherwise `number`.
     pub fn latest_copy(&self, number: u32) -> u32 {
         let Some(line) = self.line(number).filter(|line| line.reverses.is_none()) else { return number };
-        let is_replaced = line.is_reducing()
-            && self.lines.iter().any(|other| other.reverses == Some(number) && other.replaces.is_some());
+        let is_replaced =
+            self.lines.iter().any(|other| other.reverses == Some(number) && other.replaces.is_some());
         let first_of = |line: &FolioLine| if is_replaced { line.replaces } else { line.moved_from };
         let first = first_of(line).or(Some(number));
         let copy = self.lines.iter().rposition(|line| first_of(line) == first && line.reverses.is_none());
@@ -345,104 +353,5 @@ impl Folio {
         }
         sums.retain(|tax| (tax.amount, tax.base) != (0, 0));
         sums
-    }
-}
-
-impl ReceivedPayment {
-    /// The amount that is refunded or is to be. Staff can refund more than was promised. With chargebacks it can exceed the payment.
-    pub fn given_back(&self) -> i64 {
-        self.promised.max(self.refunds.returned())
-    }
-
-    /// The part that the hotel keeps.
-    pub fn left(&self) -> i64 {
-        (self.captured - self.given_back()).max(0)
-    }
-}
-
-impl Reservation {
-    /// The money that is owed to guests and not on its way, in minor units: negative balances, and failed refunds of payments
-    /// that are not on the folio.
-    pub fn owed_to_guest(&self) -> i64 {
-        let rejected = self.payments.iter().filter(|payment| !payment.is_accepted);
-        let of_guests = self.folio.balances().into_iter().filter(|(payer, _)| payer.company().is_none());
-        of_guests
-            .map(|(_, balance)| (-balance).max(0))
-            .chain(rejected.map(|payment| payment.refunds.failed))
-            .sum()
-    }
-
-    /// The sum of [`ReceivedPayment::for_due_at_hotel`].
-    pub fn paid_for_due_at_hotel(&self) -> i64 {
-        self.accepted_payments().map(|payment| payment.for_due_at_hotel).sum()
-    }
-
-    /// The payments on the folio, the oldest first.
-    pub fn accepted_payments(&self) -> impl DoubleEndedIterator<Item = &ReceivedPayment> {
-        self.payments.iter().filter(|payment| payment.is_accepted)
-    }
-
-    /// Whether a payment was ever accepted, even if it is refunded by now.
-    pub fn was_paid(&self) -> bool {
-        self.accepted_payments().next().is_some()
-    }
-
-    /// The accepted payments. A reservation that has ended without one shows those that came too late.
-    fn shown_payments(&self) -> impl Iterator<Item = &ReceivedPayment> {
-        let shows_all = !self.was_paid() && !self.status().takes_rooms();
-        self.payments.iter().filter(move |payment| payment.is_accepted || shows_all)
-    }
-
-    /// The most urgent dispute of its payments that is open.
-    pub fn open_dispute(&self) -> Option<DisputeState> {
-        let disputes = self.payments.iter().filter_map(|payment| payment.refunds.disputes.current);
-        disputes.filter(|dispute| dispute.status.is_open()).min_by_key(DisputeState::urgency)
-    }
-
-    /// The money that the booker has got back by disputes, in minor units. A saved card is never charged for it.
-    pub fn charged_back(&self) -> i64 {
-        self.folio.sum_of(Payer::Booker, |item| matches!(item, FolioItem::Chargeback(_)))
-    }
-
-    /// The first payment that has succeeded.
-    pub fn first_payment(&self) -> Option<PaymentId> {
-        self.shown_payments().next().map(|payment| payment.id)
-    }
-
-    /// The fee of its cancellation, no-show or early departure, in minor units.
-    pub fn penalty(&self) -> i64 {
-        self.folio.sum(|item| {
-            matches!(item, FolioItem::Fee(FeeKind::Cancellation | FeeKind::NoShow | FeeKind::EarlyDeparture))
-        })
-    }
-
-    /// The sum of the refunds that have succeeded, in minor units. A refund that fails later lowers it.
-    pub fn refunded(&self) -> i64 {
-        self.shown_payments().map(|payment| payment.refunds.refunded).sum()
-    }
-
-    /// The refunds by status, the most urgent first. A refund that waits for the end of the hotel's day, or of a dispute, is pending.
-    pub fn refunds(&self) -> impl Iterator<Item = Refund> {
-        let mut failed = 0;
-        let mut at_hotel = 0;
-        let mut pending = self.deferred_refund();
-        for payment in self.shown_payments() {
-            let sums = payment.refunds;
-            let unpaid = if sums.disputes.blocks_refunds { 0 } else { sums.failed };
-            *(if sums.at_hotel > 0 { &mut at_hotel } else { &mut failed }) += unpaid;
-            pending += payment.given_back() - sums.disputes.lost - sums.refunded - unpaid;
-        }
-        let states = [
-            (failed, RefundStatus::Failed),
-            (at_hotel, RefundStatus::DueAtHotel),
-            (pending, RefundStatus::Pending),
-            (self.refunded(), RefundStatus::Succeeded),
-        ];
-        states.into_iter().filter(|(amount, _)| *amount > 0).map(|(amount, status)| Refund { amount, status })
-    }
-
-    /// The first of [`Self::refunds`].
-    pub fn refund(&self) -> Option<Refund> {
-        self.refunds().next()
     }
 }

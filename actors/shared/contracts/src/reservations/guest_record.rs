@@ -103,11 +103,7 @@ pub struct GuestNote {
 impl ContactDetails {
     /// The details in the form that a reservation stores.
     pub fn guest(&self) -> Guest {
-        Guest {
-            name: self.name.clone(),
-            email: self.email.clone().unwrap_or_default(),
-            phone: self.phone.clone(),
-        }
+        Guest { name: self.name.clone(), email: self.email.clone(), phone: self.phone.clone() }
     }
 
     /// Fills in missing values from `other`. Two postal addresses are never mixed.
@@ -133,7 +129,8 @@ impl ContactDetails {
 impl Guest {
     /// Whether both have an email address, and it is the same.
     pub fn has_email_of(&self, other: &Self) -> bool {
-        !self.email.is_empty() && domain::email::key(&self.email) == domain::email::key(&other.email)
+        let both = self.email.as_deref().zip(other.email.as_deref());
+        both.is_some_and(|(own, other)| domain::email::key(own) == domain::email::key(other))
     }
 
     /// Whether both have a phone number, and it is the same.
@@ -144,7 +141,7 @@ impl Guest {
 
     /// Whether the other details add nothing to these.
     pub fn includes(&self, other: &Self) -> bool {
-        (other.email.is_empty() || self.has_email_of(other))
+        (other.email.is_none() || self.has_email_of(other))
             && (other.phone.is_none() || self.has_phone_of(other))
             && is_same_name(&self.name, &other.name)
     }
@@ -179,7 +176,7 @@ impl GuestRecord {
 impl Reservation {
     /// Removes its references to the records of guests.
     pub fn detach_guests(&mut self) {
-        self.guest_id = None;
+        self.booker.guest_id = None;
         self.stays.iter_mut().chain(&mut self.cancelled_stays).for_each(|stay| stay.guest_id = None);
     }
 }

@@ -32,8 +32,7 @@ pub struct Hold {
     /// Whether the sender has checked that the caller's account has verified the guest's email address. If
     /// so, an unpaid booking needs no code.
     pub has_verified_account: bool,
-    /// See [`Reservation::return_url`].
-    #[serde(default)]
+    /// See [`Booker::return_url`](super::Booker::return_url).
     pub return_url: Option<String>,
 }
 

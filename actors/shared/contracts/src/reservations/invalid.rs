@@ -177,7 +177,11 @@ pub enum InvalidField {
     /// The stay has fewer guests than the waiver, or that many no longer owe tourist tax.
     NothingToWaive,
     WaiverStay,
-    WaiverReason { chars_max: u32 },
+    /// A discount without lines needs a payer, because the nights have several and none is the booker.
+    DiscountPayer,
+    /// A company's debts are written off on its account.
+    WriteOffOfCompany,
+    AmountCurrency { currency: Currency },
     /// The books of an export cannot replace those of a hotel that has postings.
     BooksInUse,
     /// The export's current business day is more than a year ago, or in the future.
@@ -214,9 +218,11 @@ impl InvalidField {
             Self::FreeExtra => "extra_id",
             Self::NothingToWaive => "exempt_persons",
             Self::WaiverStay => "stay_id",
-            Self::WaiverReason { .. } => "reason",
+            Self::AmountCurrency { .. } => "amount/currency",
             Self::LineNotMovable { .. } | Self::LineInvoiced { .. } | Self::DiscountLine { .. } => "lines",
-            Self::UnknownPayer | Self::PayerIsCompany => "payer",
+            Self::UnknownPayer | Self::PayerIsCompany | Self::DiscountPayer | Self::WriteOffOfCompany => {
+                "payer"
+            }
             Self::ReturnUrl => "return_url",
             Self::UnknownCancellationPolicy => "cancellation_policy",
             Self::UnknownPaymentTerms | Self::PaymentTermsAtHotel => "payment_terms",

@@ -87,6 +87,8 @@ pub struct InvoiceContent {
     pub total: i64,
     /// The part of the total that was paid when it was issued.
     pub paid: i64,
+    /// The part of the total that was written off by then, and is not asked for.
+    pub written_off: i64,
     /// The payments that make up `paid`, by date; at most [`ALLOCATIONS_MAX`](super::ALLOCATIONS_MAX).
     #[impersonal]
     pub payments: Vec<InvoicePayment>,
@@ -238,7 +240,6 @@ pub struct InvoiceLine {
     #[impersonal]
     pub tax: Option<LineTax>,
     /// Whether it is a tourist tax that staff has waived.
-    #[serde(default)]
     pub is_exemption: bool,
 }
 
@@ -305,6 +306,11 @@ impl InvoiceContent {
         self.vat.iter().map(|vat| vat.amount).sum()
     }
 
+    /// The amount that it asks for.
+    pub const fn due(&self) -> i64 {
+        self.total - self.paid - self.written_off
+    }
+
     /// The part of the total that is too small to be charged, such as 5 fils. It is 0 for any total that can be paid.
     pub fn rounding(&self) -> i64 {
         self.total - self.net() - self.vat_total()
@@ -326,7 +332,6 @@ pub struct InvoiceStatus {
     /// The credit note that has cancelled it.
     pub credit_note: Option<InvoiceReference>,
     /// See [`Invoiced::updated_at`](super::Invoiced::updated_at).
-    #[serde(default)]
     pub updated_at: Timestamp,
     /// The payer of its lines.
     pub payer: super::Payer,
@@ -368,7 +373,6 @@ pub struct IssueInvoice {
     #[impersonal]
     pub letterhead: String,
     /// Refused if the reservation has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 
@@ -379,7 +383,6 @@ pub struct IssueInvoice {
 pub struct IssueCreditNote {
     pub invoice: InvoiceId,
     /// Refused if the invoice has another version.
-    #[serde(default)]
     pub expect: Option<u64>,
 }
 

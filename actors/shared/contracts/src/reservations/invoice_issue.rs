@@ -50,7 +50,7 @@ impl Reservation {
 
     /// Whether an invoice of a guest or a company has to be corrected.
     pub fn has_outdated_invoice(&self) -> bool {
-        !self.is_discarded
+        !self.origin.is_discarded
             && (!self.outdated_invoices().is_empty() || self.company_with_outdated_invoice().is_some())
     }
 
@@ -77,10 +77,10 @@ impl Reservation {
     /// Whether its documents are issued automatically.
     pub fn has_automatic_invoices(&self) -> bool {
         !self.folio.lines.is_empty()
-            && !self.is_invoiced_by_staff
-            && !self.is_discarded
-            && self.erased_at.is_none()
-            && self.invoices.len() < INVOICES_MAX
+            && !self.billing.is_invoiced_by_staff
+            && !self.origin.is_discarded
+            && self.booker.erased_at.is_none()
+            && self.billing.invoices.len() < INVOICES_MAX
             && !self.was_imported()
     }
 
@@ -105,7 +105,7 @@ impl Reservation {
     /// would replace.
     pub fn lines_for_new_invoice(&self, payer: Payer) -> Vec<(u32, &FolioLine)> {
         let mut without = self.clone();
-        without.invoices.retain(|one| one.form != InvoiceForm::Simplified);
+        without.billing.invoices.retain(|one| one.form != InvoiceForm::Simplified);
         let numbers: BTreeSet<u32> =
             without.lines_to_invoice().into_iter().map(|(number, _)| number).collect();
         (1..)
@@ -126,7 +126,7 @@ impl Reservation {
         }
         let mut payers: BTreeSet<_> =
             sums.into_iter().filter(|(_, sum)| *sum > 0).map(|(payer, _)| payer).collect();
-        if self.details.invoice.is_some() && self.simplified_invoices(Payer::Booker).next().is_some() {
+        if self.booker.details.invoice.is_some() && self.simplified_invoices(Payer::Booker).next().is_some() {
             payers.insert(Payer::Booker);
         }
         for outdated in self.outdated_invoices() {

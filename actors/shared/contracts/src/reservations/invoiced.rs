@@ -6,7 +6,7 @@ use domain::PaymentId;
 use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{FolioItem, FolioLine, InvoiceReference, Payer, ReceivedPayment, Reservation};
+use super::{FolioItem, FolioLine, InvoiceReference, Payer, PaymentOutcome, ReceivedPayment, Reservation};
 use crate::payments::HotelMethod;
 
 /// A reservation's record of an invoice. Amounts are in minor units.
@@ -16,11 +16,14 @@ pub struct Invoiced {
     /// The numbers of its lines on the folio, ascending.
     pub lines: Vec<u32>,
     pub total: i64,
-    /// The amount that was open when it was issued.
+    /// The amount that was unpaid when it was issued.
     pub due: i64,
+    /// The payments that it lists, each by its index among the reservation's, with the listed amount. `None` is money that was paid
+    /// elsewhere.
+    pub paid_by: Vec<(Option<u32>, i64)>,
     /// Whether the buyer has credit terms. If so, the guest is not asked for the open amount.
     pub is_on_account: bool,
-    /// The length of [`Reservation::payments`] when it was issued.
+    /// The length of [`Billing::payments`](super::Billing::payments) when it was issued.
     pub payments_before: u32,
     pub credit_note: Option<InvoiceReference>,
     #[impersonal]
@@ -31,13 +34,10 @@ pub struct Invoiced {
     /// id until then.
     pub is_imported: bool,
     /// When it, its credit note or its open amount last changed. Saving the reservation sets it.
-    #[serde(default)]
     pub updated_at: Timestamp,
     /// When it was emailed to its payer after issue.
-    #[serde(default)]
     pub mailed_at: Option<Timestamp>,
     /// The same for its credit note.
-    #[serde(default)]
     pub credit_note_mailed_at: Option<Timestamp>,
 }
 
@@ -51,7 +51,7 @@ impl Invoiced {
 impl Reservation {
     /// The invoices that no credit note has cancelled.
     pub fn valid_invoices(&self) -> impl Iterator<Item = &Invoiced> {
-        self.invoices.iter().filter(|invoiced| invoiced.credit_note.is_none())
+        self.billing.invoices.iter().filter(|invoiced| invoiced.credit_note.is_none())
     }
 
     /// The valid invoice that a line of the folio is on.
@@ -95,7 +95,8 @@ impl Reservation {
     /// open, a payment of 60 settles the second invoice, while one of 70 leaves 30 open on the first.
     ///
     /// An invoice on account is matched automatically only by a bank transfer of its exact amount. Any other
-    /// money covers the payer's uninvoiced charges first, and invoices on account last.
+    /// money covers the payer's uninvoiced charges first, and invoices on account last. A write-off closes invoices before it covers
+    /// uninvoiced charges.
     pub fn open_invoices(&self) -> Vec<(&Invoiced, i64)> {
         let mut open = self.settle_invoices(|_, _, _| ());
         if open.is_empty() {
@@ -104,7 +105,8 @@ impl Reservation {
         for (payer, totals) in self.totals_by_payer() {
             let mut own: Vec<_> =
                 open.iter_mut().filter(|(one, _)| self.payer_of_invoice(one) == payer).collect();
-            let mut excess = own.iter().map(|(_, amount)| *amount).sum::<i64>() - totals.due;
+            let unsettled: i64 = own.iter().map(|(_, amount)| *amount).sum();
+            let mut excess = (unsettled - totals.due).max(totals.written_off());
             own.sort_by_key(|(one, _)| one.is_on_account);
             for (_, amount) in own {
                 let part = excess.clamp(0, *amount);
@@ -120,7 +122,8 @@ impl Reservation {
         &self,
         mut settles: impl FnMut(PaymentId, &Invoiced, i64),
     ) -> Vec<(&Invoiced, i64)> {
-        let mut open: Vec<_> = self.valid_invoices().map(|invoiced| (invoiced, invoiced.due)).collect();
+        let mut open: Vec<_> =
+            self.valid_invoices().map(|invoiced| (invoiced, self.unpaid_part(invoiced))).collect();
         if open.iter().all(|(_, amount)| *amount == 0) {
             return open;
         }
@@ -132,8 +135,10 @@ impl Reservation {
                 *amount += line.amount;
             }
         }
-        open.iter_mut().for_each(|(one, amount)| *amount = (*amount).min(one.due).max(0));
-        for (index, payment) in (0u32..).zip(&self.payments).filter(|(_, payment)| payment.is_accepted) {
+        open.iter_mut().for_each(|(one, amount)| *amount = (*amount).min(self.unpaid_part(one)).max(0));
+        for (index, payment) in
+            (0u32..).zip(&self.billing.payments).filter(|(_, payment)| payment.is_accepted())
+        {
             let is_transfer = payment.method == Some(HotelMethod::BankTransfer);
             for (payer, mut paid) in self.kept_shares(payment) {
                 let is_earlier =
@@ -149,13 +154,17 @@ impl Reservation {
                         is_earlier(new) && old.lines.iter().any(|line| new.lines.binary_search(line).is_ok())
                     })
                 };
-                let mut cancelled = self.invoices.iter().filter(|one| one.credit_note.is_some());
+                let mut cancelled = self.billing.invoices.iter().filter(|one| one.credit_note.is_some());
                 if meant.is_none()
                     && (payment.invoice.is_some()
                         || cancelled.any(|one| one.due == paid && is_earlier(one) && !is_replaced(one)))
                 {
                     continue;
                 }
+                // The part that a later invoice lists as paid settles no earlier one.
+                let own = self.valid_invoices().filter(|one| self.payer_of_invoice(one) == payer);
+                let listed = own.flat_map(|one| &one.paid_by).filter(|(listed, _)| *listed == Some(index));
+                paid = listed.fold(paid, |rest, (_, amount)| rest.saturating_sub(*amount));
                 for place in meant.into_iter().chain(0..open.len()) {
                     let one = open[place].0;
                     let part = open[place].1.min(paid);
@@ -170,11 +179,30 @@ impl Reservation {
         open
     }
 
+    /// [`Invoiced::due`], and the listed payments that were voided since.
+    fn unpaid_part(&self, invoiced: &Invoiced) -> i64 {
+        let is_voided = |index: u32| {
+            self.billing
+                .payments
+                .get(index as usize)
+                .is_some_and(|payment| payment.outcome == PaymentOutcome::Voided)
+        };
+        let voided = invoiced.paid_by.iter().filter(|(index, _)| index.is_some_and(is_voided));
+        voided.fold(invoiced.due, |sum, (_, amount)| sum.saturating_add(*amount).min(invoiced.total).max(sum))
+    }
+
+    /// The part of a payer's write-offs that no valid invoice takes. A new invoice does not ask for it.
+    pub fn uninvoiced_write_offs(&self, payer: Payer) -> i64 {
+        let invoices = self.settle_invoices(|_, _, _| ());
+        let own = invoices.iter().filter(|(one, _)| self.payer_of_invoice(one) == payer);
+        (self.totals_of(payer).written_off() - own.map(|(_, amount)| *amount).sum::<i64>()).max(0)
+    }
+
     /// The part of a payment that was not refunded, split by the payers whose charges it covers.
     fn kept_shares(&self, payment: &ReceivedPayment) -> BTreeMap<Payer, i64> {
         let mut shares = BTreeMap::from([(payment.payer, payment.left())]);
         for line in &self.folio.lines {
-            if line.payer != payment.payer && line.item == FolioItem::Payment(payment.id) {
+            if line.payer != payment.payer && line.item == (FolioItem::Payment { payment: payment.id }) {
                 *shares.entry(line.payer).or_default() -= line.amount;
                 *shares.entry(payment.payer).or_default() += line.amount;
             }
@@ -209,7 +237,8 @@ impl Reservation {
         let totals = self.totals_of(payer);
         let invoices = self.open_invoices_of(payer);
         let open: i64 = invoices.iter().map(|(_, open)| open).sum();
-        let settled = invoices.iter().map(|(invoiced, _)| invoiced.total).sum::<i64>() - open;
+        let written_off = totals.written_off() - self.uninvoiced_write_offs(payer);
+        let settled = invoices.iter().map(|(invoiced, _)| invoiced.total).sum::<i64>() - open - written_off;
         let most = (totals.paid - settled).clamp(0, total.max(0));
         ((total - (totals.due - open)).clamp(0, most), most)
     }

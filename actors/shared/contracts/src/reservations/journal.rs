@@ -6,7 +6,7 @@ use domain::{
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{Nights, RevenueKind};
+use super::{Nights, RevenueKind, WriteOffKind};
 use crate::payments::HotelMethod;
 
 /// The most entries of a [`JournalPage`].
@@ -50,6 +50,8 @@ pub enum LedgerAccount {
     CashInTransit,
     /// Cash that was over or short at a count.
     CashDifferences,
+    /// An expense, with the VAT that it includes. The accountant decides whether that can be reclaimed.
+    WriteOff(WriteOffKind),
 }
 
 impl LedgerAccount {
@@ -73,7 +75,7 @@ impl LedgerAccount {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JournalPosting {
     pub account: LedgerAccount,
-    /// The rate of a tax. For revenue and deposits, that of their VAT.
+    /// The rate of a tax. For revenue, deposits and write-offs, that of their VAT.
     pub rate: Option<Percent>,
     pub amount: i64,
 }
@@ -90,6 +92,7 @@ impl JournalPosting {
                 return format!("tax:vat:{}", self.rate.unwrap_or_default().to_f64());
             }
             LedgerAccount::Tax(TaxKey { kind, id }) => return format!("tax:{}:{id}", kind.as_str()),
+            LedgerAccount::WriteOff(kind) => return format!("write_offs:{}", kind.as_str()),
             LedgerAccount::Revenue(RevenueKind::Rooms) => "revenue:rooms",
             LedgerAccount::Revenue(RevenueKind::Meals) => "revenue:meals",
             LedgerAccount::Revenue(RevenueKind::Other) => "revenue:other",
@@ -160,6 +163,7 @@ pub enum Subject {
     CompanyPayment,
     Rounding,
     CashBook,
+    WriteOff,
 }
 
 /// An entry. Its postings add up to zero, and it has no personal text.
@@ -186,6 +190,7 @@ impl JournalEntry {
             Subject::CompanyPayment => "company_payment",
             Subject::Rounding => "rounding",
             Subject::CashBook => "cash_book",
+            Subject::WriteOff => "write_off",
         }
     }
 

@@ -19,7 +19,7 @@ const SUBJECT_PREFIX: &str = "lnk_";
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct BookingLink {
     pub reservation: ReservationId,
-    /// [`Reservation::link`] while the link is valid.
+    /// [`Correspondence::link`](super::Correspondence::link) while the link is valid.
     pub number: u32,
 }
 

@@ -44,7 +44,9 @@ impl Mandate {
 impl Reservation {
     /// The most that the saved card can be charged now, in minor units.
     pub fn chargeable(&self, hotel: &Hotel) -> i64 {
-        let Some(mandate) = self.mandate.as_deref().filter(|_| self.card.is_some()) else { return 0 };
+        let Some(mandate) = self.dues.mandate.as_deref().filter(|_| self.dues.card.is_some()) else {
+            return 0;
+        };
         let limit = match self.status() {
             Status::CheckedIn | Status::CheckedOut => {
                 let of_hotel = hotel.card_incidentals_max.filter(|_| hotel.currency == self.currency);
@@ -61,11 +63,11 @@ impl Reservation {
 
     /// The part of [`Self::chargeable`] that is not for incidentals.
     pub fn chargeable_for_stay(&self) -> i64 {
-        let Some(mandate) = &self.mandate else { return 0 };
-        let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee(_));
-        // A fee that was moved to another payer keeps its original time.
-        let incurred_at = |(_, line): (u32, &FolioLine)| {
-            line.moved_from.and_then(|first| self.folio.line(first)).unwrap_or(line).posted_at
+        let Some(mandate) = &self.dues.mandate else { return 0 };
+        let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee { .. });
+        // A fee that was split, or moved to another payer, keeps its original time.
+        let incurred_at = |(number, line): (u32, &FolioLine)| {
+            self.folio.line(line.original(number)).unwrap_or(line).posted_at
         };
         let fees = self.folio.standing().filter(|(_, line)| is_fee(&line.item) && line.amount > 0);
         let agreed = mandate.fees + fees.map(incurred_at).max().map_or(0, |at| mandate.fee_at(at));

@@ -13,7 +13,7 @@ pub const MESSAGE_CHARS_MAX: usize = 3_000;
 /// The most messages of a reservation.
 pub const MESSAGES_MAX: usize = 40;
 
-/// Mails a text, an invoice or both, and appends the message to [`Reservation::messages`]. The mail has no secret link.
+/// Mails a text, an invoice or both, and appends the message to [`Correspondence::messages`](super::Correspondence::messages). The mail has no secret link.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(
     reply = Reservation,
@@ -38,7 +38,7 @@ pub struct SendMessage {
 #[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["reservations"]))]
 pub struct MessageHandled {
     pub reservation: ReservationId,
-    /// The index in [`Reservation::messages`].
+    /// The index in [`Correspondence::messages`](super::Correspondence::messages).
     pub index: u16,
     pub status: MessageStatus,
 }

@@ -21,7 +21,6 @@ pub struct AddNote {
     /// 1 to [`NOTE_CHARS_MAX`] characters.
     pub text: String,
     /// Refused if the reservation has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 

@@ -1,6 +1,6 @@
 //! Opening a payment. One turn checks the caller and the amount, and sends [`BeginPayment`](crate::payments::BeginPayment).
 
-use domain::{InvoiceId, Money, Payer, PaymentId, ReservationId};
+use domain::{Date, InvoiceId, Money, Payer, PaymentId, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
@@ -52,20 +52,27 @@ impl StartPayment {
 }
 
 /// Records a payment that staff have taken for a reservation. It succeeds without the bank, gets a receipt,
-/// and confirms a held reservation. Staff pay out any refund themselves: see [`payments::SettleRefund`].
+/// and confirms a held reservation. Staff pay out any refund themselves: see [`payments::RequestRefund`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = PaymentOpening, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct RecordPayment {
     pub reservation: ReservationId,
     pub method: HotelMethod,
-    /// `None`: all that is due.
+    /// Any positive amount, at any time; an excess is credit. `None`: all that is due.
     pub amount: Option<Money>,
+    /// The day on which the money arrived, today at the latest. It is journalled on the open day all the same.
+    pub value_date: Option<Date>,
     /// The mode of the store's bank: receipts of a sandbox are marked as tests.
     pub mode: BankMode,
     /// The invoice that it settles. `None`: see [`Reservation::open_invoices`](super::Reservation::open_invoices).
     pub invoice: Option<InvoiceId>,
     /// See [`GetPayable::payer`](super::GetPayable::payer).
     pub payer: Option<Payer>,
+}
+
+impl RecordPayment {
+    /// The number of a reservation's payments, including voided ones, after which staff cannot enter another.
+    pub const PAYMENTS_MAX: u32 = 400;
 }
 
 /// Whether a payment was opened. Failures are replies rather than refusals, because some of them write state.

@@ -48,7 +48,7 @@ pub struct ListDeadlines {
 impl Reservation {
     /// The last day of an option that still holds its rooms.
     pub const fn open_option(&self) -> Option<Date> {
-        if matches!(self.state, State::Held { .. }) { self.option_until } else { None }
+        if matches!(self.state, State::Held { .. }) { self.terms.option_until } else { None }
     }
 
     /// The date of this deadline, if the reservation has it.

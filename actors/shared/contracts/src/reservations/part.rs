@@ -132,9 +132,9 @@ impl Reservation {
             part_number: part.number,
             is_kept: false,
             changed_room: None,
-            company: self.company,
+            company: self.billing.company,
             routing: self.folio.routing,
-            block: self.block,
+            block: self.origin.block,
         }
     }
 

@@ -43,9 +43,9 @@ impl Routing {
     /// charges.
     pub fn payer_of(self, line: &FolioLine, extras: &[BookedExtra]) -> Payer {
         let is_other = match &line.item {
-            FolioItem::Extra { name, .. } => !extras.iter().any(|one| {
+            FolioItem::Extra { extra, .. } => !extras.iter().any(|one| {
                 one.is_compulsory()
-                    && one.extra.name == *name
+                    && one.extra.id == *extra
                     && one.stays.iter().any(|(stay, _)| Some(*stay) == line.stay)
             }),
             item => item.is_due_at_hotel(),
@@ -91,6 +91,22 @@ pub struct MoveLines {
     pub expect: Option<u32>,
 }
 
+/// Splits a charge that [can be split](FolioLine::is_splittable) and is on no valid invoice. It is reversed, and two new lines share its
+/// amount, its taxes and its discounts. No sum of the whole folio changes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
+pub struct SplitLine {
+    pub reservation: ReservationId,
+    /// A charge that was moved before can be identified by any of its numbers.
+    pub line: u32,
+    /// The amount of one part, in minor units, with its taxes and before discounts. The other part has the rest.
+    pub amount: i64,
+    /// The payer of `amount`, as by [`MoveLines`]. `None` keeps the payer.
+    pub payer: Option<Payer>,
+    /// The version that the reservation must have.
+    pub expect: Option<u32>,
+}
+
 /// Sets the payers of new charges.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
@@ -111,7 +127,9 @@ impl Reservation {
 
     /// The name of a guest who pays, if it is known, and otherwise the booker's.
     pub fn name_of_payer(&self, payer: Payer) -> &str {
-        self.stay_of_payer(payer).and_then(|stay| stay.guest_name.as_deref()).unwrap_or(&self.guest.name)
+        self.stay_of_payer(payer)
+            .and_then(|stay| stay.guest_name.as_deref())
+            .unwrap_or(&self.booker.guest.name)
     }
 
     /// A copy for the booker, without the lines, payments and invoices whose payer is the guest of a room.
@@ -120,8 +138,8 @@ impl Reservation {
     #[must_use]
     pub fn without_paying_guests(&self) -> Self {
         let mut own = self.clone();
-        own.invoices.retain(|one| self.payer_of_invoice(one).stay().is_none());
-        own.payments.retain(|payment| payment.payer.stay().is_none());
+        own.billing.invoices.retain(|one| self.payer_of_invoice(one).stay().is_none());
+        own.billing.payments.retain(|payment| payment.payer.stay().is_none());
         let kept = (1..).zip(&self.folio.lines).filter(|(_, line)| line.payer.stay().is_none());
         let numbers: BTreeMap<u32, u32> = kept.map(|(number, _)| number).zip(1..).collect();
         let renumbered = |number: u32| numbers.get(&number).copied().unwrap_or(0);

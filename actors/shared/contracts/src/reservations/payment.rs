@@ -1,12 +1,12 @@
 //! Reports from `payments` about the payments for a reservation.
 
-use domain::{Money, PaymentId, RefundId, ReservationId};
-use protocol::{Access, Request, Route};
+use domain::{Date, Money, PaymentId, RefundId, ReservationId};
+use protocol::{Access, Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::Payer;
 use crate::payments::RefundSums;
-use crate::payments::{Payable, RefundStatus};
+use crate::payments::{BankMode, HotelMethod, Payable, RefundStatus};
 
 /// The money was received.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
@@ -16,11 +16,39 @@ pub struct PaymentSucceeded {
     pub payment: PaymentId,
     pub amount: Money,
     /// `None`: by card, at the bank.
-    pub method: Option<crate::payments::HotelMethod>,
+    pub method: Option<HotelMethod>,
     /// For a payment at the hotel: the user or client that has recorded it.
     pub by: Option<String>,
     /// See [`super::RecordPayment::invoice`].
     pub invoice: Option<domain::InvoiceId>,
+    /// See [`GetPayable::payer`].
+    pub payer: Option<Payer>,
+    /// See [`super::RecordPayment::value_date`].
+    pub value_date: Option<Date>,
+}
+
+/// Staff has [voided](crate::payments::VoidPayment) a payment.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
+pub struct PaymentVoided {
+    pub reservation: ReservationId,
+    pub payment: PaymentId,
+    /// The user or client that has voided it.
+    #[impersonal]
+    pub by: Option<String>,
+    pub reason: String,
+    /// The payment that takes its place, with the same amount, invoice and value date. It is opened in the turn that voids.
+    #[impersonal]
+    pub replacement: Option<ReplacingPayment>,
+}
+
+/// See [`PaymentVoided::replacement`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReplacingPayment {
+    pub method: HotelMethod,
+    pub mode: BankMode,
+    /// The user or client that took the money.
+    pub by: String,
     /// See [`GetPayable::payer`].
     pub payer: Option<Payer>,
 }
@@ -57,11 +85,9 @@ pub struct RefundChanged {
     pub status: RefundStatus,
     /// All refunds of the payment.
     pub sums: RefundSums,
-    /// See [`crate::payments::RequestRefund::lines`].
-    pub lines: Vec<u32>,
     /// For a refund at the hotel: the user or client that has paid it out.
     pub by: Option<String>,
-    /// Whether it was made in the bank's dashboard.
+    /// Whether it was made in the bank's dashboard, or `sums` has such a refund for the first time.
     pub is_at_bank: bool,
 }
 
@@ -78,8 +104,8 @@ pub struct GetPayable {
     /// amount. A folio accepts any part payment; `None` is then the amount requested from the guest, or else
     /// the whole balance.
     pub amount: Option<Money>,
-    /// Whether staff take the money. Such a payment is never for a pending change, and the balance includes
-    /// taxes paid at the hotel.
+    /// Whether staff take the money. Such a payment can have any positive amount, is never for a pending change, and the balance
+    /// includes taxes paid at the hotel.
     pub at_hotel: bool,
     /// The booker or guest whose lines the payment is limited to. `None`: see
     /// [`Reservation::shares_of_payment`](super::Reservation::shares_of_payment).

@@ -23,6 +23,9 @@ pub struct Policy {
     /// the stay cheaper first nights. For example, a one-night fee of 200 does not fall to 100 when the guest
     /// adds an earlier night at 100.
     pub fee_min: Option<Share>,
+    /// The nights that were booked when a fee started to apply, and that no change has given up; `None` if these are all
+    /// nights of the stay. A guest who gives up the last of them has moved the stay, and owes a fee in nights in full.
+    pub fixed_nights: Option<StayDates>,
     /// Set by the first change after a cancellation fee has started to apply.
     pub discounts: Option<BookedDiscounts>,
 }

@@ -58,10 +58,8 @@ pub struct PortalRecord {
     /// [`ExternalDetails::commission`](super::ExternalDetails::commission).
     pub imported_commission: i64,
     /// The part of [`Reservation::portal_fee`] that the portal owes if it collects the price.
-    #[serde(default)]
     pub fee_collected: i64,
     /// The ids that the reservation had before the portal's: a provisional one, or that of an import. They still lead to it.
-    #[serde(default)]
     #[impersonal]
     pub former_sources: Vec<super::Source>,
 }
@@ -90,7 +88,7 @@ pub struct PortalStay {
 impl Reservation {
     /// The portal's rooms that were cancelled, by either side.
     pub fn cancelled_portal_stays(&self) -> impl Iterator<Item = &Stay> {
-        let is_delivered = matches!(self.source, Source::Channel { .. });
+        let is_delivered = matches!(self.origin.source, Source::Channel { .. });
         let last = self.stays.iter().filter(|_| self.status() == Status::Cancelled);
         self.cancelled_stays.iter().chain(last).filter(move |stay| is_delivered && stay.is_external)
     }
@@ -98,7 +96,7 @@ impl Reservation {
     /// Whether a line is a cancellation fee or its waiver, other than for a room that the desk has added.
     pub fn is_portal_fee(&self, line: &FolioLine) -> bool {
         let mut stays = self.stays.iter().chain(&self.cancelled_stays);
-        matches!(line.item, FolioItem::Fee(FeeKind::Cancellation | FeeKind::RoomCancellation))
+        matches!(line.item, FolioItem::Fee { kind: FeeKind::Cancellation | FeeKind::RoomCancellation })
             && !stays.any(|stay| !stay.is_external && line.stay == Some(stay.number))
     }
 
@@ -109,7 +107,7 @@ impl Reservation {
 
     /// Whether it came from the hotel's former system, even if its portal has revised it since.
     pub fn was_imported(&self) -> bool {
-        matches!(self.source, Source::Import { .. })
-            || self.portal.as_ref().is_some_and(|portal| portal.imported_lines.is_some())
+        matches!(self.origin.source, Source::Import { .. })
+            || self.origin.portal.as_ref().is_some_and(|portal| portal.imported_lines.is_some())
     }
 }

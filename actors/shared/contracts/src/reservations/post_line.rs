@@ -4,10 +4,13 @@ use domain::{ExtraId, Percent, ReservationId};
 use protocol::{Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{Payer, Reservation};
+use super::{DiscountSize, Payer, Reservation};
 
 /// The longest description of an incidental, in characters.
 pub const DESCRIPTION_CHARS_MAX: usize = 100;
+
+/// The longest reason that staff can give, such as for a discount or for a period out of order, in characters.
+pub const REASON_CHARS_MAX: usize = 200;
 
 /// The longest reference of a line, in characters.
 pub const LINE_REFERENCE_CHARS_MAX: usize = 100;
@@ -24,10 +27,8 @@ pub struct PostLine {
     pub stay: Option<u16>,
     /// If the caller has already posted a line with this reference to the folio, that line is returned
     /// instead.
-    #[serde(default)]
     pub reference: Option<String>,
     /// The version that the reservation must have.
-    #[serde(default)]
     pub expect: Option<u32>,
     /// `None` follows the folio's routing. Choosing a payer needs the right to [move
     /// lines](super::MoveLines).
@@ -38,6 +39,13 @@ impl PostLine {
     /// A request with no reference and no version check.
     pub const fn new(reservation: ReservationId, line: NewLine) -> Self {
         Self { reservation, line, stay: None, reference: None, expect: None, payer: None }
+    }
+}
+
+impl NewLine {
+    /// A discount of an amount, without a reason.
+    pub fn discount(amount: i64, lines: &[u32]) -> Self {
+        Self::Discount { size: DiscountSize::Amount { amount }, lines: lines.to_vec(), reason: None }
     }
 }
 
@@ -55,12 +63,14 @@ pub enum NewLine {
     Charge { description: String, amount: i64, tax: Percent },
     /// An incidental with the price and the tax of an extra or an article.
     Extra { extra: ExtraId, quantity: u32 },
-    /// A discount. It is spread over the nights and their taxes in proportion, and reduces other charges only
-    /// if it exceeds the nights. It does not refund money that has already been paid.
-    ///
-    /// `lines` restricts it to those charges, which must be unreversed and have the same payer. It then
-    /// lapses only if they do.
-    Discount { amount: i64, lines: Vec<u32> },
+    /// Lowers `lines` in proportion: unreversed charges of one payer. Without any, it lowers one payer's nights, or their fees if they
+    /// have no nights. It cannot exceed its lines, follows them to another payer, and lapses with them. It moves no money.
+    Discount {
+        #[impersonal]
+        size: DiscountSize,
+        lines: Vec<u32>,
+        reason: Option<String>,
+    },
     /// Exempts `persons` guests of a stay from tourist tax for its current nights. Earlier waivers count
     /// towards this, so posting it again after an extension covers only the new nights. It is posted as a
     /// discount, with one line for each payer of the tax.
@@ -70,14 +80,15 @@ pub enum NewLine {
     PortalFee { amount: i64 },
 }
 
-/// Reverses an incidental or a discount, and returns the reversing line. Repeating it changes nothing.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+/// Reverses a line that [is reversible](super::FolioLine::is_reversible), and returns the reversing line. Repeating it changes nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = PostedLine, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
 pub struct ReverseLine {
     pub reservation: ReservationId,
     /// The line number. A charge that was moved to another payer can be identified by any of its numbers.
     pub line: u32,
+    /// At most [`REASON_CHARS_MAX`] characters.
+    pub reason: Option<String>,
     /// The version that the reservation must have.
-    #[serde(default)]
     pub expect: Option<u32>,
 }

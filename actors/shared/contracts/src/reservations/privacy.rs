@@ -184,22 +184,27 @@ impl Reservation {
     pub fn has_invoice(&self) -> bool {
         self.has_buyer_on_receipts()
             || self
+                .billing
                 .invoices
                 .iter()
                 .any(|one| !one.is_anonymised && one.form != super::InvoiceForm::Simplified)
-            || self.company_invoices.iter().any(|invoiced| !invoiced.is_anonymised)
+            || self.billing.company_invoices.iter().any(|invoiced| !invoiced.is_anonymised)
     }
 
     pub fn has_buyer_on_receipts(&self) -> bool {
-        self.details.invoice.is_some() && self.was_paid()
+        self.booker.details.invoice.is_some() && self.was_paid()
     }
 
     /// The date of its last invoice or posting. Each receipt has a posting.
     pub fn last_document_date(&self) -> Date {
-        let posted = self.folio.lines.iter().map(|line| line.posted_at).max().unwrap_or(self.created_at);
-        let issued =
-            self.invoices.iter().map(|one| one.credit_note.as_ref().unwrap_or(&one.invoice).issued_on);
+        let posted = self.folio.lines.iter().map(|line| line.posted_at).max().unwrap_or(self.created_at());
+        let issued = self
+            .billing
+            .invoices
+            .iter()
+            .map(|one| one.credit_note.as_ref().unwrap_or(&one.invoice).issued_on);
         let to_companies = self
+            .billing
             .company_invoices
             .iter()
             .map(|one| one.credit_note.as_ref().unwrap_or(&one.invoice).issued_on);

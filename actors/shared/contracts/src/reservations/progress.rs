@@ -74,12 +74,12 @@ impl Reservation {
 
     /// The day on which the last guests leave. Unlike [`Self::departure`], it is the day of arrival for a day use that is not over.
     pub fn last_day(&self) -> Date {
-        if self.is_day_use { self.dates().check_in() } else { self.departure() }
+        if self.terms.is_day_use { self.dates().check_in() } else { self.departure() }
     }
 
     /// [`Self::last_day`] of one stay.
     pub fn last_day_of(&self, stay: &Stay) -> Date {
-        if self.is_day_use { stay.check_in() } else { stay.departure() }
+        if self.terms.is_day_use { stay.check_in() } else { stay.departure() }
     }
 
     /// The number of nights that an in-house stay has run past [`Self::last_day_of`], as of the business date

@@ -81,8 +81,10 @@ pub struct GetBookingStates {
 pub struct BookingState {
     pub status: Status,
     pub was_confirmed: bool,
-    /// Also true if a portal has since reinstated it, or if its lost cancellation was left to staff.
+    /// Also true if it has since been reinstated, or if its lost cancellation was left to staff.
     pub was_cancelled: bool,
+    /// Whether staff has ever reinstated it.
+    pub was_reinstated: bool,
     /// Whether the payment saves a card and was opened after the shard's last data loss.
     pub is_card_since_loss: bool,
     /// The number of the latest change that was made, or found to be lost.
@@ -95,7 +97,10 @@ impl BookingState {
     pub const fn lacks(&self, kind: RecoveryRecordKind) -> bool {
         match kind {
             RecoveryRecordKind::Cancelled { .. } => !self.was_cancelled,
-            RecoveryRecordKind::Changed { number } => !self.was_cancelled && self.change < number,
+            RecoveryRecordKind::Changed { number } => {
+                (!self.was_cancelled || self.was_reinstated) && self.change < number
+            }
+            RecoveryRecordKind::Reinstated { number } => self.change < number,
         }
     }
 }

@@ -111,6 +111,13 @@ pub enum Refusal {
     RoomTaken { night: Date },
     NoSuchLine,
     NotReversible,
+    /// The line is not a standing incidental or fee, or it is on a valid invoice.
+    NotSplittable { is_invoiced: bool },
+    NotReinstatable(super::NotReinstatable),
+    /// A refund exceeds the payer's credit, and has no [`BeyondCredit`](super::BeyondCredit).
+    BeyondCredit { credit: domain::Money },
+    /// The reservation has not received this payment.
+    NoSuchPayment,
     /// One reservation in a batch is invalid; `index` counts from 0.
     InvalidItem { index: u32, why: InvalidField },
     NoSuchInvoice,
@@ -147,6 +154,8 @@ pub enum Refusal {
     InLine { index: u32, why: Box<Refusal> },
     Cash(super::CashRefusal),
     Message(super::MessageRefusal),
+    /// The tax rate of a charge is neither 0 nor among the hotel's `rates`, which are in ascending order.
+    UnlistedTaxRate { rates: Vec<domain::Percent> },
 }
 
 /// Why a currency is in use.

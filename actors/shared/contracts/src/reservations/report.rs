@@ -252,6 +252,8 @@ pub enum AuditTask {
     Dispute,
     /// See [`Reservation::has_outdated_invoice`](super::Reservation::has_outdated_invoice).
     OutdatedInvoice,
+    /// See [`Reservation::unexplained_refunds`](super::Reservation::unexplained_refunds).
+    UnexplainedRefund,
 }
 
 /// A night on which more rooms of a type are taken than exist.

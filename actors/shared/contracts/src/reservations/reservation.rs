@@ -1,36 +1,16 @@
 //! A reservation as it is stored and returned: its stays, its guest, its folio and its history.
 
-use domain::{
-    BookedExtra, Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, StayDates,
-};
+use domain::{BookedExtra, Currency, Date, HotelId, Money, RatePlanId, ReservationId, RoomTypeId, StayDates};
 use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{
-    BookedPart, BookingLink, CancelledBy, Changes, Collection, Deposit, EmailCheck, Folio, FolioItem,
-    GuestDetails, Hold, Invoiced, Mandate, Night, Note, Owner, Quote, ReceivedPayment, SavedCard, Source,
-    State, Status, Stay, StayChange, TimelineEntry, TimelineEvent, UnpaidLimit,
+    Billing, BookedPart, Booker, BookingLink, BookingOrigin, BookingTerms, CancelledBy, Changes,
+    Correspondence, Dues, EmailCheck, Folio, FolioItem, Hold, Night, Owner, Quote, Source, State, Status,
+    Stay, StayChange, TimelineEntry, TimelineEvent,
 };
 
-/// The guest who stays.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
-pub struct Guest {
-    /// 1 to 120 characters.
-    #[personal(erased = crate::privacy::ERASED_NAME.to_owned())]
-    pub name: String,
-    /// Receives the confirmation.
-    pub email: String,
-    pub phone: Option<String>,
-}
-
-impl std::fmt::Debug for Guest {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Guest")
-    }
-}
-
-/// A reservation. It is stored in this form, so new fields are appended.
+/// A reservation, as it is stored. A new fact goes into the part that it belongs to.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Personal)]
 pub struct Reservation {
     /// Contains the hotel's slot.
@@ -38,120 +18,32 @@ pub struct Reservation {
     /// Grows with each change: the entity tag.
     pub version: u32,
     pub state: State,
-    #[impersonal]
-    pub owner: Owner,
     pub hotel: HotelId,
     /// The hotel's time zone. All dates and deadlines are in it.
     #[impersonal]
     pub time_zone: String,
     /// The currency of all amounts.
     pub currency: Currency,
+    pub booker: Booker,
     /// One for each room, by number; at least one.
     pub stays: Vec<Stay>,
+    /// Individually cancelled rooms, as they were booked.
+    pub cancelled_stays: Vec<Stay>,
     /// The terms of the stays; at least one.
     pub parts: Vec<BookedPart>,
-    pub guest: Guest,
-    /// The guest's [record](super::GuestRecord), from confirmation until an erasure. A hold has one only if
-    /// staff selected it. It reveals that the guest is known to the hotel, so only staff may see it.
-    pub guest_id: Option<domain::GuestId>,
-    /// The guest's earlier email addresses since confirmation, oldest first. An erased one is empty.
-    pub former_emails: Vec<String>,
-    pub created_at: Timestamp,
-    pub updated_at: Timestamp,
-    /// Oldest first.
-    pub timeline: Vec<TimelineEntry>,
-    /// The number of the valid secret link, from 1. See [`BookingLink`].
-    pub link: u32,
-    /// Special requests of the guest.
-    pub requests: Option<String>,
-    /// The booker's own reference. It can contain a name.
-    pub reference: Option<String>,
-    pub details: GuestDetails,
-    /// The payment that is in progress.
-    pub open_payment: Option<PaymentId>,
-    pub folio: Folio,
-    /// Every payment that has succeeded, the oldest first.
-    pub payments: Vec<ReceivedPayment>,
-    pub changes: Changes,
-    /// When the guest or the hotel last asked for a new link by mail.
-    pub link_sent_at: Option<Timestamp>,
-    /// Whether the guest was invited to review the stay.
-    pub invited_to_review: bool,
-    /// The hash of the guest's review. `search` has its text.
-    pub review: Option<u128>,
-    /// Only staff are shown them: see [`super::ListNotes`].
-    #[personal(erased = Vec::new())]
-    pub notes: Vec<Note>,
-    /// When the guest's personal data was erased.
-    pub erased_at: Option<Timestamp>,
     /// The extras as booked, even after an early departure.
     #[impersonal]
     pub extras: Vec<BookedExtra>,
-    /// Individually cancelled rooms, as they were booked.
-    pub cancelled_stays: Vec<Stay>,
-    #[personal(erased = None)]
-    pub card: Option<SavedCard>,
-    pub email_check: EmailCheck,
-    pub unpaid_limit: Option<UnpaidLimit>,
-    pub collection: Option<Collection>,
-    /// Whether it was once on credit: it was confirmed for a company to pay, or had pay-later rooms that have
-    /// since been cancelled or changed. See [`Self::is_on_credit`].
-    pub had_credit: bool,
-    /// The deposit's due date and bank account, if the reservation is confirmed before the deposit is paid.
-    pub deposit: Option<Box<Deposit>>,
-    /// The last day of an option, also after it has ended. See [`Self::open_option`].
-    pub option_until: Option<Date>,
-    /// Whether staff chose the cancellation policy. If so, changes of stay keep it.
-    pub has_own_policy: bool,
-    #[impersonal]
-    pub source: Source,
-    /// In order of issue.
-    pub invoices: Vec<Invoiced>,
-    /// Whether automatic invoicing is off for it, because it ended on another server or while the hotel's
-    /// invoicing was disabled.
-    pub is_invoiced_by_staff: bool,
-    /// Whether the pre-arrival email has been sent.
-    pub invited_to_register: bool,
-    /// Whether the guests leave on the day that they arrive. The price is posted as an incidental, and each
-    /// stay has one unpriced night that holds its room until check-out.
-    pub is_day_use: bool,
-    /// The test bank in use when it was booked. `None` for real bookings, and for bookings from imports and
-    /// portals.
-    pub test_bank: Option<crate::payments::BankMode>,
-    /// The number of changes that have a [recovery record](crate::payments::RecoveryRecordKind::Changed) at
-    /// the bank.
-    pub changes_at_bank: u16,
-    /// The number of such a change that was lost in a restore or recovery; [`u16::MAX`] for a lost
-    /// cancellation that could not be applied again; otherwise 0. Automatic collection is suspended while
-    /// `changes_at_bank` is lower.
-    pub lost_change: u16,
-    /// The limit on charges to `card`.
-    pub mandate: Option<Box<Mandate>>,
-    /// The booker's URL that the hosted payment page returns to.
-    #[serde(default)]
-    pub return_url: Option<String>,
-    /// The company that booked it, or whose rate it has. [`Folio::routing`] determines which charges the
-    /// company pays.
-    pub company: Option<domain::CompanyId>,
-    /// The commission of `company`, as it was agreed.
-    pub commission: domain::Percent,
-    /// The company invoices that include some of its charges, in order of issue. Not shown to guests.
-    pub company_invoices: Vec<super::CompanyInvoiced>,
-    /// The block that it was picked up from. It never changes.
-    pub block: Option<domain::BlockId>,
-    /// Whether it is a test booking whose bank has been replaced. It then has no guest records, no register
-    /// entries, and no balance in the night audit.
-    pub is_discarded: bool,
-    /// Set only for a booking from a portal.
-    #[serde(default)]
-    pub portal: Option<Box<super::PortalRecord>>,
-    /// Emails written by staff, oldest first. Shown only to staff.
-    #[serde(default)]
-    #[personal(erased = Vec::new())]
-    pub messages: Vec<super::GuestMessage>,
-    /// The payments by card that were started since the last success.
-    #[serde(default)]
-    pub card_attempts: u8,
+    pub terms: BookingTerms,
+    pub changes: Changes,
+    pub folio: Folio,
+    pub billing: Billing,
+    pub dues: Dues,
+    pub origin: BookingOrigin,
+    pub correspondence: Correspondence,
+    /// Oldest first; at least one entry.
+    pub timeline: Vec<TimelineEntry>,
+    pub updated_at: Timestamp,
 }
 
 impl Reservation {
@@ -176,69 +68,57 @@ impl Reservation {
         } = hold;
         let mut stays = quote.stays(&[], 0);
         stays.iter_mut().zip(guest_names).for_each(|(stay, name)| stay.guest_name = name);
+        let origin = BookingOrigin {
+            source: Source::of(&owner),
+            portal: None,
+            block: quote.block,
+            test_bank: None,
+            is_discarded: false,
+        };
+        let booker = Booker {
+            owner,
+            guest,
+            guest_id: None,
+            former_emails: Vec::new(),
+            email_check: EmailCheck { is_confirmed: has_verified_account, ..EmailCheck::default() },
+            details,
+            requests,
+            reference,
+            return_url,
+            erased_at: None,
+        };
         Self {
             id,
             version: 1,
             state: State::Held { expires_at, extended: false },
-            source: Source::of(&owner),
-            owner,
-            stays,
             parts: quote.parts().iter().map(BookedPart::from).collect(),
             hotel: quote.hotel,
             time_zone: quote.time_zone,
             currency: quote.currency,
-            guest,
-            guest_id: None,
-            former_emails: Vec::new(),
-            created_at: entry.at,
+            booker,
+            stays,
+            cancelled_stays: Vec::new(),
+            extras: quote.extras,
+            terms: BookingTerms::default(),
+            changes: Changes::default(),
+            folio: Folio::default(),
+            billing: Billing::default(),
+            dues: Dues::default(),
+            origin,
+            correspondence: Correspondence { link: 1, ..Correspondence::default() },
             updated_at: entry.at,
             timeline: vec![entry],
-            link: 1,
-            requests,
-            reference,
-            details,
-            open_payment: None,
-            folio: Folio::default(),
-            payments: Vec::new(),
-            changes: Changes::default(),
-            link_sent_at: None,
-            invited_to_review: false,
-            review: None,
-            notes: Vec::new(),
-            messages: Vec::new(),
-            erased_at: None,
-            extras: quote.extras,
-            cancelled_stays: Vec::new(),
-            card: None,
-            email_check: EmailCheck { is_confirmed: has_verified_account, ..EmailCheck::default() },
-            unpaid_limit: None,
-            collection: None,
-            had_credit: false,
-            deposit: None,
-            option_until: None,
-            has_own_policy: false,
-            invoices: Vec::new(),
-            is_invoiced_by_staff: false,
-            invited_to_register: false,
-            is_day_use: false,
-            test_bank: None,
-            changes_at_bank: 0,
-            lost_change: 0,
-            mandate: None,
-            company: None,
-            commission: domain::Percent::default(),
-            company_invoices: Vec::new(),
-            block: quote.block,
-            is_discarded: false,
-            portal: None,
-            card_attempts: 0,
-            return_url,
         }
+    }
+
+    /// The time of the first entry of its timeline.
+    pub fn created_at(&self) -> Timestamp {
+        self.timeline.first().map_or(self.updated_at, |entry| entry.at)
     }
 
     /// Adopts a quote's rooms, prices and terms. The caller updates the inventory and posts the difference.
     pub fn accept(&mut self, quote: &Quote) {
-        self.had_credit = self.was_confirmed() && self.is_on_credit();
+        self.terms.was_on_credit = self.was_confirmed() && self.is_on_credit();
         self.stays = quote.stays(&self.stays, self.last_stay_number());
         self.parts = quote.parts().iter().map(BookedPart::from).collect();
         self.time_zone.clone_from(&quote.time_zone);
@@ -329,7 +209,7 @@ impl Reservation {
 
     /// The valid secret link.
     pub const fn link(&self) -> BookingLink {
-        BookingLink { reservation: self.id, number: self.link }
+        BookingLink { reservation: self.id, number: self.correspondence.link }
     }
 
     /// The events of the timeline, in the order of time.
@@ -401,15 +281,15 @@ impl Reservation {
         }
     }
 
-    /// When it was cancelled.
+    /// When it was cancelled, unless it has been reinstated since.
     pub fn cancelled_at(&self) -> Option<Timestamp> {
-        self.time_of(TimelineEvent::Cancelled)
+        self.time_of(TimelineEvent::Cancelled).filter(|_| self.status() == Status::Cancelled)
     }
 
-    /// The fee if the guest cancels at `now`, in minor units: [`Quote::penalty_at`], capped at
+    /// The fee if the guest cancels at `now`, in minor units: that of [`Self::fee_quote`], capped at
     /// [`Self::fee_max`]. It is 0 for a hold.
     pub fn penalty_at(&self, now: Timestamp) -> i64 {
-        if self.was_confirmed() { self.standing_quote().penalty_at(now).min(self.fee_max()) } else { 0 }
+        if self.was_confirmed() { self.fee_quote().penalty_at(now).min(self.fee_max()) } else { 0 }
     }
 
     /// The refund for a cancellation with this fee, in minor units. Incidentals and the fees for earlier
@@ -423,15 +303,16 @@ impl Reservation {
         // A company that pays all nights pays their fee too.
         let is_of_company = folio.sum_of_guests(FolioItem::is_in_room_price) == 0
             && folio.sum(FolioItem::is_in_room_price) > 0;
-        let fees = folio.net_of_guests(|item| matches!(item, FolioItem::Fee(_)))
-            + if is_of_company { 0 } else { fee };
+        let fees = folio.net_of_guests(FolioItem::is_fee) + if is_of_company { 0 } else { fee };
         let withheld = totals.overpaid - totals.refundable;
-        (totals.paid - withheld - incidentals - fees.max(folio.paid_elsewhere())).max(0)
+        // A small credit that was written off stays with the hotel.
+        let written_off = folio.sum_of_guests(FolioItem::is_write_off).max(0);
+        (totals.paid - withheld - written_off - incidentals - fees.max(folio.paid_elsewhere())).max(0)
     }
 
     /// The price of a day use after discounts, unless a company pays it. This incidental lapses with a cancellation.
     fn day_price_of_guests(&self) -> i64 {
-        if !self.is_day_use {
+        if !self.terms.is_day_use {
             return 0;
         }
         let remainders = self.folio.remainders();

@@ -110,7 +110,7 @@ impl FolioLine {
         let kind = self.revenue_kind.clone().unwrap_or_else(|| match &self.item {
             FolioItem::Extra { name, .. } => RevenueKind::Extra(name.clone()),
             FolioItem::Incidental { .. } => RevenueKind::Other,
-            FolioItem::Fee(_) => RevenueKind::Fees,
+            FolioItem::Fee { .. } => RevenueKind::Fees,
             _ => RevenueKind::Rooms,
         });
         let part = |is_meals: bool, vat, weight: i64| Revenue {

@@ -16,7 +16,6 @@ pub struct ReviewStay {
     pub reservation: ReservationId,
     pub content: ReviewText,
     /// Refused if the reservation has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 

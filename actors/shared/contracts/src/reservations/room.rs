@@ -5,14 +5,12 @@ use input::{Input, Text};
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{NightSet, Nights};
+use super::{NightSet, Nights, REASON_CHARS_MAX};
 
 /// The longest room number, in characters.
 pub const ROOM_NUMBER_CHARS_MAX: usize = 20;
 /// The most numbered rooms of a hotel.
 pub const NUMBERED_ROOMS_MAX: usize = 2_000;
-/// The longest reason for a period out of order or an overridden restriction, in characters.
-pub const REASON_CHARS_MAX: usize = 200;
 
 /// A numbered room. Inventory is set on the room type, regardless of how many rooms are numbered.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,7 +31,6 @@ pub struct Room {
     /// How often the secret address of its calendar feed was replaced.
     pub feed_keys_replaced: u32,
     /// When it was last written, by the hotel's clock.
-    #[serde(default)]
     pub updated_at: Timestamp,
     /// The portals' feeds that close it.
     pub feeds: Vec<FeedId>,
@@ -193,7 +190,6 @@ pub struct RemoveRoom {
     pub hotel: HotelId,
     pub room: RoomId,
     /// Refused if the room has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 
@@ -205,7 +201,6 @@ pub struct SetCondition {
     pub room: RoomId,
     pub condition: Condition,
     /// Refused if the room has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 
@@ -219,7 +214,6 @@ pub struct AddOutage {
     pub nights: Nights,
     pub reason: String,
     /// Refused if the room has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }
 
@@ -232,6 +226,5 @@ pub struct EndOutage {
     /// The first night of the period.
     pub from: Date,
     /// Refused if the room has another version.
-    #[serde(default)]
     pub expect: Option<u32>,
 }

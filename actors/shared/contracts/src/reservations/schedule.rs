@@ -114,15 +114,15 @@ impl Quote {
 impl Reservation {
     /// The payment needed to confirm a hold, in minor units. The guest may always pay the total instead.
     pub fn due_now(&self) -> i64 {
-        if self.deposit.is_some() { 0 } else { self.due_in_advance() }
+        if self.terms.deposit.is_some() { 0 } else { self.due_in_advance() }
     }
 
     /// The first payment of a hold, in minor units: [`Self::due_now`], or the deposit that is due by a date.
     pub fn due_in_advance(&self) -> i64 {
         match self.as_quote() {
             _ if self.is_billed_to_company() => 0,
-            quote if self.deposit.is_some() => quote.deposit(),
-            quote if self.unpaid_limit == Some(UnpaidLimit::OfGuest) => quote.total,
+            quote if self.terms.deposit.is_some() => quote.deposit(),
+            quote if self.terms.unpaid_limit == Some(UnpaidLimit::OfGuest) => quote.total,
             quote => quote.due_now(),
         }
     }
@@ -137,7 +137,8 @@ impl Reservation {
     /// here.
     pub fn is_on_credit(&self) -> bool {
         let pays_later = self.parts.iter().any(|part| part.payment.due != PaymentDue::Now);
-        (pays_later || self.had_credit || self.deposit.is_some()) && self.source.external_id().is_none()
+        (pays_later || self.terms.was_on_credit || self.terms.deposit.is_some())
+            && self.origin.source.external_id().is_none()
     }
 
     /// Whether fees can exceed the payments: it is [on credit](Self::is_on_credit), or a company pays for nights.
@@ -149,7 +150,7 @@ impl Reservation {
     /// The maximum fee for a cancellation or change, in minor units.
     pub fn fee_max(&self) -> i64 {
         let paid = self.totals().fee_max;
-        if self.owes_fees_in_full() { paid.max(self.standing_quote().fee_base()) } else { paid }
+        if self.owes_fees_in_full() { paid.max(self.fee_quote().fee_base()) } else { paid }
     }
 
     /// The unpaid amount that is due by `now` under the schedule, including fees, in minor units.
@@ -173,7 +174,8 @@ impl Reservation {
             Status::Confirmed | Status::CheckedIn if self.is_on_credit() => {
                 let mut charges =
                     self.standing_quote().charges_after(self.paid_for_total() + self.overdue_at(now), now);
-                let mut left = self.totals().due_for_stay - self.due_on_account() - self.overdue_at(now);
+                let not_scheduled = self.overdue_at(now).max(self.folio.left_to_staff);
+                let mut left = self.totals().due_for_stay - self.due_on_account() - not_scheduled;
                 charges.retain_mut(|charge| {
                     charge.amount = charge.amount.min(left);
                     left -= charge.amount;

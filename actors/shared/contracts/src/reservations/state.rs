@@ -20,7 +20,17 @@ pub enum State {
         by: Option<CancelledBy>,
         /// The refund requested by the cancellation, in minor units.
         refund: i64,
+        /// `None` for a hold, and if a portal or a former system has cancelled it. It cannot be reinstated here then.
+        charges: Option<CancelledCharges>,
     },
+}
+
+/// The effect of a cancellation on the folio, which [`Reinstate`](super::Reinstate) takes back.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CancelledCharges {
+    pub settlement: Settlement,
+    /// The amount that was still to be collected automatically, in minor units. No more is collected after a reinstatement.
+    pub collectable: i64,
 }
 
 /// The state of a stay, as the desk has recorded it. Stored: variants are only appended.
@@ -43,7 +53,7 @@ pub enum StayState {
     },
 }
 
-/// The effect of a no-show or an early departure on the folio. Both can be undone until the hotel's day ends.
+/// The effect of a cancellation, a no-show or an early departure on the folio. The last two can be undone until the hotel's day ends.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settlement {
     /// The number of folio lines beforehand. Undoing restores the charges as of that point.

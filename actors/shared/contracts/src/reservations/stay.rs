@@ -32,7 +32,7 @@ pub struct Stay {
     pub part_number: u16,
     /// The guest in this room, if different from the booker.
     pub guest_name: Option<String>,
-    /// The record of `guest_name`, like [`Reservation::guest_id`](super::Reservation::guest_id).
+    /// The record of `guest_name`, like [`Booker::guest_id`](super::Booker::guest_id).
     pub guest_id: Option<domain::GuestId>,
     /// Whether staff chose its room. If so, automatic assignment does not move it.
     pub is_room_locked: bool,
@@ -59,7 +59,6 @@ pub struct Night {
     pub upgrade: Option<RoomTypeId>,
     /// The room type picked up from the block. It is kept if the stay changes to a type that is not in the
     /// block.
-    #[serde(default)]
     pub block_type: Option<RoomTypeId>,
 }
 

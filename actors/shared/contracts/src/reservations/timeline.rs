@@ -76,6 +76,8 @@ pub enum TimelineEvent {
     RevisionNotApplied,
     /// Staff made or extended an option, and the guest was mailed its offer.
     Offered,
+    /// Staff took the cancellation back.
+    Reinstated,
 }
 
 impl TimelineEvent {
@@ -115,6 +117,7 @@ impl TimelineEvent {
             Self::Registered => "registered",
             Self::RevisionNotApplied => "revision_not_applied",
             Self::Offered => "offered",
+            Self::Reinstated => "reinstated",
         }
     }
 }

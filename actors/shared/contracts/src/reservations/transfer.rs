@@ -9,6 +9,10 @@ use super::{AccountEntry, Block, Company, GuestRecord, Imported, Registration, R
 use super::{ClosedDay, Figures, JournalRow};
 use crate::search::ReviewText;
 
+/// The version of the archive that holds a hotel's records and invoices. A server imports only its own version. Raise it when a stored
+/// field is removed, moved or given another meaning; a field or a variant that is appended needs no new version.
+pub const ARCHIVE_VERSION: u32 = 1;
+
 /// The most records of one request.
 pub const MOVED_RECORDS_MAX: usize = 100;
 

@@ -1,0 +1,62 @@
+//! The person for whom a reservation is made.
+
+use protocol::{Personal, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::{EmailCheck, GuestDetails, Owner};
+use crate::privacy::AddressHash;
+
+/// The owner and the main guest of a reservation.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Personal)]
+pub struct Booker {
+    #[impersonal]
+    pub owner: Owner,
+    pub guest: Guest,
+    /// The guest's [record](super::GuestRecord), from confirmation until an erasure. A hold has one only if
+    /// staff selected it. It reveals that the guest is known to the hotel, so only staff may see it.
+    pub guest_id: Option<domain::GuestId>,
+    /// The guest's earlier email addresses since confirmation, oldest first. `None` for one that is erased, or if there was none.
+    pub former_emails: Vec<Option<String>>,
+    pub email_check: EmailCheck,
+    pub details: GuestDetails,
+    /// Special requests of the guest.
+    pub requests: Option<String>,
+    /// The booker's own reference. It can contain a name.
+    pub reference: Option<String>,
+    /// The booker's URL that the hosted payment page returns to.
+    pub return_url: Option<String>,
+    /// When the guest's personal data was erased.
+    pub erased_at: Option<Timestamp>,
+}
+
+/// The guest who stays.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+pub struct Guest {
+    /// 1 to 120 characters.
+    #[personal(erased = crate::privacy::ERASED_NAME.to_owned())]
+    pub name: String,
+    /// Receives the confirmation. Staff and portals can book without one.
+    pub email: Option<String>,
+    pub phone: Option<String>,
+}
+
+impl Booker {
+    /// The address with which the reservation was confirmed.
+    pub fn first_email(&self) -> Option<&str> {
+        self.former_emails.first().unwrap_or(&self.guest.email).as_deref()
+    }
+}
+
+impl Guest {
+    /// The hash of the email address.
+    pub fn address(&self) -> Option<AddressHash> {
+        self.email.as_deref().map(AddressHash::of)
+    }
+}
+
+impl std::fmt::Debug for Guest {
+    // Personal data is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Guest")
+    }
+}
