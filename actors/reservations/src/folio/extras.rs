@@ -34,10 +34,12 @@ impl Posting {
 
     /// Posts the charges of an extra that is no part of the reservation's total.
     pub fn incidental(self, reservation: &mut Reservation, booked: &BookedExtra, stay: Option<u16>) {
-        let item = FolioItem::Incidental { name: booked.extra.name.clone(), quantity: booked.quantity };
+        let extra = Some(booked.extra.id).filter(|id| id.0 != 0);
+        let item =
+            FolioItem::Incidental { name: booked.extra.name.clone(), quantity: booked.quantity, extra };
         let amount = booked.total(reservation.currency);
         let tax = booked.tax(reservation.currency);
-        let revenue_kind = (booked.extra.id.0 != 0).then(|| RevenueKind::Extra(booked.extra.name.clone()));
+        let revenue_kind = extra.map(|_| RevenueKind::Extra(booked.extra.name.clone()));
         let line = FolioLine { stay, revenue_kind, ..self.line(item, amount, tax.into_iter().collect()) };
         post(&mut reservation.folio, Some(line).filter(|_| amount != 0));
     }
@@ -48,7 +50,8 @@ impl Posting {
         let currency = reservation.currency;
         for booked in reservation.extras.iter().flat_map(BookedExtra::each_stay) {
             for (date, amount, tax) in booked.each_charge(currency) {
-                let item = FolioItem::Extra { name: booked.extra.name.clone(), quantity: booked.quantity };
+                let name = booked.extra.name.clone();
+                let item = FolioItem::Extra { name, quantity: booked.quantity, extra: booked.extra.id };
                 let whole = FolioLine { date, ..self.line(item, amount, tax.into_iter().collect()) };
                 lines.extend(shares::of_extra(&whole, &reservation.shares_of(&booked, date), currency));
             }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{
-    DiscountKind, FeeKind, Folio, FolioItem, FolioLine, Payer, Reduction, Reservation, tourist_taxes_with_vat,
+    FeeKind, Folio, FolioItem, FolioLine, Payer, Reduction, Reservation, tourist_taxes_with_vat,
 };
 
 use super::discounts::reducing;
@@ -30,7 +30,7 @@ impl Posting {
             tax.share(amount - whole, whole).add_to(&mut kept, -1);
             tax.add_to(&mut kept, -1);
         }
-        let fee = self.line(FolioItem::Fee(kind), amount, kept);
+        let fee = self.line(FolioItem::Fee { kind }, amount, kept);
         let lines = shares::in_proportion(&fee, &self.fee_shares(reservation, since), reservation.currency);
         for line in lines.into_iter().filter(|line| line.amount != 0) {
             let night = given_up.lines.iter().rfind(|night| night.stay == line.stay);
@@ -41,13 +41,16 @@ impl Posting {
     }
 
     /// The stays that have become cheaper after the first `since` lines, weighted by the fees of their policies, or else by their savings.
+    /// The discounts must have followed their nights.
     fn fee_shares(self, reservation: &Reservation, since: usize) -> Vec<(Option<u16>, i64)> {
         let mut saved = BTreeMap::<_, i64>::new();
-        for line in reservation.folio.lines[since..]
-            .iter()
-            .filter(|line| matches!(line.item, FolioItem::RoomNight { .. }))
-        {
-            *saved.entry(line.stay).or_default() -= line.amount;
+        for line in &reservation.folio.lines[since..] {
+            if matches!(line.item, FolioItem::RoomNight { .. }) {
+                *saved.entry(line.stay).or_default() -= line.amount;
+            }
+            for share in reservation.folio.night_shares(line) {
+                *saved.entry(share.stay).or_default() -= share.amount;
+            }
         }
         saved.retain(|_, amount| *amount > 0);
         let of_policy = |(stay, amount): (&Option<u16>, &i64)| {
@@ -63,7 +66,7 @@ impl Posting {
 
     /// Takes `amount` off the fees of a payer, in proportion, with its share of their taxes.
     pub fn waive(self, reservation: &mut Reservation, payer: Payer, amount: i64) {
-        let is_own = |line: &FolioLine| matches!(line.item, FolioItem::Fee(_)) && line.payer == payer;
+        let is_own = |line: &FolioLine| line.item.is_fee() && line.payer == payer;
         let mut remainders = Remainders::of(reservation);
         let mut by_stay: BTreeMap<Option<u16>, (FolioItem, Vec<Reduction>)> = BTreeMap::new();
         for reduction in remainders.spread(amount, &|_, line| is_own(line).then_some(0)).into_iter().rev() {
@@ -71,9 +74,8 @@ impl Posting {
             by_stay.entry(fee.stay).or_insert_with(|| (fee.item.clone(), Vec::new())).1.push(reduction);
         }
         for (stay, (item, reduces)) in by_stay {
-            let line =
-                FolioLine { stay, payer, discount: DiscountKind::Named, ..self.line(item, 0, Vec::new()) };
-            let line = reducing(&reservation.folio, line, reduces, 0);
+            let line = FolioLine { stay, payer, ..self.line(item, 0, Vec::new()) };
+            let line = reducing(&reservation.folio, line, reduces);
             reservation.folio.lines.push(line);
         }
     }

@@ -1,32 +1,34 @@
 //! Postings to folios. [`Reservation::totals`] reads them.
 
 pub(crate) mod agreement;
+mod cancellation;
 pub(crate) mod discounts;
 mod dispute;
 mod extras;
 mod fees;
+mod follow;
 mod moves;
 pub(crate) mod nights;
-mod payment;
+pub(crate) mod payment;
 pub(crate) mod portal;
 pub(crate) mod receipt;
-mod refit;
 pub(crate) mod refund;
 pub(crate) mod remainders;
 mod shares;
 pub(crate) mod split;
+mod split_line;
+pub(crate) mod write_offs;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
-    DiscountKind, ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, Payer, Reduction, Reservation,
-    RevenueKind, Settlement, Stay, StayChange,
+    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, Reduction, Reservation, RevenueKind, Settlement,
+    Stay, StayChange,
 };
 use domain::{BookedExtra, Date, TaxAmount};
 use group::Turn;
 use protocol::Timestamp;
 
-use self::refit::Cause;
 use crate::state::ROOM_TYPES;
 use crate::{Reservations, zone};
 
@@ -58,9 +60,9 @@ fn post_in_place(
     extras: &[BookedExtra],
     lines: impl IntoIterator<Item = FolioLine>,
 ) {
-    let key = |line: &FolioLine| match &line.item {
-        FolioItem::Extra { name, .. } | FolioItem::Tax { name, .. } => (line.stay, line.date, name.clone()),
-        _ => (line.stay, line.date, String::new()),
+    let key = |line: &FolioLine| {
+        let (tax, extra) = line.item.key();
+        (line.stay, line.date, (tax.map(str::to_owned), extra))
     };
     let of_stays = folio.lines[since..].iter().filter(|line| line.item.is_of_stay());
     let payers: BTreeMap<_, _> = of_stays.map(|line| (key(line), line.payer)).collect();
@@ -131,7 +133,9 @@ impl Posting {
             by: None,
             reference: None,
             moved_from: None,
+            split_from: None,
             replaces: None,
+            reason: None,
             meals: -line.meals,
             reduces: line.reduces.iter().map(Reduction::reversed).collect(),
             ..line.clone()
@@ -149,7 +153,7 @@ impl Posting {
     pub fn reverse_posted(self, reservation: &mut Reservation, number: u32) {
         let since = reservation.folio.lines.len();
         self.reverse(&mut reservation.folio, |own, _| own == number);
-        self.refit(reservation, since, Cause::Correction);
+        self.follow_charges(reservation, since);
     }
 
     /// Posts money that another system has collected.
@@ -169,6 +173,8 @@ impl Posting {
     pub fn change(self, reservation: &mut Reservation, change: &StayChange) {
         let before = reservation.as_quote();
         let since = reservation.folio.lines.len();
+        let guests: BTreeMap<_, _> =
+            reservation.stays.iter().map(|stay| (stay.number, stay.guests())).collect();
         reservation.accept(&change.quote);
         let parts = change.quote.parts();
         let stays: Vec<_> = reservation.stays.iter().map(|stay| stay.number).collect();
@@ -196,34 +202,23 @@ impl Posting {
             self.nights(reservation, &booked_part, &kept);
         }
         self.extras(reservation);
+        let past = change.quote.stay.check_in()..change.quote.first_open_night();
+        let has_other_guests = |stay: &&Stay| guests.get(&stay.number) != Some(&stay.guests());
+        let recounted: Vec<_> =
+            reservation.stays.iter().filter(has_other_guests).map(|stay| stay.number).collect();
+        self.follow_change(reservation, since, |line| line.is_for(&recounted) && !past.contains(&line.date));
         self.fee(reservation, change.fee_kind(), change.penalty, since);
-        let price = before.fee_base();
-        let saved = before.fee_base() - change.quote.fee_base() - change.penalty;
-        self.refit(reservation, since, Cause::Change { saved, price });
     }
 
-    /// The stay does not take place: a fee replaces its nights and extras. The discounts on these cover only the unpaid fees.
+    /// The stay does not take place: a fee replaces its nights and extras. The discounts on these lapse.
     pub fn void_stay(self, reservation: &mut Reservation, kind: FeeKind, fee: i64) {
-        let goodwill = refit::granted_on_stay(&reservation.folio);
         let since = reservation.folio.lines.len();
-        let is_day_cancelled = reservation.is_day_use && kind == FeeKind::Cancellation;
+        let is_day_cancelled = reservation.terms.is_day_use && kind == FeeKind::Cancellation;
         self.reverse(&mut reservation.folio, |_, line| {
-            // Another system can have taken a discount back by a positive one.
-            line.item.is_of_stay()
-                || (line.item.is_discount() && line.amount > 0)
-                || (is_day_cancelled && line.is_day_price())
+            line.item.is_of_stay() || (is_day_cancelled && line.is_day_price())
         });
+        self.follow_charges(reservation, since);
         self.fee(reservation, kind, fee, since);
-        self.refit(reservation, since, Cause::Void);
-        if goodwill > 0 {
-            // The refund may have come out of money that the booker had paid for other guests.
-            self.take_back_overpaid_shares(reservation);
-        }
-        // Staff may have refunded the fee of an earlier change.
-        let waived = reservation.booker_totals().due_for_stay.min(goodwill);
-        self.discount(reservation, waived, Payer::Booker, DiscountKind::Spread, &|_, line| {
-            (!line.item.is_due_at_hotel()).then(|| discounts::rank(line, Payer::Booker))
-        });
     }
 
     /// Some stays have left early or have not come: a fee replaces their released nights, whose tourist taxes and extras lapse.
@@ -232,15 +227,13 @@ impl Posting {
         let departures: BTreeMap<_, _> =
             shortened.map(|stay: &Stay| (Some(stay.number), stay.departure())).collect();
         let folio = &mut reservation.folio;
-        let whole = folio.nights_from(Date(i32::MIN));
         let since = folio.lines.len();
         self.reverse(folio, |_, line| {
             line.item.is_of_night() && departures.get(&line.stay).is_some_and(|from| line.date >= *from)
         });
-        let saved = whole - folio.nights_from(Date(i32::MIN)) - fee;
         self.extras(reservation);
+        self.follow_charges(reservation, since);
         self.fee(reservation, kind, fee, since);
-        self.refit(reservation, since, Cause::Change { saved, price: whole });
     }
 
     /// Returns some stays, whose states are those from before again, to the charges that they had before a settlement. So it does with
@@ -254,30 +247,38 @@ impl Posting {
             number > length && (line.is_for(stays) || (line.stay.is_none() && number <= last))
         };
         let is_undone = |number: u32, line: &FolioLine| {
-            is_later(line.moved_from.unwrap_or(number), line)
+            // A cancellation itself reverses the price of a day use.
+            let is_kept = line.item.is_incidental() && number > settlement.lines_after;
+            is_later(line.original(number), line)
                 && !line.is_reducing()
                 && !line.is_moved_away()
                 && line.item.is_charge()
-                && !line.item.is_incidental()
+                && !is_kept
                 && !line.item.is_extra()
         };
         let later = (1..).zip(&folio.lines).filter(|(number, line)| is_undone(*number, line));
         let reversed: BTreeSet<u32> = later.filter_map(|(_, line)| line.reverses).collect();
-        // The nights go to the payer that their fee has moved to.
+        // The nights go to the payer that their fee has moved to, unless only a part of it has.
         let moved_fees = folio.standing().filter(|(number, line)| {
-            is_undone(*number, line) && line.moved_from.is_some() && matches!(line.item, FolioItem::Fee(_))
+            is_undone(*number, line)
+                && line.moved_from.is_some()
+                && line.split_from.is_none()
+                && line.item.is_fee()
         });
         let payers: BTreeMap<_, _> = moved_fees.map(|(_, line)| (line.stay, line.payer)).collect();
         let again = reversed.into_iter().filter_map(|number| {
-            let line = folio.line(number).filter(|line| line.moved_from.unwrap_or(number) <= length)?;
+            let line = folio.line(number).filter(|line| line.original(number) <= length)?;
             let moved = payers.get(&line.stay).filter(|_| line.item.is_in_room_price());
             let payer = moved.copied().unwrap_or(line.payer);
-            Some(FolioLine { posted_at: self.now, payer, moved_from: None, ..line.clone() })
+            Some(FolioLine { posted_at: self.now, payer, moved_from: None, split_from: None, ..line.clone() })
         });
         let again: Vec<_> = again.collect();
         self.reverse(folio, is_undone);
         folio.lines.extend(again);
         self.extras_in_place(reservation, length as usize);
-        self.refit(reservation, since, Cause::Undo { settlement, stays, later: &is_later });
+        let settled = reservation.folio.lines.get(length as usize..settlement.lines_after as usize);
+        let replaced = settled.unwrap_or_default().iter().filter(|line| line.replaces.is_some());
+        let former: Vec<_> = replaced.filter_map(|line| line.reverses).collect();
+        self.follow_restored_charges(reservation, since, &former);
     }
 }

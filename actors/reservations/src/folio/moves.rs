@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use contracts::reservations::{FolioLine, Payer, Reservation, Routing, Totals};
 
 use super::Posting;
-use super::refit::Cause;
 
 impl Posting {
     /// Sets the payers of new charges, and moves the charges that are on no valid invoice to them.
@@ -35,7 +34,7 @@ impl Posting {
         let before = reservation.totals_by_payer();
         let since = reservation.folio.lines.len();
         reservation.folio.lines.extend(new);
-        self.refit(reservation, since, Cause::Correction);
+        self.follow_charges(reservation, since);
         // Moving a line needs no right to refund.
         self.withhold_overpayment(reservation, &before);
     }

@@ -2,74 +2,92 @@
 
 use std::collections::BTreeMap;
 
-use contracts::payments::RefundSums;
-use contracts::reservations::{Folio, FolioItem, FolioLine, Payer, ReceivedPayment, Reservation};
+use contracts::reservations::{
+    Folio, FolioItem, FolioLine, Payer, PaymentOutcome, ReceivedPayment, Reservation,
+};
 use domain::PaymentId;
 
 use super::Posting;
 
 impl Posting {
-    /// Enters a payment that is due. It pays for the stay first, and then for the charges that are due at the hotel.
+    /// Accepts a payment. It pays for the stay first, and then for the charges that are due at the hotel. Any excess is credit.
     pub fn payment(self, reservation: &mut Reservation, id: PaymentId, captured: i64, payer: Option<Payer>) {
         let shares = reservation.shares_of_payment(captured, payer);
         let (payer, own_share) = shares[0];
-        let for_due_at_hotel = (own_share - reservation.totals_of(payer).due_for_stay).max(0);
-        reservation.payments.push(ReceivedPayment {
-            id,
-            is_accepted: true,
-            captured,
+        let owed = reservation.totals_of(payer);
+        let for_due_at_hotel = (own_share.min(owed.due) - owed.due_for_stay).max(0);
+        reservation.billing.payments.push(ReceivedPayment {
             for_due_at_hotel,
-            promised: 0,
-            refunds: RefundSums::default(),
-            method: None,
-            invoice: None,
             payer,
+            ..ReceivedPayment::new(id, captured)
         });
         for (payer, share) in shares {
-            self.append_money(&mut reservation.folio, FolioItem::Payment(id), -share, payer);
+            self.append_money(&mut reservation.folio, FolioItem::Payment { payment: id }, -share, payer);
         }
     }
 
-    /// Appends a line of a payment or a refund, unless the amount is 0.
+    /// Reverses the lines of a payment that was entered by mistake. Its amount is due again, and only staff collects it.
+    pub fn void(self, reservation: &mut Reservation, id: PaymentId) {
+        let due = reservation.booker_totals().due_for_stay;
+        let found =
+            reservation.billing.payments.iter_mut().find(|payment| payment.id == id && payment.is_accepted());
+        let Some(payment) = found else { return };
+        (payment.outcome, payment.for_due_at_hotel) = (PaymentOutcome::Voided, 0);
+        self.reverse(&mut reservation.folio, |_, line| line.item == FolioItem::Payment { payment: id });
+        // The payment may have confirmed the reservation.
+        reservation.terms.was_on_credit = true;
+        leave_to_staff(reservation, due);
+    }
+
+    /// Appends a line of a payment, a refund or a write-off, unless the amount is 0.
     pub(super) fn append_money(self, folio: &mut Folio, item: FolioItem, amount: i64, payer: Payer) {
         let line = FolioLine { stay: payer.stay(), payer, ..self.line(item, amount, Vec::new()) };
         folio.lines.extend((amount != 0).then_some(line));
     }
 
     /// Money that the booker has paid for charges that a guest no longer has is the booker's again, who gets any refund.
-    pub(super) fn take_back_overpaid_shares(self, reservation: &mut Reservation) {
+    pub fn take_back_overpaid_shares(self, reservation: &mut Reservation) {
         for ((id, guest), share) in shares_for_others(reservation) {
             let amount = share.min(reservation.totals_of(guest).overpaid);
             self.take_back(&mut reservation.folio, id, guest, amount);
         }
     }
 
-    /// A payment was `corrected` by an amount, which the guests for whom it has paid owe again first.
+    /// An amount of a payment is due again. The guests for whom it has paid owe it first.
     pub(super) fn take_back_shares(
         self,
         reservation: &mut Reservation,
         payment: PaymentId,
-        mut corrected: i64,
+        mut returned: i64,
     ) {
         for ((id, guest), share) in shares_for_others(reservation) {
-            let amount = if id == payment { share.min(corrected) } else { 0 };
+            let amount = if id == payment { share.min(returned) } else { 0 };
             self.take_back(&mut reservation.folio, id, guest, amount);
-            corrected -= amount;
+            returned -= amount;
         }
     }
 
     fn take_back(self, folio: &mut Folio, id: PaymentId, guest: Payer, amount: i64) {
-        self.append_money(folio, FolioItem::Payment(id), amount, guest);
-        self.append_money(folio, FolioItem::Payment(id), -amount, Payer::Booker);
+        self.append_money(folio, FolioItem::Payment { payment: id }, amount, guest);
+        self.append_money(folio, FolioItem::Payment { payment: id }, -amount, Payer::Booker);
     }
+}
+
+/// Leaves to staff whatever the booker owes for the stay beyond the amount from `before`.
+pub(crate) fn leave_to_staff(reservation: &mut Reservation, before: i64) {
+    reservation.folio.left_to_staff += (reservation.booker_totals().due_for_stay - before).max(0);
 }
 
 /// The amounts of the booker's payments that pay for other guests.
 fn shares_for_others(reservation: &Reservation) -> BTreeMap<(PaymentId, Payer), i64> {
     let mut shares = BTreeMap::new();
     for line in reservation.folio.lines.iter().filter(|line| line.payer != Payer::Booker) {
-        if let FolioItem::Payment(id) = line.item
-            && reservation.payments.iter().any(|payment| payment.id == id && payment.payer != line.payer)
+        if let FolioItem::Payment { payment: id } = line.item
+            && reservation
+                .billing
+                .payments
+                .iter()
+                .any(|payment| payment.id == id && payment.payer != line.payer)
         {
             *shares.entry((id, line.payer)).or_default() -= line.amount;
         }
@@ -80,7 +98,7 @@ fn shares_for_others(reservation: &Reservation) -> BTreeMap<(PaymentId, Payer), 
 /// Records that a refund has returned `amount` of a payer's money for charges that are due at the hotel. Otherwise later incidentals
 /// would count as paid, and the stay as unpaid.
 pub(super) fn reduce_paid_at_hotel(reservation: &mut Reservation, payer: Payer, mut amount: i64) {
-    for payment in reservation.payments.iter_mut().rev().filter(|payment| payment.payer == payer) {
+    for payment in reservation.billing.payments.iter_mut().rev().filter(|payment| payment.payer == payer) {
         let part = amount.min(payment.for_due_at_hotel);
         payment.for_due_at_hotel -= part;
         amount -= part;

@@ -47,7 +47,8 @@ pub(crate) fn post_collected(posting: Posting, reservation: &mut Reservation, re
 /// Follows a cancellation that was made here, whose postings come after the first `since` lines. The hotel never had the portal's money,
 /// so it does not owe it to the guest.
 pub(crate) fn cancelled_here(posting: Posting, reservation: &mut Reservation, fee: i64, since: usize) {
-    let Some(mut record) = reservation.portal.take_if(|record| record.payment == ChannelPayment::AtChannel)
+    let Some(mut record) =
+        reservation.origin.portal.take_if(|record| record.payment == ChannelPayment::AtChannel)
     else {
         return;
     };
@@ -56,14 +57,24 @@ pub(crate) fn cancelled_here(posting: Posting, reservation: &mut Reservation, fe
         record.fee_lines = fees_after(reservation, since);
     }
     post_collected(posting, reservation, &record);
-    reservation.portal = Some(record);
+    reservation.origin.portal = Some(record);
+}
+
+/// Follows the reinstatement of a cancellation that was made here. The portal owes the price again, and not the fee.
+pub(crate) fn reinstated_here(posting: Posting, reservation: &mut Reservation) {
+    let Some(mut record) = reservation.origin.portal.take() else { return };
+    record.fee_collected = record.fee_collected.min(reservation.portal_fee().max(0));
+    if record.payment == ChannelPayment::AtChannel {
+        post_collected(posting, reservation, &record);
+    }
+    reservation.origin.portal = Some(record);
 }
 
 /// Takes back the fee of the portal's cancellation. A reservation that is cancelled gets that of the record instead, as far as it has
 /// no other fees for these rooms.
 pub(crate) fn replace_fee(posting: Posting, reservation: &mut Reservation, record: &mut PortalRecord) {
     let of_cancellation =
-        |(number, line): &(u32, &FolioLine)| record.fee_lines.contains(&line.moved_from.unwrap_or(*number));
+        |(number, line): &(u32, &FolioLine)| record.fee_lines.contains(&line.original(*number));
     let lines = reservation.folio.standing().filter(of_cancellation).map(|(number, _)| number).collect();
     take_back(posting, reservation, record, lines);
     let since = reservation.folio.lines.len();
@@ -123,9 +134,7 @@ pub(crate) fn keep_fee(posting: Posting, reservation: &mut Reservation, kind: Fe
 /// The numbers of the fees after the first `since` lines.
 pub(crate) fn fees_after(reservation: &Reservation, since: usize) -> Vec<u32> {
     let new = reservation.folio.standing().filter(|(number, _)| *number as usize > since);
-    new.filter(|(_, line)| matches!(line.item, FolioItem::Fee(_)) && line.amount > 0)
-        .map(|(number, _)| number)
-        .collect()
+    new.filter(|(_, line)| line.item.is_fee() && line.amount > 0).map(|(number, _)| number).collect()
 }
 
 /// Charges a fee for stays that were cancelled earlier, with the taxes and payers that their nights had last.

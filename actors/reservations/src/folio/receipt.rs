@@ -40,6 +40,9 @@ fn subject(
     at_hotel: bool,
     payer: Option<Payer>,
 ) -> Result<Payable, NotPayable> {
+    if let Some(amount) = amount.filter(|_| at_hotel) {
+        return of_entered(reservation, amount, payer, hotel);
+    }
     let totals = payer.map_or_else(|| reservation.totals(), |payer| reservation.totals_of(payer));
     // Only the booker is asked to pay before the bill is due at the hotel.
     let currency = reservation.currency;
@@ -82,7 +85,7 @@ fn subject(
         });
     }
     let due = Money::new(all, currency);
-    let in_full = reservation.payments.len() >= PARTS_MAX;
+    let in_full = reservation.billing.payments.len() >= PARTS_MAX;
     let amount = amount.unwrap_or(due);
     let is_part = amount.currency == currency
         && (1..all).contains(&amount.amount)
@@ -91,6 +94,24 @@ fn subject(
         return Err(NotPayable::WrongAmount { due, in_full });
     }
     Ok(of_folio(reservation, amount.amount, payer, hotel))
+}
+
+/// Money that staff has received: any amount, whatever is due.
+fn of_entered(
+    reservation: &Reservation,
+    amount: Money,
+    payer: Option<Payer>,
+    hotel: &Hotel,
+) -> Result<Payable, NotPayable> {
+    if payer.is_some_and(|payer| payer != Payer::Booker && reservation.stay_of_payer(payer).is_none()) {
+        return Err(NotPayable::NothingDue);
+    }
+    let payable = if reservation.status() == Status::Held {
+        of_hold(reservation, amount.amount, hotel)
+    } else {
+        of_folio(reservation, amount.amount, payer, hotel)
+    };
+    Ok(Payable { amount, ..payable })
 }
 
 /// A payment of the total of a hold, or of a deposit: the first part of the folio that it opens.
@@ -113,13 +134,13 @@ pub(crate) fn of_lost_payment(
     if let Some(change) = reservation.pending_change().filter(|change| change.payable == amount) {
         return of_change(&reservation, change, hotel);
     }
-    let earlier = reservation.payments.iter().take_while(|earlier| earlier.id != payment).count();
+    let earlier = reservation.billing.payments.iter().take_while(|earlier| earlier.id != payment).count();
     if !reservation.was_confirmed() || (earlier == 0 && amount == reservation.booked_total()) {
         return of_hold(&reservation, amount, hotel);
     }
-    let later = reservation.payments.split_off(earlier);
+    let later = reservation.billing.payments.split_off(earlier);
     for line in &mut reservation.folio.lines {
-        if later.iter().any(|payment| line.item == FolioItem::Payment(payment.id)) {
+        if later.iter().any(|payment| line.item == FolioItem::Payment { payment: payment.id }) {
             line.amount = 0;
         }
     }
@@ -134,7 +155,12 @@ pub(crate) fn of_imported(reservation: &Reservation, payment: &ReceivedPayment, 
 }
 
 /// A payment for charges on the folio. The receipt of a guest has the name and the room of that guest.
-fn of_folio(reservation: &Reservation, amount: i64, payer: Option<Payer>, hotel: &Hotel) -> Payable {
+pub(crate) fn of_folio(
+    reservation: &Reservation,
+    amount: i64,
+    payer: Option<Payer>,
+    hotel: &Hotel,
+) -> Payable {
     let payer = payer.unwrap_or_default();
     let remaining = (reservation.totals_of(payer).due - amount).max(0);
     let payable = Payable { remaining, ..of_amount(reservation, amount, hotel) };
@@ -172,18 +198,18 @@ fn of_amount(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
         hotel_city: hotel.with_postcode(&hotel.city),
         hotel_country: hotel.country.clone(),
         time_zone: hotel.time_zone.clone(),
-        guest_name: reservation.guest.name.clone(),
-        guest_email: reservation.guest.email.clone(),
-        guest_language: reservation.details.language.clone(),
+        guest_name: reservation.booker.guest.name.clone(),
+        guest_email: reservation.booker.guest.email.clone().unwrap_or_default(),
+        guest_language: reservation.booker.details.language.clone(),
         rooms: if quote.combined.is_empty() { quote.rooms } else { 1 },
         room_name: if quote.combined.is_empty() { quote.room_name.clone() } else { quote.rooms_text() },
         plan_name: quote.plan_name.clone(),
         check_in: quote.stay.check_in(),
         check_out: quote.stay.check_out(),
-        owner: reservation.owner.subject().into_owned(),
+        owner: reservation.booker.owner.subject().into_owned(),
         hotel_vat_id: hotel.vat_id.clone(),
         saves_card: false,
         remaining: 0,
-        invoice_address: reservation.details.invoice.clone(),
+        invoice_address: reservation.booker.details.invoice.clone(),
     }
 }

@@ -1,16 +1,18 @@
-//! Refunds: orders to payments, and its reports. A refund is on the folio from when payments has sent the money.
+//! Refunds: orders to payments, and its reports. A refund is a line from when the money is sent, and changes nothing but the
+//! balance.
 
-use contracts::payments::{RefundPayment, RefundReason, RefundSums, SettledRefunds};
-use contracts::reservations::{FolioItem, Payer, ReceivedPayment, Reservation, Status};
+use contracts::payments::{RefundPayment, RefundReason, RefundSums, SettledRefunds, WithdrawRefunds};
+use contracts::reservations::{FolioItem, Payer, PaymentOutcome, ReceivedPayment, Reservation, Status};
 use domain::{Money, PaymentId, ReservationId};
 use group::Turn;
 
 use super::Posting;
-use super::payment::reduce_paid_at_hotel;
+use super::payment::{leave_to_staff, reduce_paid_at_hotel};
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::{Reservations, clock};
 
-/// Orders the refund of each payer's overpayment, and returns their sum.
+/// Returns the overpayment of all payers, and orders the refund of the part that came by card. The rest stays credit until staff pays it
+/// out.
 pub(crate) fn refund_overpayment(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) -> i64 {
     Posting::at(turn, reservation, clock::now(turn, reservation.hotel))
         .take_back_overpaid_shares(reservation);
@@ -18,7 +20,7 @@ pub(crate) fn refund_overpayment(turn: &mut Turn<'_, Reservations>, reservation:
     overpaid.map(|(payer, totals)| refund_payer(turn, reservation, payer, totals.refundable)).sum()
 }
 
-/// Orders the refund of `amount` from a payer's payments, the latest first, and returns it.
+/// Orders the refund of `amount` from a payer's payments, the latest first and as far as they are at the bank, and returns it.
 fn refund_payer(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
@@ -33,14 +35,13 @@ fn refund_payer(
     let id = reservation.id;
     let currency = reservation.currency;
     let mut stay_left = stay_amount;
-    let accepted = reservation.payments.iter_mut().rev().filter(|payment| payment.is_accepted);
+    let accepted = reservation.billing.payments.iter_mut().rev().filter(|payment| payment.is_accepted());
     let mut payments: Vec<_> = accepted.filter(|payment| payment.payer == payer).collect();
     let mut parts = Vec::new();
     for payment in &mut payments {
         let left = payment.left();
         let tax = tax_left.min(payment.for_due_at_hotel).min(left);
-        payment.for_due_at_hotel -= tax;
-        let stay = stay_left.min((left - tax - payment.for_due_at_hotel).max(0));
+        let stay = stay_left.min((left - payment.for_due_at_hotel).max(0));
         (tax_left, stay_left) = (tax_left - tax, stay_left - stay);
         parts.push((tax, stay));
     }
@@ -49,9 +50,10 @@ fn refund_payer(
     for (payment, (tax, stay)) in payments.into_iter().zip(parts) {
         let other = uncovered.min(payment.left() - tax - stay);
         uncovered -= other;
-        if tax + stay + other > 0 {
+        if tax + stay + other > 0 && payment.is_at_bank() {
+            payment.for_due_at_hotel -= tax;
             payment.promised = payment.given_back() + tax + stay + other;
-            // The order is for the total, so it includes the refunds that have failed.
+            // The order is for the total, so it replaces the refunds that have failed.
             payment.refunds.failed = 0;
             let reason = reason.clone();
             let amount = Money::new(payment.promised, currency);
@@ -87,17 +89,11 @@ pub(crate) fn reject(
     amount: Money,
 ) {
     let captured = amount.amount;
-    let refunds = RefundSums::default();
-    reservation.payments.push(ReceivedPayment {
-        id,
-        is_accepted: false,
-        captured,
-        for_due_at_hotel: 0,
+    let outcome = PaymentOutcome::Rejected;
+    reservation.billing.payments.push(ReceivedPayment {
+        outcome,
         promised: captured,
-        refunds,
-        method: None,
-        invoice: None,
-        payer: Payer::Booker,
+        ..ReceivedPayment::new(id, captured)
     });
     order(turn, reservation.id, id, amount, RefundReason::TooLate);
 }
@@ -111,56 +107,68 @@ fn bounded(sums: RefundSums, captured: i64) -> RefundSums {
         refunded: bound(sums.refunded - paid_out) + paid_out,
         pending: bound(sums.pending),
         failed: bound(sums.failed),
-        at_hotel: bound(sums.at_hotel),
-        corrections: bound(sums.corrections),
         settled: SettledRefunds::new(|method| bound(sums.settled.of(method))),
         disputes: sums.disputes.bounded(captured.min(100 * AMOUNT_MAX)),
     }
 }
 
+/// Keeps the amounts that wait for staff within the balances, before a reservation is saved.
+///
+/// For example, a refund of 107 has failed, and the guest then dines for 150. The credit is used up, so the refund is not owed any more.
+pub(crate) fn follow_balances(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
+    let waits = |payment: &ReceivedPayment| payment.unexplained > 0 || payment.refunds.failed > 0;
+    if reservation.folio.left_to_staff == 0 && !reservation.accepted_payments().any(waits) {
+        return;
+    }
+    let mut totals = reservation.totals_by_payer();
+    let due = totals.get(&Payer::Booker).map_or(0, |own| own.due_for_stay);
+    reservation.folio.left_to_staff = reservation.folio.left_to_staff.min(due);
+    let id = reservation.id;
+    for payment in reservation.billing.payments.iter_mut().filter(|payment| payment.is_accepted()) {
+        let own = totals.entry(payment.payer).or_default();
+        payment.unexplained = payment.unexplained.min(own.due);
+        own.due -= payment.unexplained;
+        if payment.refunds.failed > 0 && own.credit == 0 && own.overpaid == 0 {
+            payment.promised = payment.given_back().min(payment.captured);
+            payment.refunds.failed = 0;
+            turn.emit(id.0, WithdrawRefunds { payment: payment.id, reservation: id });
+        }
+    }
+}
+
 impl Posting {
-    /// Records the totals of a payment's refunds. A staff refund beyond the amount owed to the guest is a discount, unless it
-    /// corrects the payment. `named` has the amounts and the lines of staff refunds, the oldest first.
-    pub fn refunds(
-        self,
-        reservation: &mut Reservation,
-        id: PaymentId,
-        sums: RefundSums,
-        named: &[(i64, Vec<u32>)],
-    ) {
-        let Some(index) = reservation.payments.iter().position(|payment| payment.id == id) else { return };
-        let before = reservation.payments[index];
+    /// Records the totals of a payment's refunds. The part beyond the payer's credit is due again, and only staff collects it. Unless
+    /// staff has [prepared](contracts::reservations::PrepareRefund) the refund, that part waits for an explanation.
+    pub fn refunds(self, reservation: &mut Reservation, id: PaymentId, sums: RefundSums, is_prepared: bool) {
+        let Some(index) = reservation.billing.payments.iter().position(|payment| payment.id == id) else {
+            return;
+        };
+        let before = reservation.billing.payments[index];
         let sums = bounded(sums, before.captured);
-        if !before.is_accepted {
-            reservation.payments[index].refunds = sums;
+        if !before.is_accepted() {
+            reservation.billing.payments[index].refunds = sums;
             return;
         }
         self.take_back_overpaid_shares(reservation);
         let payer = before.payer;
-        let corrected = (sums.corrections - before.refunds.corrections).max(0);
         let owed = reservation.totals_of(payer).overpaid;
-        self.take_back_shares(reservation, id, corrected);
-        let payment = &mut reservation.payments[index];
+        let due = reservation.booker_totals().due_for_stay;
+        let payment = &mut reservation.billing.payments[index];
         payment.refunds = sums;
-        payment.for_due_at_hotel = (payment.for_due_at_hotel - corrected).max(0);
-        // More than the payment is a mistake and no discount: the guest owes it.
-        let excess = |sums: RefundSums| (sums.sent() - before.captured).max(0);
-        let mistaken = excess(sums) - excess(before.refunds);
-        let returned = payment.given_back() - before.given_back() - corrected - mistaken;
-        let goodwill = returned - owed;
-        if goodwill > 0 {
+        let returned = payment.given_back() - before.given_back();
+        if returned > 0 && payment.is_at_bank() {
             // If `payments` loses the refund in a recovery, reconciliation orders it again.
-            payment.promised = payment.given_back().min(payment.captured);
-            self.goodwill(reservation, goodwill, payer, named);
+            payment.promised = payment.promised.max(payment.given_back()).min(payment.captured);
         }
+        let beyond = (returned - owed).max(0);
+        payment.for_due_at_hotel = (payment.for_due_at_hotel - beyond).max(0);
+        payment.unexplained += if is_prepared { 0 } else { beyond };
+        self.take_back_shares(reservation, id, beyond);
         let lapsed = -unpaid_at_hotel(reservation, payer);
         reduce_paid_at_hotel(reservation, payer, lapsed.min(returned).min(owed).max(0));
-        self.append_money(
-            &mut reservation.folio,
-            FolioItem::Refund(id),
-            sums.sent() - before.refunds.sent(),
-            payer,
-        );
+        let sent = sums.sent() - before.refunds.sent();
+        self.append_money(&mut reservation.folio, FolioItem::Refund { payment: id }, sent, payer);
+        leave_to_staff(reservation, due);
         let left = reservation.totals_of(payer).overpaid;
         for (_, withheld) in reservation.folio.withheld.iter_mut().filter(|(own, _)| *own == payer) {
             *withheld = left.min(*withheld);

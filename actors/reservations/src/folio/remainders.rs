@@ -133,7 +133,7 @@ impl<'a> Remainders<'a> {
             }
             for reduction in &line.reduces {
                 if let Some(rest) = by_number.get_mut(&reduction.line) {
-                    rest.apply(reduction.clone(), line.discount.is_waiver());
+                    rest.apply(reduction.clone(), line.item == FolioItem::TaxWaiver);
                 }
             }
         }

@@ -71,21 +71,22 @@ pub(in crate::booking) fn collect(
     if !reservation.is_on_credit()
         || can_be_undone(reservation, now)
         || reservation.status() == Status::CheckedOut
-        || reservation.erased_at.is_some()
+        || reservation.booker.erased_at.is_some()
         || is_left_to_staff(reservation)
     {
         return;
     }
     let (min, max) = reservation.currency.charge_limits().into_inner();
-    let amount = reservation.overdue_at(now).min(max);
-    match reservation.collection {
+    let automatic = reservation.automatic_at(now);
+    let amount = automatic.collectable.min(max);
+    match reservation.dues.collection {
         _ if amount < min => {}
         _ if is_set_back(turn) => turn.put(&POSTPONED, &reservation.id, &()),
         Some(Collection::Requested(request))
             if request.reason != RequestReason::Staff && request.amount >= amount => {}
         Some(Collection::Charging { since, .. }) if turn.now() < since.plus_secs(WAIT_SECS) => {}
-        _ if reservation.open_payment.is_some() || reservation.pending_change().is_some() => {
-            if let Some(payment) = reservation.open_payment {
+        _ if reservation.dues.open_payment.is_some() || reservation.pending_change().is_some() => {
+            if let Some(payment) = reservation.dues.open_payment {
                 turn.emit(reservation.id.0, CheckOpenPayment { payment, reservation: reservation.id });
             }
             wait(turn, reservation.id);
@@ -94,8 +95,8 @@ pub(in crate::booking) fn collect(
         Some(Collection::Charging { .. }) => {
             request(turn, reservation, amount, RequestReason::ChargeFailed, now);
         }
-        _ if reservation.card.is_some() => {
-            match (amount - reservation.charged_back()).min(reservation.chargeable_for_stay()) {
+        _ if reservation.dues.card.is_some() => {
+            match automatic.chargeable.min(max) {
                 // The timer of this charge asks the guest for any rest.
                 agreed if agreed >= min => charge(turn, reservation, agreed, now),
                 _ => request(turn, reservation, amount, RequestReason::NotAgreed, now),
@@ -111,8 +112,7 @@ fn is_set_back(turn: &Turn<'_, Reservations>) -> bool {
 
 /// After a lost change, the amount that is due is unknown. After a lost cancellation, its fee may have been waived or paid in cash.
 fn is_left_to_staff(reservation: &Reservation) -> bool {
-    reservation.changes_at_bank < reservation.lost_change
-        || matches!(reservation.state, State::Cancelled { by: None, .. })
+    reservation.dues.lacks_change() || matches!(reservation.state, State::Cancelled { by: None, .. })
 }
 
 /// Continues the collections that have waited for the reconciliation, each in a turn of its own.
@@ -126,9 +126,9 @@ pub(in crate::booking) fn resume(turn: &mut Turn<'_, Reservations>) {
 pub(crate) fn postponed(turn: &mut Turn<'_, Reservations>, request: ChargePostponed) {
     let Some(before) = find(turn, request.reservation) else { return };
     let mut reservation = before.clone();
-    reservation.open_payment.take_if(|open| *open == request.payment);
+    reservation.dues.open_payment.take_if(|open| *open == request.payment);
     if is_charge(&reservation, request.payment) {
-        reservation.collection = None;
+        reservation.dues.collection = None;
         mandate::settle(&mut reservation, request.payment, 0);
         turn.put(&POSTPONED, &reservation.id, &());
         // The reconciliation may have caught up meanwhile.
@@ -151,7 +151,7 @@ fn no_shows_final_at(reservation: &Reservation) -> Option<Timestamp> {
 
 /// Begins anew after the charges have changed. A charge for the old ones is cancelled.
 pub(in crate::booking) fn restart(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
-    if let Some(Collection::Charging { payment, .. }) = reservation.collection.take() {
+    if let Some(Collection::Charging { payment, .. }) = reservation.dues.collection.take() {
         turn.emit(reservation.id.0, contracts::payments::CancelPayment { payment, expect: None });
     }
 }
@@ -162,8 +162,8 @@ pub(crate) fn wait(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
 }
 
 fn charge(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, amount: i64, now: Timestamp) {
-    let Some(card) = reservation.card.as_ref().map(|card| card.payment) else { return };
-    let key = reservation.payments.iter().filter(|received| received.method.is_none()).count() as u32;
+    let Some(card) = reservation.dues.card.as_ref().map(|card| card.payment) else { return };
+    let key = reservation.billing.payments.iter().filter(|received| received.method.is_none()).count() as u32;
     let tender = Tender::SavedCard { card, key };
     let payer = Some(Payer::Booker);
     let money = Money::new(amount, reservation.currency);
@@ -171,7 +171,7 @@ fn charge(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, amou
         return request(turn, reservation, amount, RequestReason::ChargeFailed, now);
     };
     let payment = open::open(turn, reservation, payable, payer, tender, now);
-    reservation.collection = Some(Collection::Charging { payment, amount, since: turn.now() });
+    reservation.dues.collection = Some(Collection::Charging { payment, amount, since: turn.now() });
     mandate::ordered(turn, reservation, payment, amount);
     wait(turn, reservation.id);
 }
@@ -183,7 +183,7 @@ pub(in crate::booking) fn request(
     reason: RequestReason,
     now: Timestamp,
 ) {
-    reservation.collection = Some(Collection::Requested(PaymentRequest { amount, at: now, reason }));
+    reservation.dues.collection = Some(Collection::Requested(PaymentRequest { amount, at: now, reason }));
     record(reservation, now, TimelineEvent::PaymentRequested);
     let send = if reason == RequestReason::Staff { mail_guest } else { mail };
     send(turn, reservation.id, Occasion::PaymentRequested { at: now });
@@ -191,7 +191,7 @@ pub(in crate::booking) fn request(
 
 /// Whether a payment is the charge of the saved card.
 pub(in crate::booking) fn is_charge(reservation: &Reservation, id: PaymentId) -> bool {
-    matches!(reservation.collection, Some(Collection::Charging { payment, .. }) if payment == id)
+    matches!(reservation.dues.collection, Some(Collection::Charging { payment, .. }) if payment == id)
 }
 
 /// The charge of the saved card has failed.
@@ -201,12 +201,12 @@ pub(in crate::booking) fn failed(
     failure: &PaymentFailed,
     now: Timestamp,
 ) {
-    reservation.collection = None;
+    reservation.dues.collection = None;
     // The same charge may have succeeded in the period that was lost.
     if is_set_back(turn) {
         return turn.put(&POSTPONED, &reservation.id, &());
     }
-    let amount = reservation.overdue_at(now);
+    let amount = reservation.automatic_at(now).collectable;
     if amount >= *reservation.currency.charge_limits().start() {
         let reason = if failure.needs_authentication {
             RequestReason::AuthenticationRequired
@@ -220,8 +220,8 @@ pub(in crate::booking) fn failed(
 /// A payment of `amount` was accepted.
 pub(in crate::booking) fn paid(reservation: &mut Reservation, payment: PaymentId, amount: i64) {
     if is_charge(reservation, payment) {
-        reservation.collection = None;
-    } else if let Some(Collection::Requested(request)) = &mut reservation.collection {
+        reservation.dues.collection = None;
+    } else if let Some(Collection::Requested(request)) = &mut reservation.dues.collection {
         request.amount -= amount;
     }
 }
@@ -230,7 +230,7 @@ pub(in crate::booking) fn paid(reservation: &mut Reservation, payment: PaymentId
 pub(in crate::booking) fn limit_request(reservation: &mut Reservation) {
     if let Some(request) = reservation.payment_request() {
         let amount = request.amount.min(reservation.due_from(Payer::Booker));
-        reservation.collection =
+        reservation.dues.collection =
             (amount > 0).then_some(Collection::Requested(PaymentRequest { amount, ..request }));
     }
 }
@@ -252,7 +252,7 @@ pub(crate) fn request_payment(
     command: &RequestPayment,
 ) -> Result<Reservation, Refusal> {
     let (mut reservation, now) = find_idle(turn, command.reservation, command.expect)?;
-    if reservation.guest.email.is_empty() {
+    if reservation.booker.guest.email.is_none() {
         return Err(Refusal::Invalid(InvalidField::NoEmail));
     }
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
@@ -290,7 +290,7 @@ pub(crate) fn retry_charge(
         None => reservation.overdue_at(now),
     };
     let (min, max) = reservation.currency.charge_limits().into_inner();
-    match reservation.card {
+    match reservation.dues.card {
         None => return Err(Refusal::NoSavedCard),
         Some(_) if is_set_back(turn) => return Err(Refusal::ChargesPaused),
         Some(_) if can_be_undone(&reservation, now) => {
@@ -357,9 +357,9 @@ fn find_idle(
 }
 
 /// Refuses a reservation of which a payment is in progress or awaited.
-pub(super) fn require_idle(reservation: &Reservation) -> Result<(), Refusal> {
-    let is_charging = matches!(reservation.collection, Some(Collection::Charging { .. }));
-    if is_charging || reservation.open_payment.is_some() || reservation.pending_change().is_some() {
+pub(in crate::booking) fn require_idle(reservation: &Reservation) -> Result<(), Refusal> {
+    let is_charging = matches!(reservation.dues.collection, Some(Collection::Charging { .. }));
+    if is_charging || reservation.dues.open_payment.is_some() || reservation.pending_change().is_some() {
         return Err(Refusal::NotPayable(NotPayable::PaymentOpen));
     }
     Ok(())

@@ -22,15 +22,16 @@ pub(crate) fn set_company(
     let before = find_with_scope(turn, request.reservation, scope::DESK_WRITE)?;
     require_version(before.version, request.expect)?;
     let posting = open(turn, &before)?;
-    let mut after =
-        Reservation { company: request.company, commission: Percent::default(), ..before.clone() };
+    let mut after = before.clone();
+    (after.billing.company, after.billing.commission) = (request.company, Percent::default());
     let mut wanted = Routing::default();
     if let Some(id) = request.company {
         let found = turn.get(&COMPANIES, &(before.hotel, id));
-        let is_new = before.company != request.company;
+        let is_new = before.billing.company != request.company;
         let company =
             if is_new { companies::bookable(found)? } else { found.ok_or(CompanyRefusal::Unknown)? };
-        after.commission = if is_new { company.details.commission_percent } else { before.commission };
+        after.billing.commission =
+            if is_new { company.details.commission_percent } else { before.billing.commission };
         wanted = request.pays.unwrap_or(company.details.pays).routing(id);
     }
     // Guests who pay for themselves go on doing so, unless the company takes over.
@@ -40,14 +41,14 @@ pub(crate) fn set_company(
     let routing =
         Routing { rooms: choose(old.rooms, wanted.rooms), others: choose(old.others, wanted.others) };
     // A retry, because the first reply was lost. Lines that staff has moved by hand stay where they are.
-    if (after.company, routing) == (before.company, old) {
+    if (after.billing.company, routing) == (before.billing.company, old) {
         return Ok(before);
     }
     let is_invoiced = |(number, line): (u32, &FolioLine)| {
-        before.company.is_some_and(|id| line.payer == Payer::Company(id))
+        before.billing.company.is_some_and(|id| line.payer == Payer::Company(id))
             && before.invoice_of_line(number).is_some()
     };
-    if after.company != before.company && before.folio.standing().any(is_invoiced) {
+    if after.billing.company != before.billing.company && before.folio.standing().any(is_invoiced) {
         return Err(CompanyRefusal::HasInvoice.into());
     }
     require_idle(&before)?;
@@ -72,7 +73,7 @@ pub(in crate::booking) fn check_change(
     change: &StayChange,
     posting: Posting,
 ) -> Result<(), Refusal> {
-    let company = reservation.company.and_then(|id| turn.get(&COMPANIES, &(reservation.hotel, id)));
+    let company = reservation.billing.company.and_then(|id| turn.get(&COMPANIES, &(reservation.hotel, id)));
     let is_allowed = company.is_some_and(|one| one.details.active && one.details.code_bills_account);
     if is_allowed || !reservation.was_confirmed() || access::is_desk(turn.caller(), reservation.hotel) {
         return Ok(());

@@ -9,7 +9,7 @@ use group::Turn;
 use crate::booking::find;
 use crate::{Reservations, access};
 
-/// Logs it if staff has raised the amount that the guest gets back. That also needs a recent sign-in.
+/// Logs it if staff has raised the amount that the guest gets back, or has written one off. That also needs a recent sign-in.
 pub(in crate::booking) fn audit(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
@@ -17,14 +17,34 @@ pub(in crate::booking) fn audit(
 ) {
     let Some(before) = before.filter(|_| role_at(turn.caller(), after.hotel).is_some()) else { return };
     let credit = given_back(after) - given_back(before);
-    if credit > 0 {
-        let entry = RecordSecurityEntry {
-            hotel: Some(after.hotel),
-            credit: Some((after.id, Money::new(credit, after.currency))),
-            ..RecordSecurityEntry::new(SecurityKind::CreditGranted, turn.caller(), turn.now())
-        };
-        turn.audit(entry.key(), entry);
+    let new = after.folio.lines.iter().skip(before.folio.lines.len());
+    let write_offs = new.filter(|line| line.item.is_write_off() && line.reverses.or(line.replaces).is_none());
+    let written_off: i64 = write_offs.map(|line| line.amount.abs()).sum();
+    let amounts = [(SecurityKind::CreditGranted, credit), (SecurityKind::WrittenOff, written_off)];
+    for (kind, amount) in amounts.into_iter().filter(|(_, amount)| *amount > 0) {
+        log(turn, after, kind, amount);
     }
+}
+
+/// Logs the discount before a refund if [`audit`] has not, for example because the guest still owes a part of the stay.
+pub(super) fn audit_goodwill(
+    turn: &mut Turn<'_, Reservations>,
+    before: &Reservation,
+    after: &Reservation,
+    discount: i64,
+) {
+    if role_at(turn.caller(), after.hotel).is_none() || given_back(after) <= given_back(before) {
+        log(turn, after, SecurityKind::CreditGranted, discount);
+    }
+}
+
+fn log(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, kind: SecurityKind, amount: i64) {
+    let entry = RecordSecurityEntry {
+        hotel: Some(reservation.hotel),
+        credit: Some((reservation.id, Money::new(amount, reservation.currency))),
+        ..RecordSecurityEntry::new(kind, turn.caller(), turn.now())
+    };
+    turn.audit(entry.key(), entry);
 }
 
 /// The new address gets the guest's link, with which the booking can be cancelled and refunded.

@@ -3,41 +3,45 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    DiscountKind, FolioItem, FolioLine, InvalidField, Payer, PostLine, Reservation, WAIVER_REASON_CHARS_MAX,
+    DiscountSize, FolioLine, InvalidField, NAMED_LINES_MAX, Payer, PostLine, Reservation,
 };
-use domain::text::is_blank;
+use domain::Percent;
+use domain::pricing::round;
 
 use crate::folio::Posting;
-use crate::folio::discounts::{left, rank};
+use crate::folio::discounts::{NIGHTS, left, rank};
 use crate::folio::remainders::NAMED;
 
-/// Posts a discount on the named `lines`. Without any it is for the request's stay, or else for the whole booking.
+/// Posts a discount on the named `lines`. Without any it is for one payer's nights, in the request's stay if it names one.
 pub(super) fn grant(
     posting: Posting,
     reservation: &mut Reservation,
     request: &PostLine,
-    amount: i64,
+    size: DiscountSize,
     lines: &[u32],
 ) -> Result<(), InvalidField> {
-    let numbers: BTreeSet<u32> = lines.iter().copied().collect();
-    let of_lines = payer_of_lines(reservation, request, &numbers)?;
-    let payer = of_lines.unwrap_or_else(|| payer_of_nights(reservation, request.stay));
-    let stay = request.stay.filter(|_| reservation.stays.len() > 1);
-    let order = |number: u32, line: &FolioLine| {
-        if numbers.is_empty() {
-            (stay.is_none() || line.stay == stay).then(|| rank(line, payer))
-        } else {
-            numbers.contains(&number).then_some(NAMED)
+    let named = named_lines(reservation, lines, request.payer, request.stay)?;
+    let is_named = !named.is_empty();
+    let numbers = if is_named { named } else { default_lines(reservation, request)? };
+    let order = |number: u32, _: &FolioLine| {
+        numbers.contains(&number).then_some(if is_named { NAMED } else { NIGHTS })
+    };
+    let charges = left(reservation, &order);
+    let payer = numbers.first().and_then(|number| reservation.folio.line(*number)).map(|line| line.payer);
+    // A discount of another system can be without its charges.
+    let max =
+        charges.min(reservation.folio.sum_of(payer.unwrap_or_default(), |item| item.is_charge())).max(0);
+    let amount = match size {
+        DiscountSize::Amount { amount } => amount,
+        DiscountSize::Percent { percent } => {
+            round(i128::from(charges) * percent.millionths(), Percent::WHOLE, reservation.currency)
         }
     };
-    // A discount of another system can be without its charges.
-    let max = left(reservation, &order).min(reservation.folio.sum(FolioItem::is_charge)).max(0);
     let increment = reservation.currency.rounding_increment();
     if !(1..=max).contains(&amount) || amount % increment != 0 {
         return Err(InvalidField::Amount { min: increment, max, increment });
     }
-    let kind = if numbers.is_empty() && stay.is_none() { DiscountKind::Spread } else { DiscountKind::Named };
-    posting.discount(reservation, amount, payer, kind, &order);
+    posting.discount(reservation, amount, &order);
     Ok(())
 }
 
@@ -47,42 +51,52 @@ pub(super) fn waive_tax(
     reservation: &mut Reservation,
     stay: Option<u16>,
     persons: u32,
-    reason: &str,
 ) -> Result<(), InvalidField> {
     let stay = stay.ok_or(InvalidField::WaiverStay)?;
-    if is_blank(reason) || reason.chars().count() > WAIVER_REASON_CHARS_MAX {
-        return Err(InvalidField::WaiverReason { chars_max: WAIVER_REASON_CHARS_MAX as u32 });
-    }
     let since = reservation.folio.lines.len();
     if reservation.stay(stay).is_some_and(|own| persons <= own.guests()) {
-        posting.waive_tax(reservation, stay, persons, reason);
+        posting.waive_tax(reservation, stay, persons);
     }
     (reservation.folio.lines.len() > since).then_some(()).ok_or(InvalidField::NothingToWaive)
 }
 
-/// The payer of the request or of its lines. These are standing charges of one payer, and of the stay that it names.
-fn payer_of_lines(
+/// The numbers of standing charges that have one payer, and the `payer` and the `stay` if these are given.
+pub(super) fn named_lines(
     reservation: &Reservation,
-    request: &PostLine,
-    numbers: &BTreeSet<u32>,
-) -> Result<Option<Payer>, InvalidField> {
+    lines: &[u32],
+    mut payer: Option<Payer>,
+    stay: Option<u16>,
+) -> Result<BTreeSet<u32>, InvalidField> {
+    let numbers: BTreeSet<u32> = lines.iter().copied().collect();
     let remainders = reservation.folio.remainders();
-    let mut payer = request.payer;
-    for &number in numbers {
+    for (index, &number) in numbers.iter().enumerate() {
         let found = reservation.folio.line(number).filter(|line| {
             remainders.contains_key(&number)
+                && index < NAMED_LINES_MAX
                 && payer.is_none_or(|payer| payer == line.payer)
-                && (request.stay.is_none() || request.stay == line.stay)
+                && (stay.is_none() || stay == line.stay)
         });
         payer = Some(found.ok_or(InvalidField::DiscountLine { number })?.payer);
     }
-    Ok(payer)
+    Ok(numbers)
 }
 
-/// The payer of all nights of a stay, or of the whole booking. If they have several, it is the booker.
-fn payer_of_nights(reservation: &Reservation, stay: Option<u16>) -> Payer {
-    let lines = reservation.folio.standing().map(|(_, line)| line);
-    let nights = lines.filter(|line| line.item.is_in_room_price() && (stay.is_none() || line.stay == stay));
-    let payers = nights.map(|line| line.payer);
-    payers.reduce(|one, other| if one == other { one } else { Payer::Booker }).unwrap_or_default()
+/// The nights of one payer, or else the fees that have replaced them. Among several payers it is the booker, unless the request names one.
+fn default_lines(reservation: &Reservation, request: &PostLine) -> Result<BTreeSet<u32>, InvalidField> {
+    let stay = request.stay.filter(|_| reservation.stays.len() > 1);
+    let is_wanted = |line: &FolioLine| {
+        line.is_reducible()
+            && request.payer.is_none_or(|payer| payer == line.payer)
+            && (stay.is_none() || line.stay == stay)
+    };
+    let charges: Vec<_> = reservation.folio.standing().filter(|(_, line)| is_wanted(line)).collect();
+    let has_nights = charges.iter().any(|(_, line)| rank(line) == NIGHTS);
+    let is_default = |line: &FolioLine| if has_nights { rank(line) == NIGHTS } else { line.item.is_fee() };
+    let charges: Vec<_> = charges.into_iter().filter(|(_, line)| is_default(line)).collect();
+    let payers: BTreeSet<Payer> = charges.iter().map(|(_, line)| line.payer).collect();
+    if payers.len() > 1 && !payers.contains(&Payer::Booker) {
+        return Err(InvalidField::DiscountPayer);
+    }
+    let is_own = |line: &FolioLine| payers.len() == 1 || line.payer == Payer::Booker;
+    Ok(charges.into_iter().filter(|(_, line)| is_own(line)).map(|(number, _)| number).collect())
 }

@@ -13,17 +13,17 @@ use crate::state::HOTELS;
 /// The guest agrees to the reservation as it is now.
 pub(in crate::booking) fn agree(reservation: &mut Reservation) {
     let total = reservation.booked_total();
-    let former = reservation.mandate.take().unwrap_or_default();
+    let former = reservation.dues.mandate.take().unwrap_or_default();
     let unpaid = if reservation.was_confirmed() {
         reservation.due_without_incidentals()
     } else {
         let at_hotel = reservation.parts.iter().flat_map(|part| &part.taxes_at_hotel);
         total + at_hotel.map(|tax| tax.amount).sum::<i64>()
     };
-    reservation.mandate = Some(Box::new(Mandate {
+    reservation.dues.mandate = Some(Box::new(Mandate {
         unpaid,
-        fees: reservation.folio.sum_of(Payer::Booker, |item| matches!(item, FolioItem::Fee(_))),
-        fee_steps: reservation.standing_quote().fee_steps(),
+        fees: reservation.folio.sum_of(Payer::Booker, FolioItem::is_fee),
+        fee_steps: reservation.fee_quote().fee_steps(),
         night_price: total / i64::from(reservation.dates().length()),
         ..*former
     }));
@@ -31,7 +31,7 @@ pub(in crate::booking) fn agree(reservation: &mut Reservation) {
 
 /// The stay has changed. The guest has agreed to that, unless staff has made the change. Only a guest's change waits for a payment.
 pub(in crate::booking) fn stay_changed(turn: &Turn<'_, Reservations>, reservation: &mut Reservation) {
-    let Some(mandate) = &reservation.mandate else { return };
+    let Some(mandate) = &reservation.dues.mandate else { return };
     if is_by_owner(turn, reservation) || !(is_by_staff(turn, reservation) || mandate.is_link_redirected) {
         agree(reservation);
     }
@@ -42,9 +42,9 @@ pub(in crate::booking) fn address_changed(turn: &Turn<'_, Reservations>, reserva
     let is_redirected = !is_by_owner(turn, reservation);
     if is_redirected && !reservation.was_confirmed() {
         // The guest may still enter a card. Without one, a mandate allows no charge.
-        reservation.mandate.get_or_insert_default();
+        reservation.dues.mandate.get_or_insert_default();
     }
-    if let Some(mandate) = &mut reservation.mandate {
+    if let Some(mandate) = &mut reservation.dues.mandate {
         mandate.is_link_redirected = is_redirected;
     }
 }
@@ -62,7 +62,7 @@ pub(in crate::booking) fn ordered(
     amount: i64,
 ) {
     let incidentals = (amount - reservation.chargeable_for_stay()).max(0);
-    if let Some(mandate) = &mut reservation.mandate {
+    if let Some(mandate) = &mut reservation.dues.mandate {
         mandate.ordered.push((payment, incidentals));
     }
     let service = Principal::service("reservations");
@@ -79,7 +79,7 @@ pub(in crate::booking) fn ordered(
 /// A payment has ended, and `amount` of it is on the folio. An amount that was paid in any way cannot be charged again.
 pub(in crate::booking) fn settle(reservation: &mut Reservation, payment: PaymentId, amount: i64) {
     let due = (amount > 0).then(|| reservation.due_without_incidentals());
-    let Some(mandate) = &mut reservation.mandate else { return };
+    let Some(mandate) = &mut reservation.dues.mandate else { return };
     if let Some((_, incidentals)) = mandate.ordered.iter().rfind(|(id, _)| *id == payment) {
         let incidentals = amount.min(*incidentals);
         mandate.incidentals += incidentals;
@@ -90,7 +90,7 @@ pub(in crate::booking) fn settle(reservation: &mut Reservation, payment: Payment
 }
 
 fn is_by_owner(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
-    reservation.owner.is(turn.caller().effective_subject())
+    reservation.booker.owner.is(turn.caller().effective_subject())
 }
 
 fn is_by_staff(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {

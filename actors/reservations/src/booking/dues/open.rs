@@ -38,7 +38,7 @@ pub(in crate::booking) fn open(
 ) -> PaymentId {
     let id = reservation.id;
     let payment = PaymentId(turn.fresh_id(reservation.id.slot()));
-    reservation.open_payment = Some(payment);
+    reservation.dues.open_payment = Some(payment);
     if receipt::change_to_pay(reservation, is_at_hotel(&tender), payer).is_some()
         && let Some(pending) = &mut reservation.changes.pending
     {

@@ -1,9 +1,9 @@
-//! Staff moves charges to other payers, and sets the payers of new ones.
+//! Staff splits charges, moves them to other payers, and sets the payers of new ones.
 
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    InvalidField, MoveLines, NAMED_LINES_MAX, PaidBy, Payer, Refusal, Reservation, SetRouting,
+    InvalidField, MoveLines, NAMED_LINES_MAX, PaidBy, Payer, Refusal, Reservation, SetRouting, SplitLine,
 };
 use contracts::scope;
 use domain::ReservationId;
@@ -54,6 +54,32 @@ pub(crate) fn move_lines(
     finish(turn, &before, after, posting)
 }
 
+pub(crate) fn split_line(
+    turn: &mut Turn<'_, Reservations>,
+    request: &SplitLine,
+) -> Result<Reservation, Refusal> {
+    let (before, posting) = find_open(turn, request.reservation, request.expect)?;
+    let number = before.folio.latest_copy(request.line);
+    let line = before.folio.line(number).ok_or(Refusal::NoSuchLine)?;
+    if !line.is_splittable() || before.folio.standing().all(|(own, _)| own != number) {
+        return Err(Refusal::NotSplittable { is_invoiced: false });
+    }
+    if before.invoice_of_line(number).is_some() {
+        return Err(Refusal::NotSplittable { is_invoiced: true });
+    }
+    if let Some(payer) = request.payer {
+        require_known(turn, &before, payer)?;
+    }
+    let increment = before.currency.rounding_increment();
+    let max = (line.amount - 1) / increment * increment;
+    if !(1..=max).contains(&request.amount) || request.amount % increment != 0 {
+        return Err(Refusal::Invalid(InvalidField::Amount { min: increment, max, increment }));
+    }
+    let mut after = before.clone();
+    posting.split_line(&mut after, number, request.amount, request.payer.unwrap_or(line.payer));
+    finish(turn, &before, after, posting)
+}
+
 pub(crate) fn set_routing(
     turn: &mut Turn<'_, Reservations>,
     request: &SetRouting,
@@ -97,7 +123,7 @@ fn find_open(
     Ok((reservation, posting))
 }
 
-/// Saves a folio that has changed, with the caller as the author of its moves.
+/// Saves a folio that has changed, with the caller as the author of its moves and splits.
 fn finish(
     turn: &mut Turn<'_, Reservations>,
     before: &Reservation,
@@ -112,6 +138,6 @@ fn finish(
     require_idle(before)?;
     // No writes above this line, no refusals below it.
     let new = after.folio.lines[before.folio.lines.len()..].iter_mut();
-    new.filter(|line| line.is_moved_away()).for_each(|line| line.by = author(turn));
+    new.filter(|line| line.is_moved_away() || line.is_split_away()).for_each(|line| line.by = author(turn));
     Ok(save(turn, after, posting.now))
 }

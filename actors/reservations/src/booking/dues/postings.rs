@@ -1,9 +1,9 @@
 //! Staff and tills post incidentals and discounts to a folio, and reverse them.
 
 use contracts::reservations::{
-    DESCRIPTION_CHARS_MAX, DiscountKind, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX,
-    LineReference, NewLine, PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status, StayState,
-    StayStatus, TimelineEvent,
+    DESCRIPTION_CHARS_MAX, DiscountSize, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX,
+    LineReference, NewLine, PostLine, PostedLine, REASON_CHARS_MAX, Refusal, Reservation, ReverseLine,
+    Status, StayState, StayStatus, TimelineEvent,
 };
 use contracts::scope;
 use domain::text::is_blank;
@@ -14,22 +14,22 @@ use super::collect::require_idle;
 use super::discounts;
 use super::payers::require_known;
 use crate::booking::{author, find_with_scope, record, require_guest, save};
+use crate::folio::payment::leave_to_staff;
 use crate::folio::{self, Posting, portal};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::state::HOTELS;
 use crate::{Reservations, access, clock};
 
-/// The name of the VAT of a hotel that lists none.
-const TAX_NAME: &str = "VAT";
+const INVALID_REASON: Refusal = Refusal::Invalid(InvalidField::Reason { chars_max: REASON_CHARS_MAX as u32 });
 
 pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) -> Result<PostedLine, Refusal> {
     let mut reservation = find(turn, request.reservation, request.expect)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     // Before all checks of the state: a repeat may come after the guest has left.
-    if let Some(number) = posted_before(turn, &reservation, &hotel, &request)? {
+    if let Some(number) = posted_before(turn, &reservation, &request)? {
         return Ok(PostedLine { reservation, number });
     }
-    let posting = open(turn, &reservation)?;
+    let posting = open_for_corrections(turn, &reservation)?;
     let stay = stay_of(&reservation, request.stay)?;
     if let Some(payer) = request.payer {
         access::require(turn.caller(), reservation.hotel, scope::BILLING_WRITE)?;
@@ -42,6 +42,7 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
         access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
         require_idle(&reservation)?;
     } else {
+        require_guest(&reservation)?;
         require_chargeable(turn, &reservation, stay)?;
     }
     let currency = reservation.currency;
@@ -55,6 +56,7 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
             increment,
         }))
     };
+    let mut why = None;
     match request.line.clone() {
         NewLine::Charge { description, amount, tax } => {
             if is_blank(&description) || description.chars().count() > DESCRIPTION_CHARS_MAX {
@@ -63,7 +65,7 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
                 }));
             }
             let amount = check_amount(amount, AMOUNT_MAX)?;
-            let tax = included_tax(&hotel, tax);
+            let tax = included_tax(&hotel, tax)?;
             let extra = Article { id: ExtraId(0), name: description, amount, tax }.into();
             posting.incidental(&mut reservation, &once(extra, 1, posting.today), stay);
         }
@@ -76,29 +78,33 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
             }
             posting.incidental(&mut reservation, &once(extra, quantity, posting.today), stay);
         }
-        NewLine::Discount { amount, lines } => {
-            discounts::grant(posting, &mut reservation, &request, amount, &lines)
-                .map_err(Refusal::Invalid)?;
+        NewLine::Discount { size, lines, reason } => {
+            why = checked_reason(reason.as_deref())?;
+            discounts::grant(posting, &mut reservation, &request, size, &lines).map_err(Refusal::Invalid)?;
         }
         NewLine::PortalFee { amount } => {
             let fee = if amount == 0 { 0 } else { check_amount(amount, AMOUNT_MAX)? };
             return set_portal_fee(turn, reservation, fee, posting);
         }
         NewLine::TaxWaiver { persons, reason } => {
-            discounts::waive_tax(posting, &mut reservation, stay, persons, &reason)
-                .map_err(Refusal::Invalid)?;
+            why = Some(checked_reason(Some(&reason))?.ok_or(INVALID_REASON)?);
+            discounts::waive_tax(posting, &mut reservation, stay, persons).map_err(Refusal::Invalid)?;
         }
     }
+    let reference = request.reference.filter(|_| reservation.booker.erased_at.is_none());
     // A folio has no lines of 0.
     let line = reservation.folio.lines.get_mut(since).ok_or(Refusal::Invalid(InvalidField::FreeExtra))?;
-    // A waiver is for the payer of the tax.
-    let payer = request.payer.filter(|_| !line.discount.is_waiver());
+    // A discount is for the payer of its charges.
+    let payer = request.payer.filter(|_| !line.item.is_discount());
     (line.stay, line.payer) = (line.stay.or(request.stay), payer.unwrap_or(line.payer));
-    line.reference = request.reference.map(|text| Box::new(LineReference { text, is_imported: false }));
-    Ok(sign(turn, reservation, since, posting))
+    line.reference = reference.map(|text| Box::new(LineReference { text, is_imported: false }));
+    if line.item.is_discount() {
+        posting.take_back_overpaid_shares(&mut reservation);
+    }
+    Ok(sign(turn, reservation, since, why, posting))
 }
 
-/// The author is in the timeline and not on the lines, so that these cannot be reversed without the portal's money.
+/// Its author is in the timeline.
 fn set_portal_fee(
     turn: &mut Turn<'_, Reservations>,
     mut reservation: Reservation,
@@ -107,11 +113,11 @@ fn set_portal_fee(
 ) -> Result<PostedLine, Refusal> {
     let before = reservation.clone();
     let has_rooms = reservation.cancelled_portal_stays().next().is_some();
-    let own = reservation.portal.take().filter(|_| has_rooms);
+    let own = reservation.origin.portal.take().filter(|_| has_rooms);
     let mut own = own.ok_or(Refusal::WrongStatus { status: before.status() })?;
     portal::set_fee(posting, &mut reservation, &mut own, fee);
     portal::post_collected(posting, &mut reservation, &own);
-    reservation.portal = Some(own);
+    reservation.origin.portal = Some(own);
     if reservation != before {
         posting.withhold_overpayment(&mut reservation, &before.totals_by_payer());
         record(&mut reservation, posting.now, TimelineEvent::Changed);
@@ -125,7 +131,8 @@ pub(crate) fn reverse_line(
     request: &ReverseLine,
 ) -> Result<PostedLine, Refusal> {
     let mut reservation = find(turn, request.reservation, request.expect)?;
-    let posting = open(turn, &reservation)?;
+    let posting = open_for_corrections(turn, &reservation)?;
+    let reason = checked_reason(request.reason.as_deref())?;
     let folio = &reservation.folio;
     let since = reservation.folio.lines.len();
     let reversed = folio.latest_copy(request.line);
@@ -134,8 +141,9 @@ pub(crate) fn reverse_line(
     if line.by != author(turn) {
         access::require(turn.caller(), reservation.hotel, scope::DESK_WRITE)?;
     }
-    let is_posted = line.reverses.is_none() && line.by.is_some() && line.item.is_charge();
     let reversal = (1..).zip(&folio.lines).find(|(_, other)| other.reverses == Some(reversed));
+    // The parts of a charge that was split are reversed one by one.
+    let is_posted = line.is_reversible() && reversal.is_none_or(|(_, other)| !other.is_split_away());
     // A retry, because the first reply was lost.
     if is_posted && let Some((number, _)) = reversal {
         return Ok(PostedLine { reservation, number });
@@ -148,9 +156,19 @@ pub(crate) fn reverse_line(
         access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)
             .map_err(|_| Refusal::WrongStatus { status: reservation.status() })?;
     }
+    if line.item.is_write_off() {
+        access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
+    }
     require_idle(&reservation)?;
+    // No writes above this line, no refusals below it.
+    let is_charge = line.item.is_incidental();
+    let due = reservation.booker_totals().due_for_stay;
     posting.reverse_posted(&mut reservation, reversed);
-    Ok(sign(turn, reservation, since, posting))
+    // The guest may have paid the lower amount, and has not agreed to a second charge.
+    if !is_charge && due == 0 {
+        leave_to_staff(&mut reservation, due);
+    }
+    Ok(sign(turn, reservation, since, reason, posting))
 }
 
 fn find(
@@ -166,9 +184,20 @@ fn find(
 }
 
 /// Refuses a reservation whose folio takes no further lines.
-pub(super) fn open(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Result<Posting, Refusal> {
+pub(in crate::booking) fn open(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+) -> Result<Posting, Refusal> {
     require_guest(reservation)?;
-    if !reservation.was_confirmed() {
+    open_for_corrections(turn, reservation)
+}
+
+/// [`open`] for the lines that settle a balance. They need no text, and so are possible after an erasure.
+pub(super) fn open_for_corrections(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+) -> Result<Posting, Refusal> {
+    if !reservation.was_confirmed() && reservation.folio.lines.is_empty() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
     if folio::is_full(reservation) {
@@ -216,7 +245,6 @@ fn require_chargeable(
 fn posted_before(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,
-    hotel: &Hotel,
     request: &PostLine,
 ) -> Result<Option<u32>, Refusal> {
     let Some(text) = &request.reference else { return Ok(None) };
@@ -231,8 +259,7 @@ fn posted_before(
     match (1..).zip(&reservation.folio.lines).find(|(_, line)| has_reference(line)) {
         None => Ok(None),
         Some((number, line))
-            if is_same(line, &request.line, hotel)
-                && request.stay.is_none_or(|stay| line.stay == Some(stay)) =>
+            if is_same(line, &request.line) && request.stay.is_none_or(|stay| line.stay == Some(stay)) =>
         {
             Ok(Some(number))
         }
@@ -241,40 +268,59 @@ fn posted_before(
 }
 
 /// Whether a line is the result of posting `new`. The price of an extra may have changed since, or it may have left the price list.
-fn is_same(line: &FolioLine, new: &NewLine, hotel: &Hotel) -> bool {
+fn is_same(line: &FolioLine, new: &NewLine) -> bool {
     match (new, &line.item) {
-        (NewLine::Charge { description, amount, tax }, FolioItem::Incidental { name, quantity: 1 }) => {
+        (
+            NewLine::Charge { description, amount, tax },
+            FolioItem::Incidental { name, quantity: 1, extra: None },
+        ) => {
             let rate = line.taxes.first().and_then(|tax| tax.rate).map_or(0, Percent::millionths);
             (name, line.amount, rate) == (description, *amount, tax.millionths())
         }
-        (NewLine::Extra { extra, quantity }, FolioItem::Incidental { name, quantity: posted }) => {
-            let listed = hotel.postable_items().find(|listed| listed.id == *extra);
-            quantity == posted && listed.is_none_or(|listed| listed.name == *name)
-        }
-        (NewLine::Discount { amount, .. }, FolioItem::Discount) => -line.amount == *amount,
-        (NewLine::TaxWaiver { reason, .. }, _) => {
-            matches!(&line.discount, DiscountKind::Waiver { reason: own } if own == reason)
+        (
+            NewLine::Extra { extra, quantity },
+            FolioItem::Incidental { quantity: count, extra: posted, .. },
+        ) => (quantity, Some(*extra)) == (count, *posted),
+        (NewLine::Discount { size, .. }, FolioItem::Discount) => match size {
+            DiscountSize::Amount { amount } => -line.amount == *amount,
+            DiscountSize::Percent { .. } => true,
+        },
+        (NewLine::TaxWaiver { reason, .. }, FolioItem::TaxWaiver) => {
+            line.reason.as_deref() == Some(reason.trim_ascii())
         }
         (
             NewLine::Charge { .. }
             | NewLine::Extra { .. }
             | NewLine::Discount { .. }
+            | NewLine::TaxWaiver { .. }
             | NewLine::PortalFee { .. },
             _,
         ) => false,
     }
 }
 
-/// Saves a reservation with the caller as the author of the lines after the first `since`. A discount that is replaced
-/// keeps its own.
-fn sign(
+/// A reason that staff has entered; `None` if it is blank.
+pub(in crate::booking) fn checked_reason(reason: Option<&str>) -> Result<Option<String>, Refusal> {
+    match reason.filter(|reason| !is_blank(reason)) {
+        Some(reason) if reason.chars().count() > REASON_CHARS_MAX => Err(INVALID_REASON),
+        reason => Ok(reason.map(|reason| reason.trim_ascii().to_owned())),
+    }
+}
+
+/// Saves a reservation with the caller and the reason on the lines after the first `since`. A discount that is replaced keeps its own,
+/// and so does a payment whose share has moved. An erased reservation takes no text.
+pub(super) fn sign(
     turn: &mut Turn<'_, Reservations>,
     mut reservation: Reservation,
     since: usize,
+    reason: Option<String>,
     posting: Posting,
 ) -> PostedLine {
-    let posted = reservation.folio.lines[since..].iter_mut().filter(|line| line.replaces.is_none());
-    posted.for_each(|line| line.by = author(turn));
+    let reason = reason.filter(|_| reservation.booker.erased_at.is_none());
+    let posted = reservation.folio.lines[since..].iter_mut();
+    for line in posted.filter(|line| line.replaces.is_none() && !line.item.is_money()) {
+        (line.by, line.reason) = (author(turn), reason.clone());
+    }
     PostedLine { reservation: save(turn, reservation, posting.now), number: since as u32 + 1 }
 }
 
@@ -282,19 +328,13 @@ const fn once(extra: Extra, quantity: u32, from: Date) -> BookedExtra {
     BookedExtra { extra, quantity, from, charges: 1, stays: Vec::new() }
 }
 
-/// The tax in a gross amount: the hotel's tax with this rate, or else a VAT. A hotel with sales taxes and no VAT gets a sales tax.
-fn included_tax(hotel: &Hotel, rate: Percent) -> Option<ExtraTax> {
-    // A name with a digit may state another rate.
-    let is_plain = |name: &&str| !name.contains(|letter: char| letter.is_ascii_digit());
-    let vats = hotel.taxes.iter().filter(|tax| tax.kind == domain::TaxKind::Vat);
-    let name = vats.map(|vat| vat.name.as_str()).find(is_plain).unwrap_or(TAX_NAME);
-    let has = |kind: domain::TaxKind| hotel.taxes.iter().any(|tax| tax.kind == kind);
-    let tax = match hotel.tax_of_charge(rate) {
-        Some(listed) => ExtraTax::from(listed),
-        None if has(domain::TaxKind::Sales) && !has(domain::TaxKind::Vat) => {
-            ExtraTax::unlisted_sales_tax(rate)
-        }
-        None => ExtraTax::new(name, rate, true),
-    };
-    (rate.millionths() > 0).then_some(ExtraTax { included: true, ..tax })
+/// The tax in a gross amount: none for the rate 0, or else the hotel's tax with this rate. A typing error must not open a tax account.
+fn included_tax(hotel: &Hotel, rate: Percent) -> Result<Option<ExtraTax>, Refusal> {
+    if rate.millionths() == 0 {
+        return Ok(None);
+    }
+    let listed = hotel
+        .tax_of_charge(rate)
+        .ok_or_else(|| Refusal::UnlistedTaxRate { rates: hotel.rates_of_charges() })?;
+    Ok(Some(ExtraTax { included: true, ..ExtraTax::from(listed) }))
 }

@@ -1,0 +1,150 @@
+//! The choice that staff makes for a refund beyond the payer's credit. Goodwill is a discount, which makes the credit that the refund
+//! then pays out.
+
+use std::collections::BTreeSet;
+
+use contracts::reservations::{
+    BeyondCredit, ExplainRefund, FolioLine, InvalidField, Payer, PrepareRefund, ReceivedPayment, Refusal,
+    Reservation,
+};
+use contracts::scope;
+use domain::{Money, PaymentId};
+use group::Turn;
+
+use super::discounts::named_lines;
+use super::postings::{checked_reason, open_for_corrections, sign};
+use crate::booking::{find, find_with_scope};
+use crate::folio::Posting;
+use crate::folio::discounts::{left, rank};
+use crate::folio::remainders::NAMED;
+use crate::{Reservations, access};
+
+pub(crate) fn prepare_refund(
+    turn: &mut Turn<'_, Reservations>,
+    request: &PrepareRefund,
+) -> Result<i64, Refusal> {
+    let mut reservation = find(turn, request.reservation).ok_or(Refusal::NoSuchReservation)?;
+    if !turn.caller().has_scope(scope::CLUSTER_MANAGE) {
+        access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
+    }
+    let payment = payment_of(&reservation, request.payment)?;
+    let named = charges_of(&reservation, payment.payer, &request.lines)?;
+    let remainders = reservation.folio.remainders();
+    let of_lines: i64 = named.iter().filter_map(|number| remainders.get(number)).sum();
+    let amount = request.amount.unwrap_or(if named.is_empty() { request.left } else { of_lines });
+    let increment = reservation.currency.rounding_increment();
+    let out_of_range = |max| Refusal::Invalid(InvalidField::Amount { min: increment, max, increment });
+    if !(1..=request.left).contains(&amount) {
+        return Err(out_of_range(request.left));
+    }
+    // It is not on the folio, and all of it is owed.
+    if payment.is_rejected() {
+        return Ok(amount);
+    }
+    // `payments` has lost its void.
+    if !payment.is_accepted() {
+        return Err(Refusal::NoSuchPayment);
+    }
+    let unreported = (payment.left() - request.left).max(0);
+    let credit = (reservation.totals_of(payment.payer).credit - unreported).max(0);
+    let beyond = amount - credit;
+    let choice = request.beyond_credit.or((!named.is_empty()).then_some(BeyondCredit::Discount));
+    match choice {
+        _ if beyond <= 0 => Ok(amount),
+        None => Err(Refusal::BeyondCredit { credit: Money::new(credit, reservation.currency) }),
+        Some(BeyondCredit::DueAgain) => Ok(amount),
+        Some(BeyondCredit::Discount) => {
+            let posting = open_for_corrections(turn, &reservation)?;
+            let reason = checked_reason(request.reason.as_deref())?;
+            let since = reservation.folio.lines.len();
+            let before = reservation.clone();
+            lower(posting, &mut reservation, payment.payer, beyond, &named)
+                .map_err(|max| out_of_range(credit + max))?;
+            // No writes above this line, no refusals below it.
+            let after = sign(turn, reservation, since, reason, posting).reservation;
+            super::credit::audit_goodwill(turn, &before, &after, beyond);
+            Ok(amount)
+        }
+    }
+}
+
+pub(crate) fn explain_refund(
+    turn: &mut Turn<'_, Reservations>,
+    request: &ExplainRefund,
+) -> Result<Reservation, Refusal> {
+    let mut reservation = find_with_scope(turn, request.reservation, scope::REFUNDS_WRITE)?;
+    access::require_version(reservation.version, request.expect)?;
+    let payment = payment_of(&reservation, request.payment)?;
+    // A retry, because the first reply was lost.
+    if payment.unexplained == 0 {
+        return Ok(reservation);
+    }
+    let posting = open_for_corrections(turn, &reservation)?;
+    let reason = checked_reason(request.reason.as_deref())?;
+    let since = reservation.folio.lines.len();
+    if request.beyond_credit == BeyondCredit::Discount {
+        let increment = reservation.currency.rounding_increment();
+        lower(posting, &mut reservation, payment.payer, payment.unexplained, &BTreeSet::new())
+            .map_err(|max| Refusal::Invalid(InvalidField::Amount { min: increment, max, increment }))?;
+        let folio = &mut reservation.folio;
+        folio.left_to_staff -=
+            if payment.payer == Payer::Booker { payment.unexplained.min(folio.left_to_staff) } else { 0 };
+    }
+    // No writes above this line, no refusals below it.
+    reservation
+        .billing
+        .payments
+        .iter_mut()
+        .filter(|own| own.id == payment.id)
+        .for_each(|own| own.unexplained = 0);
+    Ok(sign(turn, reservation, since, reason, posting).reservation)
+}
+
+fn payment_of(reservation: &Reservation, id: PaymentId) -> Result<ReceivedPayment, Refusal> {
+    reservation
+        .billing
+        .payments
+        .iter()
+        .find(|payment| payment.id == id)
+        .copied()
+        .ok_or(Refusal::NoSuchPayment)
+}
+
+/// Whether a payer's money can have paid for a line. The booker's also pays for other guests.
+fn is_paid_by(line: &FolioLine, payer: Payer) -> bool {
+    line.payer == payer || (payer == Payer::Booker && line.payer.company().is_none())
+}
+
+fn charges_of(reservation: &Reservation, payer: Payer, lines: &[u32]) -> Result<BTreeSet<u32>, Refusal> {
+    let named = named_lines(reservation, lines, None, None).map_err(Refusal::Invalid)?;
+    let is_foreign =
+        |number: &&u32| reservation.folio.line(**number).is_some_and(|line| !is_paid_by(line, payer));
+    match named.iter().find(is_foreign) {
+        Some(&number) => Err(Refusal::Invalid(InvalidField::DiscountLine { number })),
+        None => Ok(named),
+    }
+}
+
+/// Takes `amount` off the `named` charges, or else off the payer's own before those of other guests. The error is the most that they allow.
+fn lower(
+    posting: Posting,
+    reservation: &mut Reservation,
+    payer: Payer,
+    amount: i64,
+    named: &BTreeSet<u32>,
+) -> Result<(), i64> {
+    let order = |number: u32, line: &FolioLine| {
+        if named.is_empty() {
+            is_paid_by(line, payer).then(|| rank(line) + if line.payer == payer { 0 } else { 10 })
+        } else {
+            named.contains(&number).then_some(NAMED)
+        }
+    };
+    let max = left(reservation, &order);
+    if amount > max {
+        return Err(max);
+    }
+    posting.discount(reservation, amount, &order);
+    posting.take_back_overpaid_shares(reservation);
+    Ok(())
+}
