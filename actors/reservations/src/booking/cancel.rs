@@ -3,7 +3,7 @@
 //! hotel can cancel until check-out, with a full refund unless staff set a fee.
 
 use contracts::reservations::{
-    Cancel, CancelledBy, FeeKind, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
+    Cancel, CancelledBy, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
 };
 use domain::Money;
 use group::Turn;
@@ -50,19 +50,19 @@ pub(crate) fn carry_out(
     let was_confirmed = reservation.status() != Status::Held;
     release_rooms(turn, &reservation, now);
     cancel_open_payment(turn, &reservation);
-    set_state(turn, &mut reservation, State::Cancelled { by: Some(by), refund: 0 });
+    set_state(turn, &mut reservation, State::Cancelled { by: Some(by), refund: 0, charges: None });
     record(&mut reservation, now, TimelineEvent::Cancelled);
     if was_confirmed {
         let posting = Posting::at(turn, &reservation, now);
         let since = reservation.folio.lines.len();
-        posting.void_stay(&mut reservation, FeeKind::Cancellation, penalty);
+        let charges = Some(posting.cancel(&mut reservation, penalty));
         portal::cancelled_here(posting, &mut reservation, penalty, since);
         let refund = refund_overpayment(turn, &mut reservation);
-        reservation.state = State::Cancelled { by: Some(by), refund };
+        reservation.state = State::Cancelled { by: Some(by), refund, charges };
         collect::restart(turn, &mut reservation);
         mail(turn, reservation.id, Occasion::Cancelled);
         collect::collect(turn, &mut reservation, now);
-    } else if reservation.option_until.is_some() && by != CancelledBy::Hotel {
+    } else if reservation.terms.option_until.is_some() && by != CancelledBy::Hotel {
         let id = reservation.id;
         let occasion = Occasion::Cancelled;
         turn.effect(id.0, &Effect::Mail { reservation: id, occasion, to: Recipient::Hotel });
@@ -92,8 +92,8 @@ pub(crate) fn cancelled_by(
     reservation: &Reservation,
     penalty: Option<Money>,
 ) -> Result<CancelledBy, Refusal> {
-    let is_person = reservation.owner.is_guest();
-    let own_booking = is_person && reservation.owner.is(caller.effective_subject());
+    let is_person = reservation.booker.owner.is_guest();
+    let own_booking = is_person && reservation.booker.owner.is(caller.effective_subject());
     if is_staff && (!own_booking || penalty.is_some()) {
         return Ok(CancelledBy::Hotel);
     }
@@ -107,7 +107,11 @@ pub(crate) fn cancelled_by(
 
 /// The cancellation deadline of a confirmed reservation. Afterwards the hotel records a no-show or refunds
 /// the payment.
-fn cancellable_until(turn: &Turn<'_, Reservations>, reservation: &Reservation, by: CancelledBy) -> Timestamp {
+pub(super) fn cancellable_until(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    by: CancelledBy,
+) -> Timestamp {
     match by {
         CancelledBy::Guest | CancelledBy::Partner => reservation.policy().guest_until,
         CancelledBy::Hotel => {

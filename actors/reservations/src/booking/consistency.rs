@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{
-    BookedPart, FolioItem, FolioLine, ReceivedPayment, Reduction, Reservation, State, Status, Stay,
+    BookedPart, FolioItem, FolioLine, Payer, ReceivedPayment, Reduction, Reservation, State, Status, Stay,
     StayState, TimelineEvent,
 };
 
@@ -22,7 +22,10 @@ pub(crate) fn violated(found: &Reservation) -> Option<&'static str> {
         the_timeline_is_ordered,
         links_are_numbered_from_one,
         discounts_take_back_the_taxes_of_their_charges,
-        moves_change_only_the_payer
+        a_discount_has_the_payer_of_its_charges,
+        no_payer_has_negative_charges,
+        moves_change_only_the_payer,
+        a_cancellation_names_lines_of_the_folio
     )
 }
 
@@ -75,24 +78,36 @@ fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> bool {
     }
 }
 
-/// The folio has exactly the accepted payments and their refunds, and no refund exceeds its payment. A
+/// The folio has exactly the accepted payments and their refunds, the lines of a voided one add up to 0, and no refund exceeds its payment. A
 /// confirmed reservation has a payment, unless nothing was due, it was on credit, or its deposit has a due
 /// date.
 fn the_folio_has_the_accepted_payments(found: &Reservation) -> bool {
     let is_posted = |payment: &ReceivedPayment| {
         let sum = |item: FolioItem| found.folio.sum(|posted| *posted == item);
-        let posted = (-sum(FolioItem::Payment(payment.id)), sum(FolioItem::Refund(payment.id)));
-        let expected = if payment.is_accepted { (payment.captured, payment.refunds.sent()) } else { (0, 0) };
-        let lost = if payment.is_accepted { payment.refunds.disputes.lost } else { 0 };
+        let posted = (
+            -sum(FolioItem::Payment { payment: payment.id }),
+            sum(FolioItem::Refund { payment: payment.id }),
+        );
+        let expected =
+            if payment.is_accepted() { (payment.captured, payment.refunds.sent()) } else { (0, 0) };
+        let lost = if payment.is_accepted() { payment.refunds.disputes.lost } else { 0 };
         posted == expected
-            && sum(FolioItem::Chargeback(payment.id)) == lost
+            && sum(FolioItem::Chargeback { payment: payment.id }) == lost
             && payment.promised <= payment.captured
     };
     let was_free = found.as_quote().due_now() == 0 || found.changes.number > 0;
-    let may_be_unpaid = !found.was_confirmed() || was_free || found.had_credit || found.deposit.is_some();
+    let may_be_unpaid =
+        !found.was_confirmed() || was_free || found.terms.was_on_credit || found.terms.deposit.is_some();
     let was_paid =
         found.was_paid() || found.folio.lines.iter().any(|line| line.item == FolioItem::PaidElsewhere);
-    found.payments.iter().all(is_posted) && (was_paid || may_be_unpaid)
+    found.billing.payments.iter().all(is_posted) && (was_paid || may_be_unpaid)
+}
+
+/// A reinstatement reads the lines that the cancellation has posted.
+fn a_cancellation_names_lines_of_the_folio(found: &Reservation) -> bool {
+    let State::Cancelled { charges: Some(charges), .. } = found.state else { return true };
+    let posted = charges.settlement.lines_before as usize..charges.settlement.lines_after as usize;
+    found.folio.lines.get(posted).is_some() && charges.collectable >= 0
 }
 
 /// A change that is awaiting payment has an expiry time, and its reservation is confirmed.
@@ -105,17 +120,39 @@ fn a_change_waits_for_a_limited_time(found: &Reservation) -> bool {
 /// The timeline is in chronological order, from creation to the last change.
 fn the_timeline_is_ordered(found: &Reservation) -> bool {
     let times: Vec<_> = found.timeline.iter().map(|entry| entry.at).collect();
-    times.is_sorted() && times.first() == Some(&found.created_at) && times.last() <= Some(&found.updated_at)
+    times.is_sorted() && times.first() == Some(&found.created_at()) && times.last() <= Some(&found.updated_at)
 }
 
 /// A reservation's first link has the number 1, and each replacement increases the number.
 fn links_are_numbered_from_one(found: &Reservation) -> bool {
     let replaced = found.events().filter(|event| *event == TimelineEvent::LinkReplaced).count();
     // Long timelines do not contain all events.
-    found.link as usize > replaced
+    found.correspondence.link as usize > replaced
 }
 
-/// Each move is a reversal and a copy for another payer, and no company has a payment or a refund on a folio.
+fn a_discount_has_the_payer_of_its_charges(found: &Reservation) -> bool {
+    let folio = &found.folio;
+    folio.lines.iter().all(|line| {
+        line.reduces
+            .iter()
+            .all(|share| folio.line(share.line).is_some_and(|charge| charge.payer == line.payer))
+    })
+}
+
+/// Two kinds of negative lines reduce no charge, and do not count: those of another system, and the rounding differences of nights.
+fn no_payer_has_negative_charges(found: &Reservation) -> bool {
+    let is_external = found.origin.source.external_id().is_some();
+    let mut sums = BTreeMap::<Payer, i64>::new();
+    for (_, line) in found.folio.standing().filter(|(_, line)| line.item.is_charge()) {
+        let may_be_alone = line.amount < 0 && (is_external || line.item.is_of_night());
+        let shares: i64 = line.reduces.iter().map(|share| share.amount).sum();
+        *sums.entry(line.payer).or_default() += if may_be_alone { shares } else { line.amount };
+    }
+    sums.values().all(|sum| *sum >= 0)
+}
+
+/// Each move is a reversal and a copy for another payer. A company's payments, refunds and write-offs are on its account, and on no
+/// folio.
 fn moves_change_only_the_payer(found: &Reservation) -> bool {
     let lines = &found.folio.lines;
     let is_right = |(index, line): (usize, &FolioLine)| {
@@ -124,10 +161,9 @@ fn moves_change_only_the_payer(found: &Reservation) -> bool {
                 == (&line.item, line.date, line.stay, line.amount, line.moved_from)
                 && copy.payer != line.payer
         };
-        let is_money =
-            matches!(line.item, FolioItem::Payment(_) | FolioItem::Refund(_) | FolioItem::Chargeback(_));
+        let settles = !line.item.is_charge() && line.item != FolioItem::PaidElsewhere;
         (!line.is_moved_away() || lines.get(index + 1).is_some_and(is_copy))
-            && !(is_money && line.payer.company().is_some())
+            && !(settles && line.payer.company().is_some())
     };
     lines.iter().enumerate().all(is_right)
 }

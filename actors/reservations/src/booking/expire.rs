@@ -22,7 +22,7 @@ pub(crate) fn expire(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     if reservation.hold_expires_at().is_none_or(|expires_at| expires_at > now) {
         return;
     }
-    let availability = if reservation.block.is_some() {
+    let availability = if reservation.origin.block.is_some() {
         release_rooms(turn, &reservation, now);
         Vec::new()
     } else {

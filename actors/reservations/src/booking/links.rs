@@ -22,7 +22,7 @@ pub(crate) fn send_link(
     }
     // The rate limit uses the server's clock, not the hotel's.
     let server_now = turn.now();
-    if let Some(sent_at) = reservation.link_sent_at {
+    if let Some(sent_at) = reservation.correspondence.link_sent_at {
         let wait = sent_at.plus_secs(SEND_INTERVAL_SECS).millis() - server_now.millis();
         if wait > 0 {
             let wait_secs = u32::try_from((wait + 999) / 1_000).unwrap_or(u32::MAX);
@@ -31,9 +31,9 @@ pub(crate) fn send_link(
     }
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, reservation.hotel);
-    reservation.link_sent_at = Some(server_now);
+    reservation.correspondence.link_sent_at = Some(server_now);
     replace_link(&mut reservation, now);
-    mail_guest(turn, reservation.id, Occasion::LinkReplaced { number: reservation.link });
+    mail_guest(turn, reservation.id, Occasion::LinkReplaced { number: reservation.correspondence.link });
     Ok(save(turn, reservation, now))
 }
 
@@ -42,12 +42,14 @@ pub(crate) fn send_link(
 pub(crate) fn mail_link(turn: &mut Turn<'_, Reservations>, request: MailLink) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
     let server_now = turn.now();
-    let is_too_early =
-        reservation.link_sent_at.is_some_and(|sent_at| sent_at.plus_secs(SEND_INTERVAL_SECS) > server_now);
+    let is_too_early = reservation
+        .correspondence
+        .link_sent_at
+        .is_some_and(|sent_at| sent_at.plus_secs(SEND_INTERVAL_SECS) > server_now);
     if is_too_early || !(reservation.was_confirmed() || reservation.open_option().is_some()) {
         return;
     }
-    reservation.link_sent_at = Some(server_now);
+    reservation.correspondence.link_sent_at = Some(server_now);
     mail_guest(turn, reservation.id, Occasion::LinkRequested { at: server_now });
     let now = clock::now(turn, reservation.hotel);
     save(turn, reservation, now);
@@ -65,6 +67,6 @@ pub(crate) fn revoke_links(
 
 /// Invalidates the current link.
 pub(crate) fn replace_link(reservation: &mut Reservation, now: Timestamp) {
-    reservation.link = reservation.link.saturating_add(1);
+    reservation.correspondence.link = reservation.correspondence.link.saturating_add(1);
     record(reservation, now, TimelineEvent::LinkReplaced);
 }

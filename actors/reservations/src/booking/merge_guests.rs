@@ -40,7 +40,7 @@ pub(crate) fn merge_guests(
     for ((.., id), ()) in moved {
         let Some(mut reservation) = find(turn, id) else { continue };
         let of_rooms = reservation.stays.iter_mut().chain(&mut reservation.cancelled_stays);
-        let ids = of_rooms.map(|stay| &mut stay.guest_id).chain([&mut reservation.guest_id]);
+        let ids = of_rooms.map(|stay| &mut stay.guest_id).chain([&mut reservation.booker.guest_id]);
         ids.filter(|id| **id == Some(old)).for_each(|id| *id = Some(new));
         save(turn, reservation, now);
     }

@@ -15,6 +15,7 @@ pub(crate) mod offers;
 pub(crate) mod privacy;
 pub(crate) mod queries;
 pub(crate) mod register;
+pub(crate) mod reinstate;
 pub(crate) mod sale;
 pub(crate) mod stay;
 pub(crate) mod update;
@@ -32,7 +33,7 @@ use self::sale::hold_limits::{self, End};
 use crate::access::require_version;
 use crate::clock::HotelClock;
 use crate::events::versions;
-use crate::folio::Posting;
+use crate::folio::{Posting, refund, write_offs};
 use crate::inventory::room_nights::{self, Rooms};
 use crate::rooms::assignment;
 use crate::state::{HOTELS, RESERVATIONS, SETTINGS, Timer};
@@ -58,7 +59,7 @@ pub(crate) fn find_visible(turn: &Turn<'_, Reservations>, id: ReservationId) -> 
 /// Refuses a transition that would store personal data in an erased reservation, or resume its stay. It has
 /// no email address left, so a later erasure could not find that data.
 pub(crate) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
-    if reservation.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
+    if reservation.booker.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
 }
 
 /// The reservation, for staff with `scope` at its hotel. A caller who may not read it either gets
@@ -124,6 +125,7 @@ fn record_for(reservation: &mut Reservation, stay: Option<u16>, now: Timestamp, 
         | TimelineEvent::CheckInUndone
         | TimelineEvent::CheckOutUndone
         | TimelineEvent::NoShowUndone
+        | TimelineEvent::Reinstated
         | TimelineEvent::RoomsTakenAgain
         | TimelineEvent::ChangeHeld
         | TimelineEvent::ChangeEnded
@@ -163,6 +165,10 @@ fn save_with(
     if reservation.status() != Status::Confirmed {
         end_pending_change(turn, &mut reservation, now);
     }
+    if write_offs::make_credit(&reservation) {
+        Posting::at(turn, &reservation, now).shrink_write_offs(&mut reservation);
+    }
+    refund::follow_balances(turn, &mut reservation);
     versions::next_version(&mut reservation, now);
     let before = find(turn, reservation.id);
     dues::credit::audit(turn, before.as_ref(), &reservation);
@@ -237,10 +243,10 @@ fn confirm(
     now: Timestamp,
 ) {
     set_state(turn, reservation, State::Confirmed);
-    reservation.email_check.code = None;
-    reservation.had_credit |= reservation.is_billed_to_company();
+    reservation.booker.email_check.code = None;
+    reservation.terms.was_on_credit |= reservation.is_billed_to_company();
     Posting::at(turn, reservation, now).open(reservation);
-    dues::collect::schedule(turn, reservation, reservation.created_at.plus_secs(-OFFER_SECS));
+    dues::collect::schedule(turn, reservation, reservation.created_at().plus_secs(-OFFER_SECS));
     record(reservation, now, TimelineEvent::Confirmed);
     stay::invite_to_review::schedule(turn, reservation);
     register::schedule(turn, reservation);
@@ -283,7 +289,7 @@ fn release_rooms(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, n
 /// Cancels the open payment of a reservation that has ended. If the bank has already taken the money,
 /// `payments` reports the success.
 fn cancel_open_payment(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
-    if let Some(payment) = reservation.open_payment {
+    if let Some(payment) = reservation.dues.open_payment {
         turn.emit(reservation.id.0, payments::CancelPayment { payment, expect: None });
         // Otherwise a lost payment would stay open and block the guest's erasure.
         turn.emit(reservation.id.0, payments::CheckOpenPayment { payment, reservation: reservation.id });
@@ -292,7 +298,7 @@ fn cancel_open_payment(turn: &mut Turn<'_, Reservations>, reservation: &Reservat
 
 fn has_mail_text(turn: &Turn<'_, Reservations>, reservation: &Reservation, mail: StayMail) -> bool {
     let row = turn.get(&HOTELS, &reservation.hotel);
-    row.is_some_and(|row| row.hotel.mail_text(mail, &reservation.details.language).is_some())
+    row.is_some_and(|row| row.hotel.mail_text(mail, &reservation.booker.details.language).is_some())
 }
 
 /// Sends a mail to the guest only.

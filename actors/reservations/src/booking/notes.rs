@@ -19,7 +19,7 @@ pub(crate) fn add_note(turn: &mut Turn<'_, Reservations>, request: AddNote) -> R
     require_guest(&reservation)?;
     check_note(&text)?;
     let by = turn.caller().effective_subject().to_owned();
-    let notes = &mut reservation.notes;
+    let notes = &mut reservation.correspondence.notes;
     // A retry, because the first reply was lost.
     if notes.last().is_some_and(|last| last.text == text && last.by == by) {
         return Ok(());

@@ -3,8 +3,8 @@
 use contracts::payments::{NotPayable, Payable};
 use contracts::reservations::{
     AwaitPaymentApplied, BookingLink, CancelRoom, FindBooking, GetGuestContact, GetPayable,
-    GetReceiptDetails, GetReservationByLink, GetReservations, GuestContact, ListNotes, Note, PreviewChange,
-    PreviewPrice, Refusal, Reservation, StayChange,
+    GetReceiptDetails, GetReservationByLink, GetReservations, GuestContact, ListNotes, Note, PaymentOutcome,
+    PreviewChange, PreviewPrice, Refusal, Reservation, StayChange,
 };
 use contracts::scope;
 use domain::ReservationId;
@@ -44,11 +44,11 @@ pub(crate) fn get_reservation_by_link(
         let link = BookingLink { reservation: found.id, number };
         booking_links::verify(&service.links, link, &request.tag)
     };
-    if is_tag_of(found.link) {
+    if is_tag_of(found.correspondence.link) {
         return Ok(found);
     }
     // Only the holder of a previously valid link is told that it was replaced.
-    let earlier = found.link.saturating_sub(EARLIER_LINKS_CHECKED)..found.link;
+    let earlier = found.correspondence.link.saturating_sub(EARLIER_LINKS_CHECKED)..found.correspondence.link;
     if earlier.rev().any(is_tag_of) { Err(Refusal::LinkReplaced) } else { Err(Refusal::NoSuchReservation) }
 }
 
@@ -63,7 +63,8 @@ pub(crate) fn get_guest_contact(
         return Err(Refusal::NotTheGuest);
     }
     let link = found.link();
-    Ok(GuestContact { name: found.guest.name, email: found.guest.email, link, details: found.details })
+    let contracts::reservations::Booker { guest, details, .. } = found.booker;
+    Ok(GuestContact { name: guest.name, email: guest.email.unwrap_or_default(), link, details })
 }
 
 pub(crate) fn list_notes(
@@ -73,7 +74,7 @@ pub(crate) fn list_notes(
 ) -> Result<Vec<Note>, Refusal> {
     let found = visible(view, caller, request.reservation)?;
     access::require(caller, found.hotel, scope::RESERVATIONS_READ)?;
-    Ok(found.notes)
+    Ok(found.correspondence.notes)
 }
 
 /// The booking with this number and email address.
@@ -82,7 +83,9 @@ pub(crate) fn find_booking(view: &View<'_>, request: &FindBooking) -> Option<Res
     let mut ids = view.scan_back(&BY_NUMBER, &number).map(|((_, id), ())| id);
     let email = domain::email::key(&request.email);
     let has_address = |id: &ReservationId| {
-        reservation(view, *id).is_some_and(|found| domain::email::key(&found.guest.email) == email)
+        reservation(view, *id)
+            .and_then(|found| found.booker.guest.email)
+            .is_some_and(|own| domain::email::key(&own) == email)
     };
     ids.find(has_address)
 }
@@ -150,7 +153,7 @@ pub(crate) fn get_payable(
         request.at_hotel,
         request.payer,
     );
-    let is_busy = found.open_payment.is_some();
+    let is_busy = found.dues.open_payment.is_some();
     payable
         .and_then(|payable| if is_busy { Err(NotPayable::PaymentOpen) } else { Ok(payable) })
         .map_err(Refusal::NotPayable)
@@ -165,9 +168,14 @@ pub(crate) fn get_receipt_details(view: &View<'_>, request: &GetReceiptDetails) 
 /// Whether the payment's outcome has been applied. A payment is marked as open here before `payments`
 /// receives it, and stays open until then.
 pub(crate) fn is_applied(view: &View<'_>, caller: &Principal, request: AwaitPaymentApplied) -> bool {
-    visible(view, caller, request.reservation)
-        .ok()
-        .is_none_or(|found| found.open_payment != Some(request.payment))
+    let Ok(found) = visible(view, caller, request.reservation) else { return true };
+    let open = found.dues.open_payment;
+    let Some(left) = request.left else { return open != Some(request.payment) };
+    let known = found.billing.payments.iter().find(|known| known.id == request.payment);
+    // The replacement of a voided payment is open until it has arrived.
+    known.is_none_or(|known| {
+        known.left() <= left && (known.outcome != PaymentOutcome::Voided || open.is_none())
+    })
 }
 
 pub(super) fn reservation(view: &View<'_>, id: ReservationId) -> Option<Reservation> {

@@ -21,7 +21,7 @@ pub(crate) fn update(
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
     require_guest(&reservation)?;
     let adds_address =
-        reservation.details.invoice.is_none() && matches!(request.details.invoice, Some(Some(_)));
+        reservation.booker.details.invoice.is_none() && matches!(request.details.invoice, Some(Some(_)));
     let details = DetailsChange { invoice: request.details.invoice.clone(), ..DetailsChange::default() };
     let only_address =
         UpdateReservation { details, expect: request.expect, ..UpdateReservation::new(request.reservation) };
@@ -39,18 +39,18 @@ pub(crate) fn update(
             return Err(Refusal::WrongStatus { status });
         }
     }
-    let moves = request.guest.as_ref().is_some_and(|guest| guest.email != reservation.guest.email);
+    let moves = request.guest.as_ref().is_some_and(|guest| guest.email != reservation.booker.guest.email);
     // Otherwise anyone with the link could lock the guest out.
     if moves && BookingLink::of_caller(turn.caller()).is_some() {
         return Err(Refusal::Invalid(InvalidField::EmailByLink));
     }
-    if moves && reservation.former_emails.len() >= EMAIL_CHANGES_MAX as usize {
+    if moves && reservation.booker.former_emails.len() >= EMAIL_CHANGES_MAX as usize {
         return Err(Refusal::Invalid(InvalidField::TooManyEmails { max: EMAIL_CHANGES_MAX }));
     }
-    let details = request.details.apply(reservation.details.clone());
+    let details = request.details.apply(reservation.booker.details.clone());
     details.check().map_err(Refusal::Invalid)?;
-    let has_receipt = reservation.open_payment.is_some() || reservation.was_paid();
-    if details.invoice != reservation.details.invoice && has_receipt && !adds_address {
+    let has_receipt = reservation.dues.open_payment.is_some() || reservation.was_paid();
+    if details.invoice != reservation.booker.details.invoice && has_receipt && !adds_address {
         return Err(Refusal::Invalid(InvalidField::InvoiceFixed));
     }
     let is_stay = |number| reservation.stays.iter().any(|stay| stay.number == number);
@@ -62,9 +62,9 @@ pub(crate) fn update(
     }
     // No writes above this line, no refusals below it.
     let before = reservation.clone();
-    reservation.guest = request.guest.unwrap_or(reservation.guest);
-    reservation.requests = request.requests.unwrap_or(reservation.requests);
-    reservation.details = details;
+    reservation.booker.guest = request.guest.unwrap_or(reservation.booker.guest);
+    reservation.booker.requests = request.requests.unwrap_or(reservation.booker.requests);
+    reservation.booker.details = details;
     for (number, name) in request.guest_names {
         reservation
             .stays
@@ -79,15 +79,16 @@ pub(crate) fn update(
             super::dues::credit::audit_new_address(turn, &reservation);
             replace_link(&mut reservation, now);
             super::dues::mandate::address_changed(turn, &mut reservation);
-            (reservation.email_check.is_confirmed, reservation.email_check.code) = (false, None);
+            (reservation.booker.email_check.is_confirmed, reservation.booker.email_check.code) =
+                (false, None);
             // An unconfirmed hold needs no notice: its confirmation, or an option's offer, goes to the new
             // address.
             if reservation.was_confirmed() {
-                let number = reservation.link;
+                let number = reservation.correspondence.link;
                 mail_guest(turn, reservation.id, Occasion::LinkReplaced { number });
-                let index = reservation.former_emails.len() as u8;
+                let index = reservation.booker.former_emails.len() as u8;
                 mail_guest(turn, reservation.id, Occasion::EmailReplaced { index });
-                reservation.former_emails.push(before.guest.email);
+                reservation.booker.former_emails.push(before.booker.guest.email);
             }
             super::sale::option::mail_offer(turn, &mut reservation, now);
         }

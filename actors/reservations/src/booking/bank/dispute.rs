@@ -18,13 +18,15 @@ pub(super) fn follow(
     sums: RefundSums,
     now: Timestamp,
 ) {
-    let Some(index) = reservation.payments.iter().position(|payment| payment.id == id) else { return };
-    let before = reservation.payments[index].refunds.disputes;
+    let Some(index) = reservation.billing.payments.iter().position(|payment| payment.id == id) else {
+        return;
+    };
+    let before = reservation.billing.payments[index].refunds.disputes;
     if before == sums.disputes {
         return;
     }
     Posting::at(turn, reservation, now).disputes(reservation, index, sums.disputes);
-    let payment = reservation.payments[index];
+    let payment = reservation.billing.payments[index];
     let after = payment.refunds.disputes;
     if let Some(state) = after.current.filter(|state| is_news(before.current, *state)) {
         let occasion = Occasion::Dispute { version: reservation.version, state };
@@ -32,7 +34,7 @@ pub(super) fn follow(
         turn.effect(reservation.id.0 ^ 1, &mail);
     }
     let is_decided = !after.blocks_refunds && (before.blocks_refunds || after.lost < before.lost);
-    if is_decided && payment.promised > sums.sent().saturating_add(after.lost) {
+    if is_decided && payment.is_at_bank() && payment.promised > sums.sent().saturating_add(after.lost) {
         order_again(turn, reservation, &payment);
     }
 }
@@ -50,7 +52,7 @@ fn is_news(before: Option<DisputeState>, after: DisputeState) -> bool {
 /// Repeats a payment's refund order. The order states the total to refund, so nothing is refunded twice.
 fn order_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, payment: &ReceivedPayment) {
     let reason = match reservation.status() {
-        _ if !payment.is_accepted => RefundReason::TooLate,
+        _ if payment.is_rejected() => RefundReason::TooLate,
         status if status.takes_rooms() => RefundReason::Changed,
         _ => RefundReason::Cancelled,
     };

@@ -4,3 +4,4 @@ mod dispute;
 pub(crate) mod payment;
 pub(crate) mod reconciliation;
 pub(crate) mod start;
+pub(crate) mod void;

@@ -1,12 +1,13 @@
 //! Payment outcomes. A successful payment confirms a hold, applies a pending change, or pays part of the
-//! folio. Otherwise it is refunded in full, unless its reservation was lost, in which case staff decide.
+//! folio. Otherwise a card payment is refunded in full, unless its reservation was lost, in which case staff decide. Money that staff has
+//! entered is always accepted, and any excess is credit.
 
 use contracts::payments::{PaymentUnmatched, RefundStatus};
 use contracts::reservations::{
     FolioItem, Payer, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation, Status,
     TimelineEvent,
 };
-use domain::{Money, PaymentId};
+use domain::Money;
 use group::Turn;
 use protocol::Timestamp;
 
@@ -21,7 +22,8 @@ use crate::{Effect, Occasion, Recipient, Reservations, clock};
 /// The bank has accepted the card, but the payment is still in progress. Extends the hold or pending change,
 /// at most once.
 pub(crate) fn accepted(turn: &mut Turn<'_, Reservations>, request: PaymentAccepted) {
-    let found = find(turn, request.reservation).filter(|found| found.open_payment == Some(request.payment));
+    let found =
+        find(turn, request.reservation).filter(|found| found.dues.open_payment == Some(request.payment));
     let Some(before) = found else { return };
     let for_change = before.pending_change().is_some_and(|change| change.payment == Some(request.payment));
     let mut reservation = before.clone();
@@ -34,7 +36,7 @@ pub(crate) fn accepted(turn: &mut Turn<'_, Reservations>, request: PaymentAccept
 /// A payment failed: another attempt is allowed.
 pub(crate) fn failed(turn: &mut Turn<'_, Reservations>, request: PaymentFailed) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
-    let was_open = reservation.open_payment.take_if(|open| *open == request.payment).is_some();
+    let was_open = reservation.dues.open_payment.take_if(|open| *open == request.payment).is_some();
     let was_charge = collect::is_charge(&reservation, request.payment);
     if !was_open && !was_charge {
         return;
@@ -52,46 +54,65 @@ pub(crate) fn failed(turn: &mut Turn<'_, Reservations>, request: PaymentFailed) 
 }
 
 pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucceeded) {
-    let PaymentSucceeded { reservation: id, payment, amount, method, by, invoice, payer } = request;
+    let PaymentSucceeded { reservation: id, payment, amount, .. } = request;
     let Some(mut reservation) = find(turn, id) else {
         return turn.emit(id.0, PaymentUnmatched { payment });
     };
     // A repeated event.
-    if reservation.payments.iter().any(|known| known.id == payment) {
+    if reservation.billing.payments.iter().any(|known| known.id == payment) {
         return;
     }
     let now = clock::now(turn, reservation.hotel);
-    let since = reservation.timeline.len();
-    if !receive(turn, &mut reservation, payment, amount, payer, now) {
+    if !receive(turn, &mut reservation, request, now) {
         refund::reject(turn, &mut reservation, payment, amount);
         record(&mut reservation, now, TimelineEvent::PaidTooLate);
         // The automatic charge exceeded the amount that is now due, so collect again.
         if collect::is_charge(&reservation, payment) {
-            reservation.collection = None;
+            reservation.dues.collection = None;
             collect::collect(turn, &mut reservation, now);
         }
-    }
-    if let Some(received) = reservation.payments.iter_mut().find(|received| received.id == payment) {
-        (received.method, received.invoice) = (method, invoice);
-    }
-    reservation.timeline[since..].iter_mut().for_each(|entry| entry.by.clone_from(&by));
-    for line in reservation.folio.lines.iter_mut().filter(|line| line.item == FolioItem::Payment(payment)) {
-        line.by.clone_from(&by);
     }
     save(turn, reservation, now);
 }
 
-/// Accepts a payment if it is due, and returns whether it was. The caller saves the reservation.
+/// Accepts a payment if it is due or staff has entered it, and returns whether it was. The caller saves the reservation.
 pub(super) fn receive(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
-    payment: PaymentId,
-    amount: Money,
-    payer: Option<Payer>,
+    paid: PaymentSucceeded,
     now: Timestamp,
 ) -> bool {
-    reservation.open_payment.take_if(|open| *open == payment);
-    reservation.card_attempts = 0;
+    let since = reservation.timeline.len();
+    let due = reservation.booker_totals().due_for_stay;
+    if !accept(turn, reservation, &paid, now) {
+        return false;
+    }
+    let PaymentSucceeded { payment, method, by, invoice, value_date, .. } = paid;
+    // Staff has collected just the amount that was left to it, such as a voided deposit. The rest is collected as agreed.
+    if method.is_some() && due - reservation.booker_totals().due_for_stay == reservation.folio.left_to_staff {
+        reservation.folio.left_to_staff = 0;
+    }
+    if let Some(received) = reservation.billing.payments.iter_mut().find(|received| received.id == payment) {
+        (received.method, received.invoice, received.value_date) = (method, invoice, value_date);
+    }
+    reservation.timeline[since..].iter_mut().for_each(|entry| entry.by.clone_from(&by));
+    for line in reservation.folio.lines.iter_mut().filter(|line| line.item == FolioItem::Payment { payment })
+    {
+        line.by.clone_from(&by);
+    }
+    true
+}
+
+fn accept(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    paid: &PaymentSucceeded,
+    now: Timestamp,
+) -> bool {
+    let PaymentSucceeded { payment, amount, payer, .. } = *paid;
+    let is_entered = paid.method.is_some() && amount.currency == reservation.currency;
+    reservation.dues.open_payment.take_if(|open| *open == payment);
+    reservation.dues.card_attempts = 0;
     if let Some(change) = reservation.pending_change().filter(|change| change.payment == Some(payment))
         && unpaid::check_change(turn, reservation, change, Posting::at(turn, reservation, now)).is_err()
     {
@@ -101,6 +122,15 @@ pub(super) fn receive(
         return true;
     }
     match reservation.status() {
+        Status::Held | Status::Expired if is_entered => {
+            let is_short = amount.amount < reservation.due_in_advance();
+            if confirm_hold(turn, reservation, unpaid::WithinLimits::BY_STAFF, now) {
+                reservation.terms.was_on_credit |= is_short;
+            } else {
+                // The rooms are gone, so the money is credit.
+                record(reservation, now, TimelineEvent::PaidLater);
+            }
+        }
         Status::Held | Status::Expired => {
             if !confirm_paid(turn, reservation, amount, now) {
                 return false;
@@ -111,7 +141,7 @@ pub(super) fn receive(
             let is_due = amount.currency == reservation.currency
                 && (0..=totals.due).contains(&amount.amount)
                 && reservation.changes.payment != Some(payment);
-            if !is_due {
+            if !is_due && !is_entered {
                 return false;
             }
             record(reservation, now, TimelineEvent::PaidLater);
@@ -125,7 +155,7 @@ pub(super) fn receive(
     true
 }
 
-/// Confirms a hold, even an expired one, with a payment of `amount`. Returns whether it was confirmed.
+/// Confirms a hold, even an expired one, with a card payment of `amount`. Returns whether it was confirmed.
 fn confirm_paid(
     turn: &mut Turn<'_, Reservations>,
     hold: &mut Reservation,
@@ -138,13 +168,23 @@ fn confirm_paid(
     let checked = match unpaid::check(turn, hold, amount.amount, now) {
         Ok(checked) => checked,
         Err(limit) => {
-            hold.unpaid_limit = Some(limit);
+            hold.terms.unpaid_limit = Some(limit);
             return false;
         }
     };
+    confirm_hold(turn, hold, checked, now)
+}
+
+/// Confirms a hold, unless it has expired and cannot have its rooms again. Returns whether it was confirmed.
+fn confirm_hold(
+    turn: &mut Turn<'_, Reservations>,
+    hold: &mut Reservation,
+    checked: unpaid::WithinLimits,
+    now: Timestamp,
+) -> bool {
     if hold.status() == Status::Expired {
         let has_uses = crate::booking::sale::promotions::require_uses(turn, &hold.as_quote(), None).is_ok();
-        if hold.erased_at.is_some() || !has_uses || !take_rooms_again(turn, hold) {
+        if hold.booker.erased_at.is_some() || !has_uses || !take_rooms_again(turn, hold) {
             return false;
         }
         record(hold, now, TimelineEvent::RoomsTakenAgain);
@@ -160,7 +200,8 @@ fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation
     let today = Posting::at(turn, reservation, now).today;
     let rooms = room_nights::of_nights(reservation.kept_nights());
     let is_free = reservation.dates().check_in() >= today
-        && room_nights::check_exchange(turn, reservation.block, &Rooms::default(), &rooms, today).is_ok();
+        && room_nights::check_exchange(turn, reservation.origin.block, &Rooms::default(), &rooms, today)
+            .is_ok();
     if is_free {
         room_nights::exchange(turn, reservation, &Rooms::default(), &rooms, now);
     }
@@ -173,17 +214,20 @@ pub(crate) fn refund_changed(turn: &mut Turn<'_, Reservations>, request: RefundC
     let now = clock::now(turn, reservation.hotel);
     let before = reservation.clone();
     super::dispute::follow(turn, &mut reservation, request.payment, request.sums, now);
-    let named = [(request.amount.amount, request.lines)];
-    Posting::at(turn, &reservation, now).refunds(&mut reservation, request.payment, request.sums, &named);
+    Posting::at(turn, &reservation, now).refunds(
+        &mut reservation,
+        request.payment,
+        request.sums,
+        !request.is_at_bank,
+    );
     let new_lines = reservation.folio.lines.iter_mut().skip(before.folio.lines.len());
-    for line in new_lines.filter(|line| line.item == FolioItem::Refund(request.payment)) {
+    for line in new_lines.filter(|line| line.item == FolioItem::Refund { payment: request.payment }) {
         line.by.clone_from(&request.by);
     }
     match request.status {
         _ if request.amount.amount == 0 => {}
         RefundStatus::Pending => {}
         RefundStatus::Succeeded => record(&mut reservation, now, TimelineEvent::Refunded),
-        RefundStatus::Failed if request.sums.at_hotel > 0 => {}
         RefundStatus::Failed => record(&mut reservation, now, TimelineEvent::RefundFailed),
     }
     if request.is_at_bank && request.status == RefundStatus::Succeeded {

@@ -4,12 +4,12 @@
 
 use contracts::payments::{
     CapturedPayment, FindingKind, FindingOutcome, PAGE_MAX, PaymentReconciled, PaymentUnmatched,
-    RecoveryRecord, RecoveryRecordKind, RefundReason, ReportFinding, WriteRecoveryRecord,
+    RecoveryRecord, RecoveryRecordKind, RefundReason, ReportFinding, RestoreVoid, WriteRecoveryRecord,
 };
 use contracts::reservations::{
-    BeginPass, BookingState, CompareCaptured, Compared, FeeKind, FolioItem, GetBookingStates, ListPaid,
-    MarkReconciled, PaidReservation, ReconcilePayment, Reservation, ResumeCharges, State, Status, StayStatus,
-    TimelineEvent,
+    BeginPass, BookingState, CancelledCharges, CompareCaptured, Compared, FolioItem, GetBookingStates,
+    ListPaid, LostChange, MarkReconciled, PaidReservation, PaymentSucceeded, ReconcilePayment, Reservation,
+    ResumeCharges, State, Status, StayStatus, TimelineEvent,
 };
 use domain::{Money, PaymentId, ReservationId};
 use group::{Turn, View};
@@ -65,12 +65,20 @@ pub(crate) fn booking_states(view: &View<'_>, request: &GetBookingStates) -> Vec
 }
 
 fn booking_state(found: &Reservation) -> BookingState {
+    let lost_number = match found.dues.lost {
+        Some(LostChange::Change { number }) => number,
+        // No change can matter any more.
+        Some(LostChange::Cancellation) => u16::MAX,
+        None => 0,
+    };
     BookingState {
         status: found.status(),
         was_confirmed: found.was_confirmed(),
-        was_cancelled: found.has_event(TimelineEvent::Cancelled) || found.lost_change == u16::MAX,
+        was_cancelled: found.has_event(TimelineEvent::Cancelled)
+            || found.dues.lost == Some(LostChange::Cancellation),
+        was_reinstated: found.reinstatements() > 0,
         is_card_since_loss: false,
-        change: found.changes_at_bank.max(found.lost_change),
+        change: found.dues.changes_at_bank.max(lost_number),
         updated_at: found.updated_at,
     }
 }
@@ -83,21 +91,35 @@ pub(in crate::booking) fn write_recovery_record(
     after: &mut Reservation,
 ) {
     let Some(before) = before.filter(|before| before.was_confirmed()) else { return };
-    let card = after.card.as_ref().map(|card| card.payment);
+    let card = after.dues.card.as_ref().map(|card| card.payment);
     let by_card = || after.accepted_payments().find(|paid| paid.method.is_none()).map(|paid| paid.id);
     let Some(payment) = card.or_else(by_card) else { return };
+    let is_reinstated = after.reinstatements() > before.reinstatements();
+    // The record of a cancellation has no number, so only the first one can be told from a lost one.
+    let is_cancelled_again =
+        before.reinstatements() > 0 && before.status() != Status::Cancelled && after.cancelled_by().is_some();
     let kind = match after.state {
-        State::Cancelled { by: Some(_), .. } if before.status() != Status::Cancelled => {
+        State::Cancelled { by: Some(_), .. }
+            if before.status() != Status::Cancelled && !is_cancelled_again =>
+        {
             RecoveryRecordKind::Cancelled { fee: (fees(after) - after.folio.discount_on_stay()).max(0) }
         }
-        State::Cancelled { .. } => return,
-        _ if card.is_some() && is_hidden_from_bank(before, after) => {
-            after.changes_at_bank = after.changes_at_bank.saturating_add(1).min(u16::MAX - 1);
+        State::Cancelled { .. } if !is_cancelled_again => return,
+        _ if is_reinstated
+            || is_cancelled_again
+            || (card.is_some() && is_hidden_from_bank(before, after)) =>
+        {
+            let number = after.dues.changes_at_bank.saturating_add(1);
+            after.dues.changes_at_bank = number;
             // The last lost change has now been re-entered. A charge may have fallen due meanwhile.
-            if after.changes_at_bank == after.lost_change {
+            if after.dues.lost == Some(LostChange::Change { number }) {
                 turn.schedule(turn.now(), Timer::Collect(after.id));
             }
-            RecoveryRecordKind::Changed { number: after.changes_at_bank }
+            if is_reinstated {
+                RecoveryRecordKind::Reinstated { number }
+            } else {
+                RecoveryRecordKind::Changed { number }
+            }
         }
         _ => return,
     };
@@ -121,7 +143,7 @@ fn is_hidden_from_bank(before: &Reservation, after: &Reservation) -> bool {
 }
 
 fn fees(reservation: &Reservation) -> i64 {
-    reservation.folio.sum(|item| matches!(item, FolioItem::Fee(_)))
+    reservation.folio.sum(FolioItem::is_fee)
 }
 
 /// Reapplies a lost cancellation, or reports a lost change. A booking that was lost entirely has a separate
@@ -135,20 +157,20 @@ pub(crate) fn reconcile_recovery_record(turn: &mut Turn<'_, Reservations>, recor
             // The fee can be edited in the bank's dashboard, so it is clamped.
             let fee =
                 fee.saturating_sub(fees(&reservation)).clamp(0, *reservation.currency.charge_limits().end());
-            cancel_again(turn, &mut reservation, fee, now);
+            let charges = cancel_again(turn, &mut reservation, fee, now);
             // Refund orders state totals, so refunds that the bank has already made are not repeated.
             let refund = refund::refund_overpayment(turn, &mut reservation);
             let earlier: i64 = reservation.accepted_payments().map(|paid| paid.refunds.sent()).sum();
-            reservation.state = State::Cancelled { by: None, refund: refund + earlier };
+            reservation.state = State::Cancelled { by: None, refund: refund + earlier, charges };
             (FindingKind::CancellationLost, reservation.totals().due == 0)
         }
         // The front desk has since recorded an arrival or a no-show.
         RecoveryRecordKind::Cancelled { .. } => {
-            reservation.lost_change = u16::MAX;
+            reservation.dues.lost = Some(LostChange::Cancellation);
             (FindingKind::CancellationLost, false)
         }
-        RecoveryRecordKind::Changed { number } => {
-            reservation.lost_change = number;
+        RecoveryRecordKind::Changed { number } | RecoveryRecordKind::Reinstated { number } => {
+            reservation.dues.lost = Some(LostChange::Change { number });
             (FindingKind::ChangeLost, false)
         }
     };
@@ -216,8 +238,15 @@ fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Opti
             refund::order(turn, id, payment.payment, Money::new(due, captured.currency), reason);
             return Some(FindingOutcome::Refunded);
         }
-        // This has the same effect as the lost event.
-        Difference::Receive if receive(turn, &mut reservation, payment.payment, captured, None, now) => {
+        Difference::RestoreVoid => {
+            turn.emit(id.0, RestoreVoid { payment: payment.payment });
+            return Some(FindingOutcome::Updated);
+        }
+        Difference::Void => {
+            Posting::at(turn, &reservation, now).void(&mut reservation, payment.payment);
+            FindingOutcome::Updated
+        }
+        Difference::Receive if receive(turn, &mut reservation, lost_event(payment), now) => {
             FindingOutcome::Confirmed
         }
         Difference::Receive => {
@@ -232,17 +261,28 @@ fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Opti
         Difference::Update => FindingOutcome::Updated,
     };
     super::dispute::follow(turn, &mut reservation, payment.payment, payment.refunds, now);
-    Posting::at(turn, &reservation, now).refunds(
-        &mut reservation,
-        payment.payment,
-        payment.refunds,
-        &payment.named,
-    );
+    // If a refund was lost here, so was any choice that staff had made for it.
+    Posting::at(turn, &reservation, now).refunds(&mut reservation, payment.payment, payment.refunds, false);
     if difference == Difference::CancelAgain && reservation.totals().refundable > 0 {
         report(turn, &reservation, payment.payment, FindingKind::CancellationLost, None);
     }
     save(turn, reservation, now);
     Some(outcome)
+}
+
+/// The event that reported the payment's success.
+fn lost_event(payment: &CapturedPayment) -> PaymentSucceeded {
+    let entered = payment.entered.as_ref();
+    PaymentSucceeded {
+        reservation: payment.reservation,
+        payment: payment.payment,
+        amount: payment.captured,
+        method: entered.map(|entered| entered.method),
+        by: entered.and_then(|entered| entered.by.clone()),
+        invoice: entered.and_then(|entered| entered.invoice),
+        payer: entered.and_then(|entered| entered.payer),
+        value_date: entered.and_then(|entered| entered.value_date),
+    }
 }
 
 /// Cancels a reservation when a refund is the only evidence of its cancellation, so the fee is unknown. The
@@ -254,7 +294,7 @@ fn cancel_by_refund(
     payment: &CapturedPayment,
     now: Timestamp,
 ) {
-    reservation.open_payment.take_if(|open| *open == payment.payment);
+    reservation.dues.open_payment.take_if(|open| *open == payment.payment);
     if !reservation.was_paid() {
         Posting::at(turn, reservation, now).payment(
             reservation,
@@ -265,19 +305,25 @@ fn cancel_by_refund(
     }
     let by = reservation.cancelled_by();
     let refund = payment.captured.amount - payment.left();
-    for known in &mut reservation.payments {
+    for known in &mut reservation.billing.payments {
         known.for_due_at_hotel = 0;
         if known.id == payment.payment {
             known.promised = refund;
         }
     }
-    cancel_again(turn, reservation, 0, now);
+    let charges = cancel_again(turn, reservation, 0, now);
     collect::restart(turn, reservation);
-    reservation.state = State::Cancelled { by, refund };
+    reservation.state = State::Cancelled { by, refund, charges };
 }
 
 /// Re-enters a lost cancellation. The guest has already been notified.
-fn cancel_again(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, fee: i64, now: Timestamp) {
+fn cancel_again(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    fee: i64,
+    now: Timestamp,
+) -> Option<CancelledCharges> {
+    let has_charges = reservation.state == State::Confirmed;
     if reservation.status().takes_rooms() {
         release_rooms(turn, reservation, now);
     }
@@ -285,6 +331,8 @@ fn cancel_again(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation
     if reservation.status() != Status::Cancelled {
         record(reservation, now, TimelineEvent::Cancelled);
     }
-    set_state(turn, reservation, State::Cancelled { by: None, refund: 0 });
-    Posting::at(turn, reservation, now).void_stay(reservation, FeeKind::Cancellation, fee);
+    set_state(turn, reservation, State::Cancelled { by: None, refund: 0, charges: None });
+    let charges = Posting::at(turn, reservation, now).cancel(reservation, fee);
+    // Payments at the hotel may have been lost too.
+    has_charges.then_some(CancelledCharges { collectable: 0, ..charges })
 }

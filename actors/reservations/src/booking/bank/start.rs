@@ -1,17 +1,19 @@
 //! A guest or staff starts a payment. A hold is not extended before the bank has accepted the card.
 
-use contracts::payments::{self, CheckOpenPayment, NotPayable, Tender};
+use contracts::payments::{self, CheckOpenPayment, InvalidField, NotPayable, Tender};
 use contracts::reservations::{
     Payer, PaymentOpening, RecordPayment, Refusal, Reservation, StartPayment, Status, UnpaidLimit,
 };
 use contracts::{scope, staff_may};
-use domain::Money;
+use domain::{Date, Money};
 use group::Turn;
 
 use crate::booking::dues::open;
 use crate::booking::sale::unpaid;
 use crate::booking::{find, save};
-use crate::{Reservations, access, clock};
+use crate::hotel::limits::{AMOUNT_MAX, VALUE_DATE_YEARS_MAX, is_value_date};
+use crate::state::HOTELS;
+use crate::{Reservations, access, clock, zone};
 
 pub(crate) fn by_card(
     turn: &mut Turn<'_, Reservations>,
@@ -32,12 +34,58 @@ pub(crate) fn at_hotel(
     turn: &mut Turn<'_, Reservations>,
     request: &RecordPayment,
 ) -> Result<PaymentOpening, Refusal> {
-    let RecordPayment { reservation, method, amount, mode, invoice, payer } = *request;
+    let RecordPayment { reservation, method, amount, value_date, mode, invoice, payer } = *request;
     let found =
         find(turn, reservation).filter(|found| staff_may(turn.caller(), found.hotel, scope::BILLING_WRITE));
     let reservation = found.ok_or(Refusal::NoSuchReservation)?;
+    if let Err(field) = check_entry(turn, &reservation, amount, value_date) {
+        return Ok(PaymentOpening::Refused(payments::Refusal::Invalid(field)));
+    }
     let by = turn.caller().effective_subject().to_owned();
-    Ok(start(turn, reservation, amount, payer, Tender::AtHotel { method, mode, invoice, by }))
+    let is_erased = reservation.booker.erased_at.is_some();
+    Ok(start(
+        turn,
+        reservation,
+        amount,
+        payer,
+        Tender::AtHotel { method, mode, invoice, by, value_date, is_erased },
+    ))
+}
+
+/// Refuses only what cannot be true of money that has arrived.
+fn check_entry(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    amount: Option<Money>,
+    value_date: Option<Date>,
+) -> Result<(), InvalidField> {
+    let currency = reservation.currency;
+    let increment = currency.rounding_increment();
+    if let Some(amount) = amount {
+        if amount.currency != currency {
+            return Err(InvalidField::OtherCurrency { currency });
+        }
+        if !(1..=AMOUNT_MAX).contains(&amount.amount) {
+            return Err(InvalidField::AmountRange { max: Money::new(AMOUNT_MAX, currency) });
+        }
+        if amount.amount % increment != 0 {
+            return Err(InvalidField::AmountIncrement { currency, increment });
+        }
+    }
+    if let Some(date) = value_date {
+        let row = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed");
+        // The calendar's date, which is ahead of the business date until the night audit.
+        let today =
+            zone::today(&zone::in_turn(turn, &row.hotel.time_zone), clock::now(turn, reservation.hotel));
+        if !is_value_date(date, today) {
+            return Err(InvalidField::ValueDate { years_max: VALUE_DATE_YEARS_MAX.into() });
+        }
+    }
+    let max = RecordPayment::PAYMENTS_MAX;
+    if reservation.billing.payments.len() >= max as usize {
+        return Err(InvalidField::TooManyPayments { max });
+    }
+    Ok(())
 }
 
 fn start(
@@ -51,29 +99,30 @@ fn start(
         Ok(payable) => payable,
         Err(why) => return PaymentOpening::NotPayable(why),
     };
-    if let Some(payment) = reservation.open_payment {
+    if let Some(payment) = reservation.dues.open_payment {
         turn.emit(reservation.id.0, CheckOpenPayment { payment, reservation: reservation.id });
         return PaymentOpening::Refused(payments::Refusal::PaymentOpen(payment));
     }
     let is_card = matches!(tender, Tender::Card { .. });
     let limit = StartPayment::ATTEMPTS_MAX;
-    if is_card && reservation.card_attempts >= limit {
+    if is_card && reservation.dues.card_attempts >= limit {
         return PaymentOpening::Refused(payments::Refusal::TooManyAttempts { limit: limit.into() });
     }
     let now = clock::now(turn, reservation.hotel);
     // Other bookings may have been confirmed since the hold was made, so the limits are checked again before
     // the guest is charged.
-    if reservation.status() == Status::Held
+    if is_card
+        && reservation.status() == Status::Held
         && payable.amount.amount > 0
         && let Err(limit) = unpaid::check(turn, &reservation, payable.amount.amount, now)
         && (limit == UnpaidLimit::OfGuest || !payable.saves_card)
     {
-        reservation.unpaid_limit = Some(limit);
+        reservation.terms.unpaid_limit = Some(limit);
         let due = Money::new(reservation.due_now(), reservation.currency);
         save(turn, reservation, now);
         return PaymentOpening::NotPayable(NotPayable::WrongAmount { due, in_full: true });
     }
-    reservation.card_attempts += u8::from(is_card);
+    reservation.dues.card_attempts += u8::from(is_card);
     let payment = open::open(turn, &mut reservation, payable, payer, tender, now);
     save(turn, reservation, now);
     PaymentOpening::Opened(payment)

@@ -72,7 +72,7 @@ fn check(reservation: &Reservation, added: &Quote) -> Result<(), Refusal> {
     if added.hotel != reservation.hotel {
         return Err(Refusal::Invalid(InvalidField::OfferOfOtherHotel));
     }
-    if reservation.is_day_use {
+    if reservation.terms.is_day_use {
         return Err(Refusal::Invalid(InvalidField::DayUseFixed));
     }
     if reservation.changes.number >= CHANGES_MAX || folio::is_full(reservation) {
@@ -90,7 +90,7 @@ fn together(reservation: &Reservation, added: Quote, last: u16) -> Result<Quote,
     let numbered = (reservation.next_part_number()..).zip(added.parts());
     // A guest who pays at the hotel does so for the new rooms too.
     let is_at_hotel = reservation.parts.iter().all(|part| part.payment.due == domain::PaymentDue::AtHotel);
-    let payment = |part: &Quote| match reservation.deposit {
+    let payment = |part: &Quote| match reservation.terms.deposit {
         _ if is_at_hotel => PaymentSchedule::AT_HOTEL,
         Some(_) => part.payment.without_card(&part.policy),
         None => part.payment,

@@ -83,7 +83,7 @@ pub(crate) fn terms(
         .iter()
         .map(|booked_part| kept_nights::kept(reservation, booked_part))
         .partition(|part| part.part_number == stay.part_number);
-    let room = &rooms[0];
+    let room = reservation.discounted(rooms[0].clone());
     match status {
         Status::Held => {}
         Status::Confirmed if by != CancelledBy::Hotel && now > room.policy.guest_until => {

@@ -27,6 +27,11 @@ pub(crate) fn check(
     window.check_end(stay)
 }
 
+/// Whether a guest asks for more rooms than are booked. These have met no restriction, so none is waived.
+pub(crate) fn adds_rooms(reservation: &Reservation, rooms: u32, by_guest: bool) -> bool {
+    by_guest && rooms > reservation.rooms()
+}
+
 /// Whether a rate plan's restriction is waived for a change. The reservation must already have this rate
 /// plan, and either the guest is in house or the change does not make the violation worse. For example, if
 /// the minimum stay has risen to five nights, a booking of three can be extended to four, but not shortened
@@ -44,14 +49,16 @@ pub(crate) fn is_waived(
         plan.rules.advance_days_max.is_some_and(|most| stay.check_in() > today.plus_days(most.into()));
     let is_as_booked = match obstacle {
         Obstacle::Window if is_too_far && stay.check_in() != old.check_in() => false,
-        // Otherwise one night booked early would unlock the rate for any number of rooms and nights.
-        Obstacle::Window if by_guest => contains(old, stay) && rooms <= reservation.rooms(),
+        // Otherwise one night booked early would unlock the rate for any number of nights.
+        Obstacle::Window if by_guest => contains(old, stay),
         Obstacle::Window | Obstacle::Arrival => stay.check_in() == old.check_in(),
         Obstacle::Departure => stay.check_out() == old.check_out(),
         Obstacle::TooShort => stay.check_in() == old.check_in() && stay.length() >= old.length(),
         Obstacle::TooLong => stay.check_in() == old.check_in() && stay.length() <= old.length(),
     };
-    plan.id == reservation.rate_plan() && (is_as_booked || reservation.status() == Status::CheckedIn)
+    plan.id == reservation.rate_plan()
+        && !adds_rooms(reservation, rooms, by_guest)
+        && (is_as_booked || reservation.status() == Status::CheckedIn)
 }
 
 /// Adjusts a calendar for a change to this reservation: its own rooms count as free, and restrictions that it
@@ -72,10 +79,14 @@ pub(crate) fn open_for(
             let (chunk, index) = calendar.at_mut(night);
             chunk.set_stop_sell(index, false);
         }
-        if let Some(rooms) = own.get(&(calendar.room_type(), night)) {
+        let room_type = calendar.room_type();
+        if let Some(rooms) = own.get(&(room_type, night)) {
             let (chunk, index) = calendar.at_mut(night);
             chunk.set_taken(index, chunk.taken(index).saturating_sub(*rooms));
-            chunk.set_stop_sell(index, false);
+            // `own` also has the rooms of the other parts, which stay taken.
+            if !by_guest || reservation.nights_on(night).any(|booked| booked.occupied_type() == room_type) {
+                chunk.set_stop_sell(index, false);
+            }
         }
     }
     open_rate_plans(calendar, reservation, stay, today, by_guest);

@@ -4,10 +4,13 @@
 //!
 //! For example, with a 50% cancellation fee, shortening four nights at 100 to three costs 50. Cancelling the
 //! rest costs 150, so the guest pays 200, as for cancelling all four.
+//!
+//! Shortening a stay is free of a fee in nights, as long as the rest covers that fee and has one of the nights that were
+//! booked. Otherwise a guest could move fixed dates for free, by adding 30 nights and then dropping the first 30.
 
 use contracts::reservations::{Quote, Share};
-use domain::Penalty;
 use domain::pricing::{round, share};
+use domain::{Penalty, StayDates};
 use protocol::Timestamp;
 
 use super::dates::contains;
@@ -19,7 +22,8 @@ pub(super) fn of_policy(old: &Quote, new: &Quote, now: Timestamp) -> i64 {
     }
     let percent = |penalty| if let Penalty::Percent(percent) = penalty { percent } else { 0 };
     let percent = old.policy.penalties_at(now).map(percent).max().unwrap_or(0);
-    let in_nights = old.fee_in_nights(now) - left_in_nights(old, new, now);
+    let left = if fixed_nights(old, new).is_some() { left_in_nights(old, new, now) } else { 0 };
+    let in_nights = old.fee_in_nights(now) - left;
     share(given_up(old, new), percent, old.currency).max(in_nights)
 }
 
@@ -34,13 +38,23 @@ pub(super) fn discount_lost(old: &Quote, new: &Quote) -> i64 {
 }
 
 /// Carries the uncharged part of a fee in nights over to the new stay as a minimum fee, because the new
-/// stay's first nights may be cheaper. `new` must have its final prices.
-pub(super) fn carry_over(old: &Quote, new: &mut Quote, now: Timestamp) {
+/// stay's first nights may be cheaper. `new` must have its final prices. A guest who has moved the stay has paid the whole fee,
+/// and all its new nights are fixed.
+pub(super) fn carry_over(old: &Quote, new: &mut Quote, by_hotel: bool, now: Timestamp) {
+    let fixed = fixed_nights(old, new);
+    new.policy.fixed_nights = fixed.filter(|fixed| *fixed != new.stay);
     new.policy.fee_min = None;
-    let left = left_in_nights(old, new, now);
+    let left = if by_hotel || fixed.is_some() { left_in_nights(old, new, now) } else { 0 };
     if left > new.fee_in_nights(now) {
         new.policy.fee_min = Some(Share { part: left, whole: new.fee_base() });
     }
+}
+
+/// The [fixed nights](contracts::reservations::Policy::fixed_nights) that a change keeps, if there are any.
+fn fixed_nights(old: &Quote, new: &Quote) -> Option<StayDates> {
+    let fixed = old.policy.fixed_nights.unwrap_or(old.stay);
+    StayDates::new(fixed.check_in().max(new.stay.check_in()), fixed.check_out().min(new.stay.check_out()))
+        .ok()
 }
 
 /// The part of a fee in nights that the change does not charge: the share of the remaining rooms, capped at

@@ -84,6 +84,30 @@ pub(super) fn keep_price(quote: &mut Quote, reservation: &Reservation, hotel: &H
     keep(quote, reservation, quote.nights_over, hotel);
 }
 
+/// Completes [`keep_price`]: lowers the remaining nights by the discounts that lapse, so that the guest pays no more than `before`.
+/// That quote and `after` are discounted. For example, three nights at 100 with 30 off are cut to two. These keep 20 of the
+/// discount, and cost 145 each.
+pub(super) fn deduct_lapsed_discounts(
+    quote: &mut Quote,
+    reservation: &Reservation,
+    hotel: &Hotel,
+    before: &Quote,
+    after: &Quote,
+) {
+    let sum = |of: &Quote| of.nightly.iter().sum::<i64>();
+    let lapsed = pricing::round((sum(after) - sum(before)).into(), 1, quote.currency);
+    if lapsed <= 0 {
+        return;
+    }
+    let over = usize::from(quote.nights_over);
+    let parts = pricing::allocate(lapsed, &after.nightly[over..], quote.currency.rounding_increment());
+    for (price, part) in quote.nightly[over..].iter_mut().zip(parts) {
+        *price = (*price - part).max(0);
+    }
+    set_taxes(quote, Taxes::of(quote, |_| true, hotel));
+    keep(quote, reservation, quote.nights_over, hotel);
+}
+
 /// `quote` with these prices for its remaining nights. Per-person taxes are unchanged, because a portal may
 /// have collected them.
 pub(super) fn with_prices(quote: &Quote, prices: &[i64], reservation: &Reservation, hotel: &Hotel) -> Quote {

@@ -3,13 +3,12 @@
 pub(crate) mod add_stays;
 pub(crate) mod cancel_room;
 pub(crate) mod dates;
+mod discounted;
 mod fees;
 pub(crate) mod kept_nights;
 pub(crate) mod pending;
 pub(crate) mod price;
 pub(crate) mod terms;
-
-use std::borrow::Cow;
 
 use contracts::reservations::{
     ChangeStatus, ChangeStay, ChangedReservation, Collection, PartyError, PaymentRequest, PreviewChange,
@@ -79,10 +78,8 @@ pub(crate) fn change_stay(
         return Err(Refusal::OfferExpired);
     }
     for part in change.quote.changed_parts() {
-        let booked = reservation
-            .part(part.part_number)
-            .map_or(Cow::Borrowed(&reservation), |booked_part| reservation.only(booked_part));
-        check_sold(turn, Some(&*booked), &before.taken, part, now)?;
+        let booked = reservation.part(part.part_number).map(|booked_part| reservation.only(booked_part));
+        check_sold(turn, booked.as_deref(), &before.taken, part, now)?;
     }
     let after = if waits {
         room_nights::of_both(&room_nights::of_nights(reservation.kept_nights()), &new)
@@ -170,8 +167,10 @@ fn check_sold(
     if quote.currency != facts.currency {
         return Err(Refusal::OfferExpired);
     }
+    let is_staff = access::is_desk(turn.caller(), quote.hotel);
+    let waived_for = booked.filter(|booked| !dates::adds_rooms(booked, quote.rooms, !is_staff));
     // The guest keeps a rate that has gone off sale since.
-    let same_rate = booked
+    let same_rate = waived_for
         .is_some_and(|booked| (quote.room_type, quote.rate_plan) == (booked.room_type(), booked.rate_plan()));
     let is_of_block = pick_up::has_rooms(turn, quote);
     if !same_rate && !is_of_block && !facts.sells(quote.rate_plan) {
@@ -180,15 +179,12 @@ fn check_sold(
     let horizon_days = turn.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
     let stay = quote.stay;
     let time_zone = zone::in_turn(turn, &facts.time_zone);
-    let is_staff = access::is_desk(turn.caller(), quote.hotel);
     let today = facts.times.business_date(&time_zone, now);
     let window = BookingWindow::new(&time_zone, facts.times, now, horizon_days, is_staff);
     let mut calendar = Calendar::of_turn(turn, quote.room_type, stay.check_in(), stay.check_out());
-    if let Some(booked) = booked {
-        dates::check(booked, stay, window)?;
+    booked.map_or_else(|| window.check(stay), |booked| dates::check(booked, stay, window))?;
+    if let Some(booked) = waived_for {
         dates::open_for(&mut calendar, own, booked, stay, today, !is_staff);
-    } else {
-        window.check(stay)?;
     }
     if is_of_block { Ok(()) } else { calendar.check_restrictions(Some(quote.rate_plan), stay) }
 }
@@ -202,7 +198,7 @@ fn change_hold(
     now: Timestamp,
 ) {
     cancel_open_payment(turn, reservation);
-    reservation.open_payment = None;
+    reservation.dues.open_payment = None;
     reservation.accept(quote);
     super::dues::mandate::stay_changed(turn, reservation);
     super::sale::deposit::defer_if_required(turn, reservation, now);
@@ -251,11 +247,11 @@ fn take_effect(
     mail(turn, reservation.id, Occasion::StayChanged { number: reservation.changes.number });
     collect::schedule(turn, reservation, now);
     if let Some(Collection::Requested(request)) =
-        reservation.collection.filter(|_| reservation.is_on_credit())
+        reservation.dues.collection.filter(|_| reservation.is_on_credit())
         && request.reason != RequestReason::Staff
     {
         let amount = request.amount.min(reservation.overdue_at(now));
-        reservation.collection = Some(Collection::Requested(PaymentRequest { amount, ..request }));
+        reservation.dues.collection = Some(Collection::Requested(PaymentRequest { amount, ..request }));
     }
     if has_fee {
         collect::collect(turn, reservation, now);

@@ -13,7 +13,7 @@ use domain::{Hotel, Penalty};
 use protocol::Timestamp;
 
 use super::dates::contains;
-use super::{fees, kept_nights};
+use super::{discounted, fees, kept_nights};
 use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
 use crate::booking::sale::hold::check_quote;
 use crate::folio::Posting;
@@ -34,7 +34,7 @@ pub(crate) fn terms(
     if quote.hotel != reservation.hotel {
         return Err(Refusal::Invalid(InvalidField::OfferOfOtherHotel));
     }
-    if reservation.is_day_use {
+    if reservation.terms.is_day_use {
         return Err(Refusal::Invalid(InvalidField::DayUseFixed));
     }
     // An option holds specific rooms for longer than a visitor could, so only staff can change it.
@@ -63,10 +63,20 @@ pub(crate) fn terms(
         if keep_price {
             kept_nights::keep_price(part, &booked, hotel);
         }
-        keep_fee(part, &booked, by_hotel, now);
     }
-    let quote = quote.added_up().map_err(Refusal::Invalid)?;
-    let cheaper = old.fee_base() - quote.fee_base();
+    let mut quote = quote.added_up().map_err(Refusal::Invalid)?;
+    if keep_price {
+        quote = discounted::adjust_parts(reservation, quote, now, |part, booked, before, after| {
+            kept_nights::deduct_lapsed_discounts(part, booked, hotel, before, after);
+        })?;
+    }
+    let quote = discounted::adjust_parts(reservation, quote, now, |part, booked, before, after| {
+        keep_fee(after, booked, before, by_hotel, now);
+        part.policy.clone_from(&after.policy);
+    })?;
+    let before = reservation.discounted(old.clone());
+    let after = discounted::after_change(reservation, &quote, now);
+    let cheaper = before.fee_base() - after.fee_base();
     let has_open_night = quote.changed_parts().any(|part| part.first_open_night() < part.stay.check_out());
     let pays_later = pays_later(reservation);
     let fee = match reservation.status() {
@@ -82,7 +92,14 @@ pub(crate) fn terms(
             let difference = cheaper.max(0);
             checked_fee(reservation, penalty, difference, InvalidField::FeeAboveDifference { difference })?
         }
-        Status::Confirmed => guests_fee(reservation, old, &quote, pays_later, now)?,
+        Status::Confirmed => {
+            let fee = guests_fee(reservation, &before, &after, now)?;
+            let agreed = reservation.changes.agreed_total.unwrap_or(old.total);
+            if pays_later && quote.total > agreed.saturating_mul(UNPAID_GROWTH_MAX) {
+                return Err(Refusal::UnpaidGrowsTooMuch);
+            }
+            fee
+        }
         status @ (Status::CheckedIn
         | Status::CheckedOut
         | Status::Expired
@@ -98,8 +115,8 @@ pub(crate) fn terms(
 /// made the booking without a card.
 fn pays_later(reservation: &Reservation) -> bool {
     let is_open = reservation.is_on_credit() || reservation.totals().due_for_stay > 0;
-    reservation.deposit.is_some()
-        || (matches!(reservation.owner, Owner::Hotel(_)) && reservation.card.is_none() && is_open)
+    reservation.terms.deposit.is_some()
+        || (matches!(reservation.booker.owner, Owner::Hotel(_)) && reservation.dues.card.is_none() && is_open)
 }
 
 /// The change to `quote` with this fee, and the resulting payment or refund. With `pays_first`, the amount
@@ -170,14 +187,8 @@ fn match_parts(quote: &mut Quote, reservation: &Reservation, old: &Quote) -> Res
     if is_current { Ok(()) } else { Err(Refusal::OfferExpired) }
 }
 
-/// The fee for a guest's change, or a refusal if the guest may not make it.
-fn guests_fee(
-    reservation: &Reservation,
-    old: &Quote,
-    new: &Quote,
-    pays_later: bool,
-    now: Timestamp,
-) -> Result<i64, Refusal> {
+/// The fee for a guest's change between two discounted quotes, or a refusal if the guest may not make it.
+fn guests_fee(reservation: &Reservation, old: &Quote, new: &Quote, now: Timestamp) -> Result<i64, Refusal> {
     let until = old.policy.guest_until;
     if now > until {
         return Err(Refusal::TooLateToChange { until });
@@ -191,10 +202,6 @@ fn guests_fee(
         let of_policy = fees::of_policy(old, new, now);
         let lost = fees::discount_lost(old, new);
         (fee, least) = (fee + of_policy.max(lost), least + lost);
-    }
-    let agreed = reservation.changes.agreed_total.unwrap_or(old.total);
-    if pays_later && new.total > agreed.saturating_mul(UNPAID_GROWTH_MAX) {
-        return Err(Refusal::UnpaidGrowsTooMuch);
     }
     // A lost discount is part of the price, so it is owed even if nothing has been paid.
     Ok(fee.min(reservation.fee_max()).max(least))
@@ -250,12 +257,12 @@ pub(crate) fn is_same(one: &Quote, other: &Quote) -> bool {
 /// Sets the cancellation policy and payment schedule that identical rooms have after the change.
 pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) {
     let is_held = booked.status() == Status::Held;
-    if is_held && booked.option_until.is_none() {
+    if is_held && booked.terms.option_until.is_none() {
         return;
     }
     let old = &booked.parts[0];
     let is_same_plan = quote.rate_plan == booked.rate_plan();
-    if is_same_plan && booked.has_own_policy {
+    if is_same_plan && booked.terms.has_own_policy {
         quote.policy = moved(&old.policy, &quote.policy);
     }
     if !is_held && keeps_fee(quote, booked, by_hotel, now) {
@@ -267,20 +274,20 @@ pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool
     } else {
         quote.payment.due > old.payment.due && !old.policy.is_free_at(now)
     };
-    let is_agreed = matches!(booked.owner, Owner::Hotel(_)) || booked.deposit.is_some();
+    let is_agreed = matches!(booked.booker.owner, Owner::Hotel(_)) || booked.terms.deposit.is_some();
     if is_same_plan || keeps_payment || is_agreed || quote.payment.needs_transfer() {
         let moved_secs = i64::from(quote.stay.check_in().0 - booked.dates().check_in().0) * 86_400;
         let charge_at = old.payment.charge_at.map(|at| at.plus_secs(moved_secs));
         quote.payment = PaymentSchedule { charge_at, ..old.payment };
-    } else if quote.payment.due.saves_card() && booked.card.is_none() {
+    } else if quote.payment.due.saves_card() && booked.dues.card.is_none() {
         quote.payment = PaymentSchedule::default();
     }
 }
 
-/// Carries the uncharged part of a fee in nights over to the quote, which must have its final prices.
-pub(crate) fn keep_fee(quote: &mut Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) {
+/// Carries the uncharged part of a fee in nights over from the `old` quote to one that has its final prices.
+pub(crate) fn keep_fee(quote: &mut Quote, booked: &Reservation, old: &Quote, by_hotel: bool, now: Timestamp) {
     if booked.status() != Status::Held && keeps_fee(quote, booked, by_hotel, now) {
-        fees::carry_over(&booked.quote_of(&booked.parts[0]), quote, now);
+        fees::carry_over(old, quote, by_hotel, now);
     }
 }
 

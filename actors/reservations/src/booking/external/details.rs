@@ -23,10 +23,12 @@ pub(super) fn check(external: &ExternalReservation) -> Result<(), InvalidField> 
 
 fn is_valid(charge: &ExternalCharge) -> bool {
     let is_name = |name: &str| name.chars().count() <= DESCRIPTION_CHARS_MAX;
-    let is_amount = |amount: i64| (-AMOUNT_MAX..=AMOUNT_MAX).contains(&amount);
+    let is_amount = |amount: i64| (0..=AMOUNT_MAX).contains(&amount);
     let is_item = match &charge.item {
-        FolioItem::Incidental { name, quantity } => is_name(name) && (1..=QUANTITY_MAX).contains(quantity),
-        item => matches!(item, FolioItem::Fee(_) | FolioItem::Discount),
+        FolioItem::Incidental { name, quantity, .. } => {
+            is_name(name) && (1..=QUANTITY_MAX).contains(quantity)
+        }
+        item => item.is_fee(),
     };
     is_item
         && is_amount(charge.amount)

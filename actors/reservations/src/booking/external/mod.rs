@@ -199,7 +199,7 @@ impl<'a> Recorder<'a> {
         let mut reservation = self.create(turn, external, priced);
         // Staff entered it, so it gets the hotel's language, like a front desk booking.
         if external.source.is_provisional() {
-            reservation.details.language = self.hotel.language.clone().unwrap_or_default();
+            reservation.booker.details.language = self.hotel.language.clone().unwrap_or_default();
         }
         // Keep a merge base: the portal may revise the booking after the front desk has changed it.
         if matches!(external.status, ExternalStatus::Confirmed | ExternalStatus::CheckedIn)
@@ -207,7 +207,7 @@ impl<'a> Recorder<'a> {
             && external.source.external_id().is_some_and(|(channel, _)| !channel.is_empty())
         {
             let imported_commission = external.details.commission;
-            reservation.portal =
+            reservation.origin.portal =
                 Some(Box::new(PortalRecord { imported_commission, ..channel::base::of(&reservation) }));
         }
         let (saved, overbooked) = self.save(turn, reservation);
@@ -222,7 +222,7 @@ impl<'a> Recorder<'a> {
         let mut overbooked =
             room_nights::mark_overbooked(turn, &room_nights::of_reservation(&saved).taken, self.server_date);
         overbooked.retain(|night| *night >= self.posting.today);
-        if !overbooked.is_empty() && matches!(saved.source, Source::Channel { .. }) {
+        if !overbooked.is_empty() && matches!(saved.origin.source, Source::Channel { .. }) {
             let occasion = Occasion::Overbooked { version: saved.version };
             turn.effect(saved.id.0, &Effect::Mail { reservation: saved.id, occasion, to: Recipient::Hotel });
         }
@@ -255,13 +255,9 @@ impl<'a> Recorder<'a> {
         let entry = TimelineEntry { at: booked_at, event: TimelineEvent::Held, by: None, stay: None };
         let held = Reservation::held(id, Owner::Hotel(self.hotel.id), hold, entry, now);
         // Saving increments the version to 1.
-        let mut reservation = Reservation {
-            version: 0,
-            state: State::Confirmed,
-            source: external.source.clone(),
-            is_day_use: details.is_day_use,
-            ..held
-        };
+        let mut reservation = Reservation { version: 0, state: State::Confirmed, ..held };
+        reservation.origin.source = external.source.clone();
+        reservation.terms.is_day_use = details.is_day_use;
         for (stay, wanted) in reservation.stays.iter_mut().zip(&external.stays) {
             let number = wanted.room.as_deref().map(lower_case);
             let is_it =
@@ -271,8 +267,8 @@ impl<'a> Recorder<'a> {
             (stay.is_room_locked, stay.is_external) = (room.is_some(), true);
         }
         if let Some(company) = details.company.and_then(|id| turn.get(&COMPANIES, &(self.hotel.id, id))) {
-            reservation.company = Some(company.id);
-            reservation.commission = company.details.commission_percent;
+            reservation.billing.company = Some(company.id);
+            reservation.billing.commission = company.details.commission_percent;
             if external.paid == 0 {
                 reservation.folio.routing = company.details.pays.routing(company.id);
             }
@@ -306,7 +302,8 @@ impl<'a> Recorder<'a> {
                 }
             }
             ExternalStatus::Cancelled => {
-                reservation.state = State::Cancelled { by: Some(CancelledBy::Partner), refund: 0 };
+                reservation.state =
+                    State::Cancelled { by: Some(CancelledBy::Partner), refund: 0, charges: None };
                 record(&mut reservation, booked_at, TimelineEvent::Cancelled);
                 keep_fee(posting, &mut reservation, FeeKind::Cancellation, fee);
             }
@@ -319,7 +316,6 @@ impl<'a> Recorder<'a> {
         for charge in &priced.charges {
             let by = author(turn).filter(|_| charge.item.is_incidental());
             posting.charge(&mut reservation.folio, charge.clone(), by);
-            Posting::link_discount(&mut reservation);
         }
         posting.paid_elsewhere(&mut reservation.folio, paid);
         room_nights::exchange(

@@ -42,11 +42,11 @@ impl Arrived<'_> {
     ) -> Option<Reservation> {
         let is_only_room = hotel.room_types.iter().any(|own| own.id == self.room_type && own.rooms == 1);
         let is_it = |(found, id): &(Reservation, String)| {
-            found.source.external_id().is_some_and(|(_, own)| own == id)
-                && (found.status() != Status::Cancelled && found.erased_at.is_none())
+            found.origin.source.external_id().is_some_and(|(_, own)| own == id)
+                && (found.status() != Status::Cancelled && found.booker.erased_at.is_none())
                 && found.dates() == self.dates
                 && found.stays.iter().all(|stay| stay.last_night().room_type == self.room_type)
-                && (is_only_room || lower_case(&found.guest.name) == lower_case(self.name))
+                && (is_only_room || lower_case(&found.booker.guest.name) == lower_case(self.name))
         };
         ids(self.dates.check_in())
             .map_while(|id| Some((stored((hotel.id, booking_key(self.channel, &id)))?, id)))

@@ -39,7 +39,7 @@ pub(crate) fn insert(
     if let Some(expires_at) = reservation.hold_expires_at() {
         clock.schedule(turn, expires_at, id, Timer::ExpireOption(id));
     }
-    if reservation.source.external_id().is_none() && reservation.was_confirmed() {
+    if reservation.origin.source.external_id().is_none() && reservation.was_confirmed() {
         // Only future timers: the other server has fired the earlier ones.
         collect::schedule(turn, &reservation, now);
         register::schedule(turn, &reservation);

@@ -78,9 +78,12 @@ fn page(
 /// When a line last changed. It shows its invoice, so it changes with every invoice that it is or was on.
 fn changed_at(reservation: &Reservation, number: u32, line: &FolioLine) -> Timestamp {
     let invoices =
-        reservation.invoices.iter().filter(|invoiced| invoiced.lines.binary_search(&number).is_ok());
-    let to_companies =
-        reservation.company_invoices.iter().filter(|invoiced| invoiced.lines.binary_search(&number).is_ok());
+        reservation.billing.invoices.iter().filter(|invoiced| invoiced.lines.binary_search(&number).is_ok());
+    let to_companies = reservation
+        .billing
+        .company_invoices
+        .iter()
+        .filter(|invoiced| invoiced.lines.binary_search(&number).is_ok());
     let changes = to_companies.map(|invoiced| invoiced.updated_at);
     invoices.map(|invoiced| invoiced.updated_at).chain(changes).fold(line.posted_at, Timestamp::max)
 }

@@ -243,7 +243,7 @@ fn named_reservations(
     let end = rows.iter().nth(NAMED_MAX - 1).filter(|_| rows.len() > NAMED_MAX);
     let read = |(id, stay): (ReservationId, Option<u16>)| {
         let found = reservation(view, id).filter(|found| found.hotel == own)?;
-        let guest = stay.and_then(|stay| found.stay(stay)?.guest_id).or(found.guest_id);
+        let guest = stay.and_then(|stay| found.stay(stay)?.guest_id).or(found.booker.guest_id);
         Some((found, guest))
     };
     (ids.into_iter().filter_map(read).collect(), end.map(|(rank, id)| format!("{rank}-{id}")))

@@ -39,7 +39,7 @@ fn by_owner(view: &View<'_>, caller: &Principal, request: &ListReservations) -> 
     }
     let owner_hash = short_hash(owner);
     let is_owned = |reservation: &Reservation| {
-        reservation.owner.is(owner)
+        reservation.booker.owner.is(owner)
             && [ListBy::Owner, ListBy::OwnerAt(reservation.hotel)].contains(&request.by)
     };
     let after = request.after.unwrap_or(Position { rank: 0, reservation: ReservationId(0) });
@@ -119,7 +119,7 @@ fn matches_filters(reservation: &Reservation, request: &ListReservations) -> boo
         && request
             .reference
             .as_ref()
-            .is_none_or(|reference| reservation.reference.as_ref() == Some(reference))
+            .is_none_or(|reference| reservation.booker.reference.as_ref() == Some(reference))
 }
 
 /// The position of a reservation in a hotel's list.

@@ -49,7 +49,7 @@ impl PickUp {
         found: Option<&Reservation>,
     ) -> Result<Option<Self>, Refusal> {
         if let Some(found) = found {
-            let Some(block) = found.block else { return Ok(None) };
+            let Some(block) = found.origin.block else { return Ok(None) };
             let booked = found.stays.iter().map(|stay| stay.last_night().rate_plan).collect();
             let is_confined = pick_up::is_confined(caller, found);
             return Ok(Some(Self {

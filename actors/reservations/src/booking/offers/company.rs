@@ -37,7 +37,7 @@ impl CompanyTerms {
         let read = |id: CompanyId| view.get(&COMPANIES, &(hotel, id));
         let is_active = |company: &Company| company.details.active;
         if let Some(found) = found {
-            let company = found.company.and_then(read).filter(is_active);
+            let company = found.billing.company.and_then(read).filter(is_active);
             return Ok(Self::of_change(found, company, access::is_desk(caller, hotel)));
         }
         let by_code =

@@ -30,7 +30,7 @@ pub(crate) fn price(
     }
     let hotel = hotels::hotel(view, hotel)?.hotel;
     let booked = queries::live_pick_ups(view, block.id);
-    let booked = booked.iter().map(|found| (found.guest.name.to_lowercase(), found.dates())).collect();
+    let booked = booked.iter().map(|found| (found.booker.guest.name.to_lowercase(), found.dates())).collect();
     let today = hotels::business_date(view, &hotel);
     let mut list =
         List { view, caller, hotel, today, pick_up: PickUp::new(block), booked, taken: RoomNights::new() };

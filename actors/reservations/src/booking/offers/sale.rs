@@ -8,7 +8,7 @@ use contracts::reservations::{
 };
 use domain::party::distribute;
 use domain::tourist_tax::{Occupancy, TaxDue, due};
-use domain::{Date, Hotel, Promotion, RatePlan, RoomType, StayDates, pricing};
+use domain::{Date, Hotel, Promotion, RatePlan, RatePlanId, RoomType, StayDates, pricing};
 use group::View;
 use jiff::tz::TimeZone;
 use protocol::{Principal, Timestamp};
@@ -69,6 +69,8 @@ pub(super) struct Stock<'a> {
     pub rooms_left: u32,
     /// Whether the restrictions of the calendar apply.
     is_restricted: bool,
+    /// For a change: the rate plans that the calendar closes to a new booking.
+    closed_plans: Vec<RatePlanId>,
 }
 
 /// A hotel's rooms on sale for given dates.
@@ -94,7 +96,7 @@ impl<'a> Sale<'a> {
             Some(own) => dates::check(&own.found, stay, window)?,
         }
         let find = |code: &str| {
-            Promotion::find(&hotel.promotions, code, zone::today(time_zone, own?.found.created_at))
+            Promotion::find(&hotel.promotions, code, zone::today(time_zone, own?.found.created_at()))
         };
         let booked = own.and_then(|own| find(own.found.promo_code()?));
         let (promotion, promo_code) = promotion(hotel, shop.promo_code, stay, own, booked, window.today)?;
@@ -116,7 +118,11 @@ impl<'a> Sale<'a> {
         let stock = |room_type: &'a RoomType| {
             // The departure day is not a night of the stay, but can be closed to departure.
             let mut calendar = Calendar::of_view(shop.view, room_type.id, stay.check_in(), stay.check_out());
+            let mut closed_plans = Vec::new();
             if let Some(own) = own {
+                let plans = room_type.rate_plans.iter().map(|plan| plan.id);
+                closed_plans
+                    .extend(plans.filter(|plan| calendar.check_restrictions(Some(*plan), stay).is_err()));
                 dates::open_for(&mut calendar, &own.taken, &own.found, stay, today, own.by_guest);
             }
             let pick_up = shop.pick_up.as_ref();
@@ -133,7 +139,13 @@ impl<'a> Sale<'a> {
                 }
             };
             let free = stay.nights().skip(nights_over.into()).filter(is_sold).map(free);
-            Some(Stock { room_type, rooms_left: free.min().unwrap_or(ROOMS_MAX), calendar, is_restricted })
+            Some(Stock {
+                room_type,
+                rooms_left: free.min().unwrap_or(ROOMS_MAX),
+                calendar,
+                is_restricted,
+                closed_plans,
+            })
         };
         Ok(Self {
             shop,
@@ -186,8 +198,13 @@ impl<'a> Sale<'a> {
                     )
                 })
         };
+        let adds_rooms = self.own.is_some_and(|own| dates::adds_rooms(&own.found, rooms, own.by_guest));
+        let is_closed = |plan: RatePlanId| {
+            (adds_rooms && stock.closed_plans.contains(&plan))
+                || stock.calendar.check_restrictions(Some(plan), self.stay).is_err()
+        };
         let is_sold = |plan: &&RatePlan| {
-            if stock.is_restricted && stock.calendar.check_restrictions(Some(plan.id), self.stay).is_err() {
+            if stock.is_restricted && is_closed(plan.id) {
                 return false;
             }
             if let Some(is_sold) =
@@ -294,7 +311,7 @@ impl<'a> Sale<'a> {
                 return None;
             }
             kept_nights::keep(&mut quote, found, self.nights_over, self.shop.hotel);
-            terms::keep_fee(&mut quote, found, !by_guest, self.shop.now);
+            terms::keep_fee(&mut quote, found, &found.quote_of(&found.parts[0]), !by_guest, self.shop.now);
         }
         Some(quote)
     }

@@ -30,22 +30,25 @@ pub(super) enum Extent {
 
 /// The extent of a guest's erasure request. `None` if the reservation has none of their data.
 pub(super) fn requested(reservation: &Reservation, cause: ErasureCause) -> Option<Extent> {
-    let has = |address: Option<AddressHash>| address.is_some_and(|own| own.matches(&reservation.guest.email));
+    let has =
+        |address: Option<AddressHash>| address.is_some() && address == reservation.booker.guest.address();
     if cause.hotel() != Some(reservation.hotel) {
         return None;
     }
     match cause {
         ErasureCause::Request { address, account, .. } => {
-            if has(address) || account.is_some_and(|user| reservation.owner.is(&user.to_string())) {
+            if has(address) || account.is_some_and(|user| reservation.booker.owner.is(&user.to_string())) {
                 return Some(Extent::Guest);
             }
             address
-                .filter(|address| reservation.former_emails.iter().any(|email| address.matches(email)))
+                .filter(|address| {
+                    reservation.booker.former_emails.iter().flatten().any(|email| address.matches(email))
+                })
                 .map(Extent::FormerAddress)
         }
         ErasureCause::Record { guest, address, .. } => {
             // Two guest records can share an address, so the address is compared only if there is no record.
-            if reservation.guest_id.map_or_else(|| has(address), |own| own == guest) {
+            if reservation.booker.guest_id.map_or_else(|| has(address), |own| own == guest) {
                 return Some(Extent::Guest);
             }
             (!rooms_of(reservation, guest).is_empty()).then_some(Extent::Rooms(guest))
@@ -71,10 +74,13 @@ pub(super) fn obstacle_of_rooms(
     if let Some(check_out) = open.map(|(stay, _)| stay.check_out()).max().filter(|last| today <= *last) {
         return Some(ErasureObstacle::Stay { check_out });
     }
-    // A refund in cash counts as failed until it is paid out.
     let is_owed = |payer: Payer| {
         reservation.folio.sum_of(payer, |_| true) < 0
-            || reservation.payments.iter().any(|payment| payment.payer == payer && payment.refunds.failed > 0)
+            || reservation
+                .billing
+                .payments
+                .iter()
+                .any(|payment| payment.payer == payer && payment.refunds.failed > 0)
     };
     rooms.iter().copied().map(Payer::Guest).any(is_owed).then_some(ErasureObstacle::RefundOwed)
 }
@@ -89,14 +95,14 @@ pub(super) fn obstacle(reservation: &Reservation, today: Date) -> Option<Erasure
     };
     let is_owed = |status| matches!(status, RefundStatus::Failed | RefundStatus::DueAtHotel);
     // The fee of a no-show is charged when the hotel's day ends.
-    let will_be_charged = reservation.card.is_some()
+    let will_be_charged = reservation.dues.card.is_some()
         && reservation.payment_request().is_none()
         && reservation.status() == Status::NoShow
         && reservation.currency.charge_limits().contains(&reservation.unpaid_fees());
-    let is_charging = matches!(reservation.collection, Some(Collection::Charging { .. }));
+    let is_charging = matches!(reservation.dues.collection, Some(Collection::Charging { .. }));
     if has_stay {
         Some(ErasureObstacle::Stay { check_out })
-    } else if reservation.open_payment.is_some() || will_be_charged || is_charging {
+    } else if reservation.dues.open_payment.is_some() || will_be_charged || is_charging {
         Some(ErasureObstacle::PaymentInProgress)
     } else {
         reservation.refunds().any(|refund| is_owed(refund.status)).then_some(ErasureObstacle::RefundOwed)
@@ -116,7 +122,7 @@ pub(super) fn past_retention(
     } else {
         Retention::is_over(retention.hold_days, reservation.updated_at, now)
     };
-    if reservation.erased_at.is_none() {
+    if reservation.booker.erased_at.is_none() {
         return (is_over && obstacle(reservation, today).is_none()).then_some(Extent::Guest);
     }
     let kept_until = retention.invoice_kept_until(reservation.last_document_date());
@@ -136,12 +142,10 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
         None => return,
         Some(Extent::FormerAddress(address)) => {
             // Clear the entry but keep its place: queued mails refer to it by index.
-            reservation
-                .former_emails
-                .iter_mut()
-                .filter(|email| address.matches(email))
-                .for_each(String::clear);
-            let messages = reservation.messages.iter_mut();
+            for email in &mut reservation.booker.former_emails {
+                email.take_if(|email| address.matches(email));
+            }
+            let messages = reservation.correspondence.messages.iter_mut();
             messages.filter(|message| address.matches(&message.to)).for_each(Personal::erase);
         }
         Some(Extent::Rooms(guest)) => erase_rooms(turn, &mut reservation, guest),
@@ -162,7 +166,7 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
                 id.0,
                 ErasePayer { reservation: id, hotel, address: None, stay: None, keeps_documents },
             );
-            if reservation.review.is_some() {
+            if reservation.correspondence.review.is_some() {
                 turn.emit(id.0, EraseReview { reservation: id });
             }
         }
@@ -186,7 +190,7 @@ fn erase_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
         stay.guest_id = None;
     }
     let email = turn.get(&GUESTS, &(hotel, guest)).and_then(|record| record.details.email);
-    for message in &mut reservation.messages {
+    for message in &mut reservation.correspondence.messages {
         let is_to_guest = email.as_ref().is_some_and(|email| email.eq_ignore_ascii_case(&message.to));
         if is_to_guest || message.payer.stay().is_some_and(|stay| rooms.contains(&stay)) {
             message.erase();
@@ -217,11 +221,11 @@ fn anonymise(reservation: &mut Reservation, keeps_documents: bool, now: Timestam
     reservation.erase_keeping(keeps_documents);
     // Saving then removes the guest records that have no other reservation.
     reservation.detach_guests();
-    (reservation.collection, reservation.email_check.code) = (None, None);
+    (reservation.dues.collection, reservation.booker.email_check.code) = (None, None);
     // Erase the hash of the review's text, but remember that there was a review.
-    reservation.review = reservation.review.and(Some(0));
-    if reservation.erased_at.is_none() {
-        reservation.erased_at = Some(now);
+    reservation.correspondence.review = reservation.correspondence.review.and(Some(0));
+    if reservation.booker.erased_at.is_none() {
+        reservation.booker.erased_at = Some(now);
         replace_link(reservation, now);
     }
 }
@@ -230,13 +234,13 @@ fn anonymise(reservation: &mut Reservation, keeps_documents: bool, now: Timestam
 fn anonymise_invoices(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
     // A company invoice is anonymised with the first of its reservations, whose retention period counts from
     // the invoice date.
-    for invoiced in &mut reservation.company_invoices {
+    for invoiced in &mut reservation.billing.company_invoices {
         invoiced.is_anonymised = true;
         for document in std::iter::once(&invoiced.invoice).chain(&invoiced.credit_note) {
             crate::companies::ledger::anonymise(turn, document.id);
         }
     }
-    reservation.invoices.iter_mut().for_each(|invoiced| anonymise_documents(turn, invoiced));
+    reservation.billing.invoices.iter_mut().for_each(|invoiced| anonymise_documents(turn, invoiced));
 }
 
 /// Anonymises the simplified invoices that have a `wanted` line. They name no buyer, so their texts need not
@@ -246,8 +250,8 @@ fn anonymise_simplified(
     reservation: &mut Reservation,
     wanted: impl Fn(&FolioLine) -> bool,
 ) {
-    let Reservation { invoices, folio, .. } = reservation;
-    for invoiced in invoices.iter_mut().filter(|one| one.form == InvoiceForm::Simplified) {
+    let Reservation { billing, folio, .. } = reservation;
+    for invoiced in billing.invoices.iter_mut().filter(|one| one.form == InvoiceForm::Simplified) {
         if invoiced.lines.iter().filter_map(|number| folio.line(*number)).any(&wanted) {
             anonymise_documents(turn, invoiced);
         }
@@ -264,10 +268,10 @@ fn anonymise_documents(turn: &mut Turn<'_, Reservations>, invoiced: &mut Invoice
 /// Transfers a reservation from an account or browser session to its hotel, because the owner's id would
 /// identify the guest.
 fn disown(reservation: &mut Reservation) {
-    if !reservation.owner.is_guest() {
+    if !reservation.booker.owner.is_guest() {
         return;
     }
-    let guest = std::mem::replace(&mut reservation.owner, Owner::Hotel(reservation.hotel));
+    let guest = std::mem::replace(&mut reservation.booker.owner, Owner::Hotel(reservation.hotel));
     for entry in &mut reservation.timeline {
         entry.by.take_if(|by| guest.is(by));
     }
@@ -316,14 +320,15 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
         | Reply::Room(_)
         | Reply::Rooms(_)
         | Reply::Recorded(_)
+        | Reply::Amount(_)
         | Reply::Deleted(_) => return,
     };
     let was_erased = |present: &Reservation| {
         let was_named = |stay: &Stay| {
             stored.all_stays().any(|(old, _)| old.number == stay.number && old.guest_name.is_some())
         };
-        present.erased_at.is_some()
-            || present.former_emails.iter().any(String::is_empty)
+        present.booker.erased_at.is_some()
+            || present.booker.former_emails.contains(&None)
             || present.all_stays().any(|(stay, _)| stay.guest_name.is_none() && was_named(stay))
     };
     if let Some(present) = find(turn, stored.id).filter(was_erased) {

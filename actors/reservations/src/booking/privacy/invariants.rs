@@ -5,7 +5,7 @@ use protocol::Personal;
 
 /// An erased reservation contains no personal text.
 pub(crate) fn an_erased_reservation_has_no_text(found: &Reservation) -> Option<String> {
-    found.erased_at?;
+    found.booker.erased_at?;
     let mut erased = found.clone();
     let texts = erased.texts();
     erased.erase_keeping(true);

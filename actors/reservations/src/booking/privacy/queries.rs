@@ -47,7 +47,8 @@ pub(crate) fn find_reservations(
         let cause = match &record {
             // A merge does not update holds, so they may still have the duplicate's id.
             Some(record) => {
-                let guest = found.guest_id.filter(|id| record.merged.contains(id)).unwrap_or(record.id);
+                let guest =
+                    found.booker.guest_id.filter(|id| record.merged.contains(id)).unwrap_or(record.id);
                 ErasureCause::Record { hotel: record.hotel, guest, address }
             }
             None => ErasureCause::Request { hotel: found.hotel, address, account },
@@ -65,7 +66,7 @@ fn with_details(view: &View<'_>, reservation: Reservation, cause: ErasureCause) 
         if is_own { obstacle(&reservation, today) } else { obstacle_of_rooms(&reservation, &rooms, today) };
     let is_theirs = |stay: Option<u16>| is_own || stay.is_some_and(|stay| rooms.contains(&stay));
     let invoiced =
-        reservation.invoices.iter().filter(|one| is_theirs(reservation.payer_of_invoice(one).stay()));
+        reservation.billing.invoices.iter().filter(|one| is_theirs(reservation.payer_of_invoice(one).stay()));
     let invoices = invoiced.filter_map(|one| view.get(&INVOICES, &one.invoice.id)).collect();
     let mut register = register::queries::masked(view, &reservation);
     register.retain(|entry| is_theirs(Some(entry.stay)));
@@ -101,7 +102,7 @@ pub(crate) fn find_records(view: &View<'_>, request: &FindGuestRecords) -> Vec<F
         let part = if own_address(&record) == Some(address) {
             let is_whole = view.scan(&GUEST_RESERVATIONS, &(record.id,)).all(|((.., id), ())| is_erased(id));
             if is_whole { RecordPart::Whole } else { RecordPart::Address }
-        } else if record.aliases.iter().any(|alias| address.matches(&alias.guest.email)) {
+        } else if record.aliases.iter().any(|alias| alias.guest.address() == Some(address)) {
             RecordPart::Alias
         } else {
             continue;

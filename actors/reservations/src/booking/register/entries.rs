@@ -19,7 +19,7 @@ pub(super) fn key(reservation: &Reservation, stay: &Stay) -> RegisterKey {
 
 /// Whether a stay's guests have arrived or are expected. False for a discarded test booking.
 pub(super) fn takes_place(reservation: &Reservation, stay: &Stay) -> bool {
-    !reservation.is_discarded
+    !reservation.origin.is_discarded
         && !matches!(reservation.status_of(stay), StayStatus::Cancelled | StayStatus::NoShow)
 }
 

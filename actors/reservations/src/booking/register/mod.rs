@@ -48,16 +48,17 @@ pub(crate) fn register(turn: &mut Turn<'_, Reservations>, request: Register) -> 
     if let Some((index, detail)) = registration.missing(settings, stay.check_in()).into_iter().next() {
         return Err(Refusal::Invalid(InvalidField::RegisterLacks { person: index as u32 + 1, detail }));
     }
-    let arrival = arrival.or(reservation.details.arrival);
-    if arrival == reservation.details.arrival && stored.as_ref() == Some(&registration) {
+    let arrival = arrival.or(reservation.booker.details.arrival);
+    if arrival == reservation.booker.details.arrival && stored.as_ref() == Some(&registration) {
         return Ok(reservation);
     }
     // No writes above this line, no refusals below it.
-    let speaks_for_booking = reservation.details.country.is_none() || reservation.stays[0].number == number;
+    let speaks_for_booking =
+        reservation.booker.details.country.is_none() || reservation.stays[0].number == number;
     if let Some(home) = registration.home_of(0).filter(|_| speaks_for_booking) {
-        reservation.details.country = Some(home.country.clone());
+        reservation.booker.details.country = Some(home.country.clone());
     }
-    reservation.details.arrival = arrival;
+    reservation.booker.details.arrival = arrival;
     entries::put(turn, &mut reservation, number, registration);
     let own = (reservation.stays.len() > 1).then_some(number);
     record_for(&mut reservation, own, now, TimelineEvent::Registered);
@@ -113,7 +114,7 @@ pub(crate) fn invite(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
         return;
     }
     // Not a new version: the flag appears in no response.
-    reservation.invited_to_register = true;
+    reservation.correspondence.invited_to_register = true;
     turn.put(&RESERVATIONS, &reservation.id, &reservation);
     mail_guest(turn, id, Occasion::RegistrationInvited);
 }
@@ -121,8 +122,8 @@ pub(crate) fn invite(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
 /// Guests of other systems get no mail.
 fn is_invited(reservation: &Reservation) -> bool {
     reservation.status() == Status::Confirmed
-        && reservation.source.external_id().is_none()
-        && !reservation.invited_to_register
+        && reservation.origin.source.external_id().is_none()
+        && !reservation.correspondence.invited_to_register
 }
 
 /// Whether the reservation was made or moved too late for the pre-arrival mail.

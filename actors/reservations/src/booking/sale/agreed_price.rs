@@ -38,7 +38,7 @@ pub(in crate::booking) fn of_day_use(
     }
     let taxes = of_booking(quote.clone(), price, &hotel)?.taxes;
     *quote = of_booking(quote.clone(), 0, &hotel)?;
-    let item = FolioItem::Incidental { name: crate::folio::DAY_USE.to_owned(), quantity: 1 };
+    let item = FolioItem::Incidental { name: crate::folio::DAY_USE.to_owned(), quantity: 1, extra: None };
     Ok(ExternalCharge { date: quote.stay.check_in(), item, amount: price, taxes })
 }
 

@@ -96,11 +96,11 @@ pub(crate) fn book_for_guest(
     let now = clock::now(turn, reservation.hotel);
     if let Some(text) = override_reason {
         let by = turn.caller().effective_subject().to_owned();
-        reservation.notes.push(Note { at: now, by, text, is_override: true });
+        reservation.correspondence.notes.push(Note { at: now, by, text, is_override: true });
         turn.put(&RESERVATIONS, &reservation.id, &reservation);
     }
     let held = reservation.clone();
-    reservation.guest_id = picked.map(|record| record.id).or(held.guest_id);
+    reservation.booker.guest_id = picked.map(|record| record.id).or(held.booker.guest_id);
     if let Some(room) = &room {
         put_into(&mut reservation.stays, room);
         room_nights::exchange(
@@ -113,7 +113,7 @@ pub(crate) fn book_for_guest(
         record(&mut reservation, now, TimelineEvent::RoomAssigned);
     }
     if let Some(charge) = day_charge {
-        reservation.is_day_use = true;
+        reservation.terms.is_day_use = true;
         Posting::at(turn, &reservation, now).charge(&mut reservation.folio, charge, author(turn));
         super::company::bill_day_use(&mut reservation.folio);
     }
@@ -123,7 +123,7 @@ pub(crate) fn book_for_guest(
 }
 
 fn check_link(quote: &Quote, guest: &Guest) -> Result<(), Refusal> {
-    if guest.email.is_empty() {
+    if guest.email.is_none() {
         return Err(Refusal::Invalid(InvalidField::NoEmail));
     }
     if quote.total != 0 && !quote.currency.charge_limits().contains(&quote.total) {
@@ -170,7 +170,8 @@ fn begin_payment(
         DeskPayment::Taken { method, mode } if totals.due > 0 => {
             let amount = Some(Money::new(totals.due, reservation.currency));
             let by = turn.caller().effective_subject().to_owned();
-            let tender = Tender::AtHotel { method, mode, invoice: None, by };
+            let tender =
+                Tender::AtHotel { method, mode, invoice: None, by, value_date: None, is_erased: false };
             // If it is not payable, the amount stays due on the folio, where staff see it.
             if let Ok(payable) = open::payable(turn, reservation, amount, None, &tender) {
                 open::open(turn, reservation, payable, None, tender, now);

@@ -46,7 +46,7 @@ impl Agreement {
     }
 
     pub fn store_in(self, hold: &mut Reservation) {
-        (hold.company, hold.commission, hold.folio.routing) =
+        (hold.billing.company, hold.billing.commission, hold.folio.routing) =
             (Some(self.company), self.commission, self.routing);
     }
 }

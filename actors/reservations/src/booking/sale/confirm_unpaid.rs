@@ -32,19 +32,19 @@ pub(crate) fn confirm_hold(
     }
     let mut reservation = before.clone();
     let now = clock::now(turn, before.hotel);
-    let check = &mut reservation.email_check;
+    let check = &mut reservation.booker.email_check;
     let is_right = request.code.is_some() && request.code == check.code && !check.is_used_up();
     // The caller compared the account's address before this turn. If the link is still the first one, the
     // address has not changed since.
-    if is_right || (request.has_verified_account && before.link == 1) {
+    if is_right || (request.has_verified_account && before.correspondence.link == 1) {
         (check.is_confirmed, check.code) = (true, None);
     }
     defer_deposit(turn, &mut reservation, request.by_transfer, now)?;
-    if reservation.email_check.is_confirmed {
+    if reservation.booker.email_check.is_confirmed {
         unpaid::require_possible(turn, &reservation, now)?;
     }
     // No writes above this line, no refusals below it.
-    let check = &mut reservation.email_check;
+    let check = &mut reservation.booker.email_check;
     if request.code.is_some() && check.code.is_some() {
         check.failures = (check.failures + 1).min(EmailCheck::FAILURES_MAX);
     } else {
@@ -62,7 +62,7 @@ fn defer_deposit(
     now: Timestamp,
 ) -> Result<(), Refusal> {
     let is_staff = access::is_desk(turn.caller(), hold.hotel);
-    if !(by_transfer || (is_staff && hold.option_until.is_some())) || !hold.awaits_card() {
+    if !(by_transfer || (is_staff && hold.terms.option_until.is_some())) || !hold.awaits_card() {
         return Ok(());
     }
     deposit::defer(turn, hold, now);
@@ -79,12 +79,12 @@ pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) 
     let Some(before) = find(turn, id) else { return };
     let mut reservation = before.clone();
     let now = clock::now(turn, before.hotel);
-    reservation.open_payment.take_if(|open| ends_payment && *open == card.payment);
+    reservation.dues.open_payment.take_if(|open| ends_payment && *open == card.payment);
     // An expired hold accepts the card if a deposit follows, because that payment may take its rooms again.
     let is_wanted =
         reservation.status() == Status::Held || (reservation.status() == Status::Expired && !ends_payment);
-    if is_wanted && reservation.erased_at.is_none() && reservation.card.as_ref() != Some(&card) {
-        reservation.card = Some(card);
+    if is_wanted && reservation.booker.erased_at.is_none() && reservation.dues.card.as_ref() != Some(&card) {
+        reservation.dues.card = Some(card);
         crate::booking::dues::mandate::agree(&mut reservation);
         record(&mut reservation, now, TimelineEvent::CardSaved);
         if ends_payment {
@@ -109,7 +109,9 @@ pub(in crate::booking) fn confirm_if_free(
 }
 
 fn needs_code(turn: &Turn<'_, Reservations>, hold: &Reservation) -> bool {
-    hold.owner.is_guest() && !hold.email_check.is_confirmed && !access::is_desk(turn.caller(), hold.hotel)
+    hold.booker.owner.is_guest()
+        && !hold.booker.email_check.is_confirmed
+        && !access::is_desk(turn.caller(), hold.hotel)
 }
 
 /// Sends the email code or confirms the hold, if it awaits neither a payment nor a card.
@@ -127,13 +129,13 @@ fn advance(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now
             confirm(turn, reservation, checked, now);
         }
         // The deposit can still be paid by card.
-        Err(_) if reservation.deposit.is_some() => reservation.deposit = None,
-        Err(limit) => reservation.unpaid_limit = Some(limit),
+        Err(_) if reservation.terms.deposit.is_some() => reservation.terms.deposit = None,
+        Err(limit) => reservation.terms.unpaid_limit = Some(limit),
     }
 }
 
 fn mail_code(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
-    let check = &mut reservation.email_check;
+    let check = &mut reservation.booker.email_check;
     let is_recent =
         check.code.is_some() && check.mailed_at.is_some_and(|at| now < at.plus_secs(MAIL_INTERVAL_SECS));
     if is_recent || check.is_used_up() || check.mails >= EmailCheck::MAILS_MAX {
@@ -141,6 +143,6 @@ fn mail_code(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, n
     }
     check.code = check.code.or_else(|| Some(EmailCode((turn.fresh_random() % 1_000_000) as u32)));
     (check.mails, check.mailed_at) = (check.mails + 1, Some(now));
-    mail_guest(turn, reservation.id, Occasion::EmailCode { number: reservation.email_check.mails });
+    mail_guest(turn, reservation.id, Occasion::EmailCode { number: reservation.booker.email_check.mails });
     extend_hold(turn, reservation, false);
 }

@@ -49,7 +49,7 @@ pub(in crate::booking) fn defer(turn: &Turn<'_, Reservations>, hold: &mut Reserv
     let today = zone::today(&zone::in_turn(turn, &hold.time_zone), now);
     let deposit =
         Deposit { due_on: due_after(&row.hotel, hold, today), account: BankAccount::of(&row.hotel) };
-    (hold.deposit, hold.unpaid_limit) = (Some(Box::new(deposit)), None);
+    (hold.terms.deposit, hold.terms.unpaid_limit) = (Some(Box::new(deposit)), None);
     hold.parts.iter_mut().for_each(|part| part.payment = part.payment.without_card(&part.policy));
 }
 
@@ -59,7 +59,7 @@ pub(in crate::booking) fn defer_if_required(
     hold: &mut Reservation,
     now: Timestamp,
 ) {
-    if hold.deposit.is_none() && hold.parts.iter().any(|part| part.payment.needs_transfer()) {
+    if hold.terms.deposit.is_none() && hold.parts.iter().any(|part| part.payment.needs_transfer()) {
         defer(turn, hold, now);
     }
 }

@@ -77,7 +77,7 @@ pub(super) fn conclude(
     terms: &DeskTerms,
     now: Timestamp,
 ) {
-    hold.has_own_policy = terms.cancellation_policy.is_some();
+    hold.terms.has_own_policy = terms.cancellation_policy.is_some();
     // A stay with a total of 0 is confirmed already.
     if hold.status() != Status::Held {
         return;
@@ -94,7 +94,7 @@ pub(super) fn conclude(
     if let Some(until) = terms.option_until {
         option::offer(turn, hold, until, now);
     }
-    if let Some((deposit, due_on)) = hold.deposit.as_mut().zip(terms.deposit_due_on) {
+    if let Some((deposit, due_on)) = hold.terms.deposit.as_mut().zip(terms.deposit_due_on) {
         deposit.due_on = due_on;
     }
     if terms.option_until.is_none() && payment != DeskPayment::Card {

@@ -95,7 +95,7 @@ pub(crate) fn hold_for(
     let by = if owner.is(turn.caller().effective_subject()) { None } else { author(turn) };
     let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by, stay: None };
     let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
-    reservation.test_bank = turn.get(&BANK, &0).filter(|bank| bank.is_test());
+    reservation.origin.test_bank = turn.get(&BANK, &0).filter(|bank| bank.is_test());
     if let Some(agreement) = agreement {
         agreement.store_in(&mut reservation);
     }

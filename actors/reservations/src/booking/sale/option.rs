@@ -41,7 +41,7 @@ pub(crate) fn extend(
         Deadline::OfOption => offer(turn, &mut found, until, now),
         Deadline::OfDeposit if until == old => return Ok(found),
         Deadline::OfDeposit => {
-            found.deposit.iter_mut().for_each(|deposit| deposit.due_on = until);
+            found.terms.deposit.iter_mut().for_each(|deposit| deposit.due_on = until);
             record(&mut found, now, TimelineEvent::Changed);
         }
     }
@@ -56,17 +56,17 @@ pub(super) fn is_deadline(date: Date, today: Date, check_in: Date) -> bool {
 /// Keeps a hold until the end of the day `until`, and emails the offer. The caller saves it.
 pub(super) fn offer(turn: &mut Turn<'_, Reservations>, hold: &mut Reservation, until: Date, now: Timestamp) {
     // The guest has the usual time to pay after accepting on the last day.
-    if hold.deposit.is_some()
-        && hold.option_until != Some(until)
+    if hold.terms.deposit.is_some()
+        && hold.terms.option_until != Some(until)
         && let Some(row) = turn.get(&HOTELS, &hold.hotel)
     {
         let due_on = deposit::due_after(&row.hotel, hold, until);
-        hold.deposit.iter_mut().for_each(|deposit| deposit.due_on = due_on);
+        hold.terms.deposit.iter_mut().for_each(|deposit| deposit.due_on = due_on);
     }
     let expires_at = TimeOfDay::MIDNIGHT.on(until.plus_days(1), &zone::in_turn(turn, &hold.time_zone));
     // Marked as extended, so that a slow payment cannot push the expiry into the next day.
     hold.state = State::Held { expires_at, extended: true };
-    hold.option_until = Some(until);
+    hold.terms.option_until = Some(until);
     HotelClock::of(turn, hold.hotel).schedule(turn, expires_at, hold.id, Timer::ExpireOption(hold.id));
     mail_offer(turn, hold, now);
 }

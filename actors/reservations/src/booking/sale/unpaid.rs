@@ -20,6 +20,11 @@ use crate::{Reservations, access};
 /// Proof that [`check`] has passed. Confirming a hold requires it.
 pub(in crate::booking) struct WithinLimits(());
 
+impl WithinLimits {
+    /// Staff has taken money for the hold, which exempts it.
+    pub(in crate::booking) const BY_STAFF: Self = Self(());
+}
+
 /// Checks a hold that is about to be confirmed with a payment of `paid` minor units.
 pub(in crate::booking) fn check(
     turn: &Turn<'_, Reservations>,
@@ -50,9 +55,9 @@ pub(super) fn require_possible(
 /// Sets the limit on a new or changed hold whose payment would not confirm it, so that the guest is told
 /// early. Holds with nothing due now are checked at confirmation.
 pub(in crate::booking) fn limit_hold(turn: &Turn<'_, Reservations>, hold: &mut Reservation, now: Timestamp) {
-    hold.unpaid_limit = None;
+    hold.terms.unpaid_limit = None;
     if is_unpaid(hold) && hold.due_now() > 0 {
-        hold.unpaid_limit = check(turn, hold, hold.due_now(), now).err();
+        hold.terms.unpaid_limit = check(turn, hold, hold.due_now(), now).err();
     }
 }
 
@@ -63,7 +68,8 @@ pub(in crate::booking) fn check_change(
     change: &StayChange,
     posting: Posting,
 ) -> Result<(), Refusal> {
-    if !reservation.owner.is_guest() || !reservation.was_confirmed() || is_by_staff(turn, reservation) {
+    if !reservation.booker.owner.is_guest() || !reservation.was_confirmed() || is_by_staff(turn, reservation)
+    {
         return Ok(());
     }
     let mut changed = reservation.clone();
@@ -108,7 +114,7 @@ fn unpaid_stays(reservation: &Reservation, paid: i64) -> impl Iterator<Item = &S
         matches!(terms, Some(PaymentDue::Guarantee | PaymentDue::AtHotel))
     };
     // A company that is billed is liable for its rooms, like a partner.
-    let is_limited = reservation.owner.is_guest() && !reservation.is_billed_to_company();
+    let is_limited = reservation.booker.owner.is_guest() && !reservation.is_billed_to_company();
     let stays = if is_limited { reservation.stays.as_slice() } else { &[] };
     let is_due = stays.iter().any(pays_later) && due() > paid;
     let awaits_deposit = reservation.deposit_due() > paid;
@@ -133,11 +139,13 @@ pub(crate) fn row(
     let check_in = stays().map(Stay::check_in).min()?;
     let check_out = stays().map(Stay::check_out).max()?;
     // Use the original address, which is the verified one.
-    let email = reservation.former_emails.first().unwrap_or(&reservation.guest.email);
-    let mailbox = (!email.is_empty()).then(|| short_hash(&mailbox(email)));
-    let card = reservation.card.as_ref();
-    let guest =
-        [mailbox, Some(short_hash(&reservation.owner.subject())), card.and_then(|card| card.fingerprint)];
+    let mailbox = reservation.booker.first_email().map(|email| short_hash(&mailbox(email)));
+    let card = reservation.dues.card.as_ref();
+    let guest = [
+        mailbox,
+        Some(short_hash(&reservation.booker.owner.subject())),
+        card.and_then(|card| card.fingerprint),
+    ];
     let row = UnpaidRow {
         check_in,
         rooms: stays().count() as u32,
@@ -178,9 +186,10 @@ fn exceeded_after(
 ) -> Option<UnpaidLimit> {
     let ((hotel, check_out, id), mut own) = row(reservation, paid)?;
     // Ignore an unverified address, so that a limit does not reveal its other bookings to a stranger.
-    if !reservation.email_check.is_confirmed {
-        let address =
-            short_hash(&mailbox(reservation.former_emails.first().unwrap_or(&reservation.guest.email)));
+    if !reservation.booker.email_check.is_confirmed
+        && let Some(email) = reservation.booker.first_email()
+    {
+        let address = short_hash(&mailbox(email));
         own.guest.retain(|hash| *hash != address);
     }
     let settings = turn.get(&SETTINGS, &0).unwrap_or_default();

@@ -21,7 +21,7 @@ pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
     require_guest(&reservation)?;
     content.check().map_err(Refusal::InvalidReview)?;
     let hash = hash(&content);
-    match reservation.review {
+    match reservation.correspondence.review {
         // A retry, because the first reply was lost.
         Some(known) if known == hash => return Ok(()),
         Some(_) => return Err(Refusal::AlreadyReviewed),
@@ -46,7 +46,7 @@ pub(in crate::booking) fn send(
     content: ReviewText,
     at: Timestamp,
 ) {
-    reservation.review = Some(hash(&content));
+    reservation.correspondence.review = Some(hash(&content));
     let id = reservation.id;
     let hotel = reservation.hotel;
     let stayed_until = reservation.departure();

@@ -54,8 +54,10 @@ pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
     let departure = reservation.departure();
     let is_chosen = |stay: &Stay| stays.contains(&stay.number);
     let parts = reservation.parts.iter().filter(|part| reservation.stays_of(part).any(is_chosen));
-    let fee =
-        parts.map(|part| reservation.quote_of(part).penalty_at(now)).sum::<i64>().min(reservation.fee_max());
+    let fee = parts
+        .map(|part| reservation.fee_quote_of(part).penalty_at(now))
+        .sum::<i64>()
+        .min(reservation.fee_max());
     let final_at = times.end_of_day(&zone, now);
     let lines_before = reservation.folio.lines.len();
     each(&mut reservation, &stays)

@@ -149,7 +149,7 @@ fn move_within(
     }
     let released = room_nights::of_reservation(before);
     let wanted = room_nights::of_reservation(&after);
-    room_nights::check_exchange(turn, before.block, &released, &wanted, moves[0].today)?;
+    room_nights::check_exchange(turn, before.origin.block, &released, &wanted, moves[0].today)?;
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, before.hotel);
     room_nights::exchange(turn, before, &released, &wanted, now);
@@ -193,7 +193,7 @@ fn require_free_except(
     if !closed.is_empty()
         && let Some(found) = own.and_then(|(id, _)| find(turn, id))
     {
-        closed = closed.without(&rooms::closures::of_source(turn, room, &found.source));
+        closed = closed.without(&rooms::closures::of_source(turn, room, &found.origin.source));
     }
     let first =
         others.map(|(_, segment)| segment.from.max(from)).chain(out_of_order).chain(closed.each()).min();

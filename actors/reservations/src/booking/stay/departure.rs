@@ -81,7 +81,7 @@ fn checked_out(
         return Err(Refusal::Overstayed { departure: reservation.last_day_of(late), today });
     }
     split::before_ending(&mut reservation, &stays);
-    let difference = reservation.folio.nights_of(&stays).nights_from(date);
+    let difference = reservation.folio.discounted_nights_of(&stays).nights_from(date);
     let fee = match (request.penalty, request.keep_price) {
         (None, false) => fee_of_policy(&reservation, &stays, date, now),
         (None, true) => difference,
@@ -107,14 +107,14 @@ fn checked_out(
         let posting = Posting { now, today, vat_on_fees };
         posting.shorten(&mut reservation, FeeKind::EarlyDeparture, fee);
         settle(&mut reservation, &early, lines_before, times.end_of_day(zone, now));
-        if !reservation.is_day_use {
+        if !reservation.terms.is_day_use {
             record_each(&mut reservation, &early, now, TimelineEvent::DepartedEarly);
         }
     }
     Ok(reservation)
 }
 
-/// The early departure fee, in minor units: the cancellation fee at `now` on these stays' nights from
+/// The early departure fee, in minor units: the cancellation fee at `now` on these stays' discounted nights from
 /// `departure` onwards. As in a cancellation, included tourist taxes do not count.
 ///
 /// Unless the reservation owes fees in full, the fee is capped at the amount paid beyond the nights stayed.
@@ -124,18 +124,18 @@ fn fee_of_policy(reservation: &Reservation, stays: &[u16], departure: Date, now:
     let fee_of = |part: &BookedPart| {
         let own: Vec<_> =
             reservation.stays_of(part).map(|stay| stay.number).filter(|stay| stays.contains(stay)).collect();
-        let nights = reservation.folio.nights_of(&own);
+        let nights = reservation.folio.discounted_nights_of(&own);
         let taxes =
             nights.taxes_on(|date| date >= departure, |item| matches!(item, FolioItem::RoomNight { .. }));
         let lapsing: i64 =
             tourist_taxes_with_vat(&taxes, reservation.currency).iter().map(|tax| tax.amount).sum();
-        reservation.quote_of(part).fee_for(nights.nights_from(departure) - lapsing, now)
+        reservation.fee_quote_of(part).fee_for(nights.nights_from(departure) - lapsing, now)
     };
     let fee: i64 = reservation.parts.iter().map(fee_of).sum();
     if reservation.owes_fees_in_full() {
         return fee;
     }
-    let given_up = reservation.folio.nights_of(stays).nights_from(departure);
+    let given_up = reservation.folio.discounted_nights_of(stays).nights_from(departure);
     let totals = reservation.totals();
     fee.min(totals.fee_max).min((given_up - totals.due_for_stay).max(0))
 }

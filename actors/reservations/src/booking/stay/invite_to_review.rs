@@ -32,11 +32,11 @@ pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: Reservatio
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut => true,
         Status::Held | Status::Expired | Status::Cancelled | Status::NoShow => false,
     };
-    let has_news =
-        reservation.review.is_none() || has_mail_text(turn, &reservation, StayMail::AfterDeparture);
+    let has_news = reservation.correspondence.review.is_none()
+        || has_mail_text(turn, &reservation, StayMail::AfterDeparture);
     // Guests of other systems get no mail.
-    let is_external = reservation.source.external_id().is_some();
-    if is_external || !has_stayed || !has_news || reservation.invited_to_review {
+    let is_external = reservation.origin.source.external_id().is_some();
+    if is_external || !has_stayed || !has_news || reservation.correspondence.invited_to_review {
         return;
     }
     // The stay was extended or moved.
@@ -44,7 +44,7 @@ pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: Reservatio
         return schedule(turn, &reservation);
     }
     // Not a new version: the flag appears in no response.
-    reservation.invited_to_review = true;
+    reservation.correspondence.invited_to_review = true;
     turn.put(&RESERVATIONS, &reservation.id, &reservation);
     mail_guest(turn, id, Occasion::ReviewInvited);
 }

@@ -72,7 +72,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     };
     let closed =
         Rooms { taken: room_nights::of_nights(released.iter().filter(is_closed)).taken, ..Rooms::default() };
-    room_nights::check_exchange(turn, reservation.block, &closed, &wanted, server_date)?;
+    room_nights::check_exchange(turn, reservation.origin.block, &closed, &wanted, server_date)?;
     // Guests who return to their room must find it free.
     let is_return = request.action == DeskAction::CheckOut;
     let successors =

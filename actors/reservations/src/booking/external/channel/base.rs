@@ -7,7 +7,7 @@ use protocol::codec;
 /// The reservation's portal record. If it has none, the portal is assumed to have the reservation's current
 /// state.
 pub(crate) fn of(reservation: &Reservation) -> PortalRecord {
-    if let Some(record) = reservation.portal.as_deref() {
+    if let Some(record) = reservation.origin.portal.as_deref() {
         return record.clone();
     }
     let stays =
@@ -21,10 +21,10 @@ pub(crate) fn of(reservation: &Reservation) -> PortalRecord {
 
 /// See [`PortalRecord::texts`].
 pub(super) fn texts(reservation: &Reservation) -> [String; 5] {
-    let Reservation { guest, details, requests, .. } = reservation;
-    let [phone, country, requests] =
-        [&guest.phone, &details.country, requests].map(|text| text.clone().unwrap_or_default());
-    [guest.name.clone(), guest.email.clone(), phone, country, requests]
+    let contracts::reservations::Booker { guest, details, requests, .. } = &reservation.booker;
+    let [email, phone, country, requests] =
+        [&guest.email, &guest.phone, &details.country, requests].map(|text| text.clone().unwrap_or_default());
+    [guest.name.clone(), email, phone, country, requests]
 }
 
 pub(super) fn stay(reservation: &Reservation, stay: &Stay) -> PortalStay {

@@ -37,7 +37,7 @@ pub(crate) fn complete(
     };
     // The message repeats the front desk's values. Making them the base avoids a conflict.
     record.stays = vec![desk];
-    found.portal = Some(Box::new(record));
+    found.origin.portal = Some(Box::new(record));
     let mut revision = Revision {
         request: &request,
         recorder: Recorder::new(turn, hotel),
@@ -49,13 +49,13 @@ pub(crate) fn complete(
     if revision.revise(turn, found, request.booking.id.clone(), part).is_err() {
         return RecordOutcome::Differs;
     }
-    let Some(mut found) = find(turn, id).filter(|found| !found.source.is_provisional()) else {
+    let Some(mut found) = find(turn, id).filter(|found| !found.origin.source.is_provisional()) else {
         return RecordOutcome::Differs;
     };
     // The desk may have recorded the same payment.
     let paid = (row.paid - found.paid()).min(found.due_from_guest());
     let posting = revision.recorder.posting;
-    if let Some(record) = found.portal.as_mut().filter(|_| paid > 0) {
+    if let Some(record) = found.origin.portal.as_mut().filter(|_| paid > 0) {
         posting.paid_elsewhere(&mut found.folio, paid);
         record.imported_lines = Some(found.folio.lines.len() as u32);
         save(turn, found, posting.now);

@@ -34,7 +34,7 @@ impl Revision<'_> {
         let side = self.request.decisions.side;
         let fields = [
             (GuestField::Name, Some(&booking.guest.name)),
-            (GuestField::Email, Some(&booking.guest.email)),
+            (GuestField::Email, booking.guest.email.as_ref()),
             (GuestField::Phone, booking.guest.phone.as_ref()),
             (GuestField::Country, booking.country.as_ref()),
             (GuestField::Requests, booking.requests.as_ref()),
@@ -58,9 +58,10 @@ impl Revision<'_> {
             }
             base.clone_from(portal);
         }
-        let [name, email, optional @ ..] = texts;
-        (reservation.guest.name, reservation.guest.email) = (name, email);
-        [reservation.guest.phone, reservation.details.country, reservation.requests] =
+        let [name, optional @ ..] = texts;
+        let booker = &mut reservation.booker;
+        booker.guest.name = name;
+        [booker.guest.email, booker.guest.phone, booker.details.country, booker.requests] =
             optional.map(|text| (!text.is_empty()).then_some(text));
     }
 

@@ -46,7 +46,7 @@ pub(crate) fn get(
 }
 
 fn owner(reservation: &Reservation) -> Option<&Origin> {
-    reservation.portal.as_ref()?.owner.as_ref()
+    reservation.origin.portal.as_ref()?.owner.as_ref()
 }
 
 pub(crate) fn apply(turn: &mut Turn<'_, Reservations>, request: &ApplyChannelBooking) {
@@ -106,7 +106,7 @@ impl Revision<'_> {
             (self.outcome.reservation, self.outcome.version) = (Some(first.id), first.version);
             // A connection's revision is a timestamp, and two changes can have the same one.
             let may_repeat = has_waited || *origin == Origin::Connection;
-            if let (Some(_), Source::Channel { revision, .. }) = (present, &first.source)
+            if let (Some(_), Source::Channel { revision, .. }) = (present, &first.origin.source)
                 && (booking.revision < *revision || (booking.revision == *revision && !may_repeat))
             {
                 self.outcome.is_old = true;
@@ -191,7 +191,7 @@ impl Revision<'_> {
         };
         money::replace_fee(self.recorder.posting, &mut reservation, &mut record);
         money::post_collected(self.recorder.posting, &mut reservation, &record);
-        reservation.portal = Some(Box::new(record));
+        reservation.origin.portal = Some(Box::new(record));
         self.save(turn, reservation, 0);
         Ok(())
     }

@@ -29,7 +29,7 @@ impl Revision<'_> {
     ) -> Result<(), InvalidField> {
         let message = &self.request.booking;
         let posting = self.recorder.posting;
-        if reservation.erased_at.is_some() || reservation.currency != self.recorder.hotel.currency {
+        if reservation.booker.erased_at.is_some() || reservation.currency != self.recorder.hotel.currency {
             self.outcome.is_too_late = true;
             return Ok(());
         }
@@ -42,7 +42,7 @@ impl Revision<'_> {
         let changes_rooms = !(plan.quotes.is_empty() && plan.cancelled.is_empty());
         let quote = if changes_rooms { self.quote(&mut reservation, &mut plan)? } else { None };
         // No writes above this line, no errors below it.
-        let (name, commission) = match &before.source {
+        let (name, commission) = match &before.origin.source {
             Source::Channel { name, commission, .. } => (name.clone(), *commission),
             _ => {
                 record.imported_lines = Some(before.folio.lines.len() as u32);
@@ -50,14 +50,15 @@ impl Revision<'_> {
             }
         };
         let commission = part.commission.unwrap_or(commission);
-        reservation.source = Source::Channel { name, id, revision: message.revision, commission };
-        let key = external::key(reservation.hotel, &reservation.source);
+        reservation.origin.source = Source::Channel { name, id, revision: message.revision, commission };
+        let key = external::key(reservation.hotel, &reservation.origin.source);
         if !turn.has(&BY_EXTERNAL_ID, &key) {
-            reservation.reference = reservation.source.external_id().map(|(_, number)| number.to_owned());
+            reservation.booker.reference =
+                reservation.origin.source.external_id().map(|(_, number)| number.to_owned());
         }
         // A provisional id must stay in the index, because the search for such ids stops at the first gap.
-        if key != external::key(before.hotel, &before.source) {
-            record.former_sources.push(before.source.clone());
+        if key != external::key(before.hotel, &before.origin.source) {
+            record.former_sources.push(before.origin.source.clone());
         }
         record.owner.clone_from(&self.outcome.owner);
         record.stays = std::mem::take(&mut plan.base);
@@ -104,10 +105,10 @@ impl Revision<'_> {
             let stay = reservation.stays.iter_mut().find(|stay| stay.number == record.stays[index].number);
             stay.into_iter().for_each(|stay| stay.guest_name = Some(name.clone()));
         }
-        reservation.portal = Some(Box::new(record));
+        reservation.origin.portal = Some(Box::new(record));
         self.outcome.is_too_late |= plan.is_too_late;
-        let is_noted =
-            before.source == reservation.source && before.has_event(TimelineEvent::RevisionNotApplied);
+        let is_noted = before.origin.source == reservation.origin.source
+            && before.has_event(TimelineEvent::RevisionNotApplied);
         if plan.is_too_late && (changes_rooms || !is_noted) {
             booking::record(&mut reservation, posting.now, TimelineEvent::RevisionNotApplied);
         } else if !(plan.is_too_late || changes_rooms || before.status() == Status::Cancelled)
@@ -204,8 +205,9 @@ impl Revision<'_> {
                 money::post_collected(posting, reservation, record);
             }
             let parts = cancelled.iter().filter_map(|stay| reservation.part(stay.part_number));
-            let by_policy: i64 = parts.map(|part| reservation.quote_of(part).penalty_at(now)).sum();
-            let paid = reservation.totals().fee_max - quote.as_ref().map_or(0, |left| left.total);
+            let by_policy: i64 = parts.map(|part| reservation.fee_quote_of(part).penalty_at(now)).sum();
+            let paid = reservation.totals().fee_max
+                - quote.clone().map_or(0, |left| reservation.discounted(left).total);
             if let Some(stated) = stated_fee {
                 fee = (stated - reservation.portal_fee()).max(0);
                 record.fee_collected = record.fee_collected.max(stated);
@@ -243,7 +245,7 @@ impl Revision<'_> {
                 reservation.cancelled_stays.push(stay);
             }
         } else {
-            reservation.state = State::Cancelled { by: Some(CancelledBy::Partner), refund: 0 };
+            reservation.state = State::Cancelled { by: Some(CancelledBy::Partner), refund: 0, charges: None };
             posting.void_stay(reservation, FeeKind::Cancellation, fee);
             collect::restart(turn, reservation);
             booking::record(reservation, now, TimelineEvent::Cancelled);

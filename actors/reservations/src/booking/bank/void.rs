@@ -1,0 +1,41 @@
+//! A payment that staff had entered by mistake was voided.
+
+use contracts::payments::Tender;
+use contracts::reservations::{PaymentVoided, ReplacingPayment};
+use group::Turn;
+
+use crate::booking::dues::open;
+use crate::booking::{find, save};
+use crate::folio::{Posting, receipt};
+use crate::state::HOTELS;
+use crate::{Reservations, clock};
+
+/// Reverses the payment's lines, and opens any replacement in the same turn, so that no crash can lose the money.
+pub(crate) fn voided(turn: &mut Turn<'_, Reservations>, request: PaymentVoided) {
+    let PaymentVoided { reservation: id, payment, by, reason, replacement } = request;
+    let Some(mut reservation) = find(turn, id) else { return };
+    // A repeated event finds it voided.
+    let Some(old) = reservation.accepted_payments().find(|known| known.id == payment).copied() else {
+        return;
+    };
+    let now = clock::now(turn, reservation.hotel);
+    let is_erased = reservation.booker.erased_at.is_some();
+    let since = reservation.folio.lines.len();
+    Posting::at(turn, &reservation, now).void(&mut reservation, payment);
+    let reason = Some(reason).filter(|_| !is_erased);
+    for line in &mut reservation.folio.lines[since..] {
+        line.by.clone_from(&by);
+        line.reason.clone_from(&reason);
+    }
+    if let Some(ReplacingPayment { method, mode, by, payer }) = replacement {
+        let row = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed");
+        let payable = receipt::of_folio(&reservation, old.captured, payer, &row.hotel);
+        let tender =
+            Tender::AtHotel { method, mode, invoice: old.invoice, by, value_date: old.value_date, is_erased };
+        // The guest may be paying by card at this moment. That payment stays the open one.
+        let other = reservation.dues.open_payment;
+        let new = open::open(turn, &mut reservation, payable, payer, tender, now);
+        reservation.dues.open_payment = other.or(Some(new));
+    }
+    save(turn, reservation, now);
+}

@@ -1,0 +1,104 @@
+//! Takes a cancellation back, until the check-out time of its stay.
+//!
+//! For example, a guest has paid a deposit of 63 on 210, and got it back when the hotel cancelled by mistake. After the reinstatement 210
+//! is due. The saved card is charged 147 as agreed, and staff collects the 63.
+
+use contracts::reservations::{
+    CancelledBy, CancelledCharges, NotReinstatable, Note, REINSTATEMENTS_MAX, Refusal, Reinstate,
+    Reservation, State, Status, TimelineEvent,
+};
+use contracts::scope;
+use group::Turn;
+use protocol::Timestamp;
+
+use super::cancel::cancellable_until;
+use super::dues::{collect, postings};
+use super::stay::invite_to_review;
+use super::{find_with_scope, mail_guest, record, register, save};
+use crate::access::require_version;
+use crate::blocks::pick_up;
+use crate::folio::portal;
+use crate::guests::edit::check_note_count;
+use crate::inventory::room_nights::{self, Rooms};
+use crate::state::{BLOCKS, HOTELS};
+use crate::{Occasion, Reservations, clock};
+
+pub(crate) fn reinstate(
+    turn: &mut Turn<'_, Reservations>,
+    request: &Reinstate,
+) -> Result<Reservation, Refusal> {
+    let mut reservation = find_with_scope(turn, request.reservation, scope::DESK_WRITE)?;
+    require_version(reservation.version, request.expect)?;
+    let by = match reservation.status() {
+        Status::Cancelled => reservation.cancelled_by(),
+        // A retry, because the first reply was lost.
+        Status::Confirmed if reservation.reinstatements() > 0 => return Ok(reservation),
+        status => return Err(Refusal::WrongStatus { status }),
+    };
+    let now = clock::now(turn, reservation.hotel);
+    let charges = cancelled_charges(turn, &reservation, now).map_err(Refusal::NotReinstatable)?;
+    let posting = postings::open(turn, &reservation)?;
+    let reason = postings::checked_reason(request.reason.as_deref())?;
+    check_note_count(reservation.correspondence.notes.len() + usize::from(reason.is_some()))?;
+    // A payment in progress is for the fee.
+    collect::require_idle(&reservation)?;
+    let block = reservation.origin.block;
+    if let Some(block) = block.and_then(|block| turn.get(&BLOCKS, &block)) {
+        pick_up::require_open(&block, true)?;
+    }
+    let (none, wanted) = (Rooms::default(), room_nights::of_nights(reservation.kept_nights()));
+    room_nights::check_exchange(turn, block, &none, &wanted, reservation.dates().check_in())?;
+    // No writes above this line, no refusals below it.
+    room_nights::exchange(turn, &reservation, &none, &wanted, now);
+    reservation.state = State::Confirmed;
+    posting.reinstate(&mut reservation, charges);
+    portal::reinstated_here(posting, &mut reservation);
+    // Otherwise staff could charge the card of a guest who has cancelled.
+    if let Some(mandate) = reservation.dues.mandate.as_mut().filter(|_| by != Some(CancelledBy::Hotel)) {
+        mandate.unpaid = 0;
+    }
+    record(&mut reservation, now, TimelineEvent::Reinstated);
+    if let Some(text) = reason {
+        let by = turn.caller().effective_subject().to_owned();
+        reservation.correspondence.notes.push(Note { at: now, by, text, is_override: false });
+    }
+    mail_guest(turn, reservation.id, Occasion::Reinstated { number: reservation.reinstatements() });
+    // The timers may have fired while it was cancelled.
+    invite_to_review::schedule(turn, &reservation);
+    register::schedule(turn, &reservation);
+    collect::restart(turn, &mut reservation);
+    collect::schedule(turn, &reservation, now);
+    collect::collect(turn, &mut reservation, now);
+    Ok(save(turn, reservation, now))
+}
+
+/// The charges that a cancelled reservation gets back.
+fn cancelled_charges(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    now: Timestamp,
+) -> Result<CancelledCharges, NotReinstatable> {
+    if !reservation.was_confirmed() || reservation.origin.is_discarded {
+        return Err(NotReinstatable::NotConfirmed);
+    }
+    let State::Cancelled { charges: Some(charges), .. } = reservation.state else {
+        return Err(NotReinstatable::CancelledElsewhere);
+    };
+    // The portal's cancellation may have followed the desk's.
+    let is_gone =
+        reservation.origin.portal.as_ref().is_some_and(|own| own.owner.is_some() && own.stays.is_empty());
+    if is_gone && reservation.stays.iter().any(|stay| stay.is_external) {
+        Err(NotReinstatable::CancelledElsewhere)
+    } else if now > cancellable_until(turn, reservation, CancelledBy::Hotel) {
+        Err(NotReinstatable::StayOver)
+    } else if turn
+        .get(&HOTELS, &reservation.hotel)
+        .is_none_or(|row| row.hotel.currency != reservation.currency)
+    {
+        Err(NotReinstatable::OtherCurrency)
+    } else if reservation.reinstatements() >= REINSTATEMENTS_MAX {
+        Err(NotReinstatable::TooOften)
+    } else {
+        Ok(charges)
+    }
+}
