@@ -34,7 +34,7 @@ pub(crate) fn may_reach(caller: &Principal, reservation: &Reservation, scope: &s
 
 /// Whether the caller has the guest's rights: the owner, and the bearer of the valid secret link.
 pub(crate) fn has_guest_rights(caller: &Principal, reservation: &Reservation) -> bool {
-    let owns = !caller.is_anonymous() && reservation.owner.is(caller.effective_subject());
+    let owns = !caller.is_anonymous() && reservation.booker.owner.is(caller.effective_subject());
     owns || BookingLink::of_caller(caller) == Some(reservation.link())
 }
 

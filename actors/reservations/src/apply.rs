@@ -24,6 +24,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::StartPayment(request) => start::by_card(turn, request)?.into(),
         Command::RecordPayment(request) => start::at_hotel(turn, &request)?.into(),
         Command::PaymentSucceeded(request) => payment::succeeded(turn, request).into(),
+        Command::PaymentVoided(request) => crate::booking::bank::void::voided(turn, request).into(),
         Command::PaymentFailed(request) => payment::failed(turn, request).into(),
         Command::RefundChanged(request) => payment::refund_changed(turn, request).into(),
         Command::Hold(request) => hold::hold(turn, request)?.into(),
@@ -103,6 +104,15 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::PostLine(request) => postings::post_line(turn, request)?.into(),
         Command::MoveLines(request) => crate::booking::dues::payers::move_lines(turn, &request)?.into(),
         Command::SetRouting(request) => crate::booking::dues::payers::set_routing(turn, &request)?.into(),
+        Command::SplitLine(request) => crate::booking::dues::payers::split_line(turn, &request)?.into(),
+        Command::Reinstate(request) => crate::booking::reinstate::reinstate(turn, &request)?.into(),
+        Command::WriteOff(request) => crate::booking::dues::write_off::write_off(turn, &request)?.into(),
+        Command::PrepareRefund(request) => {
+            crate::booking::dues::goodwill::prepare_refund(turn, &request)?.into()
+        }
+        Command::ExplainRefund(request) => {
+            crate::booking::dues::goodwill::explain_refund(turn, &request)?.into()
+        }
         Command::ReverseLine(request) => postings::reverse_line(turn, &request)?.into(),
         Command::ApplyChannelBooking(request) => external::channel::apply(turn, &request).into(),
         Command::DismissChannelBooking(request) => external::channel::tasks::dismiss(turn, &request).into(),
@@ -132,6 +142,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::InvoiceCompany(request) => crate::invoices::account::invoice_company(turn, &request)?.into(),
         Command::RecordCompanyPayment(request) => companies::payments::record(turn, request)?.into(),
         Command::ReverseCompanyPayment(request) => companies::payments::reverse(turn, &request)?.into(),
+        Command::WriteOffCompanyItem(request) => companies::write_offs::write_off(turn, &request)?.into(),
         Command::AllocateCompanyPayment(request) => companies::payments::allocate(turn, &request)?.into(),
         Command::RecordCash(request) => cash_book::by_hand::record(turn, request)?.into(),
         Command::ReverseCashEntry(request) => cash_book::by_hand::reverse(turn, &request)?.into(),

@@ -55,13 +55,16 @@ impl Effects<Reservations> for ReservationEffects {
         match effect {
             Effect::Mail { reservation: id, occasion, to } => {
                 let address = view.get(&RESERVATIONS, id).and_then(|reservation| match to {
-                    Recipient::Guest => Some(occasion.guest_email(&reservation).to_owned()),
+                    Recipient::Guest => occasion.guest_email(&reservation).map(str::to_owned),
                     Recipient::Hotel => view.get(&HOTELS, &reservation.hotel)?.hotel.email,
                 });
                 EffectDescription::mail(occasion, address.as_deref()).about(id)
             }
             Effect::MailMessage { reservation: id, index, .. } => {
-                let messages = view.get(&RESERVATIONS, id).map(|found| found.messages).unwrap_or_default();
+                let messages = view
+                    .get(&RESERVATIONS, id)
+                    .map(|found| found.correspondence.messages)
+                    .unwrap_or_default();
                 let address = messages.get(usize::from(*index)).map(|message| message.to.as_str());
                 EffectDescription::mail(effect, address).about(id)
             }

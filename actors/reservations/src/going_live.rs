@@ -47,15 +47,15 @@ pub(crate) fn cancel_test_bookings(turn: &mut Turn<'_, Reservations>, after: Res
         turn.schedule(turn.now(), Timer::CancelTestBookings(*last));
     }
     for (id, found) in batch {
-        let has_traces = holds_rooms(&found) || (found.was_confirmed() && !found.is_discarded);
-        if counts(found.test_bank, bank) || !has_traces {
+        let has_traces = holds_rooms(&found) || (found.was_confirmed() && !found.origin.is_discarded);
+        if counts(found.origin.test_bank, bank) || !has_traces {
             continue;
         }
         // Read it again: an earlier cancellation in this batch may have changed its room.
         let Some(mut reservation) = turn.get(&RESERVATIONS, &id) else { continue };
         let now = clock::now(turn, reservation.hotel);
         release_guests(turn, &reservation, bank, now);
-        reservation.is_discarded = true;
+        reservation.origin.is_discarded = true;
         if holds_rooms(&reservation) {
             cancel::carry_out(turn, reservation, CancelledBy::Hotel, 0, now);
         } else {
@@ -73,13 +73,13 @@ fn release_guests(
     bank: Option<BankMode>,
     now: Timestamp,
 ) {
-    let is_made = |record: &GuestRecord| record.created_at >= test.created_at && record.merged.is_empty();
+    let is_made = |record: &GuestRecord| record.created_at >= test.created_at() && record.merged.is_empty();
     for guest in guests::matching::linked_guests(test) {
         let record = turn.get(&GUESTS, &(test.hotel, guest));
         let Some(record) = record.filter(|record| record.is_edited && is_made(record)) else { continue };
         let rows = turn.scan(&GUEST_RESERVATIONS, &(guest,), BATCH);
         let mut own = rows.iter().filter_map(|((.., id), ())| turn.get(&RESERVATIONS, id));
-        if rows.len() < BATCH && own.all(|found| !counts(found.test_bank, bank)) {
+        if rows.len() < BATCH && own.all(|found| !counts(found.origin.test_bank, bank)) {
             guests::put(turn, GuestRecord { is_edited: false, ..record }, now, &mut Vec::new());
         }
     }
@@ -98,7 +98,9 @@ pub(crate) fn close_demo_hotels(turn: &mut Turn<'_, Reservations>, after: HotelI
 pub(crate) fn rehearsal(view: &View<'_>) -> Rehearsal {
     let demo_hotels = view.all(&HOTELS).filter(|(_, row)| row.hotel.demo && row.hotel.active).count() as u64;
     let mut found = Rehearsal { demo_hotels, ..Rehearsal::default() };
-    for (id, test) in view.all(&RESERVATIONS).filter(|(_, reservation)| reservation.test_bank.is_some()) {
+    for (id, test) in
+        view.all(&RESERVATIONS).filter(|(_, reservation)| reservation.origin.test_bank.is_some())
+    {
         if !holds_rooms(&test) {
             found.ended += 1;
             continue;
@@ -109,7 +111,7 @@ pub(crate) fn rehearsal(view: &View<'_>) -> Rehearsal {
                 id,
                 hotel: test.hotel,
                 stay: test.dates(),
-                guest_name: test.guest.name,
+                guest_name: test.booker.guest.name,
             });
         }
     }

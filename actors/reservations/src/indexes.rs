@@ -27,7 +27,8 @@ group::trees!(
     pub(crate) const BY_OWNER: Index<(u64, u64, ReservationId)> = Index::new(
         36,
         "reservations by owner",
-        &RESERVATIONS.keys(|id, found| [(short_hash(&found.owner.subject()), rank(found.created_at), *id)]),
+        &RESERVATIONS
+            .keys(|id, found| [(short_hash(&found.booker.owner.subject()), rank(found.created_at()), *id)]),
     )
     .finished();
 
@@ -36,8 +37,13 @@ group::trees!(
         37,
         "reservations by reference",
         &RESERVATIONS.keys(|id, found| {
-            let reference = found.reference.as_ref().filter(|_| found.erased_at.is_none())?;
-            Some((short_hash(&found.owner.subject()), short_hash(reference), rank(found.created_at), *id))
+            let reference = found.booker.reference.as_ref().filter(|_| found.booker.erased_at.is_none())?;
+            Some((
+                short_hash(&found.booker.owner.subject()),
+                short_hash(reference),
+                rank(found.created_at()),
+                *id,
+            ))
         }),
     )
     .finished();
@@ -56,7 +62,8 @@ group::trees!(
         47,
         "reservations by booking number",
         &RESERVATIONS.keys(|id, found| {
-            (found.was_confirmed() || found.option_until.is_some()).then(|| (BookingNumber::from(*id).0, *id))
+            (found.was_confirmed() || found.terms.option_until.is_some())
+                .then(|| (BookingNumber::from(*id).0, *id))
         }),
     )
     .finished();
@@ -66,8 +73,9 @@ group::trees!(
         57,
         "reservations by external id",
         &RESERVATIONS.entries(|id, found| {
-            let former = found.portal.iter().flat_map(|record| &record.former_sources);
-            let sources = former.chain([&found.source]).filter(|source| source.external_id().is_some());
+            let former = found.origin.portal.iter().flat_map(|record| &record.former_sources);
+            let sources =
+                former.chain([&found.origin.source]).filter(|source| source.external_id().is_some());
             sources.map(|source| (external::key(found.hotel, source), *id)).collect::<Vec<_>>()
         }),
     )
@@ -87,16 +95,19 @@ group::trees!(
         Index::new(129, "list of bookings", &RESERVATIONS.entries(|_, found| booking_list(found))).finished();
 
     /// A block's pick-ups, including holds.
-    pub(crate) const BY_BLOCK: Index<(BlockId, ReservationId)> =
-        Index::new(158, "reservations by block", &RESERVATIONS.keys(|id, found| Some((found.block?, *id))))
-            .finished();
+    pub(crate) const BY_BLOCK: Index<(BlockId, ReservationId)> = Index::new(
+        158,
+        "reservations by block",
+        &RESERVATIONS.keys(|id, found| Some((found.origin.block?, *id))),
+    )
+    .finished();
 
     /// A company's reservations that have been confirmed, by booked check-out date. The value is the check-in date.
     pub(crate) const BY_COMPANY: Index<(CompanyId, Date, ReservationId), Date> = Index::new(
         142,
         "reservations by company",
         &RESERVATIONS.entries(|id, found| {
-            let company = found.company.filter(|_| found.was_confirmed())?;
+            let company = found.billing.company.filter(|_| found.was_confirmed())?;
             let dates = found.dates();
             Some(((company, dates.check_out(), *id), dates.check_in()))
         }),
@@ -198,8 +209,7 @@ group::trees!(
         103,
         "folios by date",
         &RESERVATIONS.keys(|id, found| {
-            let lines = if found.was_confirmed() { found.folio.lines.as_slice() } else { &[] };
-            lines.iter().map(|line| (found.hotel, line.date, *id)).collect::<BTreeSet<_>>()
+            found.folio.lines.iter().map(|line| (found.hotel, line.date, *id)).collect::<BTreeSet<_>>()
         }),
     )
     .finished();
@@ -216,8 +226,8 @@ group::trees!(
         56,
         "reservations with an open balance",
         &RESERVATIONS.keys(|id, found| {
-            let has_ended = matches!(found.status(), Status::CheckedOut | Status::Cancelled | Status::NoShow);
-            (has_ended && !found.is_discarded && found.totals().due > 0).then_some((found.hotel, *id))
+            let has_ended = !matches!(found.status(), Status::Held | Status::Confirmed | Status::CheckedIn);
+            (has_ended && !found.origin.is_discarded && found.totals().due > 0).then_some((found.hotel, *id))
         }),
     );
 
@@ -226,7 +236,16 @@ group::trees!(
         75,
         "reservations with an amount owed to the guest",
         &RESERVATIONS.keys(|id, found| {
-            (!found.is_discarded && found.owed_to_guest() > 0).then_some((found.hotel, *id))
+            (!found.origin.is_discarded && found.owed_to_guest() > 0).then_some((found.hotel, *id))
+        }),
+    );
+
+    /// A hotel's reservations with a refund from the bank's dashboard that staff has to explain.
+    pub(crate) const UNEXPLAINED_REFUNDS: Index<(HotelId, ReservationId)> = Index::new(
+        206,
+        "reservations with an unexplained refund",
+        &RESERVATIONS.keys(|id, found| {
+            (!found.origin.is_discarded && found.unexplained_refunds() > 0).then_some((found.hotel, *id))
         }),
     );
 
@@ -235,7 +254,7 @@ group::trees!(
         205,
         "disputed reservations",
         &RESERVATIONS.keys(|id, found| {
-            (!found.is_discarded && found.open_dispute().is_some()).then_some((found.hotel, *id))
+            (!found.origin.is_discarded && found.open_dispute().is_some()).then_some((found.hotel, *id))
         }),
     );
 
@@ -245,7 +264,7 @@ group::trees!(
         "holds paid too late",
         &RESERVATIONS.keys(|id, found| {
             let has_lapsed = !found.status().takes_rooms() && !found.was_confirmed();
-            (has_lapsed && !found.payments.is_empty()).then_some((found.hotel, *id))
+            (has_lapsed && !found.billing.payments.is_empty()).then_some((found.hotel, *id))
         }),
     );
 
@@ -269,10 +288,9 @@ group::trees!(
         170,
         "reservations by person",
         &RESERVATIONS.keys(|id, found| {
-            let emails = found.former_emails.iter().chain([&found.guest.email]);
-            let addresses =
-                emails.filter(|email| !email.is_empty()).map(|email| AddressHash::of(email).key());
-            let picked = found.guest_id.filter(|_| !found.was_confirmed()).map(guest_key);
+            let emails = found.booker.former_emails.iter().chain([&found.booker.guest.email]);
+            let addresses = emails.flatten().map(|email| AddressHash::of(email).key());
+            let picked = found.booker.guest_id.filter(|_| !found.was_confirmed()).map(guest_key);
             addresses.chain(picked).map(|key| (key, *id)).collect::<Vec<_>>()
         }),
     )
@@ -311,7 +329,7 @@ fn booking_list(found: &Reservation) -> Vec<(BookingListKey, BookingListRow)> {
     if !found.was_confirmed() {
         return Vec::new();
     }
-    let kind = match &found.source {
+    let kind = match &found.origin.source {
         Source::Channel { .. } => "channel",
         Source::Import { .. } => "import",
         own @ (Source::Website | Source::FrontDesk | Source::Partner) => own.name(),
@@ -319,12 +337,12 @@ fn booking_list(found: &Reservation) -> Vec<(BookingListKey, BookingListRow)> {
     let row = BookingListRow {
         departure: found.departure(),
         status: found.status(),
-        sources: [kind, found.source.name()].map(source_hash),
-        company: found.company,
-        block: found.block,
+        sources: [kind, found.origin.source.name()].map(source_hash),
+        company: found.billing.company,
+        block: found.origin.block,
     };
     let ranks =
-        [(BY_CHECK_IN, i64::from(found.dates().check_in().0)), (BY_CREATION, found.created_at.millis())];
+        [(BY_CHECK_IN, i64::from(found.dates().check_in().0)), (BY_CREATION, found.created_at().millis())];
     ranks.map(|(order, rank)| ((found.hotel, order, rank, found.id), row)).into()
 }
 
@@ -363,7 +381,7 @@ pub(crate) struct UninvoicedRow {
     pub last: Date,
     pub amount: i64,
     pub currency: Currency,
-    /// [`Reservation::test_bank`].
+    /// [`BookingOrigin::test_bank`](contracts::reservations::BookingOrigin::test_bank).
     pub test_bank: Option<BankMode>,
 }
 
@@ -373,7 +391,8 @@ fn uninvoiced(found: &Reservation) -> Vec<((CompanyId, Date, ReservationId), Uni
         let (first, last, amount) = *sums.entry(company).or_insert((line.date, line.date, 0));
         sums.insert(company, (first.min(line.date), last.max(line.date), amount + line.amount));
     }
-    let Reservation { id, currency, test_bank, .. } = *found;
+    let Reservation { id, currency, .. } = *found;
+    let test_bank = found.origin.test_bank;
     let entry = |(company, (first, last, amount))| {
         ((company, first, id), UninvoicedRow { last, amount, currency, test_bank })
     };
@@ -382,7 +401,7 @@ fn uninvoiced(found: &Reservation) -> Vec<((CompanyId, Date, ReservationId), Uni
 
 /// The kind of a reservation's retention period, and its first day.
 fn retention(found: &Reservation) -> Option<(u8, Date)> {
-    if found.erased_at.is_some() {
+    if found.booker.erased_at.is_some() {
         found.has_invoice().then(|| (period::DOCUMENTS, found.last_document_date()))
     } else if found.was_confirmed() {
         Some((period::STAY, found.dates().check_out()))

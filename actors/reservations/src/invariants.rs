@@ -3,13 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::Status;
+use contracts::reservations::{Payer, Reservation, Status};
 use domain::{Date, RoomTypeId};
 use group::View;
 
 use crate::booking::{consistency, privacy};
 use crate::events::versions;
-use crate::indexes::SEGMENTS;
+use crate::indexes::{OPEN_BALANCES, OWED_TO_GUESTS, SEGMENTS};
 use crate::inventory::chunk::night_at;
 use crate::inventory::room_nights;
 use crate::invoices::invariants as invoices;
@@ -28,7 +28,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     let to_invoice = invoices::due_reservations(view);
     let mut books = crate::books::invariants::Check::new(view);
     for (_, reservation) in view.all(&RESERVATIONS) {
-        violations.extend(books.add(&reservation));
+        violations.extend(books.add(view, &reservation));
         violations.extend(
             consistency::violated(&reservation).map(|name| format!("{} violates `{name}`", reservation.id)),
         );
@@ -37,6 +37,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
         }
         violations.extend(invoices::a_charge_is_invoiced_once(view, &reservation));
         violations.extend(invoices::missing_documents_are_listed(&reservation, &to_invoice));
+        violations.extend(a_balance_after_a_stay_has_a_task(view, &reservation));
         violations.extend(privacy::invariants::an_erased_reservation_has_no_text(&reservation));
         accounts.add(&reservation);
         violations.extend(crate::blocks::invariants::a_pick_up_has_its_block(view, &reservation));
@@ -72,6 +73,24 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     violations.extend(counters_match_the_holds(view));
     violations.extend(crate::booking::register::invariants::entries_follow_their_stays(view));
     violations
+}
+
+/// Once a reservation has ended, the night audit lists it for each guest's balance other than zero. A company's is an open item of its
+/// account.
+fn a_balance_after_a_stay_has_a_task(view: &View<'_>, found: &Reservation) -> Option<String> {
+    if matches!(found.status(), Status::Held | Status::Confirmed | Status::CheckedIn)
+        || found.origin.is_discarded
+    {
+        return None;
+    }
+    let key = (found.hotel, found.id);
+    let has_task = |(payer, balance): (Payer, i64)| match balance {
+        _ if balance == 0 || payer.company().is_some() => true,
+        1.. => view.has(&OPEN_BALANCES, &key),
+        _ => view.has(&OWED_TO_GUESTS, &key),
+    };
+    (!found.folio.balances().into_iter().all(has_task))
+        .then(|| format!("{}: its balance has no task", found.id))
 }
 
 /// For each room type and each night from the hotel's current date onwards, the rooms taken do not exceed the

@@ -154,16 +154,20 @@ pub enum Occasion {
         refund: domain::RefundId,
         amount: domain::Money,
     },
+    /// Staff took the cancellation back. `number` counts the reinstatements.
+    Reinstated {
+        number: u32,
+    },
 }
 
 impl Occasion {
-    /// The guest's email address for this mail. Empty if there is none.
-    pub(crate) fn guest_email(self, reservation: &contracts::reservations::Reservation) -> &str {
+    /// The guest's email address for this mail.
+    pub(crate) fn guest_email(self, reservation: &contracts::reservations::Reservation) -> Option<&str> {
         match self {
             Self::EmailReplaced { index } => {
-                reservation.former_emails.get(usize::from(index)).map_or("", String::as_str)
+                reservation.booker.former_emails.get(usize::from(index))?.as_deref()
             }
-            _ => &reservation.guest.email,
+            _ => reservation.booker.guest.email.as_deref(),
         }
     }
 }

@@ -58,6 +58,7 @@ fn of_reply(reply: &Reply) -> Option<Slot> {
         Reply::CashEntry(entry) => Some(entry.hotel.slot()),
         Reply::Done(())
         | Reply::Kept(_)
+        | Reply::Amount(_)
         | Reply::PaymentOpening(_)
         | Reply::Imported(_)
         | Reply::TestClock(_)

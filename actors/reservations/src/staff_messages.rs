@@ -43,12 +43,12 @@ pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendMessage) -> R
     if !fits(&message) {
         return Err(Refusal::Message(MessageRefusal::TooLong));
     }
-    if reservation.messages.len() >= MESSAGES_MAX {
+    if reservation.correspondence.messages.len() >= MESSAGES_MAX {
         return Err(Refusal::Message(MessageRefusal::TooMany));
     }
     // No writes above this line, no refusals below it.
-    let index = reservation.messages.len() as u16;
-    reservation.messages.push(message);
+    let index = reservation.correspondence.messages.len() as u16;
+    reservation.correspondence.messages.push(message);
     turn.put(&RESERVATIONS, &reservation.id, &reservation);
     // A separate ordering key, so that a confirmation stuck on a wrong address does not block this mail.
     turn.effect(id.0 ^ 2, &Effect::MailMessage { reservation: id, index, invoice });
@@ -57,7 +57,9 @@ pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendMessage) -> R
 
 pub(crate) fn handled(turn: &mut Turn<'_, Reservations>, report: MessageHandled) {
     let Some(mut reservation) = find(turn, report.reservation) else { return };
-    let Some(message) = reservation.messages.get_mut(usize::from(report.index)) else { return };
+    let Some(message) = reservation.correspondence.messages.get_mut(usize::from(report.index)) else {
+        return;
+    };
     message.status = report.status;
     turn.put(&RESERVATIONS, &reservation.id, &reservation);
 }
@@ -75,8 +77,8 @@ fn document(
     reservation: &Reservation,
     id: InvoiceId,
 ) -> Option<(String, Payer)> {
-    let own = reservation.invoices.iter().flat_map(|one| one.documents());
-    let of_companies = reservation.company_invoices.iter();
+    let own = reservation.billing.invoices.iter().flat_map(|one| one.documents());
+    let of_companies = reservation.billing.company_invoices.iter();
     let mut all = own.chain(of_companies.flat_map(|one| one.credit_note.iter().chain([&one.invoice])));
     let number = all.find(|document| document.id == id)?.number.clone();
     let invoice = turn.get(&INVOICES, &id)?;
@@ -90,7 +92,7 @@ fn document(
 fn address_of(turn: &Turn<'_, Reservations>, reservation: &Reservation, payer: Payer) -> Option<String> {
     let hotel = reservation.hotel;
     match payer {
-        Payer::Booker => Some(reservation.guest.email.clone()),
+        Payer::Booker => reservation.booker.guest.email.clone(),
         Payer::Guest(_) => {
             turn.get(&GUESTS, &(hotel, reservation.stay_of_payer(payer)?.guest_id?))?.details.email
         }

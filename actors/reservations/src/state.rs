@@ -189,8 +189,7 @@ group::trees!(
         171,
         "guests by person",
         &GUESTS.keys(|&(hotel, id), record| {
-            let with_email = record.contacts().filter(|guest| !guest.email.is_empty());
-            let addresses = with_email.map(|guest| AddressHash::of(&guest.email).key());
+            let addresses = record.contacts().filter_map(|guest| guest.address()).map(AddressHash::key);
             let ids = record.merged.iter().copied().chain([id]).map(guest_key);
             addresses.chain(ids).map(|key| (key, hotel, id)).collect::<Vec<_>>()
         }),
@@ -251,7 +250,14 @@ group::trees!(
     )
     .finished();
 
-    /// The payments of companies and their reversals, by the business date of their posting.
+    /// The write-offs of companies' bad debts that have not been reversed.
+    pub(crate) const BAD_DEBTS: Index<(domain::CompanyId, u32)> = Index::new(
+        149,
+        "bad debts of companies",
+        &ACCOUNT_ENTRIES.keys(|key, entry| crate::companies::write_offs::is_bad_debt(entry).then_some(*key)),
+    );
+
+    /// The payments and write-offs of companies and their reversals, by the business date of their posting.
     /// Not an index, because an entry has neither its hotel nor its business date.
     pub(crate) const COMPANY_PAYMENTS: Tree<(HotelId, Date, domain::CompanyId, u32), ()> =
         Tree::new(148, "payments of companies by date").by_slot(|(hotel, ..)| hotel.slot()).finished();

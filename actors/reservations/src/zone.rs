@@ -62,7 +62,15 @@ impl CheckIn {
             let first = steps.remove(0);
             (free_until, penalty) = (Some(first.0), first.1);
         }
-        Policy { free_until, penalty, guest_until: self.day_ends, steps, fee_min: None, discounts: None }
+        Policy {
+            free_until,
+            penalty,
+            guest_until: self.day_ends,
+            steps,
+            fee_min: None,
+            fixed_nights: None,
+            discounts: None,
+        }
     }
 
     /// The payment schedule of a stay booked at `now`. If its charge date has passed, the total is due now.

@@ -22,7 +22,7 @@ pub(crate) fn require_open(block: &Block, is_staff: bool) -> Result<(), Refusal>
 
 /// Whether the caller is limited to the rooms and rates that the block's organiser has agreed to pay for.
 pub(crate) fn is_confined(caller: &Principal, reservation: &Reservation) -> bool {
-    reservation.block.is_some()
+    reservation.origin.block.is_some()
         && reservation.folio.routing.bills_rooms()
         && !access::is_desk(caller, reservation.hotel)
 }
@@ -39,7 +39,7 @@ pub(crate) fn check_hold(
     hold: &Reservation,
     is_overridden: bool,
 ) -> Result<(), Refusal> {
-    if hold.block.is_none() {
+    if hold.origin.block.is_none() {
         return Ok(());
     }
     let block = block_of(turn, hold).ok_or(Refusal::NoSuchBlock)?;
@@ -55,7 +55,7 @@ pub(crate) fn check_hold(
 
 /// Takes the rooms for a new hold from its block.
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, hold: &Reservation, now: Timestamp) {
-    if hold.block.is_some() {
+    if hold.origin.block.is_some() {
         room_nights::exchange(turn, hold, &Rooms::default(), &room_nights::of_reservation(hold), now);
     }
 }
@@ -72,12 +72,12 @@ pub(crate) fn check_change(
     let is_confined = is_confined(turn.caller(), reservation);
     if quote
         .changed_parts()
-        .any(|part| part.block != reservation.block && (part.block.is_some() || is_confined))
+        .any(|part| part.block != reservation.origin.block && (part.block.is_some() || is_confined))
     {
         return Err(Refusal::Invalid(InvalidField::OfferOfOtherBlock));
     }
     check_beyond(turn, reservation, before, after, today)?;
-    room_nights::check_exchange(turn, reservation.block, before, after, today)
+    room_nights::check_exchange(turn, reservation.origin.block, before, after, today)
 }
 
 /// Refuses rooms beyond the block if the pick-up may not take them from general inventory.
@@ -108,5 +108,5 @@ fn check_beyond(
 }
 
 fn block_of(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Option<Block> {
-    turn.get(&BLOCKS, &reservation.block?).filter(|block| block.hotel == reservation.hotel)
+    turn.get(&BLOCKS, &reservation.origin.block?).filter(|block| block.hotel == reservation.hotel)
 }

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{Figures, JournalRow, Measure, Origin, Reservation};
-use domain::{Date, HotelId, ReservationId};
+use domain::{Date, HotelId, InvoiceId, ReservationId};
 use group::View;
 use protocol::codec;
 
 use super::close::{add_to_balances, first_of_month};
 use super::issued::has_its_lines;
 use super::state::{BALANCES, BOOKS, CARRIED, CLOSED_DAYS, JOURNAL, OPEN_DAYS, Sealing};
-use super::{Books, Dated, reservation};
+use super::{Books, Dated, reservation, vat};
 
 /// Compares the books with the reservations, which it is given one by one.
 pub(crate) struct Check {
@@ -19,20 +19,28 @@ pub(crate) struct Check {
     unentered: BTreeMap<(HotelId, ReservationId), u64>,
     /// The rooms and guests of the nights that are open.
     nights: BTreeMap<(HotelId, Date), Figures>,
+    /// The rounding of VAT on each invoice and credit note, less that in the journal. All of them must end as 0.
+    roundings: BTreeMap<InvoiceId, i64>,
 }
 
 impl Check {
     pub fn new(view: &View<'_>) -> Self {
-        Self { books: view.all(&BOOKS).collect(), unentered: BTreeMap::new(), nights: BTreeMap::new() }
+        let books = view.all(&BOOKS).collect();
+        Self { books, unentered: BTreeMap::new(), nights: BTreeMap::new(), roundings: BTreeMap::new() }
     }
 
-    pub fn add(&mut self, found: &Reservation) -> Option<String> {
+    pub fn add(&mut self, view: &View<'_>, found: &Reservation) -> Option<String> {
         let Some(books) = self.books.get(&found.hotel) else {
             return (!found.folio.lines.is_empty()).then(|| format!("{}: its hotel has no books", found.id));
         };
         let mut dated = Dated::new();
         let mut sum = 0u64;
         reservation::add(&mut dated, books, found, 1);
+        let has_vat = dated.is_empty() || vat::is_that_of_the_invoices(view, found, &dated);
+        // Later books begin without the entries of earlier documents.
+        if !dated.is_empty() && books.series == 0 && !books.is_restored {
+            self.roundings.extend(vat::roundings(view, found));
+        }
         for (date, figures) in dated {
             sum = sum.wrapping_add(fingerprint(date.max(books.open_day), &figures));
             if date >= books.open_day {
@@ -40,7 +48,7 @@ impl Check {
             }
         }
         self.unentered.insert((found.hotel, found.id), sum);
-        None
+        (!has_vat).then(|| format!("{}: its invoices and the journal differ in VAT", found.id))
     }
 
     pub fn finish(mut self, view: &View<'_>) -> Vec<String> {
@@ -52,6 +60,8 @@ impl Check {
         let differing = self.unentered.iter().filter(|(_, rest)| **rest != 0);
         violations
             .extend(differing.map(|((_, id), _)| format!("{id}: the journal does not add up to its folio")));
+        let unrounded = self.roundings.iter().filter(|(_, rest)| **rest != 0);
+        violations.extend(unrounded.map(|(id, _)| format!("the journal lacks the rounding of invoice {id}")));
         let uncounted = self.nights.iter().filter(|(_, figures)| !figures.is_empty());
         violations.extend(
             uncounted.map(|((hotel, date), _)| format!("{hotel}: the rooms of {date} are not counted")),
@@ -130,6 +140,11 @@ impl Check {
             *rest = rest
                 .wrapping_sub(fingerprint(due, &row.figures))
                 .wrapping_sub(fingerprint(due, &row.opening));
+        }
+        if let Origin::Invoice(id) = row.origin
+            && let Some(rest) = self.roundings.get_mut(&id)
+        {
+            *rest = rest.wrapping_sub(vat::rounding_in(row));
         }
         (!is_balanced(row)).then(|| format!("an entry of {date} does not balance"))
     }

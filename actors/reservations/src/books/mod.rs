@@ -15,6 +15,7 @@ pub(crate) mod queries;
 mod reservation;
 pub(crate) mod restart;
 pub(crate) mod state;
+mod vat;
 
 use std::collections::BTreeMap;
 
@@ -59,7 +60,7 @@ pub(crate) fn update(
     after: &Reservation,
     is_transferred: bool,
 ) {
-    if after.folio.lines.is_empty() && after.payments.is_empty() {
+    if after.folio.lines.is_empty() && after.billing.payments.is_empty() {
         return;
     }
     let mut books = Books::current(turn, after.hotel);
@@ -283,7 +284,7 @@ impl Books {
         }
     }
 
-    /// Enters a new payment of a company, a refund of its credit, or the reversal of either. `date` is the business date of its posting.
+    /// Enters a new payment of a company, a refund, a write-off, or the reversal of one. `date` is the business date of its posting.
     pub fn enter_company_payment(
         &mut self,
         turn: &mut Turn<'_, Reservations>,
@@ -291,20 +292,31 @@ impl Books {
         date: Date,
         entering: Entering,
     ) {
-        let AccountItem::Payment { method, .. } = entry.item else { return };
         if !self.includes(entry.currency, entry.test_bank) {
             return;
         }
         let mut figures = Figures::default();
-        let kind = PaymentKind::AtHotel(method);
         let company = LedgerAccount::Company(entry.company);
-        let money = LedgerAccount::of_method(Some(method));
-        figures.transfer(Subject::CompanyPayment, company, money, entry.amount);
-        // A reversal corrects a mistake, so it is no refund.
-        if matches!(entry.kind(), EntryKind::Refund | EntryKind::RefundReversal) {
-            figures.add(Measure::Refunded(kind), entry.amount);
-        } else {
-            figures.add(Measure::Received(kind), -entry.amount);
+        match &entry.item {
+            AccountItem::Document { .. } => return,
+            AccountItem::Payment { method, .. } => {
+                let kind = PaymentKind::AtHotel(*method);
+                let money = LedgerAccount::of_method(Some(*method));
+                figures.transfer(Subject::CompanyPayment, company, money, entry.amount);
+                // A reversal corrects a mistake, so it is no refund.
+                if matches!(entry.kind(), EntryKind::Refund | EntryKind::RefundReversal) {
+                    figures.add(Measure::Refunded(kind), entry.amount);
+                } else {
+                    figures.add(Measure::Received(kind), -entry.amount);
+                }
+            }
+            AccountItem::WriteOff { kind, parts } => {
+                figures.add(Measure::Posting(Subject::WriteOff, company, None), entry.amount);
+                for (rate, part) in parts {
+                    let expense = Measure::Posting(Subject::WriteOff, LedgerAccount::WriteOff(*kind), *rate);
+                    figures.add(expense, -entry.amount.signum() * part);
+                }
+            }
         }
         self.enter_by(
             turn,

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use contracts::payments::{DisputeSums, HotelMethod};
 use contracts::reservations::{
-    Breakdown, Figures, FolioItem, FolioLine, LedgerAccount, Measure, PaymentKind, ReceivedPayment,
-    Reduction, Reservation, RevenueKind, Source, Status, Stay, Subject,
+    Breakdown, Figures, FolioItem, FolioLine, LedgerAccount, Measure, Payer, PaymentKind, ReceivedPayment,
+    Reduction, Reservation, RevenueKind, Source, Status, Stay, Subject, WriteOffKind,
 };
 use domain::pricing::{allocate, round};
 use domain::{Date, PaymentId, Percent, TaxKind};
@@ -17,7 +17,9 @@ use crate::state::period;
 /// Adds the figures of a reservation, times `sign`, if it belongs into the books.
 pub(super) fn add(dated: &mut Dated, books: &Books, reservation: &Reservation, sign: i64) {
     let is_entered = books.entering.is_none_or(|last| reservation.id <= last);
-    if !is_entered || reservation.is_discarded || !books.includes(reservation.currency, reservation.test_bank)
+    if !is_entered
+        || reservation.origin.is_discarded
+        || !books.includes(reservation.currency, reservation.origin.test_bank)
     {
         return;
     }
@@ -30,17 +32,21 @@ pub(super) fn add(dated: &mut Dated, books: &Books, reservation: &Reservation, s
         prepaid: 0,
         paid_for: BTreeMap::new(),
         room_revenue: 0,
+        charged: reservation.folio.lines.iter().any(|line| line.item.is_write_off()).then(BTreeMap::new),
+        written_off: BTreeMap::new(),
     };
     for (number, line) in (1..).zip(&reservation.folio.lines) {
         if line.item.is_charge() {
             for (part, reduction) in reservation.folio.parts_of(line) {
                 derivation.charge(&part, reduction);
             }
+        } else if let FolioItem::WriteOff { kind } = line.item {
+            derivation.write_off(number, line, kind);
         } else {
             derivation.money(number, line);
         }
     }
-    reservation.payments.iter().for_each(|payment| derivation.payment(payment));
+    reservation.billing.payments.iter().for_each(|payment| derivation.payment(payment));
     derivation.commission();
 }
 
@@ -60,6 +66,10 @@ struct Derivation<'a> {
     /// The rates of the first line of each payment. Its refunds have the same.
     paid_for: BTreeMap<PaymentId, ByRate>,
     room_revenue: i64,
+    /// The charges of each payer so far; `None` if the folio has no write-off.
+    charged: Option<BTreeMap<Payer, ByRate>>,
+    /// The rates of each write-off, by the number of its line. Its reversal and its replacement have the same.
+    written_off: BTreeMap<u32, ByRate>,
 }
 
 impl Derivation<'_> {
@@ -94,7 +104,10 @@ impl Derivation<'_> {
             FolioItem::RoomNight { room_name } => room_name,
             _ => &self.stay(line).unwrap_or_else(|| self.reservation.lead_stay()).room_name,
         };
-        [Breakdown::RoomType(room_type.clone()), Breakdown::Source(self.reservation.source.name().to_owned())]
+        [
+            Breakdown::RoomType(room_type.clone()),
+            Breakdown::Source(self.reservation.origin.source.name().to_owned()),
+        ]
     }
 
     /// A charge, or the part of a discount for one.
@@ -137,13 +150,19 @@ impl Derivation<'_> {
                 }
             }
         }
+        if let Some(charged) = &mut self.charged {
+            for &(rate, amount) in &gross {
+                let sum = charged.entry(line.payer).or_default().entry(rate).or_default();
+                *sum = sum.saturating_add(amount);
+            }
+        }
         for (rate, amount) in gross.into_iter().filter(|_| self.is_prepaid && payer.is_none()) {
             let sum = self.gross[usize::from(line.item.is_due_at_hotel())].entry(rate).or_default();
             *sum = sum.saturating_add(amount);
         }
         if reduction.is_none()
             && matches!(line.item, FolioItem::RoomNight { .. })
-            && !self.reservation.is_day_use
+            && !self.reservation.terms.is_day_use
         {
             self.night(line, guests);
         }
@@ -152,7 +171,7 @@ impl Derivation<'_> {
     fn night(&mut self, line: &FolioLine, guests: i64) {
         let date = line.date;
         let rooms = if line.reverses.is_some() { -1 } else { 1 };
-        let country = Breakdown::Country(self.reservation.details.country.clone());
+        let country = Breakdown::Country(self.reservation.booker.details.country.clone());
         for group in self.groups(line) {
             self.add(date, Measure::RoomsWithoutPrice(group.clone()), i64::from(line.amount == 0) * rooms);
             self.add(date, Measure::Guests(group.clone()), guests * rooms);
@@ -164,28 +183,42 @@ impl Derivation<'_> {
         self.add(date, Measure::Guests(country), guests * rooms);
         self.add(date, Measure::PersonNights, guests * rooms);
         // The import is not when it was booked, unless it has brought that time along.
-        let Reservation { folio, created_at, .. } = self.reservation;
+        let folio = &self.reservation.folio;
+        let created_at = self.reservation.created_at();
         let is_imported = self.reservation.was_imported() && line.posted_at == folio.lines[0].posted_at;
-        if !is_imported || *created_at < line.posted_at {
-            let booked_at = if is_imported { *created_at } else { line.posted_at };
+        if !is_imported || created_at < line.posted_at {
+            let booked_at = if is_imported { created_at } else { line.posted_at };
             self.add(date, Measure::PickUp(period::day(booked_at)), rooms);
         }
     }
 
-    /// A payment, a refund or a chargeback.
+    /// The expense is divided like the payer's charges, so that the accountant can reclaim its VAT. For example, half of 107 at 7 % and
+    /// 11.90 at 19 % is 53.50 and 5.95. No tax is posted.
+    fn write_off(&mut self, number: u32, line: &FolioLine, kind: WriteOffKind) {
+        let earlier = line.reverses.or(line.replaces).and_then(|earlier| self.written_off.get(&earlier));
+        let rates = earlier.or_else(|| self.charged.as_ref()?.get(&line.payer)).cloned().unwrap_or_default();
+        let posting = |account, rate| Measure::Posting(Subject::WriteOff, account, rate);
+        self.add(line.date, posting(LedgerAccount::Guests, None), line.amount);
+        for (rate, share) in divide(line.amount.abs(), &rates) {
+            self.add(line.date, posting(LedgerAccount::WriteOff(kind), rate), -share * line.amount.signum());
+        }
+        self.written_off.insert(number, rates);
+    }
+
+    /// A payment, its void, a refund or a chargeback.
     fn money(&mut self, number: u32, line: &FolioLine) {
         let date = line.date;
         let amount = line.amount;
-        let method = |id| self.reservation.payments.iter().find(|payment| payment.id == id)?.method;
+        let method = |id| self.reservation.billing.payments.iter().find(|payment| payment.id == id)?.method;
         let kind = |id| method(id).map_or(PaymentKind::Online, PaymentKind::AtHotel);
         let (subject, account, measure, id) = match line.item {
-            FolioItem::Payment(id) => {
+            FolioItem::Payment { payment: id } => {
                 (Subject::Payment(id), LedgerAccount::of_method(method(id)), Measure::Received(kind(id)), id)
             }
-            FolioItem::Refund(id) => {
+            FolioItem::Refund { payment: id } => {
                 (Subject::Refund(id), LedgerAccount::of_method(method(id)), Measure::Refunded(kind(id)), id)
             }
-            FolioItem::Chargeback(id) => {
+            FolioItem::Chargeback { payment: id } => {
                 (Subject::Dispute(id), LedgerAccount::Disputes, Measure::Refunded(kind(id)), id)
             }
             _ => (
@@ -225,8 +258,9 @@ impl Derivation<'_> {
 
     /// The account of the money that was paid elsewhere, by the number of its line.
     fn collector(&self, number: u32) -> LedgerAccount {
-        let imported = self.reservation.portal.as_ref().and_then(|portal| portal.imported_lines).unwrap_or(0);
-        match &self.reservation.source {
+        let imported =
+            self.reservation.origin.portal.as_ref().and_then(|portal| portal.imported_lines).unwrap_or(0);
+        match &self.reservation.origin.source {
             Source::Channel { name, .. } if number > imported => LedgerAccount::Portal(name.clone()),
             _ => LedgerAccount::Opening,
         }
@@ -247,7 +281,7 @@ impl Derivation<'_> {
         }
         let DisputeSums { withheld, lost, .. } = payment.refunds.disputes;
         self.transfer(AT_ONCE, Subject::Dispute(id), LedgerAccount::Disputes, money.clone(), withheld + lost);
-        if !payment.is_accepted {
+        if payment.is_rejected() {
             self.transfer(
                 AT_ONCE,
                 Subject::Dispute(id),
@@ -274,22 +308,22 @@ impl Derivation<'_> {
         let reservation = self.reservation;
         let status = self.reservation.status();
         let mut due = Vec::new();
-        let commission = match reservation.source {
+        let commission = match reservation.origin.source {
             Source::Channel { commission, .. } => commission,
-            _ => reservation.portal.as_ref().map_or(0, |portal| portal.imported_commission),
+            _ => reservation.origin.portal.as_ref().map_or(0, |portal| portal.imported_commission),
         };
         if commission > 0 && status.takes_rooms() {
-            let portal = LedgerAccount::Portal(reservation.source.name().to_owned());
+            let portal = LedgerAccount::Portal(reservation.origin.source.name().to_owned());
             due.push((reservation.dates().check_in(), portal, commission));
         }
-        if let Some(agent) = reservation.company.filter(|_| status == Status::CheckedOut) {
-            let exact = i128::from(self.room_revenue.max(0)) * reservation.commission.millionths();
+        if let Some(agent) = reservation.billing.company.filter(|_| status == Status::CheckedOut) {
+            let exact = i128::from(self.room_revenue.max(0)) * reservation.billing.commission.millionths();
             let amount = round(exact, Percent::WHOLE, reservation.currency);
             due.push((reservation.last_day(), LedgerAccount::Agent(agent), amount));
         }
         for (date, creditor, amount) in due {
             self.transfer(date, Subject::Commission, LedgerAccount::Commission, creditor, amount);
-            self.add(date, Measure::Commission(reservation.source.name().to_owned()), amount);
+            self.add(date, Measure::Commission(reservation.origin.source.name().to_owned()), amount);
         }
     }
 }

@@ -41,7 +41,7 @@ pub(super) fn enter_next(turn: &mut Turn<'_, Reservations>, books: &mut Books) -
     for (id, found) in batch.iter().filter(|(_, found)| found.hotel == hotel) {
         let mut figures = Dated::new();
         reservation::add(&mut figures, books, found, 1);
-        books.has_tests |= found.test_bank.is_some() && !figures.is_empty();
+        books.has_tests |= found.origin.test_bank.is_some() && !figures.is_empty();
         let by = |subject| super::cash_book::cashier(found, subject);
         books.enter_by(turn, Origin::Reservation(*id), figures, Entering::Opening, &by);
     }

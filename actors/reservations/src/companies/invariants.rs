@@ -27,7 +27,7 @@ impl Accounts {
         if !reservation.valid_company_invoices().flat_map(|one| &one.lines).all(|line| seen.insert(*line)) {
             self.violations.push(format!("{}: a charge is on two valid invoices", reservation.id));
         }
-        for invoiced in &reservation.company_invoices {
+        for invoiced in &reservation.billing.company_invoices {
             let lines = (1..).zip(&reservation.folio.lines).filter(|(number, line)| {
                 invoiced.lines.contains(number) && line.payer.company() == Some(invoiced.company)
             });
@@ -89,6 +89,13 @@ impl Accounts {
     }
 }
 
+/// Whether the parts of a write-off are positive, and add up to it.
+pub(crate) fn has_its_parts(entry: &AccountEntry) -> bool {
+    let AccountItem::WriteOff { parts, .. } = &entry.item else { return true };
+    parts.iter().all(|(_, part)| *part > 0)
+        && parts.iter().map(|(_, part)| i128::from(*part)).sum::<i128>() == i128::from(entry.amount).abs()
+}
+
 fn is_consistent(entries: &[AccountEntry]) -> bool {
     let allocated = |from: u32, to: u32| -> i64 {
         let allocations = entries.get(from as usize - 1).into_iter().flat_map(|entry| &entry.allocations);
@@ -97,6 +104,7 @@ fn is_consistent(entries: &[AccountEntry]) -> bool {
     let is_valid = |(number, entry): (u32, &AccountEntry)| {
         entry.number == number
             && entry.open() * entry.amount.signum() >= 0
+            && has_its_parts(entry)
             && entry
                 .allocations
                 .iter()

@@ -2,10 +2,10 @@
 //! allocation, so that cancelling either one can reopen the other.
 
 use contracts::events::{Change, CompanyPaymentChange, EventObject, EventType, InvoiceChange};
-use contracts::payments::BankMode;
+use contracts::payments::{BankMode, HotelMethod};
 use contracts::reservations::{
-    ALLOCATIONS_MAX, AccountEntry, AccountItem, Allocation, CompanyRefusal, InvoiceSubject, Refusal,
-    STATEMENT_ROWS_MAX,
+    ALLOCATIONS_MAX, AccountEntry, AccountItem, Allocation, CompanyRefusal, EntryKind, InvoiceSubject,
+    Refusal, STATEMENT_ROWS_MAX,
 };
 use domain::{CompanyId, Currency, Date, Hotel, HotelId, InvoiceId};
 use group::Turn;
@@ -100,7 +100,14 @@ impl Ledger {
             by: turn.caller().effective_subject().to_owned(),
             updated_at: self.now,
             test_bank: self.test_bank(),
+            reason: None,
         }
+    }
+
+    /// The write-offs that settle an entry, the latest first.
+    pub fn write_offs(self, turn: &Turn<'_, Reservations>, entry: &AccountEntry) -> Vec<AccountEntry> {
+        let others = entry.allocations.iter().rev().filter_map(|one| self.entry(turn, one.entry).ok());
+        others.filter(|other| other.kind() == EntryKind::WriteOff).collect()
     }
 
     /// Offsets an entry against `others` of the opposite sign, in order, and stores them all. For example, a
@@ -128,14 +135,21 @@ impl Ledger {
         }
     }
 
-    /// Posts and returns the entry that reverses `entry`. Any entries that it had settled become open again.
+    /// Posts and returns the entry that reverses `entry`. Any entries that it had settled become open again, except
+    /// for its write-offs, which are reversed first.
     pub fn cancel(
         self,
         turn: &mut Turn<'_, Reservations>,
-        entry: AccountEntry,
+        mut entry: AccountEntry,
         item: AccountItem,
+        reason: Option<String>,
     ) -> AccountEntry {
-        let next = self.next(turn, item, -entry.amount);
+        for write_off in self.write_offs(turn, &entry) {
+            entry.allocations.retain(|own| own.entry != write_off.number);
+            let next = self.next(turn, write_off.item.clone(), -write_off.amount);
+            self.cancel_by(turn, write_off, next);
+        }
+        let next = AccountEntry { reason, ..self.next(turn, item, -entry.amount) };
         self.cancel_by(turn, entry, next)
     }
 
@@ -189,7 +203,7 @@ impl Ledger {
                     entry.open(),
                 );
             }
-            (AccountItem::Payment { .. }, None) => {
+            (AccountItem::Payment { .. } | AccountItem::WriteOff { .. }, None) => {
                 Books::current(turn, hotel).enter_company_payment(
                     turn,
                     entry,
@@ -198,7 +212,7 @@ impl Ledger {
                 );
                 turn.put(&COMPANY_PAYMENTS, &(hotel, self.business_date, company, entry.number), &());
             }
-            (AccountItem::Payment { .. }, Some(_)) => {}
+            (AccountItem::Payment { .. } | AccountItem::WriteOff { .. }, Some(_)) => {}
         }
         events::publish(turn, hotel, self.now, vec![event(hotel, entry, changed_at.is_none())]);
     }
@@ -254,22 +268,24 @@ fn event(hotel: HotelId, entry: &AccountEntry, is_new: bool) -> Change {
             let kind = if is_new { EventType::InvoiceCreated } else { EventType::InvoiceUpdated };
             Change { kind, object: EventObject::Invoice(Box::new(invoice)) }
         }
-        AccountItem::Payment { method, .. } => {
-            let payment = CompanyPaymentChange {
-                hotel,
-                company,
-                entry: entry.number,
-                kind: entry.kind(),
-                method: *method,
-                currency,
-                amount: entry.amount.abs(),
-                credit: (-entry.open()).max(0),
-                invoices: entry.allocations.iter().filter_map(|one| Some(one.invoice.as_ref()?.id)).collect(),
-                updated_at,
-            };
-            let kind =
-                if is_new { EventType::CompanyPaymentCreated } else { EventType::CompanyPaymentUpdated };
-            Change { kind, object: EventObject::CompanyPayment(Box::new(payment)) }
-        }
+        AccountItem::Payment { method, .. } => payment_event(hotel, entry, Some(*method), is_new),
+        AccountItem::WriteOff { .. } => payment_event(hotel, entry, None, is_new),
     }
+}
+
+fn payment_event(hotel: HotelId, entry: &AccountEntry, method: Option<HotelMethod>, is_new: bool) -> Change {
+    let payment = CompanyPaymentChange {
+        hotel,
+        company: entry.company,
+        entry: entry.number,
+        kind: entry.kind(),
+        method,
+        currency: entry.currency,
+        amount: entry.amount.abs(),
+        credit: (-entry.open()).max(0),
+        invoices: entry.allocations.iter().filter_map(|one| Some(one.invoice.as_ref()?.id)).collect(),
+        updated_at: entry.updated_at,
+    };
+    let kind = if is_new { EventType::CompanyPaymentCreated } else { EventType::CompanyPaymentUpdated };
+    Change { kind, object: EventObject::CompanyPayment(Box::new(payment)) }
 }

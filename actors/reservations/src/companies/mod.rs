@@ -9,6 +9,7 @@ pub(crate) mod ledger;
 pub(crate) mod payments;
 pub(crate) mod queries;
 pub(crate) mod statement;
+pub(crate) mod write_offs;
 
 use contracts::payments::BankMode;
 use contracts::reservations::{Company, CompanyRefusal, Refusal};

@@ -1,10 +1,10 @@
-//! Records the payments of companies and the refunds of their credit, allocates payments to invoices, and reverses both.
+//! Records the payments of companies and the refunds of their credit, allocates payments to invoices, and reverses entries.
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
     ALLOCATIONS_MAX, AccountEntry, AccountItem, AllocateCompanyPayment, CashRefusal, CompanyRefusal,
-    EntryKind, InvalidField, PAYMENT_REFERENCE_CHARS_MAX, RecordCompanyPayment, Refusal,
+    EntryKind, InvalidField, PAYMENT_REFERENCE_CHARS_MAX, REASON_CHARS_MAX, RecordCompanyPayment, Refusal,
     ReverseCompanyPayment,
 };
 use contracts::scope;
@@ -13,18 +13,58 @@ use domain::{CompanyId, Hotel, HotelId, InvoiceId};
 use group::Turn;
 
 use super::ledger::{Ledger, entry_of};
-use crate::hotel::limits::AMOUNT_MAX;
+use super::write_offs;
+use crate::hotel::limits::{AMOUNT_MAX, VALUE_DATE_YEARS_MAX, is_value_date};
 use crate::state::HOTELS;
 use crate::{Reservations, access};
 
 const TOO_MANY: Refusal =
     Refusal::Company(CompanyRefusal::TooManyAllocations { max: ALLOCATIONS_MAX as u32 });
 
+/// The entries that a payment or a refund can settle.
+struct Settled {
+    items: Vec<AccountEntry>,
+    /// The write-offs that an excess reverses.
+    write_offs: Vec<AccountEntry>,
+}
+
+impl Settled {
+    fn open(&self) -> i64 {
+        self.items.iter().map(|item| item.open().abs()).sum()
+    }
+
+    /// The open and the written-off amounts.
+    fn total(&self) -> i64 {
+        self.open() + self.write_offs.iter().map(|one| one.amount.abs()).sum::<i64>()
+    }
+
+    /// Reverses the write-offs that a payment of `amount` covers, and returns the items to settle with it.
+    fn reopen(self, turn: &mut Turn<'_, Reservations>, ledger: Ledger, amount: i64) -> Vec<AccountEntry> {
+        let excess = amount - self.open();
+        let mut numbers: Vec<u32> = self.items.iter().map(|item| item.number).collect();
+        for number in write_offs::recover(turn, ledger, self.write_offs, excess) {
+            if !numbers.contains(&number) {
+                numbers.push(number);
+            }
+        }
+        numbers.into_iter().filter_map(|number| ledger.entry(turn, number).ok()).collect()
+    }
+}
+
 pub(crate) fn record(
     turn: &mut Turn<'_, Reservations>,
     request: RecordCompanyPayment,
 ) -> Result<AccountEntry, Refusal> {
-    let RecordCompanyPayment { hotel, company, amount, method, reference, invoices } = request;
+    let RecordCompanyPayment {
+        hotel,
+        company,
+        amount,
+        method,
+        reference,
+        value_date,
+        invoices,
+        refuses_excess,
+    } = request;
     let (hotel, ledger) = open(turn, hotel, company)?;
     if method == HotelMethod::Cash && !hotel.takes_cash() {
         return Err(CashRefusal::TurnedOff.into());
@@ -37,29 +77,30 @@ pub(crate) fn record(
     if !(1..=AMOUNT_MAX).contains(&amount.saturating_abs()) || amount % increment != 0 {
         return Err(Refusal::Invalid(InvalidField::Amount { min: increment, max: AMOUNT_MAX, increment }));
     }
-    let is_invalid = |text: &String| {
-        is_blank(text)
-            || text.chars().count() > PAYMENT_REFERENCE_CHARS_MAX
-            || text.contains(char::is_control)
-    };
-    if reference.as_ref().is_some_and(is_invalid) {
+    if value_date.is_some_and(|date| !is_value_date(date, ledger.today)) {
+        return Err(CompanyRefusal::ValueDate { years_max: VALUE_DATE_YEARS_MAX.into() }.into());
+    }
+    if reference.as_ref().is_some_and(|text| !is_line(text, PAYMENT_REFERENCE_CHARS_MAX)) {
         return Err(CompanyRefusal::PaymentReference { chars_max: PAYMENT_REFERENCE_CHARS_MAX as u32 }.into());
     }
     if is_refund && !invoices.is_empty() {
         return Err(CompanyRefusal::RefundNamesInvoices.into());
     }
     let settled = if is_refund {
-        credits(turn, ledger, -amount)?
+        Settled { items: credits(turn, ledger, -amount)?, write_offs: Vec::new() }
     } else {
-        open_invoices(turn, ledger, company, &invoices)?
+        debts(turn, ledger, company, &invoices)?
     };
+    if refuses_excess && amount > settled.total() {
+        return Err(CompanyRefusal::Excess.into());
+    }
     // No writes above this line, no refusals below it.
     if is_refund {
-        let entry = RecordSecurityEntry::new(SecurityKind::RefundCreated, turn.caller(), turn.now());
-        turn.audit(hotel.id.0, RecordSecurityEntry { hotel: Some(hotel.id), ..entry });
+        audit(turn, hotel.id, SecurityKind::RefundCreated);
     }
-    let mut payment = ledger.next(turn, AccountItem::Payment { method, reference }, -amount);
-    ledger.settle(turn, &mut payment, settled);
+    let items = settled.reopen(turn, ledger, amount);
+    let mut payment = ledger.next(turn, AccountItem::Payment { method, reference, value_date }, -amount);
+    ledger.settle(turn, &mut payment, items);
     Ok(payment)
 }
 
@@ -68,13 +109,17 @@ pub(crate) fn allocate(
     request: &AllocateCompanyPayment,
 ) -> Result<AccountEntry, Refusal> {
     let (_, ledger) = open(turn, request.hotel, request.company)?;
-    let mut payment = find_payment(turn, ledger, request.entry)?;
-    let invoices = open_invoices(turn, ledger, request.company, &request.invoices)?;
-    if payment.open() >= 0 || invoices.is_empty() {
+    let mut payment = ledger.entry(turn, request.entry)?;
+    if !matches!(payment.kind(), EntryKind::Payment | EntryKind::Refund) {
+        return Err(CompanyRefusal::NotAPayment.into());
+    }
+    let settled = debts(turn, ledger, request.company, &request.invoices)?;
+    if payment.open() >= 0 || settled.total() == 0 {
         return Err(CompanyRefusal::NothingToAllocate.into());
     }
     // No writes above this line, no refusals below it.
-    ledger.settle(turn, &mut payment, invoices);
+    let items = settled.reopen(turn, ledger, -payment.open());
+    ledger.settle(turn, &mut payment, items);
     Ok(payment)
 }
 
@@ -82,15 +127,22 @@ pub(crate) fn reverse(
     turn: &mut Turn<'_, Reservations>,
     request: &ReverseCompanyPayment,
 ) -> Result<AccountEntry, Refusal> {
-    let (_, ledger) = open(turn, request.hotel, request.company)?;
-    let payment = find_payment(turn, ledger, request.entry)?;
+    let (hotel, ledger) = open_with(turn, request.hotel, request.company, scope::REFUNDS_WRITE)?;
+    let entry = ledger.entry(turn, request.entry)?;
+    if entry.document().is_some() || entry.cancels.is_some() {
+        return Err(CompanyRefusal::NotAPayment.into());
+    }
+    let reason = checked_reason(&request.reason)?;
     // A retry, because the first reply was lost.
-    if let Some(reversal) = payment.cancelled_by {
+    if let Some(reversal) = entry.cancelled_by {
         return ledger.entry(turn, reversal);
     }
     // No writes above this line, no refusals below it.
-    let item = payment.item.clone();
-    Ok(ledger.cancel(turn, payment, item))
+    if entry.kind() != EntryKind::WriteOff {
+        audit(turn, hotel.id, SecurityKind::PaymentVoided);
+    }
+    let item = entry.item.clone();
+    Ok(ledger.cancel(turn, entry, item, Some(reason)))
 }
 
 /// The hotel and the company's account, for a caller with billing rights.
@@ -99,17 +151,39 @@ pub(crate) fn open(
     hotel: HotelId,
     company: CompanyId,
 ) -> Result<(Hotel, Ledger), Refusal> {
-    access::require(turn.caller(), hotel, scope::BILLING_WRITE)?;
+    open_with(turn, hotel, company, scope::BILLING_WRITE)
+}
+
+/// The same for a caller with this scope.
+pub(super) fn open_with(
+    turn: &Turn<'_, Reservations>,
+    hotel: HotelId,
+    company: CompanyId,
+    scope: &str,
+) -> Result<(Hotel, Ledger), Refusal> {
+    access::require(turn.caller(), hotel, scope)?;
     super::find(turn, hotel, company)?;
     let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let ledger = Ledger::of(turn, &hotel, company);
     Ok((hotel, ledger))
 }
 
-fn find_payment(turn: &Turn<'_, Reservations>, ledger: Ledger, number: u32) -> Result<AccountEntry, Refusal> {
-    let entry = ledger.entry(turn, number)?;
-    let is_payment = matches!(entry.kind(), EntryKind::Payment | EntryKind::Refund);
-    if is_payment { Ok(entry) } else { Err(CompanyRefusal::NotAPayment.into()) }
+/// Writes an entry of the security log, for which a person needs a recent sign-in.
+pub(super) fn audit(turn: &mut Turn<'_, Reservations>, hotel: HotelId, kind: SecurityKind) {
+    let entry = RecordSecurityEntry::new(kind, turn.caller(), turn.now());
+    turn.audit(hotel.0, RecordSecurityEntry { hotel: Some(hotel), ..entry });
+}
+
+pub(super) fn checked_reason(reason: &str) -> Result<String, Refusal> {
+    if is_line(reason, REASON_CHARS_MAX) {
+        Ok(reason.trim_ascii().to_owned())
+    } else {
+        Err(Refusal::Invalid(InvalidField::Reason { chars_max: REASON_CHARS_MAX as u32 }))
+    }
+}
+
+fn is_line(text: &str, chars_max: usize) -> bool {
+    !is_blank(text) && text.chars().count() <= chars_max && !text.contains(char::is_control)
 }
 
 /// The oldest payments with unallocated credit, if they cover a refund of `amount`.
@@ -124,28 +198,37 @@ fn credits(turn: &Turn<'_, Reservations>, ledger: Ledger, amount: i64) -> Result
     }
 }
 
-/// The entries of the `named` invoices without duplicates or, if none are named, of the oldest open invoices.
-fn open_invoices(
+/// The `named` invoices without duplicates, and their write-offs. If none are named, the oldest open items and bad debts.
+fn debts(
     turn: &Turn<'_, Reservations>,
     ledger: Ledger,
     company: CompanyId,
     named: &[InvoiceId],
-) -> Result<Vec<AccountEntry>, Refusal> {
+) -> Result<Settled, Refusal> {
     if named.is_empty() {
-        return Ok(ledger.open_items(turn, 1));
+        let items = ledger.open_items(turn, 1);
+        let mut write_offs = write_offs::bad_debts(turn, ledger, company);
+        write_offs.truncate(ALLOCATIONS_MAX - items.len());
+        return Ok(Settled { items, write_offs });
     }
     if named.len() > ALLOCATIONS_MAX {
         return Err(TOO_MANY);
     }
-    let mut entries: Vec<AccountEntry> = Vec::new();
+    let mut settled = Settled { items: Vec::new(), write_offs: Vec::new() };
     for invoice in named {
-        let is_open = |entry: &AccountEntry| {
-            entry.company == company && entry.open() > 0 && ledger.includes(entry.currency, entry.test_bank)
+        let is_own = |entry: &AccountEntry| {
+            entry.company == company && ledger.includes(entry.currency, entry.test_bank)
         };
-        let entry = entry_of(turn, *invoice).filter(is_open).ok_or(CompanyRefusal::InvoiceNotOpen)?;
-        if !entries.contains(&entry) {
-            entries.push(entry);
+        let entry = entry_of(turn, *invoice).filter(is_own).ok_or(CompanyRefusal::InvoiceNotOpen)?;
+        let write_offs = ledger.write_offs(turn, &entry);
+        if entry.open() <= 0 && write_offs.is_empty() {
+            return Err(CompanyRefusal::InvoiceNotOpen.into());
+        }
+        if !settled.items.contains(&entry) {
+            settled.items.push(entry);
+            settled.write_offs.extend(write_offs);
         }
     }
-    Ok(entries)
+    settled.write_offs.truncate(ALLOCATIONS_MAX);
+    Ok(settled)
 }

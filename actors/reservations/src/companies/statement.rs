@@ -65,7 +65,8 @@ pub(crate) fn get_commission(
     let mut bookings = Vec::new();
     for ((.., id), check_in) in rows.through(&(company, last)) {
         let found = (check_in <= over.to).then(|| view.get(&RESERVATIONS, &id)).flatten();
-        let found = found.filter(|found| found.currency == hotel.currency && counts(found.test_bank, bank));
+        let found =
+            found.filter(|found| found.currency == hotel.currency && counts(found.origin.test_bank, bank));
         bookings.extend(found.and_then(|found| commission(&found, over)));
         if bookings.len() > STATEMENT_ROWS_MAX {
             return Err(TOO_LONG);
@@ -100,7 +101,7 @@ fn commission(reservation: &Reservation, nights: Nights) -> Option<BookingCommis
             *sum += rooms.map(|revenue| revenue.net).sum::<i64>();
         }
     }
-    let percent = reservation.commission;
+    let percent = reservation.billing.commission;
     let share = |revenue: i64| {
         round(i128::from(revenue.max(0)) * percent.millionths(), Percent::WHOLE, reservation.currency)
     };

@@ -50,7 +50,7 @@ impl BookingLinks {
 
     /// Whether documents about this hotel are marked TEST.
     pub fn is_test(&self, hotel: &Hotel, reservation: &contracts::reservations::Reservation) -> bool {
-        self.sandbox || hotel.demo || reservation.test_bank.is_some()
+        self.sandbox || hotel.demo || reservation.origin.test_bank.is_some()
     }
 
     /// The host of the public address, for message ids and calendar UIDs.

@@ -42,7 +42,10 @@ pub(crate) fn settlement(locale: Locale, reservation: &Reservation, now: Timesta
 /// fee.
 fn other_fees(locale: Locale, reservation: &Reservation) -> Option<String> {
     let is_other_fee = |item: &FolioItem| {
-        matches!(item, FolioItem::Fee(FeeKind::Change | FeeKind::RoomCancellation | FeeKind::EarlyDeparture))
+        matches!(
+            item,
+            FolioItem::Fee { kind: FeeKind::Change | FeeKind::RoomCancellation | FeeKind::EarlyDeparture }
+        )
     };
     let has_ended = matches!(reservation.status(), Status::Cancelled | Status::NoShow | Status::CheckedOut);
     let fees = Some(reservation.folio.sum(is_other_fee)).filter(|fees| has_ended && *fees > 0)?;
@@ -51,7 +54,7 @@ fn other_fees(locale: Locale, reservation: &Reservation) -> Option<String> {
 
 /// The combined cancellation policy of all rooms, starting with the fee that applies at `now`.
 fn terms(locale: Locale, reservation: &Reservation, hotel: &Hotel, now: Timestamp) -> String {
-    let quote = reservation.standing_quote();
+    let quote = reservation.fee_quote();
     let last = quote.policy.guest_until;
     let fee_now = quote.penalty_at(now);
     let amount = |minor| amount(locale, reservation, minor);

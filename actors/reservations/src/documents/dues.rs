@@ -31,15 +31,15 @@ impl Dues {
             };
         }
         let due = reservation.totals().due_for_stay;
-        let overdue = reservation.overdue_at(now);
+        let overdue = reservation.automatic_at(now).collectable;
         let is_delayed = has_ended(reservation)
-            || reservation.open_payment.is_some()
+            || reservation.dues.open_payment.is_some()
             || reservation.pending_change().is_some();
         let is_chargeable = reservation.is_on_credit()
-            && reservation.card.is_some()
+            && reservation.dues.card.is_some()
             && reservation.status() != Status::CheckedOut
             && reservation.currency.charge_limits().contains(&overdue);
-        match reservation.collection {
+        match reservation.dues.collection {
             Some(Collection::Charging { amount, .. }) => dues.charging = amount.min(due),
             Some(Collection::Requested(request)) => dues.owed = request.amount.min(due),
             None if is_delayed && is_chargeable => dues.charging = overdue,
@@ -89,14 +89,16 @@ impl Dues {
             return Vec::new();
         }
         let amount = |minor| guest_texts::amount(locale, Money::new(minor, reservation.currency));
-        let card = reservation.card.as_ref().map(|card| card.label.as_str());
+        let card = reservation.dues.card.as_ref().map(|card| card.label.as_str());
         let is_deposit = reservation.parts.iter().all(|part| part.payment.due == PaymentDue::Deposit)
             && reservation.accepted_payments().count() == 1;
-        let paid =
+        let settled =
             totals.charges - folio.net_of(Payer::Booker, FolioItem::is_due_at_hotel) - totals.due_for_stay;
+        let paid = settled - totals.written_off();
         let sums = [
-            (text!(locale, "fees"), folio.sum_of(Payer::Booker, |item| matches!(item, FolioItem::Fee(_)))),
+            (text!(locale, "fees"), folio.sum_of(Payer::Booker, FolioItem::is_fee)),
             (text!(locale, "folio-discount"), -folio.discount_on_stay()),
+            (text!(locale, "folio-write-off"), -totals.written_off()),
             (if is_deposit { text!(locale, "deposit-paid") } else { text!(locale, "paid") }, paid),
             (
                 if is_option { text!(locale, "due-on-acceptance") } else { text!(locale, "due-now") },
@@ -121,7 +123,7 @@ impl Dues {
                     text!(locale, "card-charge"),
                     text!(locale, "charge-on", amount = amount, date = date, card = card),
                 ),
-                None if is_option || reservation.deposit.is_some() => {
+                None if is_option || reservation.terms.deposit.is_some() => {
                     (text!(locale, "due-later"), text!(locale, "amount-by", amount = amount, date = date))
                 }
                 None => (text!(locale, "due-later"), text!(locale, "link-on", amount = amount, date = date)),
@@ -148,7 +150,7 @@ impl Dues {
         {
             sentences.push(text!(locale, "fee-paid", amount = amount(reservation.paid())));
         }
-        if let Some(card) = reservation.card.as_ref().filter(|_| self.charging > 0) {
+        if let Some(card) = reservation.dues.card.as_ref().filter(|_| self.charging > 0) {
             sentences.push(text!(locale, "fee-charging", amount = amount(self.charging), card = &card.label));
         }
         if self.owed > 0 {

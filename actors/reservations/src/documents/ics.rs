@@ -12,7 +12,7 @@ use crate::zone;
 
 /// The file, in the guest's language. It contains no secret link, because calendars are shared.
 pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Hotel) -> String {
-    let locale = guest_texts::locale(&reservation.details.language);
+    let locale = guest_texts::locale(&reservation.booker.details.language);
     let quote = &reservation.standing_quote();
     let stay = quote.stay;
     let title = match links.is_test(hotel, reservation) {

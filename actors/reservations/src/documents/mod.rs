@@ -63,7 +63,7 @@ pub fn calendar_name(reservation: &Reservation) -> String {
 }
 
 fn file_name(file: GuestFile, reservation: &Reservation) -> String {
-    file.name(guest_texts::locale(&reservation.details.language), BookingNumber::from(reservation.id))
+    file.name(guest_texts::locale(&reservation.booker.details.language), BookingNumber::from(reservation.id))
 }
 
 /// Renders the confirmation as a PDF. `call` is made as `reservations`. The caller must have verified that
@@ -103,8 +103,10 @@ pub fn data(
     link: &str,
     now: Timestamp,
 ) -> Value {
-    let reader =
-        Reader { locale: guest_texts::locale(&reservation.details.language), translations: Some(hotel) };
+    let reader = Reader {
+        locale: guest_texts::locale(&reservation.booker.details.language),
+        translations: Some(hotel),
+    };
     data_for(reader, links, reservation, hotel, link, now)
 }
 
@@ -117,7 +119,7 @@ pub(crate) fn data_for(
     link: &str,
     now: Timestamp,
 ) -> Value {
-    let details = &reservation.details;
+    let details = &reservation.booker.details;
     let locale = reader.locale;
     let language = locale.language.code();
     let mut quote = reservation.price();
@@ -170,15 +172,15 @@ pub(crate) fn data_for(
         },
         "booking": {
             "number": BookingNumber::from(reservation.id).to_string(), "url": link, "status": reservation.status().as_str(),
-            "guest_name": reservation.guest.name,
-            "guest_phone": reservation.guest.phone.as_deref().unwrap_or_default(),
-            "guest_email": reservation.guest.email,
+            "guest_name": reservation.booker.guest.name,
+            "guest_phone": reservation.booker.guest.phone.as_deref().unwrap_or_default(),
+            "guest_email": reservation.booker.guest.email.as_deref().unwrap_or_default(),
             "room_type": if quote.combined.is_empty() { quote.room_name.clone() } else { quote.rooms_text() },
             "rate_plan": quote.plan_name, "rooms": quote.rooms, "guests": quote.guests,
             "check_in": stay.check_in().to_string(), "check_out": reservation.departure().to_string(),
             "nights": quote.nights_with_rooms().count(),
-            "requests": reservation.requests.as_deref().unwrap_or_default(),
-            "reference": reservation.reference.as_deref().unwrap_or_default(),
+            "requests": reservation.booker.requests.as_deref().unwrap_or_default(),
+            "reference": reservation.booker.reference.as_deref().unwrap_or_default(),
             "arrival_time": details.arrival.map(|time| time.to_string()).unwrap_or_default(),
             "language": language_name(locale, &details.language),
             "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)).unwrap_or_default(),

@@ -80,7 +80,7 @@ pub(crate) fn of_folio(reservation: &Reservation, known: usize) -> Vec<Change> {
 
 /// The owner who receives the events for a payer's lines and invoices. Empty if the payer is a room's guest.
 fn owner_for(reservation: &Reservation, payer: Payer) -> String {
-    if payer.stay().is_some() { String::new() } else { reservation.owner.subject().into_owned() }
+    if payer.stay().is_some() { String::new() } else { reservation.booker.owner.subject().into_owned() }
 }
 
 /// The event of one of the documents of `invoiced`.

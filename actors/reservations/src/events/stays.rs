@@ -87,7 +87,7 @@ fn object(
         reservation: of.id,
         version: of.version,
         hotel: of.hotel,
-        owner: of.owner.subject().into_owned(),
+        owner: of.booker.owner.subject().into_owned(),
         stay: (stay, status).into(),
         room_type: room.as_ref().map_or(night.room_type, |room| room.room_type),
         room: room.map(|room| (room.id, room.number)),

@@ -31,7 +31,8 @@ pub(crate) fn publish(
     now: Timestamp,
 ) {
     let mut changes = events::of_reservation(before.map(Reservation::status), after);
-    if after.was_confirmed() {
+    // A hold that has ended can have a payment that staff has entered.
+    if after.was_confirmed() || !after.folio.lines.is_empty() {
         // The lines of a reservation from another server keep their times.
         let (known, not_before) =
             before.map_or((0, Timestamp(i64::MIN)), |before| (before.folio.lines.len(), now));
@@ -59,15 +60,15 @@ fn changed_invoices(
     let mut changes = Vec::new();
     let was_open = before.map(open_amounts).unwrap_or_default();
     let open = open_amounts(after);
-    for index in 0..after.invoices.len() {
+    for index in 0..after.billing.invoices.len() {
         // Invoices are only appended.
-        let old = before.and_then(|before| before.invoices.get(index));
-        let id = after.invoices[index].invoice.id;
-        if old == Some(&after.invoices[index]) && was_open.get(&id) == open.get(&id) {
+        let old = before.and_then(|before| before.billing.invoices.get(index));
+        let id = after.billing.invoices[index].invoice.id;
+        if old == Some(&after.billing.invoices[index]) && was_open.get(&id) == open.get(&id) {
             continue;
         }
-        after.invoices[index].updated_at = after.updated_at;
-        let invoiced = &after.invoices[index];
+        after.billing.invoices[index].updated_at = after.updated_at;
+        let invoiced = &after.billing.invoices[index];
         for document in invoiced.documents() {
             // An imported invoice is listed on its reservation before its document is imported, and only then
             // gets its id.
@@ -115,5 +116,5 @@ pub(crate) fn invoices_are_listed(view: &View<'_>, found: &Reservation) -> bool 
                     == open.get(&one.content.id).is_some_and(|amount| *amount > 0)
         })
     };
-    !found.was_confirmed() || found.invoices.iter().all(has_documents)
+    !found.was_confirmed() || found.billing.invoices.iter().all(has_documents)
 }

@@ -43,7 +43,7 @@ pub(crate) fn book(turn: &mut Turn<'_, Reservations>, request: BookClosure) -> R
     let reservation = ExternalReservation {
         source: Source::Channel { name: feed.channel.clone(), id, revision: 1, commission: 0 },
         status: ExternalStatus::Confirmed,
-        guest: Guest { name: feed.channel, email: String::new(), phone: None },
+        guest: Guest { name: feed.channel, email: None, phone: None },
         country: None,
         stays: vec![stay],
         paid: 0,

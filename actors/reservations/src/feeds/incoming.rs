@@ -40,7 +40,7 @@ pub(crate) fn report(turn: &mut Turn<'_, Reservations>, request: ReportFeed) {
     }
     let opened = before.without(&feed.nights.closed);
     let is_of_portal =
-        |((.., id, _), _): &&Row| find(turn, *id).is_some_and(|found| feed.is_source(&found.source));
+        |((.., id, _), _): &&Row| find(turn, *id).is_some_and(|found| feed.is_source(&found.origin.source));
     let stays = stays_around(turn, &room, &opened.within(horizon(at.today)));
     let dropped = opened.intersection(&stays.iter().filter(is_of_portal).map(segments::nights).collect());
     feed.nights.dropped = feed.nights.dropped.union(&dropped);

@@ -91,18 +91,19 @@ fn arriving(room: &Room, closed: &NightSet, today: Date) -> NightSet {
 /// booking has the same nights, no conflicting guest name, and no closure of its own.
 fn has_twin(view: &View<'_>, feed: &FeedState, row: &Row) -> bool {
     let ((room_type, until, id, _), segment) = row;
-    let Some(own) = view.get(&RESERVATIONS, id).filter(|own| own.source.is_provisional()) else {
+    let Some(own) = view.get(&RESERVATIONS, id).filter(|own| own.origin.source.is_provisional()) else {
         return false;
     };
     let is_twin = |((.., id, _), other): &Row| {
         let Some(found) = view.get(&RESERVATIONS, id) else { return false };
-        let closes =
-            |feed: &FeedState| feed.is_source(&found.source) && feed.nights.closed.contains(other.from);
+        let closes = |feed: &FeedState| {
+            feed.is_source(&found.origin.source) && feed.nights.closed.contains(other.from)
+        };
         let room = || view.get(&ROOMS, &(own.hotel, other.room?));
-        (feed.is_source(&found.source) && !found.source.is_provisional())
+        (feed.is_source(&found.origin.source) && !found.origin.source.is_provisional())
             && [segment.status, other.status].contains(&StayStatus::Expected)
-            && (own.guest.name == own.source.name()
-                || lower_case(&own.guest.name) == lower_case(&found.guest.name))
+            && (own.booker.guest.name == own.origin.source.name()
+                || lower_case(&own.booker.guest.name) == lower_case(&found.booker.guest.name))
             && !room().is_some_and(|room| closures::feeds_in_view(view, &room).iter().any(closes))
     };
     let rows = segments::in_view(view, *room_type, segment.from, *until);

@@ -29,7 +29,7 @@ pub(crate) fn erase_record(turn: &mut Turn<'_, Reservations>, request: &EraseGue
         remove_unused(turn, hotel, record.id, now);
     } else if let Some(address) = address {
         record.details.email.take_if(|_| is_meant);
-        record.aliases.retain(|alias| !address.matches(&alias.guest.email));
+        record.aliases.retain(|alias| alias.guest.address() != Some(address));
         let mut events = Vec::new();
         put(turn, record, now, &mut events);
         if !events.is_empty() {

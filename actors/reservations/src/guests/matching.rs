@@ -9,7 +9,7 @@
 use std::collections::BTreeSet;
 
 use contracts::events::Change;
-use contracts::privacy::{AddressHash, ERASED_NAME};
+use contracts::privacy::ERASED_NAME;
 use contracts::reservations::{
     ALIASES_MAX, ContactDetails, Guest, GuestAlias, GuestRecord, IMPORTED_NAME, Reservation, Source, Stay,
 };
@@ -36,11 +36,11 @@ pub(crate) fn update(
         return;
     }
     let before = before.filter(|before| before.was_confirmed());
-    let is_erased = after.erased_at.is_some();
-    if after.is_discarded {
+    let is_erased = after.booker.erased_at.is_some();
+    if after.origin.is_discarded {
         after.detach_guests();
     } else if !is_erased {
-        after.guest_id = has_guest(after).then(|| link_booker(turn, before, after, now, events));
+        after.booker.guest_id = has_guest(after).then(|| link_booker(turn, before, after, now, events));
         link_rooms(turn, before, after, now, events);
     }
     let old = before.map(linked_guests).unwrap_or_default();
@@ -60,7 +60,7 @@ pub(crate) fn linked_guests(reservation: &Reservation) -> BTreeSet<GuestId> {
     if !reservation.was_confirmed() {
         return BTreeSet::new();
     }
-    all_stays(reservation).filter_map(|stay| stay.guest_id).chain(reservation.guest_id).collect()
+    all_stays(reservation).filter_map(|stay| stay.guest_id).chain(reservation.booker.guest_id).collect()
 }
 
 fn has_other_reservation(turn: &Turn<'_, Reservations>, guest: GuestId, own: ReservationId) -> bool {
@@ -71,18 +71,19 @@ fn has_other_reservation(turn: &Turn<'_, Reservations>, guest: GuestId, own: Res
 /// confirmation until it is erased or discarded. Before confirmation, staff may have chosen the booker's
 /// record.
 pub(super) fn has_its_links(found: &Reservation) -> bool {
-    let is_picked = !found.was_confirmed() && found.erased_at.is_none();
-    let is_linked = found.was_confirmed() && found.erased_at.is_none() && !found.is_discarded;
-    (is_picked || found.guest_id.is_some() == (is_linked && has_guest(found)))
+    let is_picked = !found.was_confirmed() && found.booker.erased_at.is_none();
+    let is_linked = found.was_confirmed() && found.booker.erased_at.is_none() && !found.origin.is_discarded;
+    (is_picked || found.booker.guest_id.is_some() == (is_linked && has_guest(found)))
         && all_stays(found).all(|stay| stay.guest_id.is_some() == (is_linked && stay.guest_name.is_some()))
 }
 
 /// Whether a reservation names a real guest. A stay created from a closure has only the portal's name, and an
 /// import may have no name.
 pub(super) fn has_guest(reservation: &Reservation) -> bool {
-    let Guest { name, email, phone } = &reservation.guest;
-    let is_placeholder = [ERASED_NAME, IMPORTED_NAME, reservation.source.name()].contains(&name.as_str());
-    !is_placeholder || !email.is_empty() || phone.is_some()
+    let Guest { name, email, phone } = &reservation.booker.guest;
+    let is_placeholder =
+        [ERASED_NAME, IMPORTED_NAME, reservation.origin.source.name()].contains(&name.as_str());
+    !is_placeholder || email.is_some() || phone.is_some()
 }
 
 pub(super) fn all_stays(reservation: &Reservation) -> impl Iterator<Item = &Stay> {
@@ -99,29 +100,31 @@ fn link_booker(
     let hotel = after.hotel;
     let details = details_of(after);
     // `None` on confirmation, and if staff have chosen another record.
-    let linked = before.filter(|before| before.guest_id.is_some() && before.guest_id == after.guest_id);
-    if let Some(id) = after.guest_id
+    let linked = before
+        .filter(|before| before.booker.guest_id.is_some() && before.booker.guest_id == after.booker.guest_id);
+    if let Some(id) = after.booker.guest_id
         && linked.is_some_and(|before| details_of(before) == details)
     {
         return id;
     }
-    let known = match (after.guest_id.and_then(|id| find(turn, hotel, id)), linked) {
-        (Some(record), Some(before)) => after_change(turn, record, &before.guest, after),
+    let known = match (after.booker.guest_id.and_then(|id| find(turn, hotel, id)), linked) {
+        (Some(record), Some(before)) => after_change(turn, record, &before.booker.guest, after),
         (Some(picked), None) => Some(picked),
-        (None, _) => matching(turn, hotel, &after.guest, None),
+        (None, _) => matching(turn, hotel, &after.booker.guest, None),
     };
     let Some(mut record) = known else {
         let record = new_record(turn, hotel, details, now);
         return put(turn, record, now, events).id;
     };
-    let is_entered_by_staff = matches!(after.source, Source::FrontDesk | Source::Import { .. })
+    let is_entered_by_staff = matches!(after.origin.source, Source::FrontDesk | Source::Import { .. })
         || (linked.is_some() && access::is_desk(turn.caller(), hotel));
-    let is_verified = after.email_check.is_confirmed && record.details.guest().has_email_of(&after.guest);
+    let is_verified =
+        after.booker.email_check.is_confirmed && record.details.guest().has_email_of(&after.booker.guest);
     // A colleague may have booked with the guest's address.
     if (is_entered_by_staff || is_verified) && is_same_name(&record.details.name, &details.name) {
         record.details.fill_gaps(details);
     }
-    record.add_alias(GuestAlias { guest: after.guest.clone(), reservation: Some(after.id) });
+    record.add_alias(GuestAlias { guest: after.booker.guest.clone(), reservation: Some(after.id) });
     put(turn, record, now, events).id
 }
 
@@ -134,7 +137,7 @@ fn after_change(
 ) -> Option<GuestRecord> {
     let hotel = after.hotel;
     let id = record.id;
-    let new = &after.guest;
+    let new = &after.booker.guest;
     record.aliases.retain(|alias| alias.reservation != Some(after.id));
     let is_same_guest = old == new || old.has_email_of(new) || record.matches(new);
     let other = || matching(turn, hotel, new, Some(id));
@@ -150,7 +153,7 @@ fn after_change(
         record
             .details
             .email
-            .take_if(|_| own.has_email_of(old) && !new.email.is_empty() && old.email != new.email);
+            .take_if(|_| own.has_email_of(old) && new.email.is_some() && old.email != new.email);
         record
             .details
             .phone
@@ -169,7 +172,7 @@ fn matching(
     guest: &Guest,
     except: Option<GuestId>,
 ) -> Option<GuestRecord> {
-    let by_email = (!guest.email.is_empty()).then(|| search_terms::of_email(AddressHash::of(&guest.email)));
+    let by_email = guest.address().map(search_terms::of_email);
     let fits = |record: &GuestRecord| {
         Some(record.id) != except
             && (record.aliases.len() < ALIASES_MAX
@@ -203,7 +206,7 @@ fn link_rooms(
     for stay in all_stays(after) {
         let old = before.and_then(|before| {
             let name = all_stays(before).find(|old| old.number == stay.number)?.guest_name.as_ref()?;
-            let is_booker = before.guest_id.is_some() && is_same_name(name, &before.guest.name);
+            let is_booker = before.booker.guest_id.is_some() && is_same_name(name, &before.booker.guest.name);
             (!is_booker).then(|| name.clone())
         });
         known.extend(old.zip(stay.guest_id));
@@ -215,7 +218,7 @@ fn link_rooms(
         };
         let unchanged = known.iter().find(|(old, id)| old == name && Some(*id) == stay.guest_id);
         let other = || known.iter().find(|(other, _)| is_same_name(other, name));
-        let booker = after.guest_id.filter(|_| is_same_name(name, &after.guest.name));
+        let booker = after.booker.guest_id.filter(|_| is_same_name(name, &after.booker.guest.name));
         let found = booker.or_else(|| unchanged.or_else(other).map(|(_, id)| *id));
         let id = found.unwrap_or_else(|| {
             let details = ContactDetails { name: name.clone(), ..ContactDetails::default() };
@@ -229,18 +232,18 @@ fn link_rooms(
 
 /// The guest's contact details from a reservation.
 fn details_of(reservation: &Reservation) -> ContactDetails {
-    let Guest { name, email, phone } = &reservation.guest;
-    let language = reservation.details.language.split('-').next().filter(|code| code.len() == 2);
+    let Guest { name, email, phone } = &reservation.booker.guest;
+    let language = reservation.booker.details.language.split('-').next().filter(|code| code.len() == 2);
     ContactDetails {
         name: name.clone(),
-        email: (!email.is_empty()).then(|| email.clone()),
+        email: email.clone(),
         phone: phone.clone(),
         // The postal address is not copied from the guest register, because the copy would outlive its
         // retention period.
         address: None,
         postcode: None,
         city: None,
-        country: reservation.details.country.clone(),
+        country: reservation.booker.details.country.clone(),
         language: language.map(str::to_ascii_lowercase),
     }
 }

@@ -40,15 +40,17 @@ pub(crate) fn of_record(record: &GuestRecord) -> BTreeSet<Term> {
 pub(crate) fn of_hold(hold: &Reservation) -> BTreeSet<Term> {
     let names = hold.stays.iter().filter_map(|stay| stay.guest_name.as_deref());
     let mut terms: BTreeSet<Term> = names.flat_map(|name| words(NAME, name)).collect();
-    add_guest(&mut terms, &hold.guest);
+    add_guest(&mut terms, &hold.booker.guest);
     terms
 }
 
 fn add_guest(terms: &mut BTreeSet<Term>, guest: &Guest) {
     terms.extend(words(NAME, &guest.name));
-    if let Some((mailbox, domain)) = guest.email.rsplit_once('@') {
+    if let Some(email) = &guest.email
+        && let Some((mailbox, domain)) = email.rsplit_once('@')
+    {
         terms.extend(words(DETAIL, mailbox));
-        terms.extend([of_domain(domain), of_email(AddressHash::of(&guest.email))]);
+        terms.extend([of_domain(domain), of_email(AddressHash::of(email))]);
     }
     if let Some(number) = &guest.phone {
         terms.extend([(DETAIL, phone::national(number)), of_phone(number)]);

@@ -9,3 +9,11 @@ pub(crate) const RATE_PLANS_KEPT: usize = 2 * domain::RoomType::RATE_PLANS_MAX;
 pub(crate) const AMOUNT_MAX: i64 = 1_000_000_000_000;
 /// The maximum quantity of an extra in one reservation, in items or persons.
 pub(crate) const QUANTITY_MAX: u32 = 1_000;
+
+/// The greatest age of a value date. An older one is a typing error.
+pub(crate) const VALUE_DATE_YEARS_MAX: u16 = 10;
+
+/// Whether money can have arrived on a date.
+pub(crate) fn is_value_date(date: domain::Date, today: domain::Date) -> bool {
+    (today.plus_days(-366 * i32::from(VALUE_DATE_YEARS_MAX))..=today).contains(&date)
+}

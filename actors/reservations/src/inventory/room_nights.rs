@@ -137,7 +137,7 @@ pub(crate) fn exchange(
     after: &Rooms,
     now: Timestamp,
 ) {
-    let Some(mut block) = reservation.block.and_then(|block| turn.get(&BLOCKS, &block)) else {
+    let Some(mut block) = reservation.origin.block.and_then(|block| turn.get(&BLOCKS, &block)) else {
         return replace(turn, reservation.hotel, &before.taken, &after.taken, now);
     };
     let old = sum(block.blocked(), &before.taken);

@@ -91,6 +91,7 @@ pub(crate) fn invoice_company(
         vat,
         total,
         paid,
+        written_off: 0,
         payments: paid_part::of_credits(&credits, paid),
         is_test: request.is_test || hotel.demo || ledger.test_bank().is_some(),
         letterhead,
@@ -105,7 +106,7 @@ pub(crate) fn invoice_company(
     for (booking, numbers) in invoice.content.bookings.iter().zip(folio_lines) {
         // Read it again: saving the previous reservation may have changed its room.
         let Some(mut reservation) = find(turn, booking.reservation) else { continue };
-        reservation.company_invoices.push(CompanyInvoiced {
+        reservation.billing.company_invoices.push(CompanyInvoiced {
             company: request.company,
             invoice: invoice.content.reference(),
             lines: numbers,
@@ -162,7 +163,7 @@ pub(super) fn issue_credit_note(
     };
     let note = chain::append(turn, &hotel, content, recipient);
     mark_cancelled(turn, ledger, &note.content, cancelled.id);
-    let entry = ledger.cancel(turn, entry, item(&note.content));
+    let entry = ledger.cancel(turn, entry, item(&note.content), None);
     Ok(status(note, Some(&entry)))
 }
 
@@ -175,7 +176,9 @@ pub(super) fn mark_cancelled(
 ) {
     for booking in &note.bookings {
         let Some(mut reservation) = find(turn, booking.reservation) else { continue };
-        for invoiced in reservation.company_invoices.iter_mut().filter(|one| one.invoice.id == cancelled) {
+        for invoiced in
+            reservation.billing.company_invoices.iter_mut().filter(|one| one.invoice.id == cancelled)
+        {
             (invoiced.credit_note, invoiced.updated_at) = (Some(note.reference()), ledger.now);
         }
         save(turn, reservation, ledger.now);
@@ -233,7 +236,7 @@ fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompa
             .filter(|(company, _, line)| *company == request.company && line.date <= request.until)
             .map(|(_, number, line)| (number, line))
             .unzip();
-        if numbers.is_empty() || !ledger.includes(reservation.currency, reservation.test_bank) {
+        if numbers.is_empty() || !ledger.includes(reservation.currency, reservation.origin.test_bank) {
             continue;
         }
         let draft = lines::of_charges(&reservation, &charges);
@@ -268,10 +271,11 @@ fn guests(reservation: &Reservation, charges: &[&FolioLine]) -> InvoicedGuests {
     let mut names: Vec<String> = Vec::new();
     for charge in charges {
         let stay = reservation.all_stays().find(|(stay, _)| Some(stay.number) == charge.stay);
-        let name = stay.and_then(|(stay, _)| stay.guest_name.as_ref()).unwrap_or(&reservation.guest.name);
+        let name =
+            stay.and_then(|(stay, _)| stay.guest_name.as_ref()).unwrap_or(&reservation.booker.guest.name);
         if names.len() < NAMES_MAX && !names.contains(name) {
             names.push(name.clone());
         }
     }
-    InvoicedGuests { names, reference: reservation.reference.clone() }
+    InvoicedGuests { names, reference: reservation.booker.reference.clone() }
 }

@@ -16,20 +16,19 @@ pub(crate) fn email_of(
 ) -> Option<String> {
     // The guest may have paid the portal a different price, and has its receipt.
     let is_paid_to_portal =
-        matches!(reservation.source, Source::Channel { .. }) && reservation.folio.paid_elsewhere() > 0;
+        matches!(reservation.origin.source, Source::Channel { .. }) && reservation.folio.paid_elsewhere() > 0;
     let is_unproven = form == InvoiceForm::Automatic && !reservation.may_mail_typed_texts();
     if is_unproven || (is_paid_to_portal && form != InvoiceForm::Written) {
         return None;
     }
-    let of_booker = &reservation.guest.email;
-    let email = match reservation.stay_of_payer(payer) {
+    let of_booker = reservation.booker.guest.email.as_deref();
+    match reservation.stay_of_payer(payer) {
         Some(stay) => {
             let record = guest(stay.guest_id?)?;
-            record.details.email.filter(|email| !email.eq_ignore_ascii_case(of_booker))?
+            record.details.email.filter(|email| !of_booker.is_some_and(|own| own.eq_ignore_ascii_case(email)))
         }
-        None => of_booker.clone(),
-    };
-    Some(email).filter(|email| !email.is_empty())
+        None => of_booker.map(str::to_owned),
+    }
 }
 
 /// The time at which a new document is emailed, or `None` if it has no recipient.

@@ -48,10 +48,10 @@ pub(crate) fn issue_due(turn: &mut Turn<'_, Reservations>, id: HotelId) -> usize
 pub(crate) fn credit_outdated(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
     let Some(hotel) = turn.get(&HOTELS, &reservation.hotel).map(|row| row.hotel) else { return };
-    let before = reservation.invoices.clone();
+    let before = reservation.billing.invoices.clone();
     // If this is refused, the task stays on the night audit.
     let _ = credit(turn, &hotel, &mut reservation);
-    if reservation.invoices != before {
+    if reservation.billing.invoices != before {
         let now = clock::now(turn, hotel.id);
         save(turn, reservation, now);
     }
@@ -81,11 +81,11 @@ fn issue_for(
     if reservation.next_invoice_day().is_none_or(|day| day >= open_day) {
         return;
     }
-    let before = reservation.invoices.clone();
+    let before = reservation.billing.invoices.clone();
     // If invoicing is disabled, assume that another system invoices this stay, even if it is enabled later.
-    reservation.is_invoiced_by_staff =
+    reservation.billing.is_invoiced_by_staff =
         write_all(turn, hotel, &mut reservation, open_day, letterhead).is_err();
-    if reservation.invoices == before {
+    if reservation.billing.invoices == before {
         // Nothing visible has changed, so the version stays the same.
         turn.put(&RESERVATIONS, &reservation.id, &reservation);
     } else {
@@ -105,8 +105,8 @@ fn write_all(
     // The loop ends: each round adds an invoice, and a reservation has a limited number of them.
     while let Some((_, payer)) = reservation.payers_to_invoice().into_iter().find(|(day, _)| *day < open_day)
     {
-        let address = reservation.details.invoice.as_ref().filter(|_| payer == Payer::Booker);
-        let country = reservation.details.country.as_deref().unwrap_or(&hotel.country);
+        let address = reservation.booker.details.invoice.as_ref().filter(|_| payer == Payer::Booker);
+        let country = reservation.booker.details.country.as_deref().unwrap_or(&hotel.country);
         let named = address.map(|address| address.to_buyer(country));
         let form = if named.is_some() { InvoiceForm::Automatic } else { InvoiceForm::Simplified };
         if named.is_some() {

@@ -107,7 +107,7 @@ fn data(invoice: &Invoice) -> Value {
         "vat": content.vat.iter().map(vat).collect::<Vec<_>>(), "net": content.net(), "rounding": content.rounding(),
         "vat_name": content.vat.iter().any(|vat| vat.rate.is_some()).then(|| vat_name(content)),
         "subtotal": subtotal(content), "payments": content.payments.iter().map(payment).collect::<Vec<_>>(),
-        "total": content.total, "paid": content.paid, "due": content.total - content.paid,
+        "total": content.total, "paid": content.paid, "written_off": content.written_off, "due": content.due(),
         "title": title(content),
         "is_simplified": content.form == InvoiceForm::Simplified,
         // For an address entered by the guest, the country is only a guess.

@@ -81,7 +81,11 @@ pub(crate) fn import_invoices(
 /// compute one.
 fn is_within_limits(content: &InvoiceContent) -> bool {
     let vat = content.vat.iter().flat_map(|vat| [vat.net, vat.amount, vat.difference]);
-    let paid = content.payments.iter().map(|payment| payment.amount).chain([content.total, content.paid]);
+    let paid = content.payments.iter().map(|payment| payment.amount).chain([
+        content.total,
+        content.paid,
+        content.written_off,
+    ]);
     let mut amounts = content.lines.iter().map(|line| line.net).chain(vat).chain(paid);
     // A company's invoice always includes its first reservation whole, so it can exceed the usual limit.
     let lines_max =
@@ -95,9 +99,10 @@ fn is_within_limits(content: &InvoiceContent) -> bool {
 /// Links a document to its reservation. The imported reservation already lists its invoices by number.
 fn mark(reservation: &mut Reservation, invoice: &Invoice) -> Result<(), InvalidField> {
     let content = &invoice.content;
-    let count = reservation.invoices.len();
+    let count = reservation.billing.invoices.len();
     let number = content.cancels.as_ref().map_or(&content.number, |cancelled| &cancelled.number);
-    let marked = reservation.invoices.iter_mut().find(|one| one.is_imported && one.invoice.number == *number);
+    let marked =
+        reservation.billing.invoices.iter_mut().find(|one| one.is_imported && one.invoice.number == *number);
     match (marked, &content.cancels) {
         (Some(marked), Some(_)) => marked.credit_note = Some(content.reference()),
         (Some(marked), None) => {
@@ -107,12 +112,13 @@ fn mark(reservation: &mut Reservation, invoice: &Invoice) -> Result<(), InvalidF
         (None, None) if count >= INVOICES_MAX => {
             return Err(InvalidField::TooManyInvoices { max: INVOICES_MAX as u32 });
         }
-        (None, None) => reservation.invoices.push(Invoiced {
+        (None, None) => reservation.billing.invoices.push(Invoiced {
             invoice: content.reference(),
             lines: Vec::new(),
             total: content.total,
             due: 0,
             is_on_account: false,
+            paid_by: Vec::new(),
             payments_before: 0,
             credit_note: None,
             form: content.form,

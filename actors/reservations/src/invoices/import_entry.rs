@@ -45,6 +45,7 @@ pub(crate) fn insert(
         let named = invoice.as_ref().and_then(|note| note.content.cancels.as_ref());
         require(other.cancels.or(other.cancelled_by).is_none() && other.document() == named)?;
         require((-other.amount, other.currency) == (entry.amount, entry.currency))?;
+        require(invoice.is_some() || other.item == entry.item)?;
         if let Some((note, named)) = invoice.as_ref().zip(named) {
             let issued = turn.get(&INVOICES, &named.id).ok_or(RecordOutOfOrder)?;
             require(issued.content.bookings == note.content.bookings)?;
@@ -101,7 +102,7 @@ fn take_charges(
             require(line.payer.company() == Some(company) && reservation.invoice_of_line(*number).is_none())?;
             total += i128::from(line.amount);
         }
-        reservation.company_invoices.push(CompanyInvoiced {
+        reservation.billing.company_invoices.push(CompanyInvoiced {
             company,
             invoice: content.reference(),
             lines,

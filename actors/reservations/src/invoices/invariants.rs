@@ -56,20 +56,23 @@ pub(crate) fn a_charge_is_invoiced_once(view: &View<'_>, reservation: &Reservati
     let mut seen = BTreeSet::new();
     let is_once =
         reservation.valid_invoices().flat_map(|invoiced| &invoiced.lines).all(|line| seen.insert(line));
-    let are_stored = reservation.invoices.iter().filter(|invoiced| !invoiced.is_imported).all(|invoiced| {
-        let charges =
-            (1..).zip(&reservation.folio.lines).filter(|(number, _)| invoiced.lines.contains(number));
-        let sum: i64 = charges.clone().map(|(_, line)| line.amount).sum();
-        let taxes = charges.flat_map(|(_, line)| &line.taxes).filter(|tax| super::lines::is_vat(tax));
-        let vat: i64 = taxes.map(|tax| tax.amount).sum();
-        let has_sum = |id| {
-            view.get(&INVOICES, id).is_some_and(|invoice| {
-                let charged: i64 = invoice.content.vat.iter().map(|one| one.amount - one.difference).sum();
-                (invoice.content.total, charged) == (sum, vat)
-            })
-        };
-        has_sum(&invoiced.invoice.id) && invoiced.credit_note.as_ref().is_none_or(|note| has_sum(&note.id))
-    });
+    let are_stored =
+        reservation.billing.invoices.iter().filter(|invoiced| !invoiced.is_imported).all(|invoiced| {
+            let charges =
+                (1..).zip(&reservation.folio.lines).filter(|(number, _)| invoiced.lines.contains(number));
+            let sum: i64 = charges.clone().map(|(_, line)| line.amount).sum();
+            let taxes = charges.flat_map(|(_, line)| &line.taxes).filter(|tax| super::lines::is_vat(tax));
+            let vat: i64 = taxes.map(|tax| tax.amount).sum();
+            let has_sum = |id| {
+                view.get(&INVOICES, id).is_some_and(|invoice| {
+                    let charged: i64 =
+                        invoice.content.vat.iter().map(|one| one.amount - one.difference).sum();
+                    (invoice.content.total, charged) == (sum, vat)
+                })
+            };
+            has_sum(&invoiced.invoice.id)
+                && invoiced.credit_note.as_ref().is_none_or(|note| has_sum(&note.id))
+        });
     (!is_once || !are_stored).then(|| format!("{}: its invoices do not match its folio", reservation.id))
 }
 
@@ -96,7 +99,7 @@ pub(crate) fn missing_documents_are_listed(
     }
     let exceeds =
         invoiced.into_iter().any(|(payer, total)| total > found.folio.sum_of(payer, FolioItem::is_charge));
-    let is_wrong = (exceeds && !found.has_outdated_invoice() && !found.is_discarded)
+    let is_wrong = (exceeds && !found.has_outdated_invoice() && !found.origin.is_discarded)
         || (found.next_invoice_day().is_some() && !due.contains(&found.id));
     is_wrong.then(|| format!("{}: a missing invoice or credit note is not listed", found.id))
 }

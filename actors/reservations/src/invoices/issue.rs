@@ -62,7 +62,10 @@ pub(super) fn write_invoice(
         return Err(Refusal::Invalid(InvalidField::InvoicePaid { min, max }));
     }
     let seller = seller(hotel)?;
-    let payments = paid_part::of_payer(turn, reservation, payer, &charges, paid);
+    let written_off = reservation.uninvoiced_write_offs(payer).min(total - paid);
+    let (indexes, payments): (Vec<_>, Vec<_>) =
+        paid_part::of_payer(reservation, payer, &charges, paid).into_iter().unzip();
+    let paid_by = indexes.into_iter().zip(payments.iter().map(|payment| payment.amount)).collect();
     draft.fit(currency);
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, hotel.id);
@@ -85,17 +88,18 @@ pub(super) fn write_invoice(
         cancels: None,
         issued_at: now,
         issued_on,
-        due_on: issued_on.plus_days(if paid < total { days.into() } else { 0 }),
+        due_on: issued_on.plus_days(if paid + written_off < total { days.into() } else { 0 }),
         by: author(turn, form),
         seller,
         language: request.language.unwrap_or_else(|| match &hotel.language {
             // Portals and imports do not state the guest's language.
             Some(own)
-                if reservation.details.language.is_empty() && reservation.source.external_id().is_some() =>
+                if reservation.booker.details.language.is_empty()
+                    && reservation.origin.source.external_id().is_some() =>
             {
                 own.clone()
             }
-            _ => reservation.details.language.clone(),
+            _ => reservation.booker.details.language.clone(),
         }),
         stay: match reservation.stay_of_payer(payer) {
             Some(stay) => (stay.check_in(), reservation.last_day_of(stay)),
@@ -106,8 +110,9 @@ pub(super) fn write_invoice(
         vat: draft.vat,
         total,
         paid,
+        written_off,
         payments,
-        is_test: request.is_test || hotel.demo || reservation.test_bank.is_some(),
+        is_test: request.is_test || hotel.demo || reservation.origin.test_bank.is_some(),
         letterhead,
         previous_hash: [0; 32],
         bookings: Vec::new(),
@@ -123,13 +128,14 @@ pub(super) fn write_invoice(
     };
     let invoice = chain::append(turn, hotel, content, recipient);
     let mailed_at = super::addressee::mailed_at(turn, reservation, payer, &invoice.content);
-    reservation.invoices.push(Invoiced {
+    reservation.billing.invoices.push(Invoiced {
         invoice: invoice.content.reference(),
         lines: numbers,
         total,
         due: total - paid,
+        paid_by,
         is_on_account: days > 0,
-        payments_before: reservation.payments.len() as u32,
+        payments_before: reservation.billing.payments.len() as u32,
         credit_note: None,
         form,
         is_anonymised: false,
@@ -157,11 +163,14 @@ pub(crate) fn issue_credit_note(
         found => found?,
     };
     require_version(status(invoice.clone(), &reservation).version(), request.expect)?;
-    let index = reservation.invoices.iter().position(|invoiced| invoiced.invoice.id == request.invoice);
+    let index =
+        reservation.billing.invoices.iter().position(|invoiced| invoiced.invoice.id == request.invoice);
     let index = index.ok_or(Refusal::IsCreditNote)?;
     // A retry, because the first reply was lost.
-    if let Some(note) =
-        reservation.invoices[index].credit_note.as_ref().and_then(|note| turn.get(&INVOICES, &note.id))
+    if let Some(note) = reservation.billing.invoices[index]
+        .credit_note
+        .as_ref()
+        .and_then(|note| turn.get(&INVOICES, &note.id))
     {
         return Ok(status(note, &reservation));
     }
@@ -198,7 +207,7 @@ pub(super) fn write_credit_note(
     id: InvoiceId,
     form: InvoiceForm,
 ) -> Result<Invoice, Refusal> {
-    let index = reservation.invoices.iter().position(|invoiced| invoiced.invoice.id == id);
+    let index = reservation.billing.invoices.iter().position(|invoiced| invoiced.invoice.id == id);
     // An imported invoice's document may not have been imported yet.
     let (index, invoice) = index.zip(turn.get(&INVOICES, &id)).ok_or(Refusal::NoSuchInvoice)?;
     // A simplified invoice names nobody, so it can be cancelled after an erasure too.
@@ -215,15 +224,16 @@ pub(super) fn write_credit_note(
         due_on: issued_on,
         by: author(turn, form),
         paid: 0,
+        written_off: 0,
         payments: Vec::new(),
         ..invoice.content
     };
     let note = chain::append(turn, hotel, content, recipient);
-    let payer = reservation.payer_of_invoice(&reservation.invoices[index]);
-    reservation.invoices[index].credit_note_mailed_at =
+    let payer = reservation.payer_of_invoice(&reservation.billing.invoices[index]);
+    reservation.billing.invoices[index].credit_note_mailed_at =
         super::addressee::mailed_at(turn, reservation, payer, &note.content);
-    reservation.invoices[index].credit_note = Some(note.content.reference());
-    if reservation.invoices[index].is_on_account {
+    reservation.billing.invoices[index].credit_note = Some(note.content.reference());
+    if reservation.billing.invoices[index].is_on_account {
         // The guest owes this amount again, but collection is delayed because a corrected invoice usually
         // follows at once.
         collect::wait(turn, reservation.id);
@@ -256,7 +266,7 @@ fn check(request: &IssueInvoice, reservation: &Reservation, form: InvoiceForm) -
     if !request.language.as_deref().is_none_or(is_language_tag) {
         return Err(InvalidField::Language);
     }
-    if reservation.invoices.len() >= INVOICES_MAX {
+    if reservation.billing.invoices.len() >= INVOICES_MAX {
         return Err(InvalidField::TooManyInvoices { max: INVOICES_MAX as u32 });
     }
     Ok(())

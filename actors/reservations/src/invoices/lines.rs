@@ -33,7 +33,7 @@ pub(super) fn of_charges(reservation: &Reservation, charges: &[&FolioLine]) -> D
             let is_night = part.item.is_of_night() && !is_discount && part.date < departure;
             let dates = (part.date, part.date.plus_days(is_night.into()));
             let whole = InvoiceLine { dates, is_discount, ..empty_line(&part) };
-            draft.add_charge(&part, &whole, charge.discount.is_waiver(), &mut excess);
+            draft.add_charge(&part, &whole, charge.item == FolioItem::TaxWaiver, &mut excess);
         }
     }
     draft.follow_gross(excess);

@@ -26,7 +26,7 @@ use contracts::reservations::{Invoice, InvoiceStatus, Reservation};
 pub(crate) fn status(invoice: Invoice, reservation: &Reservation) -> InvoiceStatus {
     let id = invoice.content.id;
     let original = invoice.content.cancels.as_ref().map_or(id, |cancelled| cancelled.id);
-    let invoiced = reservation.invoices.iter().find(|invoiced| invoiced.invoice.id == original);
+    let invoiced = reservation.billing.invoices.iter().find(|invoiced| invoiced.invoice.id == original);
     let open = reservation.open_invoices().into_iter().find(|(invoiced, _)| invoiced.invoice.id == id);
     InvoiceStatus {
         payer: invoiced.map(|invoiced| reservation.payer_of_invoice(invoiced)).unwrap_or_default(),

@@ -97,7 +97,7 @@ pub(crate) fn list_of_reservation(
     request: &ListReservationInvoices,
 ) -> Result<Vec<InvoiceStatus>, Refusal> {
     let reservation = invoiced(view, caller, request.reservation)?;
-    let documents = reservation.invoices.iter().flat_map(|one| one.documents());
+    let documents = reservation.billing.invoices.iter().flat_map(|one| one.documents());
     let mut found: Vec<_> = documents.filter_map(|document| view.get(&INVOICES, &document.id)).collect();
     found.sort_by_key(|invoice| invoice.content.sequence);
     let found = found.into_iter().map(|invoice| status(invoice, &reservation));

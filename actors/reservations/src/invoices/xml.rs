@@ -62,7 +62,7 @@ pub(super) fn of(invoice: &Invoice) -> String {
     )
 }
 
-/// EN 16931 has no terms for the names of taxes and for single payments, so they are notes.
+/// EN 16931 has no terms for the names of taxes, for single payments and for write-offs, so they are notes.
 fn amount_notes(content: &InvoiceContent, locale: Locale) -> Vec<String> {
     let taxed = content.vat.iter().filter(|vat| vat.rate.is_some());
     let paid = content.payments.iter().map(|one| {
@@ -71,11 +71,13 @@ fn amount_notes(content: &InvoiceContent, locale: Locale) -> Vec<String> {
             one.amount,
         )
     });
+    let written_off =
+        (content.written_off > 0).then(|| (text!(locale, "folio-write-off"), content.written_off));
     let currency = content.currency;
     let text = |(label, minor): (String, i64)| {
         text!(locale, "line", label = label, value = format!("{} {currency}", amount(minor, currency)))
     };
-    taxed.map(|vat| (vat_text(content, vat), vat.amount)).chain(paid).map(text).collect()
+    taxed.map(|vat| (vat_text(content, vat), vat.amount)).chain(paid).chain(written_off).map(text).collect()
 }
 
 fn note(text: &str) -> String {
@@ -197,7 +199,7 @@ fn payment_means(invoice: &Invoice, locale: Locale) -> String {
     let content = &invoice.content;
     let terms = &invoice.content.seller.invoicing;
     let transfer = PaymentKind::AtHotel(HotelMethod::BankTransfer);
-    let asks_for_transfer = content.cancels.is_none() && content.paid < content.total && terms.iban.is_some();
+    let asks_for_transfer = content.cancels.is_none() && content.due() > 0 && terms.iban.is_some();
     let largest = content.payments.iter().max_by_key(|one| one.amount).map(|one| one.method);
     let method = if asks_for_transfer { Some(transfer) } else { largest };
     let code = match method {
@@ -248,8 +250,8 @@ fn settlement(content: &InvoiceContent, means: &str) -> String {
             &amount(content.vat_total(), currency),
         ),
         money("GrandTotalAmount", content.net() + content.vat_total()),
-        money("TotalPrepaidAmount", content.paid),
-        money("DuePayableAmount", content.total - content.paid),
+        money("TotalPrepaidAmount", content.paid + content.written_off),
+        money("DuePayableAmount", content.due()),
     ];
     let cancelled = content.cancels.as_ref().map(|invoice| {
         [leaf("IssuerAssignedID", &invoice.number), date("FormattedIssueDateTime", "qdt", invoice.issued_on)]

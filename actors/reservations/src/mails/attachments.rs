@@ -35,9 +35,13 @@ impl Mails {
         // A replaced link needs a new PDF, because the old one contains the old link. It is not sent to a
         // changed address, which must not receive the guest's texts.
         let renews = matches!(occasion, Occasion::LinkReplaced { .. })
-            && reservation.former_emails.is_empty()
+            && reservation.booker.former_emails.is_empty()
             && matches!(reservation.status(), Status::Confirmed | Status::CheckedIn);
-        if matches!(occasion, Occasion::Confirmed | Occasion::StayChanged { .. }) || renews {
+        if matches!(
+            occasion,
+            Occasion::Confirmed | Occasion::StayChanged { .. } | Occasion::Reinstated { .. }
+        ) || renews
+        {
             let call = context.call(TIMEOUT).await;
             let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
             let rendered = documents::render_confirmation(&context.client, &call, data).await;

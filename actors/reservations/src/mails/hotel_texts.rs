@@ -21,18 +21,21 @@ pub(super) fn lines<'a>(texts: impl IntoIterator<Item = &'a str>) -> Vec<&'a str
 pub(super) fn of<'a>(occasion: Occasion, reservation: &Reservation, hotel: &'a Hotel) -> Vec<&'a str> {
     let is_expected = reservation.status() == Status::Confirmed;
     let (mail, adds_arrival) = match occasion {
-        Occasion::Confirmed => (Some(StayMail::Confirmation), misses_invitation(reservation)),
-        // This mail replaces earlier ones that were lost or went to a wrong address.
-        Occasion::LinkReplaced { .. } if is_expected => {
-            (Some(StayMail::Confirmation), reservation.invited_to_register || misses_invitation(reservation))
+        Occasion::Confirmed | Occasion::Reinstated { .. } => {
+            (Some(StayMail::Confirmation), misses_invitation(reservation))
         }
+        // This mail replaces earlier ones that were lost or went to a wrong address.
+        Occasion::LinkReplaced { .. } if is_expected => (
+            Some(StayMail::Confirmation),
+            reservation.correspondence.invited_to_register || misses_invitation(reservation),
+        ),
         Occasion::StayChanged { .. } => (None, misses_invitation(reservation)),
         Occasion::RegistrationInvited => (None, true),
         Occasion::ReviewInvited => (Some(StayMail::AfterDeparture), false),
         _ => (None, false),
     };
     let mails = mail.into_iter().chain(adds_arrival.then_some(StayMail::BeforeArrival));
-    lines(mails.filter_map(|mail| hotel.mail_text(mail, &reservation.details.language)))
+    lines(mails.filter_map(|mail| hotel.mail_text(mail, &reservation.booker.details.language)))
 }
 
 /// The subject of a mail about a stay. `invites` is set if the mail asks the guest to check in online or to

@@ -47,7 +47,7 @@ impl InvoiceMail {
             form == InvoiceForm::Simplified
                 && !is_credit_note
                 && payer == Payer::Booker
-                && found.details.invoice.is_none()
+                && found.booker.details.invoice.is_none()
         };
         let name = match &reservation {
             Some(found) if found.may_mail_typed_texts() => found.name_of_payer(payer).to_owned(),

@@ -105,22 +105,20 @@ impl Mails {
         };
         let own_text = hotel_texts::of(occasion, reservation, hotel);
         let invites = match occasion {
-            Occasion::ReviewInvited => self.invites_to_review && reservation.review.is_none(),
+            Occasion::ReviewInvited => self.invites_to_review && reservation.correspondence.review.is_none(),
             Occasion::RegistrationInvited => reservation.unregistered_stay().is_some(),
             _ => true,
         };
         if !invites && own_text.is_empty() {
             return Ok(None);
         }
-        let guest_name = if occasions::is_anonymous(occasion) { "" } else { &reservation.guest.name };
-        let guest = (guest_name, occasion.guest_email(reservation));
-        let (name, email) = match (to, &hotel.email) {
-            // Staff can book for guests who have no mail address.
-            (Recipient::Guest, _) if guest.1.is_empty() => return Ok(None),
-            (Recipient::Guest, _) => guest,
-            (Recipient::Hotel, Some(email)) => (hotel.name.as_str(), email.as_str()),
-            (Recipient::Hotel, None) => return Ok(None),
+        let guest_name = if occasions::is_anonymous(occasion) { "" } else { &reservation.booker.guest.name };
+        let (name, email) = match to {
+            Recipient::Guest => (guest_name, occasion.guest_email(reservation)),
+            Recipient::Hotel => (hotel.name.as_str(), hotel.email.as_deref()),
         };
+        // Staff can book for guests who have no mail address.
+        let Some(email) = email else { return Ok(None) };
         let address = Address::new(name.to_owned(), email.to_owned())
             .map_err(|_| MailError::Permanent("the recipient's mail address is invalid".to_owned()))?;
         let link = match to {
@@ -137,7 +135,7 @@ impl Mails {
         };
         let reader = match to {
             Recipient::Guest => Reader {
-                locale: guest_texts::locale(&reservation.details.language),
+                locale: guest_texts::locale(&reservation.booker.details.language),
                 translations: Some(hotel),
             },
             Recipient::Hotel => Reader { locale: guest_texts::hotel_locale(hotel), translations: None },
@@ -163,7 +161,7 @@ impl Mails {
         {
             data["request"] = json!({
                 "amount": request.amount, "currency": reservation.currency.code(), "reason": request.reason.as_str(),
-                "card": reservation.card.as_ref().map_or("", |card| card.label.as_str()),
+                "card": reservation.dues.card.as_ref().map_or("", |card| card.label.as_str()),
                 "transfer": guest_texts::transfer_rows(locale, reservation),
             });
         }
@@ -203,7 +201,7 @@ impl Mails {
             attachments,
             message_id: format!(
                 "{}.{}@{}",
-                occasions::message_name(form.kind, occasion),
+                occasions::message_name(form.kind, occasion, reservation),
                 reservation.id,
                 self.links.host()
             ),
@@ -240,15 +238,16 @@ fn dispute_data(locale: Locale, state: contracts::payments::DisputeState, zone: 
 /// Removes the text that the guest entered. This happens before rendering, so that no template, header or
 /// attachment can show it.
 fn remove_typed_texts(reservation: &mut Reservation) {
-    reservation.guest.name.clear();
-    (reservation.guest.phone, reservation.requests, reservation.reference) = (None, None, None);
-    reservation.details.invoice = None;
+    reservation.booker.guest.name.clear();
+    (reservation.booker.guest.phone, reservation.booker.requests, reservation.booker.reference) =
+        (None, None, None);
+    reservation.booker.details.invoice = None;
     reservation.stays.iter_mut().for_each(|stay| stay.guest_name = None);
 }
 
 /// The guest's address, if the mail library accepts it.
 fn guest_address(reservation: &Reservation) -> Option<Address> {
-    Address::new(reservation.guest.name.clone(), reservation.guest.email.clone()).ok()
+    Address::new(reservation.booker.guest.name.clone(), reservation.booker.guest.email.clone()?).ok()
 }
 
 /// The hotel's address, for the replies of guests.

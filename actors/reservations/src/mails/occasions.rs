@@ -13,9 +13,9 @@ use crate::{Occasion, Recipient};
 pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool {
     match occasion {
         Occasion::RegistrationInvited => reservation.status() != Status::Confirmed,
-        Occasion::LinkReplaced { number } => number != reservation.link,
+        Occasion::LinkReplaced { number } => number != reservation.correspondence.link,
         Occasion::EmailCode { number } => {
-            let check = reservation.email_check;
+            let check = reservation.booker.email_check;
             check.code.is_none() || number != check.mails || reservation.status() != Status::Held
         }
         Occasion::PaymentRequested { at } => {
@@ -24,9 +24,10 @@ pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool
         Occasion::Overbooked { .. } => !reservation.status().takes_rooms(),
         Occasion::Offered { .. } => reservation.open_option().is_none(),
         // The confirmation would show a day use as an overnight stay.
-        Occasion::Confirmed => reservation.is_day_use,
-        Occasion::Cancelled
-        | Occasion::ReviewInvited
+        Occasion::Confirmed => reservation.terms.is_day_use,
+        Occasion::Reinstated { .. } => reservation.terms.is_day_use || !reservation.status().takes_rooms(),
+        Occasion::Cancelled => reservation.status() != Status::Cancelled,
+        Occasion::ReviewInvited
         | Occasion::StayChanged { .. }
         | Occasion::LinkRequested { .. }
         | Occasion::Dispute { .. }
@@ -66,6 +67,9 @@ pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
         (Occasion::PaymentRequested { .. }, Recipient::Guest) => ("pay", "pay.txt", Some("pay.html")),
         (Occasion::Offered { .. }, Recipient::Guest) => ("offer", "offer.txt", Some("offer.html")),
         (Occasion::Confirmed, Recipient::Guest) => ("confirmed", "confirmed.txt", Some("confirmed.html")),
+        (Occasion::Reinstated { .. }, Recipient::Guest) => {
+            ("reinstated", "confirmed.txt", Some("confirmed.html"))
+        }
         (Occasion::StayChanged { .. }, Recipient::Guest) => ("changed", "changed.txt", Some("changed.html")),
         (Occasion::Cancelled, Recipient::Guest) => ("cancelled", "cancelled.txt", Some("cancelled.html")),
         (Occasion::PaymentRequested { .. }, Recipient::Hotel) => ("unpaid", "hotel_pay.txt", None),
@@ -86,6 +90,7 @@ pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
             | Occasion::ReviewInvited
             | Occasion::RegistrationInvited
             | Occasion::Offered { .. }
+            | Occasion::Reinstated { .. }
             | Occasion::EmailCode { .. },
             Recipient::Hotel,
         ) => return None,
@@ -94,9 +99,13 @@ pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
 }
 
 /// The part of the message id before the reservation's id. It is the same for each attempt to send one mail.
-pub(super) fn message_name(kind: &str, occasion: Occasion) -> String {
+pub(super) fn message_name(kind: &str, occasion: Occasion, reservation: &Reservation) -> String {
     match occasion {
+        Occasion::Cancelled if reservation.reinstatements() > 0 => {
+            format!("{kind}-{}", reservation.reinstatements())
+        }
         Occasion::LinkReplaced { number }
+        | Occasion::Reinstated { number }
         | Occasion::Overbooked { version: number }
         | Occasion::Dispute { version: number, .. }
         | Occasion::Offered { version: number } => {
@@ -149,6 +158,7 @@ pub(super) fn subject(
         }
         (Occasion::PaymentRequested { .. }, Recipient::Guest) => text!(locale, "pay-title", hotel = name),
         (Occasion::Confirmed, Recipient::Guest) => of_stay(StayMail::Confirmation),
+        (Occasion::Reinstated { .. }, _) => text!(locale, "reinstated-title", hotel = name),
         (Occasion::StayChanged { .. }, Recipient::Guest) if is_room_cancelled => {
             text!(locale, "room-cancelled-title", hotel = name)
         }
@@ -177,5 +187,5 @@ pub(super) fn subject(
 
 /// The six digits that confirm a hold; empty if there are none.
 pub(super) fn code(reservation: &Reservation) -> String {
-    reservation.email_check.code.map(|code| code.to_string()).unwrap_or_default()
+    reservation.booker.email_check.code.map(|code| code.to_string()).unwrap_or_default()
 }

@@ -19,7 +19,8 @@ impl Mails {
     ) -> Result<(), MailError> {
         let booking = Booking::read(context, id).await?;
         let erased = || MailError::Permanent("the message was erased".to_owned());
-        let written = booking.reservation.messages.get(usize::from(index)).ok_or_else(erased)?;
+        let written =
+            booking.reservation.correspondence.messages.get(usize::from(index)).ok_or_else(erased)?;
         let message = match invoice {
             Some(invoice) => {
                 self.invoice_message(context, invoice, Some(written)).await?.ok_or_else(erased)?
@@ -42,7 +43,7 @@ impl Mails {
         let call = context.call(TIMEOUT).await;
         let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
         let brand = guest_texts::brand(&context.client, &call, hotel.id).await;
-        let locale = guest_texts::locale(&reservation.details.language);
+        let locale = guest_texts::locale(&reservation.booker.details.language);
         let subject = match written.subject.as_str() {
             "" => text!(locale, "found-title", hotel = &hotel.name),
             own => own.to_owned(),

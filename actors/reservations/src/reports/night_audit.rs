@@ -17,7 +17,7 @@ use crate::booking::lists::day_list::{self, Reader};
 use crate::booking::lists::deadlines;
 use crate::booking::lists::stay_index::{ANY_DATE, with_status};
 use crate::hotel::queries::{business_date, hotel};
-use crate::indexes::{DISPUTED, OPEN_BALANCES, OWED_TO_GUESTS, PAYMENT_REQUESTED};
+use crate::indexes::{DISPUTED, OPEN_BALANCES, OWED_TO_GUESTS, PAYMENT_REQUESTED, UNEXPLAINED_REFUNDS};
 use crate::inventory::calendar::Calendar;
 use crate::state::ROOMS;
 
@@ -96,9 +96,11 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
     let today = business_date(view, hotel);
     let prefix = (hotel.id,);
     let mut tasks = tasks_of_stays(view, hotel, today, reader);
-    for (task, index) in
-        [(AuditTask::PaymentRequested, &PAYMENT_REQUESTED), (AuditTask::OpenBalance, &OPEN_BALANCES)]
-    {
+    for (task, index) in [
+        (AuditTask::PaymentRequested, &PAYMENT_REQUESTED),
+        (AuditTask::OpenBalance, &OPEN_BALANCES),
+        (AuditTask::UnexplainedRefund, &UNEXPLAINED_REFUNDS),
+    ] {
         tasks.extend(view.scan_back(index, &prefix).map(|((_, id), ())| (task, id, None)));
     }
     tasks.extend(view.scan(&OWED_TO_GUESTS, &prefix).map(|((_, id), ())| (AuditTask::OwedToGuest, id, None)));

@@ -132,7 +132,8 @@ fn continue_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservati
         let others = others_in(turn, reservation.id, &room, segment.from, until).ok();
         let others = others.filter(|_| !own.iter().any(|row| shares_room(row, &(key, wanted))));
         let closed = room.closed.within(segments::nights(&(key, segment)));
-        let is_open = closed.without(&closures::of_source(turn, &room, &reservation.source)).is_empty();
+        let is_open =
+            closed.without(&closures::of_source(turn, &room, &reservation.origin.source)).is_empty();
         let can_displace = !segment.is_movable() && room.feeds.is_empty();
         match others.filter(|_| is_open) {
             Some(others) if others.iter().all(|(_, other)| other.is_movable() && can_displace) => {

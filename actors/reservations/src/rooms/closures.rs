@@ -92,7 +92,7 @@ pub(super) fn is_same_booking(
     room: &Room,
     row @ ((.., id, _), _): &Row,
 ) -> bool {
-    let closed = turn.get(&RESERVATIONS, id).map(|found| of_source(turn, room, &found.source));
+    let closed = turn.get(&RESERVATIONS, id).map(|found| of_source(turn, room, &found.origin.source));
     closed.is_some_and(|closed| segments::nights(row).each().all(|night| closed.contains(night)))
 }
 

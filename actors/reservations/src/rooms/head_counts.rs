@@ -65,9 +65,9 @@ fn of_reservation(
                 stay: stay.number,
                 status,
                 room_number: None,
-                guest_name: stay.guest_name.as_ref().unwrap_or(&found.guest.name).clone(),
+                guest_name: stay.guest_name.as_ref().unwrap_or(&found.booker.guest.name).clone(),
             }),
-            requests: found.requests.clone().filter(|_| reads_names),
+            requests: found.booker.requests.clone().filter(|_| reads_names),
         });
     }
     // Extras are not marked as meals, so all nightly ones are listed. Parking on the kitchen's list does less

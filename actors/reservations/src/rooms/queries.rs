@@ -66,7 +66,7 @@ pub(crate) fn get_tape_chart(
             stay: number,
             status: segment.status,
             has_balance: option_until.is_none() && found.totals().due > 0,
-            guest_name: own_name.unwrap_or(found.guest.name),
+            guest_name: own_name.unwrap_or(found.booker.guest.name),
             room_type,
             // The room of a past stay may have been removed since, or have another type.
             room: segment.room.filter(|room| option_until.is_none() && types.get(room) == Some(&room_type)),

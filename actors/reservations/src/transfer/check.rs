@@ -5,10 +5,9 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    ALIASES_MAX, AccountItem, Block, BookedPart, CHILD_AGE_MAX, Company, DiscountKind, Folio, FolioItem,
-    FolioLine, Guest, GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MESSAGES_MAX, NOTE_CHARS_MAX,
-    NOTES_MAX, Nights, Quote, Reduction, Reservation, RevenueKind, Share, Source, State, Stay, StayState,
-    TransferredEntry,
+    ALIASES_MAX, AccountItem, Block, BookedPart, CHILD_AGE_MAX, Company, Folio, FolioItem, FolioLine, Guest,
+    GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MESSAGES_MAX, NOTE_CHARS_MAX, NOTES_MAX, Nights, Quote,
+    Reduction, Reservation, RevenueKind, Share, Source, State, Stay, StayState, TransferredEntry,
 };
 use domain::{BookedExtra, Date, Penalty, Percent, StayDates, TaxAmount, TimeOfDay};
 use protocol::{Personal, Timestamp};
@@ -64,11 +63,18 @@ pub(super) fn is_block(block: &Block) -> bool {
 
 /// `invoices` compares the entry with its document and its account.
 pub(super) fn is_entry(TransferredEntry { entry, business_date, .. }: &TransferredEntry) -> bool {
-    let has_reference = match &entry.item {
-        AccountItem::Payment { reference, .. } => reference.as_deref().is_none_or(is_line),
+    let has_item = match &entry.item {
+        AccountItem::Payment { reference, value_date, .. } => {
+            reference.as_deref().is_none_or(is_line) && value_date.is_none_or(is_date)
+        }
+        AccountItem::WriteOff { parts, .. } => {
+            parts.iter().all(|(rate, _)| rate.is_none_or(is_percent))
+                && crate::companies::invariants::has_its_parts(entry)
+        }
         AccountItem::Document { .. } => true,
     };
-    has_reference
+    has_item
+        && entry.reason.as_deref().is_none_or(is_line)
         && is_line(&entry.by)
         && is_date(entry.date)
         && is_date(*business_date)
@@ -90,14 +96,14 @@ pub(super) fn is_reservation(found: &Reservation) -> bool {
     let quotes = || found.parts.iter().map(|part| found.quote_of(part)).collect();
     has_structure(found)
         && has_texts(found)
-        && found.portal.as_ref().is_none_or(|portal| portal.stays.len() <= STAYS_MAX)
+        && found.origin.portal.as_ref().is_none_or(|portal| portal.stays.len() <= STAYS_MAX)
         && has_times(found)
         && has_amounts(found)
         && has_folio(found)
         && has_payments(found)
         && Quote::of_parts(quotes()).is_ok()
         && consistency::violated(found).is_none()
-        && (found.erased_at.is_none() || is_erased(found.clone()))
+        && (found.booker.erased_at.is_none() || is_erased(found.clone()))
 }
 
 fn is_erased(mut found: Reservation) -> bool {
@@ -113,27 +119,27 @@ fn has_structure(found: &Reservation) -> bool {
     let mut numbers = BTreeSet::new();
     let mut parts = BTreeSet::new();
     let has_state = match found.state {
-        State::Held { .. } => found.option_until.is_some() && !found.was_confirmed(),
+        State::Held { .. } => found.terms.option_until.is_some() && !found.was_confirmed(),
         State::Confirmed => found.was_confirmed(),
         State::Cancelled { .. } if found.was_confirmed() => true,
         // A hold that was paid too late.
         State::Cancelled { .. } | State::Expired => {
-            !found.was_confirmed() && !found.payments.is_empty() && found.folio.lines.is_empty()
+            !found.was_confirmed() && !found.billing.payments.is_empty() && found.folio.lines.is_empty()
         }
     };
     has_state
         && stays().count() <= STAYS_MAX
         && stays().all(|stay| numbers.insert(stay.number) && is_stay(stay, found.folio.lines.len()))
         && span.is_some_and(|(first, last)| StayDates::new(first, last.plus_days(1)).is_ok())
-        && span.is_some_and(|(first, last)| !found.is_day_use || first == last)
+        && span.is_some_and(|(first, last)| !found.terms.is_day_use || first == last)
         && found.parts.len() <= PARTS_MAX
         && found.parts.iter().all(|part| parts.insert(part.number) && found.stays_of(part).next().is_some())
         && found.parts.iter().all(has_terms)
         && found.stays.iter().all(|stay| parts.contains(&stay.part_number))
         && found.extras.len() <= STAYS_MAX
         && found.extras.iter().all(is_extra)
-        && found.link <= COUNT_MAX
-        && is_percent(found.commission)
+        && found.correspondence.link <= COUNT_MAX
+        && is_percent(found.billing.commission)
 }
 
 /// `lines` is the length of the folio.
@@ -166,7 +172,10 @@ fn has_terms(part: &BookedPart) -> bool {
     let steps = policy.steps.iter().map(|(after, _)| *after);
     let mut times = steps.chain(policy.free_until).chain(part.payment.charge_at).chain([policy.guest_until]);
     let mut shares = policy.fee_min.into_iter().chain(discounts.and_then(|booked| booked.unearned));
-    let mut stays = discounts.into_iter().flat_map(|booked| booked.kept.into_iter().chain([booked.stay]));
+    let mut stays = discounts
+        .into_iter()
+        .flat_map(|booked| booked.kept.into_iter().chain([booked.stay]))
+        .chain(policy.fixed_nights);
     let is_share = |Share { part, whole }: Share| {
         (0..=AMOUNT_MAX).contains(&whole) && (0..=1_000 * whole.max(1)).contains(&part)
     };
@@ -199,35 +208,36 @@ fn is_extra(booked: &BookedExtra) -> bool {
 }
 
 fn has_texts(found: &Reservation) -> bool {
-    let (channel, id) = found.source.external_id().unwrap_or_default();
+    let (channel, id) = found.origin.source.external_id().unwrap_or_default();
     let account = found.transfer_account().into_iter();
     let of_account = account.flat_map(|account| account.bic.iter().chain([&account.holder, &account.iban]));
     let authors = found.timeline.iter().filter_map(|entry| entry.by.as_ref());
-    let mut lines = found.former_emails.iter().chain(&found.reference).chain(of_account).chain(authors);
-    is_contact(&found.guest)
-        && [found.source.name(), channel, id].into_iter().all(is_line)
+    let former = found.booker.former_emails.iter().flatten();
+    let mut lines = former.chain(&found.booker.reference).chain(of_account).chain(authors);
+    is_contact(&found.booker.guest)
+        && [found.origin.source.name(), channel, id].into_iter().all(is_line)
         && lines.all(|text| is_line(text))
-        && found.former_emails.len() <= usize::from(u8::MAX)
-        && found.details.check().is_ok()
-        && found.details.arrival.is_none_or(|time| time.to_string().parse::<TimeOfDay>() == Ok(time))
-        && found.requests.iter().all(|text| text.chars().count() <= NOTE_CHARS_MAX)
-        && found.messages.len() <= MESSAGES_MAX
-        && found.messages.iter().all(|one| {
+        && found.booker.former_emails.len() <= usize::from(u8::MAX)
+        && found.booker.details.check().is_ok()
+        && found.booker.details.arrival.is_none_or(|time| time.to_string().parse::<TimeOfDay>() == Ok(time))
+        && found.booker.requests.iter().all(|text| text.chars().count() <= NOTE_CHARS_MAX)
+        && found.correspondence.messages.len() <= MESSAGES_MAX
+        && found.correspondence.messages.iter().all(|one| {
             staff_messages::fits(one)
                 && is_time(one.at)
                 && one.invoice.iter().chain([&one.by]).all(|text| is_line(text))
         })
-        && found.notes.len() <= 2 * NOTES_MAX
-        && found.notes.iter().all(|note| is_note(&note.text, &note.by, note.at))
+        && found.correspondence.notes.len() <= 2 * NOTES_MAX
+        && found.correspondence.notes.iter().all(|note| is_note(&note.text, &note.by, note.at))
 }
 
 fn has_times(found: &Reservation) -> bool {
     let requested_at = found.payment_request().map(|request| request.at);
-    let others = [found.erased_at, found.hold_expires_at(), requested_at].into_iter().flatten();
-    let due_on = found.deposit.as_ref().map(|deposit| deposit.due_on);
+    let others = [found.booker.erased_at, found.hold_expires_at(), requested_at].into_iter().flatten();
+    let due_on = found.terms.deposit.as_ref().map(|deposit| deposit.due_on);
     found.timeline.len() <= LINES_MAX
         && found.timeline.iter().map(|entry| entry.at).chain(others).all(is_time)
-        && found.option_until.into_iter().chain(due_on).all(is_date)
+        && found.terms.option_until.into_iter().chain(due_on).all(is_date)
 }
 
 /// Whether no sum of its amounts can overflow.
@@ -244,17 +254,19 @@ fn has_amounts(found: &Reservation) -> bool {
     amounts.extend(stays().flat_map(|stay| &stay.nights).map(|night| night.price));
     amounts.extend(stays().map(|stay| stay.meal_amount));
     amounts.extend(found.folio.withheld.iter().map(|(_, amount)| *amount));
-    amounts.extend(found.invoices.iter().flat_map(|invoiced| [invoiced.total, invoiced.due]));
-    amounts.extend(found.payments.iter().map(|payment| payment.captured));
+    amounts.extend(found.billing.invoices.iter().flat_map(|invoiced| [invoiced.total, invoiced.due]));
+    amounts.extend(found.billing.payments.iter().flat_map(|payment| [payment.captured, payment.unexplained]));
+    amounts.push(found.folio.left_to_staff);
     amounts.extend(found.changes.agreed_total);
     amounts.extend(found.payment_request().map(|request| request.amount));
-    if let State::Cancelled { refund, .. } = found.state {
+    if let State::Cancelled { refund, charges, .. } = found.state {
         amounts.push(refund);
+        amounts.extend(charges.map(|charges| charges.collectable));
     }
-    if let Source::Channel { commission, .. } = found.source {
+    if let Source::Channel { commission, .. } = found.origin.source {
         amounts.push(commission);
     }
-    if let Some(portal) = &found.portal {
+    if let Some(portal) = &found.origin.portal {
         amounts.extend(portal.stays.iter().flat_map(|stay| &stay.gross).chain(&portal.cancellation_fee));
         amounts.extend([portal.imported_commission, portal.fee_collected]);
     }
@@ -274,42 +286,47 @@ fn has_folio(found: &Reservation) -> bool {
         && (1..).zip(&folio.lines).all(|(number, line)| is_folio_line(number, line))
         && folio.lines.iter().map(|line| line.reduces.len()).sum::<usize>() <= REDUCTIONS_MAX
         && (1..).zip(&folio.lines).all(|(number, line)| has_reductions(folio, number, line))
+        && folio.left_to_staff >= 0
         && folio.withheld.len() <= STAYS_MAX
         && folio.withheld.iter().all(|(_, amount)| *amount >= 0)
-        && found.invoices.len() <= INVOICES_MAX
-        && (found.was_confirmed() || found.invoices.is_empty())
-        && found.invoices.iter().all(is_invoice)
+        && found.billing.invoices.len() <= INVOICES_MAX
+        && (found.was_confirmed() || found.billing.invoices.is_empty())
+        && found.billing.invoices.iter().all(is_invoice)
         && found.valid_invoices().flat_map(|one| &one.lines).all(|line| invoiced_lines.insert(*line))
 }
 
 /// The reservation's invariants later compare the payments with their folio lines.
 fn has_payments(found: &Reservation) -> bool {
-    let ids: BTreeSet<_> = found.payments.iter().map(|payment| payment.id).collect();
+    let ids: BTreeSet<_> = found.billing.payments.iter().map(|payment| payment.id).collect();
     let is_known = |line: &FolioLine| match line.item {
-        FolioItem::Payment(id) | FolioItem::Refund(id) | FolioItem::Chargeback(id) => ids.contains(&id),
+        FolioItem::Payment { payment: id }
+        | FolioItem::Refund { payment: id }
+        | FolioItem::Chargeback { payment: id } => ids.contains(&id),
         _ => true,
     };
-    let mut disputes = found.payments.iter().filter_map(|payment| payment.refunds.disputes.current);
-    ids.len() == found.payments.len()
+    let mut disputes = found.billing.payments.iter().filter_map(|payment| payment.refunds.disputes.current);
+    ids.len() == found.billing.payments.len()
         && disputes.all(|one| {
             (1..=1_000 * AMOUNT_MAX).contains(&one.amount.amount) && one.respond_by.is_none_or(is_time)
         })
         && ids.len() <= PAYMENTS_MAX
         && ids.iter().all(|id| id.slot() == found.id.slot())
-        && found.payments.iter().all(super::payments::is_valid)
+        && found.billing.payments.iter().all(super::payments::is_valid)
         && found.folio.lines.iter().all(is_known)
 }
 
 fn is_folio_line(number: u32, line: &FolioLine) -> bool {
     let is_item = match &line.item {
         FolioItem::RoomNight { room_name: name } | FolioItem::Tax { name, .. } => is_line(name),
-        FolioItem::Extra { name, quantity } | FolioItem::Incidental { name, quantity } => {
+        FolioItem::Extra { name, quantity, .. } | FolioItem::Incidental { name, quantity, .. } => {
             is_line(name) && (1..=COUNT_MAX).contains(quantity)
         }
-        FolioItem::Fee(_) | FolioItem::Discount => true,
-        FolioItem::Payment(_)
-        | FolioItem::Refund(_)
-        | FolioItem::Chargeback(_)
+        FolioItem::Fee { .. } => true,
+        FolioItem::Discount | FolioItem::TaxWaiver => !line.reduces.is_empty(),
+        FolioItem::WriteOff { .. } => line.payer.company().is_none() && line.taxes.is_empty(),
+        FolioItem::Payment { .. }
+        | FolioItem::Refund { .. }
+        | FolioItem::Chargeback { .. }
         | FolioItem::PaidElsewhere => line.payer.company().is_none(),
     };
     let mut texts = line.by.iter().chain(line.reference.as_ref().map(|reference| &reference.text));
@@ -317,7 +334,13 @@ fn is_folio_line(number: u32, line: &FolioLine) -> bool {
         && is_date(line.date)
         && is_time(line.posted_at)
         && line.stay.is_none_or(|stay| u32::from(stay) <= COUNT_MAX)
-        && line.reverses.into_iter().chain(line.moved_from).all(|earlier| (1..number).contains(&earlier))
+        && line
+            .reverses
+            .into_iter()
+            .chain(line.moved_from)
+            .chain(line.split_from)
+            .all(|earlier| (1..number).contains(&earlier))
+        && line.reason.as_ref().is_none_or(|reason| reason.chars().count() <= NOTE_CHARS_MAX)
         && line.taxes.len() <= PARTS_MAX
         && line.taxes.iter().all(is_tax)
         && texts.all(|text| is_line(text))
@@ -333,8 +356,8 @@ fn has_reductions(folio: &Folio, number: u32, line: &FolioLine) -> bool {
         })
     };
     line.reduces.iter().all(is_reduction)
+        && (line.reduces.is_empty() || line.reduces.iter().map(|one| one.amount).sum::<i64>() == line.amount)
         && line.replaces.is_none_or(|first| (1..number).contains(&first))
-        && !matches!(&line.discount, DiscountKind::Waiver { reason } if !is_line(reason))
         && !matches!(&line.revenue_kind, Some(RevenueKind::Extra(name)) if !is_line(name))
 }
 
@@ -348,7 +371,7 @@ fn is_tax_id(id: &str) -> bool {
 }
 
 fn is_contact(Guest { name, email, phone }: &Guest) -> bool {
-    phone.iter().chain([name, email]).all(|text| is_line(text))
+    email.as_deref() != Some("") && phone.iter().chain(email).chain([name]).all(|text| is_line(text))
 }
 
 fn is_note(text: &str, by: &str, at: Timestamp) -> bool {

@@ -170,11 +170,11 @@ fn reservation(view: &View<'_>, mut found: Reservation) -> TransferredReservatio
     };
     let register =
         found.stays.iter().filter(|stay| stay.registered_people > 0).filter_map(registration).collect();
-    for payment in &mut found.payments {
+    for payment in &mut found.billing.payments {
         *payment = super::payments::exported(*payment);
     }
     super::detach(&mut found);
-    found.test_bank = discarded(view, found.test_bank);
+    found.origin.test_bank = discarded(view, found.origin.test_bank);
     TransferredReservation { reservation: found, register, review: None }
 }
 
@@ -187,7 +187,8 @@ fn entry(view: &View<'_>, hotel: HotelId, mut entry: AccountEntry) -> Transferre
     let mut folio_lines = Vec::new();
     if let Some(invoice) = invoice.and_then(|document| view.get(&INVOICES, &document.id)) {
         for booking in &invoice.content.bookings {
-            let marks = view.get(&RESERVATIONS, &booking.reservation).map(|found| found.company_invoices);
+            let marks =
+                view.get(&RESERVATIONS, &booking.reservation).map(|found| found.billing.company_invoices);
             let own = marks.into_iter().flatten().find(|one| one.invoice.id == invoice.content.id);
             folio_lines.push(own.map(|one| one.lines).unwrap_or_default());
         }

@@ -135,7 +135,8 @@ impl Importer {
             return require(known.hotel == hotel, RecordConflict).map(|()| false);
         }
         // Its portal has already delivered it to this server.
-        if new.source.external_id().is_some() && turn.has(&BY_EXTERNAL_ID, &external::key(hotel, &new.source))
+        if new.origin.source.external_id().is_some()
+            && turn.has(&BY_EXTERNAL_ID, &external::key(hotel, &new.origin.source))
         {
             return Ok(false);
         }
@@ -151,13 +152,13 @@ impl Importer {
         }
         // Use placeholder ids until the documents are imported, so that none can refer to another
         // reservation's invoice.
-        for invoiced in &mut new.invoices {
+        for invoiced in &mut new.billing.invoices {
             for document in std::iter::once(&mut invoiced.invoice).chain(&mut invoiced.credit_note) {
                 document.id = InvoiceId(turn.fresh_id(hotel.slot()));
             }
         }
         // Guests pay into this account, so only a caller who may change bank details can import it.
-        if let Some(deposit) = new.deposit.as_deref_mut()
+        if let Some(deposit) = new.terms.deposit.as_deref_mut()
             && deposit.account.is_some()
             && !staff_may(turn.caller(), hotel, scope::BANK_DETAILS_WRITE)
         {
@@ -174,10 +175,11 @@ impl Importer {
         require(nights.all(has_types), InvalidField::UnknownRoomType)?;
         let routing = new.folio.routing;
         let payers = new.folio.balances().into_keys().filter_map(Payer::company);
-        let named = [new.company, routing.rooms.company(), routing.others.company()].into_iter().flatten();
+        let named =
+            [new.billing.company, routing.rooms.company(), routing.others.company()].into_iter().flatten();
         let has_block = |id| turn.get(&BLOCKS, &id).is_some_and(|block| block.hotel == new.hotel);
-        let has_all =
-            payers.chain(named).all(|id| self.has_company(turn, id)) && new.block.is_none_or(has_block);
+        let has_all = payers.chain(named).all(|id| self.has_company(turn, id))
+            && new.origin.block.is_none_or(has_block);
         require(has_all, RecordOutOfOrder)
     }
 

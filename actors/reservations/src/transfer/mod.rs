@@ -10,7 +10,7 @@ mod journal;
 mod names;
 mod payments;
 
-use contracts::reservations::{Changes, Collection, EmailCheck, Owner, Reservation, State};
+use contracts::reservations::{Changes, Collection, EmailCheck, LostChange, Owner, Reservation, State};
 
 /// Removes the data that belongs to the server rather than the hotel: user accounts, saved cards and
 /// operations in progress. Company invoices are transferred with their account entries.
@@ -18,23 +18,35 @@ fn detach(reservation: &mut Reservation) {
     for reference in reservation.folio.lines.iter_mut().filter_map(|line| line.reference.as_mut()) {
         reference.is_imported = true;
     }
-    reservation.is_invoiced_by_staff |= matches!(reservation.state, State::Cancelled { .. })
+    reservation.billing.is_invoiced_by_staff |= matches!(reservation.state, State::Cancelled { .. })
         || reservation.stays.iter().all(|stay| stay.state.has_ended());
-    for invoiced in &mut reservation.invoices {
+    for invoiced in &mut reservation.billing.invoices {
         invoiced.is_imported = true;
+    }
+    for payment in &mut reservation.billing.payments {
+        payment.is_imported = true;
     }
     let Changes { number, agreed_total, .. } = reservation.changes;
     reservation.changes = Changes { number, agreed_total, ..Changes::default() };
-    let is_confirmed = reservation.email_check.is_confirmed;
-    reservation.email_check = EmailCheck { is_confirmed, ..EmailCheck::default() };
-    reservation.lost_change = u16::from(reservation.changes_at_bank < reservation.lost_change);
-    reservation.changes_at_bank = 0;
-    reservation.card_attempts = 0;
-    reservation.owner = Owner::Hotel(reservation.hotel);
-    reservation.collection = reservation.payment_request().map(Collection::Requested);
-    reservation.company_invoices.clear();
+    let is_confirmed = reservation.booker.email_check.is_confirmed;
+    reservation.booker.email_check = EmailCheck { is_confirmed, ..EmailCheck::default() };
+    // The bank's records are not transferred, so the count of changes starts again.
+    let lost = reservation.dues.lost.filter(|_| reservation.dues.lacks_change());
+    reservation.dues.lost = lost.map(|lost| match lost {
+        LostChange::Change { .. } => LostChange::Change { number: 1 },
+        LostChange::Cancellation => lost,
+    });
+    reservation.dues.changes_at_bank = 0;
+    reservation.dues.card_attempts = 0;
+    reservation.booker.owner = Owner::Hotel(reservation.hotel);
+    reservation.dues.collection = reservation.payment_request().map(Collection::Requested);
+    reservation.billing.company_invoices.clear();
     // On the other server, a provisional id can belong to another stay.
-    reservation.portal.iter_mut().for_each(|record| record.former_sources.clear());
-    (reservation.card, reservation.mandate, reservation.open_payment) = (None, None, None);
-    (reservation.unpaid_limit, reservation.return_url, reservation.link_sent_at) = (None, None, None);
+    reservation.origin.portal.iter_mut().for_each(|record| record.former_sources.clear());
+    (reservation.dues.card, reservation.dues.mandate, reservation.dues.open_payment) = (None, None, None);
+    (
+        reservation.terms.unpaid_limit,
+        reservation.booker.return_url,
+        reservation.correspondence.link_sent_at,
+    ) = (None, None, None);
 }

@@ -62,7 +62,7 @@ fn each_id(record: &mut TransferredRecord, visit: &mut dyn FnMut(&mut u128)) {
         }
         TransferredRecord::Reservation(moved) => {
             let reservation = &mut moved.reservation;
-            for stay in reservation.portal.iter_mut().flat_map(|portal| &mut portal.stays) {
+            for stay in reservation.origin.portal.iter_mut().flat_map(|portal| &mut portal.stays) {
                 visit(&mut stay.room_type.0);
                 visit(&mut stay.rate_plan.0);
             }

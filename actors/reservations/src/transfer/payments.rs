@@ -2,38 +2,44 @@
 //! later refunds itself.
 
 use contracts::payments::{ImportPayment, RefundReason, RefundSums};
-use contracts::reservations::{FolioItem, Payer, ReceivedPayment, Reservation};
+use contracts::reservations::{FolioItem, Payer, PaymentOutcome, ReceivedPayment, Reservation};
 use domain::Hotel;
 use group::Turn;
 
 use crate::Reservations;
 use crate::folio::receipt;
 
-/// A payment as exported. A refund in progress counts as completed. Any other outstanding refund becomes due
-/// at the hotel, unless a dispute blocks it: that one is ordered again when the dispute is decided.
+/// A payment as exported. A refund in progress counts as completed. One that has failed or was only ordered is credit again, which
+/// staff pays out. A rejected payment is on no folio, so its outstanding refund counts as failed instead, unless a dispute blocks it.
 pub(super) fn exported(payment: ReceivedPayment) -> ReceivedPayment {
-    let given_back = payment.given_back();
+    let RefundSums { settled, disputes, .. } = payment.refunds;
     let refunded = payment.refunds.sent();
-    let settled = payment.refunds.settled;
-    let disputes = payment.refunds.disputes;
-    let owed =
-        if disputes.blocks_refunds { payment.refunds.failed } else { given_back - refunded - disputes.lost };
-    let refunds =
-        RefundSums { refunded, failed: owed, at_hotel: owed, settled, disputes, ..RefundSums::default() };
-    ReceivedPayment { promised: given_back.min(payment.captured), refunds, ..payment }
+    let promised = if payment.is_rejected() { payment.captured } else { 0 };
+    let failed = if payment.is_rejected() && disputes.blocks_refunds {
+        payment.refunds.failed
+    } else {
+        (promised - refunded - disputes.lost).max(0)
+    };
+    let refunds = RefundSums { refunded, pending: 0, failed, settled, disputes };
+    ReceivedPayment { promised, refunds, ..payment }
 }
 
 /// Whether a payment's amounts are consistent, and it is in the form that [`exported`] produces.
 pub(super) fn is_valid(payment: &ReceivedPayment) -> bool {
-    let ReceivedPayment { captured, for_due_at_hotel, promised, refunds, .. } = *payment;
-    let RefundSums { refunded, failed, settled, disputes, .. } = refunds;
+    let ReceivedPayment { captured, for_due_at_hotel, unexplained, refunds, .. } = *payment;
+    let RefundSums { refunded, pending, failed, settled, disputes } = refunds;
+    let can_be_void = payment.method.is_some() && refunds == RefundSums::default();
     captured > 0
-        && [for_due_at_hotel, promised].iter().all(|amount| (0..=captured).contains(amount))
+        && (0..=captured).contains(&for_due_at_hotel)
+        && pending == 0
         && settled.are_within(refunded.min(captured))
-        && refunded - settled.total() <= promised
-        && (0..=(promised - refunded).max(0)).contains(&failed)
+        && refunded - settled.total() <= captured
+        && (0..=(captured - refunded).max(0)).contains(&failed)
+        && unexplained >= 0
         && disputes.bounded(captured) == disputes
         && exported(*payment) == *payment
+        && (payment.outcome != PaymentOutcome::Voided || can_be_void)
+        && payment.value_date.is_none_or(super::check::is_date)
         && payment.payer.company().is_none()
 }
 
@@ -43,14 +49,19 @@ pub(super) fn send(turn: &mut Turn<'_, Reservations>, reservation: &Reservation,
     let times = |item: FolioItem| {
         reservation.folio.lines.iter().filter(move |line| line.item == item).map(|line| line.posted_at)
     };
-    for received in &reservation.payments {
+    for received in &reservation.billing.payments {
         let ReceivedPayment { id, refunds, payer, .. } = *received;
-        let paid_at = times(FolioItem::Payment(id)).min().unwrap_or(reservation.created_at);
+        let paid_at = times(FolioItem::Payment { payment: id }).min().unwrap_or(reservation.created_at());
         let reason = match reservation.status() {
-            _ if !received.is_accepted => RefundReason::TooLate,
+            _ if received.is_rejected() => RefundReason::TooLate,
             status if status.takes_rooms() => RefundReason::Changed,
             _ => RefundReason::Cancelled,
         };
+        let void_reason = (received.outcome == PaymentOutcome::Voided).then(|| {
+            let mut own =
+                reservation.folio.lines.iter().filter(|line| line.item == FolioItem::Payment { payment: id });
+            own.find_map(|line| line.reason.clone()).unwrap_or_default()
+        });
         let request = ImportPayment {
             payment: id,
             reservation: reservation.id,
@@ -58,14 +69,16 @@ pub(super) fn send(turn: &mut Turn<'_, Reservations>, reservation: &Reservation,
             method: received.method,
             invoice: received.invoice,
             payer: Some(payer).filter(|payer| *payer != Payer::Booker),
-            is_test: reservation.test_bank.is_some(),
+            is_test: reservation.origin.test_bank.is_some(),
             paid_at,
             refunded: refunds.refunded,
-            refunded_at: times(FolioItem::Refund(id)).max().unwrap_or(paid_at),
+            refunded_at: times(FolioItem::Refund { payment: id }).max().unwrap_or(paid_at),
             owed: refunds.failed,
             reason,
             settled: refunds.settled,
             disputes: refunds.disputes,
+            value_date: received.value_date,
+            void_reason,
         };
         turn.emit(reservation.id.0, request);
     }

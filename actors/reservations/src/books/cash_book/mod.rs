@@ -161,11 +161,11 @@ impl Takings {
     }
 }
 
-/// The person who has just taken or refunded a payment. The turn's caller is usually `payments`.
+/// The person who has just taken, voided or refunded a payment. The turn's caller is usually `payments`.
 pub(super) fn cashier(reservation: &Reservation, subject: Subject) -> Option<String> {
     let item = match subject {
-        Subject::Payment(id) => FolioItem::Payment(id),
-        Subject::Refund(id) => FolioItem::Refund(id),
+        Subject::Payment(id) => FolioItem::Payment { payment: id },
+        Subject::Refund(id) => FolioItem::Refund { payment: id },
         _ => return None,
     };
     match reservation.folio.lines.iter().rfind(|line| line.item == item) {
