@@ -5,7 +5,9 @@ use contracts::reservations::BookingNumber;
 use group::View;
 use serde_json::{Value, json};
 
-use crate::receipt::{hotel, instant, invoice_address, method_key, reason_key, reason_text, stored_text};
+use crate::receipt::{
+    hotel, hotel_method_key, instant, invoice_address, method_key, reason_key, reason_text, stored_text,
+};
 use crate::state::{CreditNoteRow, Record, credit_note_number, receipt_number};
 
 /// The credit note with this number.
@@ -29,6 +31,8 @@ pub(crate) fn credit_note(view: &View<'_>, record: &Record, number: &str) -> Res
 pub(crate) fn data(record: &Record, note: &CreditNoteRow) -> Option<Value> {
     let (receipt, paid_at, payable) = (record.receipt?, record.succeeded_at?, record.payable.as_ref()?);
     let refund = record.refunds.iter().find(|refund| refund.id == note.refund);
+    let paid_out = refund.and_then(|refund| refund.settled_with);
+    let method = paid_out.map(|method| method.label().to_owned()).or_else(|| record.method_name());
     let currency = payable.amount.currency.code();
     Some(json!({
         "number": credit_note_number(note.number),
@@ -48,8 +52,8 @@ pub(crate) fn data(record: &Record, note: &CreditNoteRow) -> Option<Value> {
         "reason": refund.map(|refund| reason_text(&refund.reason)).unwrap_or_default(),
         "reason_key": refund.map(|refund| reason_key(&refund.reason)).unwrap_or_default(),
         "credit": {"amount": note.amount, "currency": currency},
-        "method": record.method_name().unwrap_or_else(|| "Card".to_owned()),
-        "method_key": method_key(record),
+        "method": method.unwrap_or_else(|| "Card".to_owned()),
+        "method_key": paid_out.map_or_else(|| method_key(record), hotel_method_key),
         "test": record.mode.is_none_or(BankMode::is_test),
         "issued_at": instant(note.issued_at),
         "time_zone": payable.time_zone,

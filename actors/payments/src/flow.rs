@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use contracts::payments::{
     AwaitPayment, BankEvent, CancelPayment, FindIntentPayments, Milestone, Payment, Refund, Refusal,
-    RetryRefund,
 };
 use domain::{PaymentId, RefundId};
 use group::{Call, Client, Failure, Unavailable, Why};
@@ -61,20 +60,6 @@ pub async fn cancel_and_wait(
     let payment = request.payment;
     client.call(call, request).await?;
     settled(client, call, AwaitPayment { payment, until: Milestone::Outcome }, WAIT_MAX).await
-}
-
-/// Retries a refund and waits until it succeeds or fails, like [`wait_for`].
-///
-/// # Errors
-/// The refusals of [`RetryRefund`], and the other cases of [`Failure`].
-pub async fn retry_and_wait(
-    client: &Client,
-    call: &Call,
-    request: RetryRefund,
-) -> Result<(Payment, Refund), Failure<Refusal>> {
-    let payment = request.payment;
-    let id = client.call(call, request).await?;
-    refund_settled(client, call, payment, id).await
 }
 
 async fn settled(

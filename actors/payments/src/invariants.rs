@@ -19,6 +19,7 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
         found.extend(each_refund_that_succeeded_has_a_credit_note(id, &record));
         found.extend(a_mismatch_is_refunded_in_full(id, &record));
         found.extend(replacements_of_refunds_exist(id, &record));
+        found.extend(a_void_moves_no_money(id, &record));
         found.extend(documents_have_their_texts_until_an_erasure(view, &record));
         if record.stage.is_open()
             && let Some(other) = live.insert(record.reservation, id)
@@ -42,6 +43,11 @@ fn refunds_never_exceed_what_was_captured(id: PaymentId, record: &Record) -> Opt
     let total = record.refunds_total() - settled;
     (total > record.captured)
         .then(|| format!("{id}: refunds of {total} exceed the {} captured", record.captured))
+}
+
+fn a_void_moves_no_money(id: PaymentId, record: &Record) -> Option<String> {
+    let is_wrong = record.is_voided() && (record.hotel_method().is_none() || !record.refunds.is_empty());
+    is_wrong.then(|| format!("{id}: voided, although it is at the bank or has a refund"))
 }
 
 fn success_has_an_intent_and_a_receipt(id: PaymentId, record: &Record) -> Option<String> {

@@ -9,7 +9,8 @@
 //! - at most one payment per reservation is open;
 //! - the refunds that this service makes never exceed the captured amount, and none is made while a
 //!   chargeback is open;
-//! - a failed refund is replaced by another one, paid another way, or listed for staff;
+//! - a failed refund is replaced by another one, paid another way, withdrawn, or listed for staff;
+//! - a voided payment was entered by staff, and has no refund;
 //! - an amount that the bank captured by mistake is refunded in full;
 //! - after a restore or recovery, no saved card is charged until reconciliation has read the bank, and no
 //!   charge is made if the bank already has one with the same key;

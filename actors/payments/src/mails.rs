@@ -88,6 +88,10 @@ impl Mails {
 
     async fn send_receipt(&self, context: &EffectContext, payment: PaymentId) -> Result<(), MailError> {
         let record = record(context, payment).await?;
+        // It was voided since this effect was queued.
+        if record.is_voided() {
+            return Ok(());
+        }
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
         let locale = contact.locale();
         let issued = issued(context, &record, receipt::receipt).await?;

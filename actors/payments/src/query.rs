@@ -120,7 +120,7 @@ fn with_documents(view: &View<'_>, caller: &Principal, payment: PaymentId) -> Re
 /// The payment, if the caller may see it.
 fn visible(view: &View<'_>, caller: &Principal, payment: PaymentId) -> Result<Record, Refusal> {
     let record = view.get(&PAYMENTS, &payment).filter(|record| record.is_visible_to(caller));
-    record.ok_or(Refusal::NoSuchPayment)
+    record.map(|record| record.shown_to(caller)).ok_or(Refusal::NoSuchPayment)
 }
 
 type Row = (Timestamp, PaymentId);
@@ -144,7 +144,7 @@ fn list_payments(
         let matches = matches && status.is_none_or(|status| record.status() == status);
         let matches =
             matches && (!needs_attention || view.has(&ATTENTION, &(ALL, record.created_at, record.id)));
-        (matches && record.is_visible_to(caller)).then_some(record)
+        (matches && record.is_visible_to(caller)).then(|| record.shown_to(caller))
     };
     let mut found: Vec<(Row, Record)> = Vec::new();
     // The newest row at which a scan stopped before its end.

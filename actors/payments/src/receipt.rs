@@ -9,11 +9,16 @@ use serde_json::{Value, json};
 
 use crate::state::{Record, TEXTS, receipt_number};
 
-/// The receipt of a successful payment. It never changes: refunds have their own receipts.
+/// The receipt of a successful payment. It never changes: refunds have their own receipts, and a void is a banner across it.
 pub(crate) fn receipt(view: &View<'_>, record: &Record) -> Result<Receipt, Refusal> {
-    let (Some(number), Some(payable), Some(data)) = (record.receipt, &record.payable, data(record)) else {
+    let (Some(number), Some(payable), Some(mut data)) = (record.receipt, &record.payable, data(record))
+    else {
         return Err(Refusal::NoReceipt);
     };
+    if record.is_voided() {
+        let locale = guest_texts::locale(&payable.guest_language);
+        data["void_banner"] = guest_texts::text!(locale, "banner-void").into();
+    }
     Ok(Receipt {
         number: receipt_number(number),
         data_json: data.to_string(),
@@ -60,6 +65,7 @@ pub(crate) fn data(record: &Record) -> Option<Value> {
             "method": record.method_name().unwrap_or_else(|| "Card".to_owned()),
             "method_key": method_key(record),
             "at": instant(paid_at),
+            "value_date": record.value_date.map(|date| date.to_string()),
         },
         "test": record.mode.is_none_or(BankMode::is_test),
         "issued_at": instant(paid_at),
@@ -75,11 +81,17 @@ pub(crate) fn instant(at: Timestamp) -> String {
 /// The translation key for the payment method; empty for a card label, which needs no translation.
 pub(crate) fn method_key(record: &Record) -> &'static str {
     match record.hotel_method() {
-        Some(HotelMethod::Cash) => "method-cash",
-        Some(HotelMethod::CardTerminal) => "method-card-at-hotel",
-        Some(HotelMethod::BankTransfer) => "method-bank-transfer",
+        Some(method) => hotel_method_key(method),
         None if record.method.is_none() => "method-card",
         None => "",
+    }
+}
+
+pub(crate) const fn hotel_method_key(method: HotelMethod) -> &'static str {
+    match method {
+        HotelMethod::Cash => "method-cash",
+        HotelMethod::CardTerminal => "method-card-at-hotel",
+        HotelMethod::BankTransfer => "method-bank-transfer",
     }
 }
 
@@ -91,7 +103,6 @@ pub(crate) fn reason_key(reason: &RefundReason) -> &'static str {
         RefundReason::BankMismatch => "reason-bank-mismatch",
         RefundReason::BookingLost => "reason-booking-lost",
         RefundReason::Changed => "reason-changed",
-        RefundReason::Correction => "reason-correction",
         RefundReason::AtBank => "reason-by-hotel",
         RefundReason::Requested(text) if text.trim().is_empty() => "reason-by-hotel",
         RefundReason::Requested(_) => "",

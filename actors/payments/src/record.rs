@@ -1,8 +1,8 @@
 //! Methods of a stored payment: its status, its refund sums, and its conversion for callers.
 
 use contracts::payments::{
-    Attention, BankMode, CapturedPayment, CreditNote, DisputeStatus, DisputeSums, HotelMethod, Payment,
-    PaymentStatus, Refund, RefundReason, RefundStatus, RefundSums, SettledRefunds,
+    Attention, BankMode, CapturedPayment, CreditNote, DisputeStatus, DisputeSums, EnteredPayment,
+    HotelMethod, Payment, PaymentStatus, Refund, RefundReason, RefundStatus, RefundSums, SettledRefunds,
 };
 use contracts::reservations::BookingLink;
 use contracts::scope;
@@ -58,8 +58,9 @@ impl Record {
             is_imported: false,
             disputes: Vec::new(),
             imported_disputes: DisputeSums::default(),
-            refunded_lines: Vec::new(),
             account: None,
+            value_date: None,
+            void_reason: None,
         }
     }
 
@@ -74,26 +75,26 @@ impl Record {
             captured,
             refunds: self.refund_sums(),
             cancelled: self.refunds.iter().any(cancelled),
-            named: self.named_refunds(),
+            entered: self.hotel_method().map(|method| EnteredPayment {
+                method,
+                by: self.recorded_by.clone(),
+                invoice: self.invoice,
+                payer: self.payer,
+                value_date: self.value_date,
+                is_voided: self.is_voided(),
+            }),
             changed_at: self.changed_at,
             version: self.version,
         })
     }
 
-    /// The folio lines that a refund applies to.
-    pub fn lines_of(&self, refund: RefundId) -> Vec<u32> {
-        let named = self.refunded_lines.iter().find(|(id, _)| *id == refund);
-        named.map(|(_, lines)| lines.clone()).unwrap_or_default()
+    pub const fn is_voided(&self) -> bool {
+        self.void_reason.is_some()
     }
 
-    /// See [`CapturedPayment::named`]. Retries are skipped, because they repeat an earlier refund.
-    fn named_refunds(&self) -> Vec<(i64, Vec<u32>)> {
-        let counts = |row: &&RefundRow| {
-            !self.refunded_lines.is_empty()
-                && matches!(row.reason, RefundReason::Requested(_))
-                && self.refunds.iter().all(|failed| failed.retried_as != Some(row.id))
-        };
-        self.refunds.iter().filter(counts).map(|row| (row.amount, self.lines_of(row.id))).collect()
+    /// Whether its reservation was told of its success.
+    pub fn is_booked(&self) -> bool {
+        self.stage == Stage::Succeeded && !self.unmatched && !self.surplus
     }
 
     /// How the guest paid at the hotel; `None` for payments at the bank.
@@ -176,26 +177,25 @@ impl Record {
 
     /// The amount that can still be refunded, in minor units.
     pub fn left(&self) -> i64 {
+        if self.is_voided() {
+            return 0;
+        }
         (self.captured - self.refunds_total()).saturating_sub(self.charged_back()).max(0)
     }
 
     /// The sum of failed refunds that have no replacement, in minor units. Staff have to resolve them.
     pub fn unresolved(&self) -> i64 {
-        let open = |refund: &&RefundRow| refund.status == RefundStatus::Failed && refund.retried_as.is_none();
-        let sum: i64 = self.refunds.iter().filter(open).map(|refund| refund.amount).sum();
+        let open = self.refunds.iter().filter(|refund| refund.is_unresolved());
+        let sum: i64 = open.map(|refund| refund.amount).sum();
         sum.min(self.left())
     }
 
     /// The refund sums that are reported to `reservations`.
     pub fn refund_sums(&self) -> RefundSums {
-        let is_correction =
-            |refund: &&RefundRow| refund.reason == RefundReason::Correction && refund.retried_as.is_none();
         RefundSums {
             refunded: self.refunded(),
             pending: self.pending(),
             failed: self.unresolved(),
-            at_hotel: if self.is_refunded_by_hotel() { self.unresolved() } else { 0 },
-            corrections: self.refunds.iter().filter(is_correction).map(|refund| refund.amount).sum(),
             settled: SettledRefunds::new(|method| self.settled_with(method)),
             disputes: self.dispute_sums(),
         }
@@ -226,6 +226,7 @@ impl Record {
 
     pub fn status(&self) -> PaymentStatus {
         match self.stage {
+            _ if self.is_voided() => PaymentStatus::Voided,
             Stage::Creating | Stage::Confirming | Stage::Waiting => PaymentStatus::Processing,
             // The guest must not continue a payment that is being cancelled.
             Stage::Action if self.cancelling.is_some() => PaymentStatus::Processing,
@@ -283,6 +284,8 @@ impl Record {
             bank_reference: self.intent.clone(),
             account: self.account.as_ref().map(|(_, id)| id.clone()),
             disputes: self.disputes.clone(),
+            value_date: self.value_date,
+            void_reason: self.void_reason.clone(),
             changed_at: self.changed_at,
         }
     }
@@ -310,6 +313,14 @@ impl Record {
         if self.is_of_other_guest() { self.is_read_in_full_by(caller) } else { self.is_visible_to(caller) }
     }
 
+    /// Without the reason for a void, unless `caller` is staff.
+    pub fn shown_to(mut self, caller: &Principal) -> Self {
+        if self.is_voided() && !self.is_read_in_full_by(caller) {
+            self.void_reason = Some(String::new());
+        }
+        self
+    }
+
     /// Whether `caller` has full access: hotel staff, administrators, and the services `payments` and
     /// `reservations` acting for themselves, which do their own access checks.
     fn is_read_in_full_by(&self, caller: &Principal) -> bool {
@@ -326,6 +337,28 @@ impl Record {
 }
 
 impl RefundRow {
+    /// A refund that has not been sent to the bank yet.
+    pub const fn new(id: RefundId, amount: i64, reason: RefundReason, created_at: Timestamp) -> Self {
+        Self {
+            id,
+            amount,
+            reason,
+            status: RefundStatus::Pending,
+            created_at,
+            settled_at: None,
+            rechecks: 0,
+            retried_as: None,
+            settled_otherwise: None,
+            settled_with: None,
+            is_withdrawn: false,
+        }
+    }
+
+    /// Whether it failed, and was neither replaced nor withdrawn.
+    pub fn is_unresolved(&self) -> bool {
+        self.status == RefundStatus::Failed && self.retried_as.is_none() && !self.is_withdrawn
+    }
+
     /// Whether it is pending, and the bank has not reported it yet.
     pub fn is_unconfirmed(&self) -> bool {
         self.status == RefundStatus::Pending && self.rechecks == 0
@@ -341,6 +374,7 @@ impl RefundRow {
             settled_at: self.settled_at,
             retried_as: self.retried_as,
             settled_with: self.settled_with,
+            is_withdrawn: self.is_withdrawn,
             settled_otherwise: self.settled_otherwise.as_ref().map(|note| match HotelMethod::named(note) {
                 Some(method) => method.label().to_owned(),
                 None => note.clone(),

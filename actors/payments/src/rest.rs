@@ -8,6 +8,7 @@ mod disputes;
 mod findings;
 mod problems;
 mod types;
+mod void;
 
 use std::sync::Arc;
 
@@ -28,7 +29,7 @@ use group::{Call, Client, Credentials, Failure};
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
-use use_cases::payments::{RefundFailure, StartFailure, pay_at_hotel, pay_by_card};
+use use_cases::payments::{RefundChoice, RefundFailure, StartFailure, pay_at_hotel, pay_by_card};
 
 use crate::bank::{Bank, Signature, WebhookSecret, read_event};
 use crate::flow;
@@ -42,6 +43,7 @@ pub use types::{
     Attention, CreditNote, NextAction, PartAmount, Payment, PaymentCreate, PaymentFailure, PaymentMethod,
     PaymentStatus, Refund, RefundCreate, RefundSettle, RefundStatus,
 };
+pub use void::VoidApi;
 
 /// Each of these scopes gives access to some payments.
 const PAYMENT_READERS: edge::AnyScope =
@@ -76,12 +78,13 @@ pub struct Api {
 }
 
 /// The API of payments.
-pub fn api(client: Client, settings: ApiSettings) -> (Api, FindingsApi, CardFormApi, AccountApi) {
+pub fn api(client: Client, settings: ApiSettings) -> (Api, VoidApi, FindingsApi, CardFormApi, AccountApi) {
     let findings = FindingsApi { client: client.clone(), settings: settings.clone() };
     let plain = || Api { client: client.clone(), settings: settings.clone() };
     let card_form = CardFormApi(plain());
     let account = AccountApi(plain());
-    (Api { client, settings }, findings, card_form, account)
+    let void = VoidApi(plain());
+    (Api { client, settings }, void, findings, card_form, account)
 }
 
 #[derive(Tags)]
@@ -183,8 +186,10 @@ impl Api {
     ///
     /// Once a payment is `succeeded`, every read of its reservation shows it.
     ///
-    /// A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel can record
-    /// payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
+    /// A confirmed reservation can have any number of payments, each by card up to the amount that is due.
+    ///
+    /// Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal` or `bank_transfer`: any
+    /// amount, also after a cancellation. It confirms a held reservation, and an excess is credit.
     #[oai(path = "/payments", method = "post", operation_id = "createPayment")]
     async fn create(
         &self,
@@ -200,11 +205,15 @@ impl Api {
             amount,
             invoice_id,
             payer,
+            value_date,
         } = new.0;
         let reservation: ReservationId = api_types::id_in_body(&reservation_id, "/reservation_id")?;
         let unkeyed = caller.call();
         let call = caller.call().part(&reservation_id);
         let method = HotelMethod::named(&payment_method);
+        if value_date.is_some() && method.is_none() {
+            return Err(ApiError::invalid("/value_date", "only for the payment methods of staff"));
+        }
         let mut amount = self.amount(&unkeyed, reservation, amount).await?;
         let invoice = invoice_id.map(|id| api_types::id_in_body(&id, "/invoice_id")).transpose()?;
         let mut payer = payer.map(api_types::Payer::into_contract).transpose()?;
@@ -233,8 +242,9 @@ impl Api {
         let wait = prefer.0.wait.filter(|_| method.is_none()).map(|wait| wait.min(flow::WAIT_MAX));
         let opened = if let Some(method) = method {
             let mode = self.settings.mode;
-            pay_at_hotel(client, &call, RecordPayment { reservation, method, amount, mode, invoice, payer })
-                .await
+            let value_date = value_date.map(api_types::contract_date);
+            let taken = RecordPayment { reservation, method, amount, value_date, mode, invoice, payer };
+            pay_at_hotel(client, &call, taken).await
         } else {
             let limits = (&self.settings.visitor_limits, edge::ClientAddress::of(request_head));
             let return_url = return_url.unwrap_or_else(|| format!("{}/", self.settings.public_url));
@@ -294,9 +304,9 @@ impl Api {
 
     /// Refund a payment
     ///
-    /// For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a `correction`.
-    /// With `lines` it reduces these charges, and nothing is refunded if one is not a standing charge or the amount exceeds them.
-    /// Cancellations and changes are refunded automatically.
+    /// For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit needs
+    /// `beyond_credit` or `lines`, and is refused with 422 without them. A payment that the hotel has taken itself, or has imported,
+    /// counts as paid out at once. Card payments are refunded automatically after cancellations and changes.
     #[oai(path = "/payments/:payment_id/refunds", method = "post", operation_id = "createRefund")]
     async fn refund(
         &self,
@@ -317,17 +327,11 @@ impl Api {
         let call = caller.call();
         let amount = new.0.amount.map(|amount| amount.amount);
         let reason = new.0.reason.unwrap_or_default();
-        let is_correction = new.0.correction;
-        let lines = new.0.lines.unwrap_or_default();
-        if is_correction && !lines.is_empty() {
-            return Err(ApiError::invalid("/lines", "not together with `correction`"));
-        }
-        let request = RequestRefund { payment, amount, reason, is_correction, lines, expect };
-        let started = use_cases::payments::refund(&self.client, &call, request).await;
-        let id = started.map_err(|failure| match failure {
-            RefundFailure::Reservations(failure) => edge::api_error(failure, problems::reservation_problem),
-            RefundFailure::Payments(failure) => failed(failure),
-        })?;
+        let method = types::hotel_method(new.0.payment_method, "/payment_method")?;
+        let request = RequestRefund { payment, amount, reason, method, expect };
+        let beyond_credit = new.0.beyond_credit.map(|choice| choice.0);
+        let choice = RefundChoice { beyond_credit, lines: new.0.lines.unwrap_or_default() };
+        let id = use_cases::payments::refund(&self.client, &call, request, choice).await.map_err(not_made)?;
         let (paid, refund) = flow::refund_settled(&self.client, &call, payment, id).await.map_err(failed)?;
         Ok(Created::new(format!("/v1/payments/{payment}"), paid.version, Refund::new(payment, refund)))
     }
@@ -335,7 +339,8 @@ impl Api {
     /// Retry a refund that failed
     ///
     /// For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-    /// `retry_id` of the one that failed. Retrying that one again returns the same new refund.
+    /// `retry_id` of the one that failed. Retrying that one again returns the same new refund. It is refused with 422 if it exceeds the
+    /// payer's present credit: make a new refund of the credit then.
     #[oai(
         path = "/payments/:payment_id/refunds/:refund_id/retry",
         method = "post",
@@ -353,15 +358,16 @@ impl Api {
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment: PaymentId = api_types::id_in_path(&payment_id)?;
         let request = RetryRefund { payment, refund: api_types::id_in_path(&refund_id)?, expect };
-        let retried = flow::retry_and_wait(&self.client, &caller.call(), request).await;
-        let (paid, refund) = retried.map_err(failed)?;
+        let call = caller.call();
+        let id = use_cases::payments::retry_refund(&self.client, &call, request).await.map_err(not_made)?;
+        let (paid, refund) = flow::refund_settled(&self.client, &call, payment, id).await.map_err(failed)?;
         Ok(Created::new(format!("/v1/payments/{payment}"), paid.version, Refund::new(payment, refund)))
     }
 
     /// Settle a refund that failed
     ///
     /// For staff of the hotel and administrators, who have paid the guest in another way, for example by bank transfer. The
-    /// refund counts as succeeded from then on.
+    /// refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's present credit.
     #[oai(
         path = "/payments/:payment_id/refunds/:refund_id/settle",
         method = "post",
@@ -382,14 +388,12 @@ impl Api {
         let request = SettleRefund {
             payment,
             refund: api_types::id_in_path(&refund_id)?,
-            method: settlement.0.hotel_method()?,
+            method: types::hotel_method(settlement.0.method, "/method")?,
             note: settlement.0.note,
             expect,
         };
         let call = caller.call();
-        let checked = use_cases::payments::check_payout(&self.client, &call, payment, request.method).await;
-        checked.map_err(|failure| edge::api_error(failure, problems::reservation_problem))?;
-        self.call(&call, request).await?;
+        use_cases::payments::settle_refund(&self.client, &call, request).await.map_err(not_made)?;
         let payment = self.call(&call, GetPayment { payment }).await?;
         Ok(WithETag::new(payment.version, payment.into()))
     }
@@ -424,6 +428,7 @@ impl Api {
     /// Get the receipt as PDF
     ///
     /// A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts state no tax: invoices do.
+    /// The receipt of a voided payment is marked void.
     #[oai(path = "/payments/:payment_id/receipt.pdf", method = "get", operation_id = "getReceipt")]
     async fn receipt(
         &self,
@@ -557,4 +562,11 @@ fn position(payment: &payments::Payment) -> PaymentCursor {
 
 fn failed(failure: Failure<payments::Refusal>) -> ApiError {
     edge::api_error(failure, payment_problem)
+}
+
+fn not_made(failure: RefundFailure) -> ApiError {
+    match failure {
+        RefundFailure::Reservations(failure) => edge::api_error(failure, problems::reservation_problem),
+        RefundFailure::Payments(failure) => failed(failure),
+    }
 }

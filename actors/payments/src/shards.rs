@@ -48,6 +48,7 @@ fn of_reply(reply: &Reply) -> Option<Slot> {
     match reply {
         Reply::RefundStarted(refund) => Some(refund.slot()),
         Reply::Finding(finding) => Some(finding.payment.slot()),
+        Reply::Refundable(refundable) => Some(refundable.reservation.slot()),
         Reply::Done(()) | Reply::Parked(_) | Reply::Epoch(_) => None,
     }
 }

@@ -297,12 +297,15 @@ pub(crate) struct Record {
     /// The sums of disputes from the other server that are not itemised in `disputes`.
     #[impersonal]
     pub imported_disputes: contracts::payments::DisputeSums,
-    /// The folio lines of each refund that specifies any.
-    #[impersonal]
-    pub refunded_lines: Vec<(RefundId, Vec<u32>)>,
     /// The hotel's own account, if the intent and card are in it. Set before the intent is created.
     #[impersonal]
     pub account: Option<contracts::payments::BankAccountId>,
+    /// The day on which the money arrived, if staff has entered one.
+    #[impersonal]
+    pub value_date: Option<domain::Date>,
+    /// Present once it is voided. It keeps its stage and its receipt.
+    #[personal(erased = void_reason.as_ref().map(|_| String::new()))]
+    pub void_reason: Option<String>,
 }
 
 /// The stage of a payment; more detailed than its status.
@@ -357,6 +360,8 @@ pub(crate) struct RefundRow {
     /// See [`contracts::payments::SettleRefund::method`].
     #[impersonal]
     pub settled_with: Option<contracts::payments::HotelMethod>,
+    /// Whether it failed and is not owed any more.
+    pub is_withdrawn: bool,
 }
 
 /// A credit note as it is stored. It is never changed.
@@ -417,6 +422,9 @@ pub(crate) enum TimelineEvent {
     DisputeChanged {
         status: contracts::payments::DisputeStatus,
     },
+    Voided,
+    /// Its failed refunds are not owed any more.
+    RefundsWithdrawn,
 }
 
 /// A bank event about an unknown intent.
@@ -445,6 +453,8 @@ impl std::fmt::Display for TimelineEvent {
             Self::EnteredAgain => "entered_again",
             Self::BookingLost { .. } => "booking_lost",
             Self::CardSaved => "card_saved",
+            Self::Voided => "voided",
+            Self::RefundsWithdrawn => "refunds_withdrawn",
             Self::DisputeChanged { status } => return write!(f, "dispute_{}", status.as_str()),
         })
     }
@@ -522,6 +532,7 @@ mod tests {
                 retried_as: Some(RefundId(5)),
                 settled_otherwise: Some("Bank transfer".into()),
                 settled_with: None,
+                is_withdrawn: true,
             }],
             surplus: true,
             checking: true,
@@ -562,8 +573,9 @@ mod tests {
             is_imported: false,
             disputes: Vec::new(),
             imported_disputes: Default::default(),
-            refunded_lines: vec![(RefundId(4), vec![1])],
             account: None,
+            value_date: Some(Date(1)),
+            void_reason: None,
         }
     }
 

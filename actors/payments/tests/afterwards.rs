@@ -35,14 +35,7 @@ fn refunds_never_exceed_what_was_captured() {
     let ask = |amount| {
         bench.call(
             &staff(hotel()),
-            RequestRefund {
-                payment,
-                amount,
-                reason: "Noise".into(),
-                is_correction: false,
-                expect: None,
-                lines: Vec::new(),
-            },
+            RequestRefund { payment, amount, reason: "Noise".into(), method: None, expect: None },
         )
     };
     assert!(matches!(ask(Some(0)), Err(Refusal::Invalid(InvalidField::NoAmount))));
@@ -89,14 +82,7 @@ fn only_staff_of_the_hotel_and_administrators_refund() {
     let ask = |who: &protocol::Principal| {
         bench.call(
             who,
-            RequestRefund {
-                payment,
-                amount: Some(1),
-                reason: String::new(),
-                is_correction: false,
-                expect: None,
-                lines: Vec::new(),
-            },
+            RequestRefund { payment, amount: Some(1), reason: String::new(), method: None, expect: None },
         )
     };
     assert_eq!(ask(&staff(domain::HotelId::of_reference("other"))), Err(Refusal::NoSuchPayment));
@@ -104,43 +90,22 @@ fn only_staff_of_the_hotel_and_administrators_refund() {
     assert!(ask(&admin()).is_ok());
     use protocol::Contract as _;
     let access = Payments::command_access(
-        &RequestRefund {
-            payment,
-            amount: None,
-            reason: String::new(),
-            is_correction: false,
-            expect: None,
-            lines: Vec::new(),
-        }
-        .into(),
+        &RequestRefund { payment, amount: None, reason: String::new(), method: None, expect: None }.into(),
     );
     assert!(!access.allows(&guest()), "the guest who paid may not");
-    let long = RequestRefund {
-        payment,
-        amount: Some(1),
-        reason: "x".repeat(201),
-        is_correction: false,
-        expect: None,
-        lines: Vec::new(),
-    };
+    let long =
+        RequestRefund { payment, amount: Some(1), reason: "x".repeat(201), method: None, expect: None };
     assert!(matches!(bench.call(&admin(), long), Err(Refusal::Invalid(InvalidField::Reason { .. }))));
     let open = confirming(&bench, 2, 100);
-    let early = RequestRefund {
-        payment: open,
-        amount: None,
-        reason: String::new(),
-        is_correction: false,
-        expect: None,
-        lines: Vec::new(),
-    };
+    let early =
+        RequestRefund { payment: open, amount: None, reason: String::new(), method: None, expect: None };
     assert_eq!(bench.call(&admin(), early), Err(Refusal::NotRefundable));
     let none = RequestRefund {
         payment: PaymentId(5),
         amount: None,
         reason: String::new(),
-        is_correction: false,
+        method: None,
         expect: None,
-        lines: Vec::new(),
     };
     assert_eq!(bench.call(&admin(), none), Err(Refusal::NoSuchPayment));
 }
@@ -169,7 +134,6 @@ fn a_cancelled_reservation_is_refunded_and_notified() {
             amount,
             status,
             sums: RefundSums { refunded, pending, failed, ..RefundSums::default() },
-            lines: Vec::new(),
             by: None,
             is_at_bank: false,
         }
@@ -199,14 +163,7 @@ fn a_cancelled_reservation_is_refunded_and_notified() {
         bench
             .call(
                 &admin(),
-                RequestRefund {
-                    payment,
-                    amount: None,
-                    reason: String::new(),
-                    is_correction: false,
-                    expect: None,
-                    lines: Vec::new(),
-                }
+                RequestRefund { payment, amount: None, reason: String::new(), method: None, expect: None }
             )
             .is_ok()
     );
@@ -422,14 +379,7 @@ fn credit_notes_are_numbered_without_a_gap_and_add_up_to_what_was_refunded() {
         bench
             .call(
                 &admin(),
-                RequestRefund {
-                    payment,
-                    amount,
-                    reason: String::new(),
-                    is_correction: false,
-                    expect: None,
-                    lines: Vec::new(),
-                },
+                RequestRefund { payment, amount, reason: String::new(), method: None, expect: None },
             )
             .expect("a refund")
     };

@@ -196,7 +196,11 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
     let much = json!({"amount": 10_701});
     let (_, problem) = served.send(&admin(), "POST", &refunds, None, Some(much)).await;
     assert!(is(&problem, "refund-too-large"), "{problem}");
-    let some = json!({"amount": {"amount": 700, "currency": "EUR"}, "reason": "Noise"});
+    served.world.reservations.state().credit = Some(200);
+    let (status, problem) = served.send(&admin(), "POST", &refunds, None, Some(json!({"amount": 700}))).await;
+    assert!(status == 422 && problem.to_string().contains("/beyond_credit"), "{problem}");
+    let some =
+        json!({"amount": {"amount": 700, "currency": "EUR"}, "reason": "Noise", "beyond_credit": "discount"});
     let (status, refund) =
         served.send(&staff(hotel()), "POST", &refunds, Some("refund-key-1"), Some(some.clone())).await;
     assert_eq!(
@@ -207,6 +211,11 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
     let (_, replayed) =
         served.send(&staff(hotel()), "POST", &refunds, Some("refund-key-1"), Some(some)).await;
     assert_eq!(replayed["id"], refund["id"]);
+    let is_prepared = |command: &&contracts::reservations::Command| {
+        matches!(command, contracts::reservations::Command::PrepareRefund(_))
+    };
+    let prepared = served.world.reservations.state().received.iter().filter(is_prepared).count();
+    assert_eq!(prepared, 2, "the one without a choice, and one for both requests with the key");
     let (_, payment) = served.send(&guest(), "GET", &path, None, None).await;
     assert_eq!(
         (&payment["status"], &payment["refunded"]["amount"]),
@@ -411,6 +420,10 @@ async fn a_refund_that_fails_later_is_listed_retried_and_settled() {
     let of = |refund: &Value| format!("{path}/refunds/{}", refund["id"].as_str().expect("an id"));
     let retry = format!("{}/retry", of(&refund));
     assert_eq!(served.send(&guest(), "POST", &retry, None, None).await.0, 403);
+    served.world.reservations.state().credit = Some(1);
+    let (status, problem) = served.send(&staff(hotel()), "POST", &retry, None, None).await;
+    assert!(status == 422 && problem.to_string().contains("no longer owed"), "{problem}");
+    served.world.reservations.state().credit = None;
     let (status, second) = served.send(&staff(hotel()), "POST", &retry, None, None).await;
     assert_eq!(status, 201, "{second}");
     let (_, again) = served.send(&staff(hotel()), "POST", &retry, None, None).await;

@@ -1,13 +1,18 @@
-//! Payments that a hotel takes itself: receipts without the bank, and refunds that staff pays out.
+//! Payments that a hotel takes itself: receipts without the bank, refunds that staff pays out, and voids.
 
 use crate::common::bench::*;
 use crate::common::*;
 use contracts::payments::*;
-use contracts::reservations::{PaymentSucceeded, Reservations};
+use contracts::reservations::{PaymentSucceeded, PaymentVoided, ReplacingPayment, Reservations};
 use payments::Effect;
 
 fn record(method: HotelMethod) -> BeginPayment {
-    let tender = Tender::AtHotel { method, mode: BankMode::Live, invoice: None, by: "usr_staff".into() };
+    entered(method, None, false)
+}
+
+pub fn entered(method: HotelMethod, value_date: Option<domain::Date>, is_erased: bool) -> BeginPayment {
+    let by = "usr_staff".into();
+    let tender = Tender::AtHotel { method, mode: BankMode::Live, invoice: None, by, value_date, is_erased };
     BeginPayment { tender, ..by_card(&guest(), 1, 20_000) }
 }
 
@@ -32,6 +37,7 @@ fn it_succeeds_with_a_receipt_and_without_the_bank() {
             by: Some("usr_staff".into()),
             invoice: None,
             payer: None,
+            value_date: None,
         };
         assert_eq!(bench.sent::<Reservations>(), [succeeded.into()]);
         assert_eq!(bench.effects(), [Effect::MailReceipt { payment }], "nothing is requested from the bank");
@@ -55,41 +61,136 @@ fn the_booker_does_not_get_the_payment_or_the_receipt_of_another_guest() {
     }
 }
 
+fn payout(payment: domain::PaymentId, amount: Option<i64>, method: Option<HotelMethod>) -> RequestRefund {
+    RequestRefund { payment, amount, reason: "Noise".into(), method, expect: None }
+}
+
+/// The last report to reservations.
+fn sums(bench: &PaymentBench) -> RefundSums {
+    match bench.sent::<Reservations>().pop() {
+        Some(contracts::reservations::Command::RefundChanged(changed)) => changed.sums,
+        other => panic!("{other:?}"),
+    }
+}
+
 #[test]
-fn staff_pays_refunds_at_once_and_those_of_cancellations_later() {
+fn staff_pays_out_at_once_and_an_order_makes_nothing() {
+    let (bench, desk) = (bench(), staff(hotel()));
+    let payment = paid(&bench);
+    let read = || bench.call(&desk, GetPayment { payment }).unwrap();
+    bench.call(&desk, payout(payment, Some(5_000), None)).unwrap();
+    assert_eq!(sums(&bench), RefundSums { refunded: 5_000, ..RefundSums::default() });
+    let before = read();
+    assert_eq!((before.status, before.credit_notes.len()), (PaymentStatus::PartiallyRefunded, 1));
+    let (amount, reason) = (euros(20_000), RefundReason::Cancelled);
+    let order = RefundPayment { payment, reservation: reservation(1), amount, reason };
+    assert_eq!(bench.call(&from_reservations(), order), Ok(None));
+    assert_eq!((read(), bench.sent::<Reservations>()), (before, vec![]));
+
+    bench.call(&desk, payout(payment, None, Some(HotelMethod::BankTransfer))).unwrap();
+    let settled = SettledRefunds { bank_transfer: 15_000, ..SettledRefunds::default() };
+    assert_eq!(sums(&bench), RefundSums { refunded: 20_000, settled, ..RefundSums::default() });
+    assert_eq!((read().status, read().attention), (PaymentStatus::Refunded, vec![]));
+    let note = bench.call(&desk, GetCreditNote { payment, number: "CN-000002".into() }).unwrap();
+    assert!(note.data_json.contains("method-bank-transfer"), "{}", note.data_json);
+    assert!(bench.effects().is_empty(), "nothing is requested from the bank");
+    let by_card = payout(succeeded(&bench, 2, 1_000), None, Some(HotelMethod::Cash));
+    assert_eq!(bench.call(&desk, by_card), Err(Refusal::Invalid(InvalidField::PayoutMethod)));
+    assert_invariants(&bench);
+}
+
+#[test]
+fn it_has_its_value_date_and_succeeds_while_a_card_payment_is_open() {
+    let (bench, desk) = (bench(), staff(hotel()));
+    begin(&bench, 1);
+    let value_date = Some("2026-11-02".parse().unwrap());
+    let payment = deliver(&bench, entered(HotelMethod::BankTransfer, value_date, false));
+    let found = bench.call(&desk, GetPayment { payment }).unwrap();
+    assert_eq!(
+        (found.status, found.value_date, found.refunds),
+        (PaymentStatus::Succeeded, value_date, vec![])
+    );
+    let text = bench.call(&desk, GetReceipt { payment }).unwrap().text.unwrap();
+    let row = text.lines().find(|line| line.contains("berweisung")).unwrap();
+    assert!(row.contains("2026") && !row.contains(':'), "a date without a time: {row}");
+    assert_invariants(&bench);
+}
+
+#[test]
+fn the_payment_of_an_erased_guest_has_no_personal_data_and_no_mail() {
+    let (bench, desk) = (bench(), staff(hotel()));
+    let payment = deliver(&bench, entered(HotelMethod::Cash, None, true));
+    assert_eq!(bench.effects(), []);
+    bench.call(&desk, void(payment, None)).unwrap();
+    let receipt = bench.call(&desk, GetReceipt { payment }).unwrap();
+    assert_eq!((receipt.guest_name.as_str(), receipt.text), (contracts::privacy::ERASED_NAME, None));
+    assert_eq!(bench.call(&desk, GetPayment { payment }).unwrap().void_reason.as_deref(), Some(""));
+    assert_invariants(&bench);
+}
+
+fn void(payment: domain::PaymentId, replace_with: Option<HotelMethod>) -> VoidPayment {
+    VoidPayment { payment, reason: "Wrong button".into(), replace_with, expect: None }
+}
+
+#[test]
+fn a_void_marks_the_receipt_and_moves_no_money() {
+    let (bench, desk) = (bench(), staff(hotel()));
+    let payment = paid(&bench);
+    let receipt = || bench.call(&desk, GetReceipt { payment }).unwrap();
+    let issued = receipt();
+    assert!(bench.needs_recent_sign_in(&desk, void(payment, None)));
+    let colleague = protocol::Principal { subject: "usr_manager".into(), ..desk.clone() };
+    for _ in 0..2 {
+        assert_eq!(bench.call(&colleague, void(payment, Some(HotelMethod::CardTerminal))), Ok(()));
+    }
+    let (method, mode) = (HotelMethod::CardTerminal, BankMode::Live);
+    let voided = PaymentVoided {
+        reservation: reservation(1),
+        payment,
+        by: Some("usr_manager".into()),
+        reason: "Wrong button".into(),
+        replacement: Some(ReplacingPayment { method, mode, by: "usr_staff".into(), payer: None }),
+    };
+    assert_eq!((bench.sent::<Reservations>(), bench.effects()), (vec![voided.into()], vec![]));
+    let found = bench.call(&desk, GetPayment { payment }).unwrap();
+    assert_eq!((found.status, found.refunded, found.credit_notes), (PaymentStatus::Voided, 0, vec![]));
+    let booker = protocol::Principal { subject: "cli_partner".into(), ..guest() };
+    let shown = bench.call(&booker, GetPayment { payment }).unwrap().void_reason;
+    assert_eq!((found.void_reason.as_deref(), shown.as_deref()), (Some("Wrong button"), Some("")));
+    assert_eq!(receipt().text, issued.text);
+    assert!(receipt().data_json.contains("STORNIERT") && !issued.data_json.contains("STORNIERT"));
+    assert_eq!(bench.call(&desk, payout(payment, None, None)), Err(Refusal::NotRefundable));
+    assert_invariants(&bench);
+}
+
+#[test]
+fn only_an_entered_payment_without_refunds_is_voided() {
+    let (bench, desk) = (bench(), staff(hotel()));
+    let payment = paid(&bench);
+    let other_hotel = staff(domain::HotelId::of_reference("other"));
+    assert_eq!(bench.call(&other_hotel, void(payment, None)), Err(Refusal::NoSuchPayment));
+    let no_reason = VoidPayment { reason: " ".into(), ..void(payment, None) };
+    assert_eq!(
+        bench.call(&desk, no_reason),
+        Err(Refusal::Invalid(InvalidField::VoidReason { chars_max: 200 }))
+    );
+    let same = void(payment, Some(HotelMethod::Cash));
+    assert_eq!(bench.call(&desk, same), Err(Refusal::Invalid(InvalidField::SameMethod)));
+    bench.call(&desk, payout(payment, Some(1), None)).unwrap();
+    for payment in [payment, succeeded(&bench, 2, 1_000)] {
+        assert_eq!(bench.call(&desk, void(payment, None)), Err(Refusal::NotVoidable));
+    }
+}
+
+#[test]
+fn a_void_that_was_lost_is_restored() {
     let bench = bench();
     let payment = paid(&bench);
-    let request = RequestRefund {
-        payment,
-        amount: Some(5_000),
-        reason: "Noise".into(),
-        is_correction: false,
-        expect: None,
-        lines: Vec::new(),
-    };
-    bench.call(&staff(hotel()), request).unwrap();
-    let read = || bench.call(&staff(hotel()), GetPayment { payment }).unwrap();
-    assert_eq!((read().status, read().refunded), (PaymentStatus::PartiallyRefunded, 5_000));
-    assert_eq!(read().credit_notes.len(), 1);
-    let (amount, reason) = (euros(20_000), RefundReason::Cancelled);
-    let request = RefundPayment { payment, reservation: reservation(1), amount, reason };
-    let refund = bench.call(&from_reservations(), request).unwrap().unwrap();
-    assert_eq!(
-        (read().refunded, read().attention),
-        (5_000, vec![Attention::RefundFailed]),
-        "staff has to pay it"
-    );
-    assert_invariants(&bench);
-    bench
-        .call(
-            &staff(hotel()),
-            SettleRefund { payment, refund, note: "In cash".into(), method: None, expect: None },
-        )
-        .unwrap();
-    assert_eq!((read().status, read().attention), (PaymentStatus::Refunded, vec![]));
-    assert_eq!(read().credit_notes.len(), 2);
-    assert!(bench.effects().is_empty(), "nothing is requested from the bank");
-    assert_invariants(&bench);
+    bench.call(&from_reservations(), RestoreVoid { payment }).unwrap();
+    let all = ListCaptured { from: protocol::Timestamp(0), until: bench.now(), after: None };
+    let captured = bench.call(&own(), all).unwrap();
+    assert_eq!((captured[0].is_voided(), captured[0].left()), (true, 0));
+    assert_eq!(bench.sent::<Reservations>(), []);
 }
 
 #[test]
@@ -109,6 +210,8 @@ fn an_imported_payment_has_no_receipt_and_staff_pays_out_its_refunds() {
     for method in [Some(HotelMethod::Cash), None] {
         let (bench, payment, desk) = (bench(), domain::PaymentId(reservation(1).0), staff(hotel()));
         let request = ImportPayment {
+            value_date: None,
+            void_reason: None,
             payment,
             reservation: reservation(1),
             payable: payable(euros(20_000)),
@@ -134,8 +237,9 @@ fn an_imported_payment_has_no_receipt_and_staff_pays_out_its_refunds() {
         assert_eq!((read().refunded, read().attention), (5_000, vec![]));
         let (amount, reason) = (euros(20_000), RefundReason::Cancelled);
         let rest = RefundPayment { payment, reservation: reservation(1), amount, reason };
-        bench.call(&from_reservations(), rest).unwrap();
-        assert_eq!((read().refunded, read().attention), (5_000, vec![Attention::RefundFailed]));
+        assert_eq!(bench.call(&from_reservations(), rest), Ok(None));
+        bench.call(&desk, payout(payment, None, None)).unwrap();
+        assert_eq!((read().refunded, read().attention), (20_000, vec![]));
         assert_eq!(bench.effects(), [], "nothing is requested from the bank");
         assert_invariants(&bench);
     }
@@ -143,12 +247,16 @@ fn an_imported_payment_has_no_receipt_and_staff_pays_out_its_refunds() {
 
 #[test]
 fn the_refund_of_an_imported_payment_waits_until_staff_decides_its_dispute() {
-    for (is_won, lost, to_pay_out) in [(true, 0, 20_000), (false, 20_000, 0)] {
+    for (is_won, lost, paid_out) in
+        [(true, 0, Ok(())), (false, 20_000, Err(Refusal::MoreThanLeft { left: 0 }))]
+    {
         let (bench, payment, desk) = (bench(), domain::PaymentId(reservation(1).0), staff(hotel()));
         let (amount, status) = (euros(20_000), DisputeStatus::NeedsResponse);
         let current = Some(DisputeState { amount, status, is_inquiry: false, respond_by: None });
         let open = DisputeSums { withheld: 20_000, lost: 0, blocks_refunds: true, current };
         let request = ImportPayment {
+            value_date: None,
+            void_reason: None,
             payment,
             reservation: reservation(1),
             payable: payable(amount),
@@ -165,21 +273,13 @@ fn the_refund_of_an_imported_payment_waits_until_staff_decides_its_dispute() {
             disputes: open,
         };
         bench.call(&from_reservations(), request).unwrap();
-        let cancel = || {
-            let reason = RefundReason::Cancelled;
-            let order = RefundPayment { payment, reservation: reservation(1), amount, reason };
-            bench.call(&from_reservations(), order).unwrap();
-            match bench.sent::<Reservations>().pop() {
-                Some(contracts::reservations::Command::RefundChanged(changed)) => changed.sums,
-                other => panic!("{other:?}"),
-            }
-        };
-        assert_eq!(cancel(), RefundSums { disputes: open, ..RefundSums::default() });
+        let pay_out = || bench.call(&desk, payout(payment, None, None)).map(drop);
+        assert_eq!(pay_out(), Err(Refusal::Disputed));
         assert_eq!(bench.call(&desk, GetPayment { payment }).unwrap().attention, [Attention::Disputed]);
         let decide = |is_won| bench.call(&desk, DecideDispute { payment, is_won, expect: None });
         assert_eq!((decide(is_won), decide(is_won)), (Ok(()), Ok(())));
-        let sums = cancel();
-        assert_eq!((sums.disputes.withheld, sums.disputes.lost, sums.at_hotel), (0, lost, to_pay_out));
+        let disputes = sums(&bench).disputes;
+        assert_eq!((disputes.withheld, disputes.lost, pay_out()), (0, lost, paid_out));
         assert_eq!(decide(!is_won).is_ok(), !is_won, "only a loss can be reversed");
         assert_invariants(&bench);
     }

@@ -242,14 +242,8 @@ async fn a_refund_is_mailed_to_the_current_address_with_the_current_link() {
 
 async fn refund(world: &World, payment: &Payment, amount: i64) -> Payment {
     let amount = Some(amount);
-    let request = RequestRefund {
-        payment: payment.id,
-        amount,
-        reason: "Noise".into(),
-        is_correction: false,
-        expect: None,
-        lines: Vec::new(),
-    };
+    let request =
+        RequestRefund { payment: payment.id, amount, reason: "Noise".into(), method: None, expect: None };
     world.services.client().call(&world.call(&staff(hotel())), request).await.expect("a refund");
     world.services.settle().await;
     world.payment(payment.id).await

@@ -68,6 +68,7 @@ fn a_card_that_was_charged_before_the_cancellation_pays() {
         by: None,
         invoice: None,
         payer: None,
+        value_date: None,
     }
     .into();
     assert_eq!(bench.sent::<Reservations>(), [command]);

@@ -86,7 +86,9 @@ async fn a_cancellation_refunds_only_the_rest_of_a_refund_in_the_dashboard() {
             _ => None,
         };
         let reported: Vec<_> = world.reservations.state().received.iter().filter_map(at_bank).collect();
-        assert_eq!(reported, [(10_000, RefundStatus::Succeeded)], "{way}");
+        // The first report brings the refund to the folio, with the rest of an order if there is one.
+        let rest = if way == "neither" { 20_000 } else { 0 };
+        assert_eq!(reported, [(rest, RefundStatus::Pending), (10_000, RefundStatus::Succeeded)], "{way}");
         assert_eq!(world.payment(payment.id).await.attention, []);
     }
 }
@@ -105,7 +107,7 @@ async fn a_refund_by_staff_comes_on_top_of_one_in_the_dashboard() {
 
 fn goodwill(payment: &Payment) -> RequestRefund {
     let (payment, amount, reason) = (payment.id, Some(5_000), "Noise".to_owned());
-    RequestRefund { payment, amount, reason, is_correction: false, lines: Vec::new(), expect: None }
+    RequestRefund { payment, amount, reason, method: None, expect: None }
 }
 
 #[tokio::test]

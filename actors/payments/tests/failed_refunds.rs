@@ -13,14 +13,8 @@ fn settle(bench: &PaymentBench, payment: PaymentId, refund: RefundId, status: Re
 }
 
 fn goodwill(bench: &PaymentBench, payment: PaymentId, amount: i64) -> RefundId {
-    let request = RequestRefund {
-        payment,
-        amount: Some(amount),
-        reason: "Noise".into(),
-        is_correction: false,
-        expect: None,
-        lines: Vec::new(),
-    };
+    let request =
+        RequestRefund { payment, amount: Some(amount), reason: "Noise".into(), method: None, expect: None };
     bench.call(&staff(hotel()), request).expect("a refund")
 }
 
@@ -124,6 +118,52 @@ fn staff_settles_a_failed_refund_in_another_way() {
     assert_invariants(&bench);
 }
 
+#[test]
+fn a_withdrawn_refund_leaves_the_list_and_is_not_paid() {
+    let (bench, desk) = (bench(), staff(hotel()));
+    let payment = succeeded(&bench, 1, 1000);
+    let refund = cancelled(&bench, payment, 400).expect("a refund");
+    settle(&bench, payment, refund, RefundStatus::Failed);
+    goodwill(&bench, payment, 100);
+    assert_eq!(sums(&bench), (0, 100, 400));
+    let withdraw = WithdrawRefunds { payment, reservation: reservation(1) };
+    bench.call(&from_reservations(), withdraw).expect("accepted");
+    assert_eq!((sums(&bench), read(&bench, payment).attention), ((0, 100, 0), vec![]));
+    bench.call(&from_reservations(), withdraw).expect("a repeat");
+    assert_eq!(bench.sent::<Reservations>(), []);
+    assert_eq!(
+        bench.call(&desk, RetryRefund { payment, refund, expect: None }),
+        Err(Refusal::RefundNotFailed)
+    );
+    let by_hand = SettleRefund { payment, refund, note: "In cash".into(), method: None, expect: None };
+    assert_eq!(bench.call(&desk, by_hand), Err(Refusal::RefundNotFailed));
+    assert_invariants(&bench);
+}
+
+#[test]
+fn a_payout_after_a_lost_dispute_is_only_the_rest() {
+    for (lost, expected, paid_out) in [(600, Ok(()), 400), (1000, Err(Refusal::MoreThanLeft { left: 0 }), 0)]
+    {
+        let bench = bench();
+        let payment = succeeded(&bench, 1, 1000);
+        let refund = cancelled(&bench, payment, 1000).expect("a refund");
+        settle(&bench, payment, refund, RefundStatus::Failed);
+        let status = DisputeStatus::Lost;
+        let dispute = Dispute {
+            reference: "dp_1".into(),
+            reason: "general".into(),
+            state: DisputeState { amount: euros(lost), status, is_inquiry: false, respond_by: None },
+            is_withdrawn: true,
+            created_at: bench.now(),
+        };
+        report(&bench, payment, BankReport::Disputes(vec![dispute]));
+        let by_hand = SettleRefund { payment, refund, note: "In cash".into(), method: None, expect: None };
+        assert_eq!(bench.call(&staff(hotel()), by_hand), expected);
+        assert_eq!((sums(&bench), read(&bench, payment).attention), ((paid_out, 0, 0), vec![]));
+        assert_invariants(&bench);
+    }
+}
+
 /// A goodwill refund and a cancellation, in either order, with any outcome of the first refund: together they give everything
 /// that is due.
 #[test]
@@ -154,9 +194,14 @@ fn a_cancellation_and_goodwill_refunds_give_everything_due_in_any_order() {
                     let fits = |refund: &&Refund| refund.status == status && refund.retried_as.is_none();
                     found.refunds.iter().filter(fits).map(|refund| refund.amount.amount).sum::<i64>()
                 };
-                // Refunded, on its way, or before staff: never less than is due, and never less than staff has granted.
+                // Refunded, on its way, or before staff. The order replaces a refund that has failed, and refunds only its own total.
+                let is_replaced = !failing_after && outcomes.contains(&Failed);
                 let promised = sum(Succeeded) + sum(Pending) + sum(Failed);
-                assert_eq!(promised, due.max(300), "{due} {outcomes:?} {failing_after}");
+                assert_eq!(
+                    promised,
+                    if is_replaced { due } else { due.max(300) },
+                    "{due} {outcomes:?} {failing_after}"
+                );
                 assert_eq!(sum(Failed) > 0, found.attention == [Attention::RefundFailed]);
                 assert_invariants(&bench);
             }
@@ -165,14 +210,8 @@ fn a_cancellation_and_goodwill_refunds_give_everything_due_in_any_order() {
         let bench = bench();
         let payment = succeeded(&bench, 1, 1000);
         let first = cancelled(&bench, payment, due).expect("a refund");
-        let request = RequestRefund {
-            payment,
-            amount: Some(300),
-            reason: "Noise".into(),
-            is_correction: false,
-            expect: None,
-            lines: Vec::new(),
-        };
+        let request =
+            RequestRefund { payment, amount: Some(300), reason: "Noise".into(), method: None, expect: None };
         let granted = bench.call(&admin(), request);
         let expected = if due == 1000 { Err(Refusal::MoreThanLeft { left: 0 }) } else { Ok(()) };
         assert_eq!(granted.map(|_| ()), expected);
@@ -208,14 +247,8 @@ fn staff_cannot_use_up_the_refunds_that_a_cancellation_needs() {
         let refund = goodwill(&bench, payment, 1);
         settle(&bench, payment, refund, RefundStatus::Succeeded);
     }
-    let one_more = RequestRefund {
-        payment,
-        amount: Some(1),
-        reason: String::new(),
-        is_correction: false,
-        expect: None,
-        lines: Vec::new(),
-    };
+    let one_more =
+        RequestRefund { payment, amount: Some(1), reason: String::new(), method: None, expect: None };
     assert!(matches!(
         bench.call(&admin(), one_more),
         Err(Refusal::Invalid(InvalidField::TooManyRefunds { .. }))

@@ -14,17 +14,7 @@ pub fn refund(
     payment: PaymentId,
     amount: Option<i64>,
 ) -> Result<RefundId, Refusal> {
-    bench.call(
-        who,
-        RequestRefund {
-            payment,
-            amount,
-            reason: String::new(),
-            is_correction: false,
-            expect: None,
-            lines: Vec::new(),
-        },
-    )
+    bench.call(who, RequestRefund { payment, amount, reason: String::new(), method: None, expect: None })
 }
 
 /// Each way in which a charge of 100 turns out to pay for no booking.

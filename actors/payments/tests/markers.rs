@@ -15,7 +15,7 @@ use crate::reconciliation::lost;
 
 /// The commands that the test sends with markers.
 const SENT: &str = "BankReported BeginPayment EnterIntent EnterSavedCard ImportPayment RefundPayment RequestRefund ResolveFinding \
-                    SettleRefund";
+                    SettleRefund VoidPayment";
 /// Those whose only texts are the ids of the bank and of callers, and the reasons of failures.
 const IMPERSONAL: &str = "AccountEvent AccountPassAdvanced SetBankAccount BankEvent PassAdvanced";
 
@@ -39,12 +39,7 @@ fn pay_and_refund(bench: &PaymentBench) {
     created(bench, payment);
     report(bench, payment, BankReport::Intent(snapshot()));
     let (amount, reason) = (Some(1_000), "Noise at Quaxley's".to_owned());
-    bench
-        .call(
-            &desk,
-            RequestRefund { payment, amount, reason, is_correction: false, expect: None, lines: Vec::new() },
-        )
-        .unwrap();
+    bench.call(&desk, RequestRefund { payment, amount, reason, method: None, expect: None }).unwrap();
     let (amount, reason) = (euros(3_000), marked(RefundReason::Requested("Goodwill".into())));
     let order = RefundPayment { payment, reservation: reservation(1), amount, reason };
     let refund = bench.call(&from_reservations(), order).unwrap().unwrap();
@@ -66,6 +61,8 @@ fn enter(bench: &PaymentBench) {
     bench.call(&own(), found(2)).unwrap();
     bench.call(&own(), EnterSavedCard { found: found(3), is_booking_lost: false }).unwrap();
     let imported = ImportPayment {
+        value_date: None,
+        void_reason: None,
         payment: id(4),
         reservation: reservation(4),
         payable: subject(),
@@ -82,6 +79,10 @@ fn enter(bench: &PaymentBench) {
         reason: marked(RefundReason::Requested("Goodwill".into())),
     };
     bench.call(&from_reservations(), imported).unwrap();
+    let cash = crate::at_hotel::entered(HotelMethod::Cash, None, false);
+    let payment = deliver(bench, BeginPayment { reservation: reservation(4), ..cash });
+    let void = VoidPayment { payment, reason: "Not Quaxley's".into(), replace_with: None, expect: None };
+    bench.call(&staff(hotel()), void).unwrap();
     let (payment, kind) = (id(5), FindingKind::ChangeLost);
     let finding = ReportFinding { payment, reservation: reservation(5), hotel: hotel(), kind, outcome: None };
     bench.call(&from_reservations(), finding).unwrap();

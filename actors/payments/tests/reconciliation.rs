@@ -315,9 +315,8 @@ async fn a_state_without_payments_gets_back_what_the_bank_has() {
         payment: paid.id,
         amount: Some(50),
         reason: "Noise".into(),
-        is_correction: false,
+        method: None,
         expect: None,
-        lines: Vec::new(),
     };
     world.services.client().call(&world.call(&admin()), refund).await.expect("a refund");
     world.services.settle().await;
@@ -351,14 +350,8 @@ async fn a_state_without_payments_gets_back_what_the_bank_has() {
     for payment in [orphan.id, paid.id, orphan.id] {
         client.call(&staff, MailAffectedGuest { payment }).await.expect("a mail");
     }
-    let refund = RequestRefund {
-        payment: orphan.id,
-        amount: None,
-        reason: String::new(),
-        is_correction: false,
-        expect: None,
-        lines: Vec::new(),
-    };
+    let refund =
+        RequestRefund { payment: orphan.id, amount: None, reason: String::new(), method: None, expect: None };
     client.call(&staff, refund).await.expect("a refund");
     world.services.settle().await;
     assert_eq!(world.payment(orphan.id).await.status, PaymentStatus::Refunded);

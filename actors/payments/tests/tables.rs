@@ -31,6 +31,7 @@ fn a_payment_is_recorded_then_confirmed_then_receipted() {
         by: None,
         invoice: None,
         payer: None,
+        value_date: None,
     }
     .into();
     assert_eq!(bench.sent::<Reservations>(), [command]);
@@ -249,6 +250,7 @@ fn a_success_after_a_failure_is_recorded() {
         by: None,
         invoice: None,
         payer: None,
+        value_date: None,
     }
     .into();
     assert_eq!(bench.sent::<Reservations>(), [command]);

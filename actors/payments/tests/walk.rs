@@ -120,17 +120,8 @@ fn step(bench: &PaymentBench, produced: &mut Produced, rng: &mut Rng) {
                 let (amount, reason) =
                     (Some(1 + i64::try_from(rng.roll(1200)).expect("small")), String::new());
                 // Refused or not: both are fine.
-                let _ = bench.call(
-                    &admin(),
-                    RequestRefund {
-                        payment,
-                        amount,
-                        reason,
-                        is_correction: false,
-                        expect: None,
-                        lines: Vec::new(),
-                    },
-                );
+                let _ = bench
+                    .call(&admin(), RequestRefund { payment, amount, reason, method: None, expect: None });
             }
         }
         7 => {

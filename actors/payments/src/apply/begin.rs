@@ -34,22 +34,25 @@ pub(super) fn begin(turn: &mut T<'_>, request: BeginPayment) {
             let Some(charge) = saved_card::charge(turn, new, card, key, is_late) else { return };
             charge
         }
-        Tender::AtHotel { method, mode, invoice, by } => Record {
+        Tender::AtHotel { method, mode, invoice, by, value_date, is_erased } => Record {
             payment_method: method.as_str().to_owned(),
             mode: Some(mode),
             recorded_by: Some(by),
             invoice,
+            value_date,
+            is_erased,
             ..new
         },
     };
     record.record(now, TimelineEvent::Started);
+    // The hotel has the money already.
+    if record.hotel_method().is_some() {
+        return succeed::succeed(turn, record, amount);
+    }
     // Another payment is still open here: `reservations` has either lost it, or abandoned it and the bank has
     // not cancelled it yet.
     if turn.has(&OPEN, &reservation) {
         return fail::fail(turn, record, "reservation_payment_open");
-    }
-    if record.hotel_method().is_some() {
-        return succeed::succeed(turn, record, amount);
     }
     if is_late {
         return fail::fail(turn, record, "bank_unavailable");

@@ -47,7 +47,7 @@ pub(super) fn audit(turn: &mut T<'_>, kind: SecurityKind, record: &Record, refun
     turn.audit(record.id.0, RecordSecurityEntry { refund, hotel: record.hotel(), ..entry });
 }
 fn payment_events(before: Option<&Record>, now: &Record) -> [Option<EventType>; 2] {
-    use PaymentStatus::{Failed, PartiallyRefunded, Processing, Refunded, RequiresAction, Succeeded};
+    use PaymentStatus::{Failed, PartiallyRefunded, Processing, Refunded, RequiresAction, Succeeded, Voided};
     let changed = match (before.map(Record::status), now.status()) {
         (None, Processing) => None,
         (Some(old), new) if old == new => {
@@ -58,7 +58,7 @@ fn payment_events(before: Option<&Record>, now: &Record) -> [Option<EventType>; 
         // A refund has failed after it had succeeded. No new money was received.
         (Some(PartiallyRefunded | Refunded), Succeeded) => Some(EventType::PaymentUpdated),
         (_, Succeeded) => Some(EventType::PaymentSucceeded),
-        (_, Processing | PartiallyRefunded | Refunded) => Some(EventType::PaymentUpdated),
+        (_, Processing | PartiallyRefunded | Refunded | Voided) => Some(EventType::PaymentUpdated),
     };
     [before.is_none().then_some(EventType::PaymentCreated), changed]
 }

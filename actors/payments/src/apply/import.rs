@@ -22,7 +22,8 @@ pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
     let is_valid = (1..=CAPTURED_MAX).contains(&captured)
         && settled.are_within(refunded.min(captured))
         && refunded - settled.total() <= captured
-        && (0..=(captured - refunded).max(0)).contains(&owed);
+        && (0..=(captured - refunded).max(0)).contains(&owed)
+        && (request.void_reason.is_none() || (request.method.is_some() && refunded == 0 && owed == 0));
     if !is_valid || turn.has(&PAYMENTS, &payment) {
         return;
     }
@@ -41,6 +42,8 @@ pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
         invoice: request.invoice,
         payer: request.payer,
         is_imported: true,
+        value_date: request.value_date,
+        void_reason: request.void_reason,
         disputes,
         imported_disputes,
         ..Record::new(payment, reservation, owner, paid_at)
@@ -50,18 +53,8 @@ pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
     refunds.extend(HotelMethod::ALL.map(|method| made(settled.of(method), Some(method))));
     refunds.push((owed, RefundStatus::Failed, now, None));
     for (amount, status, at, settled_with) in refunds.into_iter().filter(|(amount, ..)| *amount > 0) {
-        record.refunds.push(RefundRow {
-            id: RefundId(turn.fresh_id(payment.slot())),
-            amount,
-            reason: request.reason.clone(),
-            status,
-            created_at: at,
-            settled_at: Some(at),
-            rechecks: 0,
-            retried_as: None,
-            settled_otherwise: None,
-            settled_with,
-        });
+        let row = RefundRow::new(RefundId(turn.fresh_id(payment.slot())), amount, request.reason.clone(), at);
+        record.refunds.push(RefundRow { status, settled_at: Some(at), settled_with, ..row });
     }
     save(turn, &record);
 }

@@ -26,6 +26,7 @@ mod refunds_found;
 mod saved_card;
 mod succeed;
 mod unmatched;
+mod void;
 
 use contracts::payments::{BankReport, BankReported, Command, RefundReason, Refusal, Reply};
 use domain::PaymentId;
@@ -44,6 +45,10 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::RefundPayment(request) => refund::refund_payment(turn, request)?.into(),
         Command::CheckOpenPayment(request) => begin::check_open(turn, request).into(),
         Command::RequestRefund(request) => refund::request_refund(turn, request)?.into(),
+        Command::CheckRefund(request) => refund::check_refund(turn, request)?.into(),
+        Command::WithdrawRefunds(request) => refund::withdraw_refunds(turn, request).into(),
+        Command::VoidPayment(request) => void::void_payment(turn, request)?.into(),
+        Command::RestoreVoid(request) => void::restore_void(turn, request).into(),
         Command::BankEvent(request) => bank_event::server_event(turn, request).into(),
         Command::BankReported(request) => bank_reported(turn, request)?.into(),
         Command::GuestReturned(request) => check::guest_returned(turn, &request)?.into(),
@@ -154,8 +159,7 @@ fn within_bounds(reason: &RefundReason) -> bool {
         | RefundReason::BankMismatch
         | RefundReason::BookingLost
         | RefundReason::Changed
-        | RefundReason::AtBank
-        | RefundReason::Correction => true,
+        | RefundReason::AtBank => true,
         RefundReason::Requested(words) => words.chars().count() <= crate::limits::REASON_CHARS_MAX,
     }
 }

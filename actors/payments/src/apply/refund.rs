@@ -2,10 +2,10 @@
 
 use contracts::events::SecurityKind;
 use contracts::payments::{
-    HotelMethod, InvalidField, RefundPayment, RefundReason, RefundStatus, RefundSums, Refusal, RequestRefund,
-    RetryRefund, SettleRefund,
+    CheckRefund, HotelMethod, InvalidField, RefundPayment, RefundReason, RefundStatus, RefundSums,
+    Refundable, Refusal, RequestRefund, RetryRefund, SettleRefund, WithdrawRefunds,
 };
-use contracts::reservations::{NAMED_LINES_MAX, RefundChanged};
+use contracts::reservations::RefundChanged;
 use contracts::scope;
 use domain::text::is_blank;
 use domain::{Money, PaymentId, RefundId};
@@ -15,10 +15,10 @@ use crate::state::{PAYMENTS, Record, RefundRow, Stage, TimelineEvent};
 use crate::{Effect, access, limits};
 
 /// Refunds enough for the guest to have received `amount` in total. Succeeded and pending refunds count
-/// towards it. Failed refunds are replaced by the new one, so the guest never loses them.
+/// towards it, and the new refund replaces those that have failed.
 ///
 /// For example, 200 was captured, 30 has been refunded, and a refund of 50 has failed. An `amount` of 150
-/// creates a refund of 120. An `amount` of 60 still creates one of 50.
+/// creates a refund of 120. An `amount` of 60 creates one of 30: the guest has used up the other 20.
 pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result<Option<RefundId>, Refusal> {
     let RefundPayment { payment, reservation, amount, reason } = request;
     // This group has lost the payment. Once reconciliation has restored it, `reservations` requests the
@@ -28,6 +28,10 @@ pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result
     }
     let record = turn.get(&PAYMENTS, &payment).filter(|record| record.reservation == reservation);
     let mut record = record.ok_or(Refusal::NoSuchPayment)?;
+    // The amount stays credit on the folio until staff pays it out.
+    if record.is_refunded_by_hotel() {
+        return Ok(None);
+    }
     let id = RefundId(turn.fresh_id(payment.slot()));
     // `reservations` repeats the request when the dispute is decided.
     if record.is_disputed() {
@@ -35,62 +39,94 @@ pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result
         return Ok(None);
     }
     let made = record.captured - record.left();
-    let due = amount.amount.min(record.captured).max(made + record.unresolved());
-    let minor = due - made;
+    let minor = amount.amount.min(record.captured) - made;
     let captured = record.stage == Stage::Succeeded && record.currency() == Some(amount.currency);
     if !captured || minor <= 0 || record.refunds.len() >= limits::REFUNDS_MAX {
         let status = if captured && minor <= 0 { RefundStatus::Succeeded } else { RefundStatus::Failed };
-        let failed = if status == RefundStatus::Failed { minor.max(0) } else { 0 };
+        let failed = if status == RefundStatus::Failed { minor.max(0) } else { record.unresolved() };
         let changed = changed(&record, id, Money::zero(amount.currency), status);
         turn.emit(reservation.0, RefundChanged { sums: RefundSums { failed, ..changed.sums }, ..changed });
         return Ok(None);
     }
-    for refund in record.refunds.iter_mut().filter(|refund| refund.status == RefundStatus::Failed) {
-        refund.retried_as.get_or_insert(id);
+    for refund in record.refunds.iter_mut().filter(|refund| refund.is_unresolved()) {
+        refund.retried_as = Some(id);
     }
     begin(turn, record, id, minor, reason);
     Ok(Some(id))
 }
 
+/// Takes the failed refunds of a payment off the list for staff.
+pub(super) fn withdraw_refunds(turn: &mut T<'_>, request: WithdrawRefunds) {
+    let WithdrawRefunds { payment, reservation } = request;
+    let found = turn.get(&PAYMENTS, &payment).filter(|record| record.reservation == reservation);
+    let Some(mut record) = found else { return };
+    let Some(currency) = record.currency() else { return };
+    let mut last = None;
+    for refund in record.refunds.iter_mut().filter(|refund| refund.is_unresolved()) {
+        refund.is_withdrawn = true;
+        last = Some(refund.id);
+    }
+    let Some(id) = last else { return };
+    record.record(turn.now(), TimelineEvent::RefundsWithdrawn);
+    save(turn, &record);
+    turn.emit(reservation.0, changed(&record, id, Money::zero(currency), RefundStatus::Failed));
+}
+
+pub(super) fn check_refund(turn: &T<'_>, request: CheckRefund) -> Result<Refundable, Refusal> {
+    let (record, _) = refundable(turn, request)?;
+    Ok(Refundable {
+        reservation: record.reservation,
+        is_booked: record.is_booked(),
+        left: record.left(),
+        version: record.version,
+    })
+}
+
 /// From staff of the hotel or an administrator.
 pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result<RefundId, Refusal> {
-    let RequestRefund { payment, amount, reason, is_correction, mut lines, expect } = request;
-    let mut record = find_for_staff(turn, payment, expect)?;
-    check_undisputed(&record)?;
-    let reason = if is_correction { RefundReason::Correction } else { RefundReason::Requested(reason) };
+    let RequestRefund { payment, amount, reason, method, expect } = request;
+    let (record, amount) = refundable(turn, CheckRefund { payment, amount, method, expect })?;
+    let reason = RefundReason::Requested(reason);
     if !within_bounds(&reason) {
         return Err(Refusal::Invalid(InvalidField::Reason { chars_max: limits::REASON_CHARS_MAX as u32 }));
     }
-    if record.stage != Stage::Succeeded && !record.unmatched {
-        return Err(Refusal::NotRefundable);
+    // No writes above this line, no refusals below it.
+    let id = RefundId(turn.fresh_id(payment.slot()));
+    let changed = if record.is_refunded_by_hotel() {
+        let row = RefundRow { settled_with: method, ..RefundRow::new(id, amount.amount, reason, turn.now()) };
+        at_hotel::pay_out(turn, record, row, amount)
+    } else {
+        let reason = if record.unmatched { RefundReason::BookingLost } else { reason };
+        start(turn, record, id, amount, reason)
+    };
+    turn.emit(changed.reservation.0, changed);
+    Ok(id)
+}
+
+/// The payment and the amount of a refund that staff may make.
+fn refundable(turn: &T<'_>, request: CheckRefund) -> Result<(Record, Money), Refusal> {
+    let CheckRefund { payment, amount, method, expect } = request;
+    let record = find_for_staff(turn, payment, expect)?;
+    check_undisputed(&record)?;
+    let has_money = (record.stage == Stage::Succeeded || record.unmatched) && !record.is_voided();
+    let currency = record.currency().filter(|_| has_money).ok_or(Refusal::NotRefundable)?;
+    if method.is_some() && !record.is_refunded_by_hotel() {
+        return Err(Refusal::Invalid(InvalidField::PayoutMethod));
     }
-    // A payment taken at the hotel keeps the requested reason, so that it is paid out immediately.
-    let is_of_lost_booking = record.unmatched && record.hotel_method().is_none();
-    let reason = if is_of_lost_booking { RefundReason::BookingLost } else { reason };
-    let left = record.left();
-    let minor = amount.unwrap_or(left);
     if amount.is_some_and(|amount| amount <= 0) {
         return Err(Refusal::Invalid(InvalidField::NoAmount));
     }
+    let left = record.left();
+    let minor = amount.unwrap_or(left);
     if minor > left || left == 0 {
         return Err(Refusal::MoreThanLeft { left });
     }
-    if let Some(paid) = record.captured_amount()
-        && minor % paid.currency.rounding_increment() != 0
-    {
-        let increment = paid.currency.rounding_increment();
-        let currency = paid.currency;
+    let increment = currency.rounding_increment();
+    if minor % increment != 0 {
         return Err(Refusal::Invalid(InvalidField::AmountIncrement { currency, increment }));
     }
     check_count(&record)?;
-    // No writes above this line, no refusals below it.
-    let id = RefundId(turn.fresh_id(payment.slot()));
-    if !lines.is_empty() {
-        lines.truncate(NAMED_LINES_MAX);
-        record.refunded_lines.push((id, lines));
-    }
-    begin(turn, record, id, minor, reason);
-    Ok(id)
+    Ok((record, Money::new(minor, currency)))
 }
 
 /// Retries a failed refund for staff.
@@ -103,7 +139,7 @@ pub(super) fn retry_refund(turn: &mut T<'_>, request: &RetryRefund) -> Result<Re
     if let Some(replacement) = failed.retried_as {
         return Ok(replacement);
     }
-    if failed.status != RefundStatus::Failed {
+    if !failed.is_unresolved() {
         return Err(Refusal::RefundNotFailed);
     }
     check_undisputed(&record)?;
@@ -145,7 +181,7 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
     if failed.settled_otherwise.as_ref() == Some(&note) {
         return Ok(());
     }
-    if failed.status != RefundStatus::Failed || failed.retried_as.is_some() {
+    if !failed.is_unresolved() {
         return Err(Refusal::RefundNotFailed);
     }
     check_undisputed(&record)?;
@@ -175,30 +211,32 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
     Ok(())
 }
 
-/// Records a refund and creates it at the bank. `minor` does not exceed the refundable amount.
-pub(super) fn begin(turn: &mut T<'_>, mut record: Record, id: RefundId, minor: i64, reason: RefundReason) {
-    let now = turn.now();
+/// [`start`]s a refund of `minor` units, and reports it.
+pub(super) fn begin(turn: &mut T<'_>, record: Record, id: RefundId, minor: i64, reason: RefundReason) {
     let Some(currency) = record.currency() else { return };
+    let changed = start(turn, record, id, Money::new(minor, currency), reason);
+    turn.emit(changed.reservation.0, changed);
+}
+
+/// Records a refund and creates it at the bank, if that has the payment. `amount` does not exceed the refundable amount. The caller emits
+/// the report.
+pub(super) fn start(
+    turn: &mut T<'_>,
+    mut record: Record,
+    id: RefundId,
+    amount: Money,
+    reason: RefundReason,
+) -> RefundChanged {
+    let now = turn.now();
+    let row = RefundRow::new(id, amount.amount, reason, now);
     if record.is_refunded_by_hotel() || bank_mode::is_of_earlier_test(turn, &record) {
-        return at_hotel::begin_refund(turn, record, id, Money::new(minor, currency), reason);
+        return at_hotel::pay_out(turn, record, row, amount);
     }
-    record.refunds.push(RefundRow {
-        id,
-        amount: minor,
-        reason,
-        status: RefundStatus::Pending,
-        created_at: now,
-        settled_at: None,
-        rechecks: 0,
-        retried_as: None,
-        settled_with: None,
-        settled_otherwise: None,
-    });
-    let amount = Money::new(minor, currency);
+    record.refunds.push(row);
     record.record(now, TimelineEvent::RefundStarted { amount });
     save(turn, &record);
     request_at_bank(turn, &record, id);
-    turn.emit(record.reservation.0, changed(&record, id, amount, RefundStatus::Pending));
+    changed(&record, id, amount, RefundStatus::Pending)
 }
 
 /// Queues an effect that creates the refund at the bank, unless it exists, and reports its status.
@@ -239,7 +277,6 @@ pub(super) fn changed(
         amount,
         status,
         sums: record.refund_sums(),
-        lines: record.lines_of(refund),
         by: None,
     }
 }

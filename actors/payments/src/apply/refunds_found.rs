@@ -2,6 +2,7 @@
 //! the bank's dashboard or lost from this group's log.
 
 use contracts::payments::{FoundRefund, RefundReason, RefundStatus};
+use contracts::reservations::RefundChanged;
 use domain::{Money, RefundId};
 
 use super::{T, refund, refund_reported, save};
@@ -41,16 +42,9 @@ pub(super) fn refunds_found(
         }
         let has_failed = found.status == RefundStatus::Failed;
         record.refunds.push(RefundRow {
-            id: found.refund,
-            amount: found.amount,
-            reason: found.reason.clone(),
             status: if has_failed { RefundStatus::Failed } else { RefundStatus::Pending },
-            created_at: found.created_at,
             settled_at: has_failed.then_some(now),
-            rechecks: 0,
-            retried_as: None,
-            settled_otherwise: None,
-            settled_with: None,
+            ..RefundRow::new(found.refund, found.amount, found.reason.clone(), found.created_at)
         });
         let amount = Money::new(found.amount, currency);
         record.record(now, TimelineEvent::RefundStarted { amount });
@@ -59,20 +53,22 @@ pub(super) fn refunds_found(
         }
     }
     // Start the remainder first, so that the folio never shows less than the total refund.
-    match rest {
+    let changed = match rest {
         Some((amount, reason)) if amount.min(record.left()) > 0 => {
             let id = RefundId(turn.fresh_id(payment.slot()));
-            let amount = amount.min(record.left());
-            refund::begin(turn, record, id, amount, reason);
+            let amount = Money::new(amount.min(record.left()), currency);
+            refund::start(turn, record, id, amount, reason)
         }
         // The sums may have changed even though no refund has, so send them with an amount of zero.
         _ => {
             save(turn, &record);
             let id = instead_of.unwrap_or(RefundId(payment.0));
-            let changed = refund::changed(&record, id, Money::zero(currency), RefundStatus::Pending);
-            turn.emit(record.reservation.0, changed);
+            refund::changed(&record, id, Money::zero(currency), RefundStatus::Pending)
         }
-    }
+    };
+    // The folio gets the refunds with this report, so it must show that staff has not prepared them.
+    let is_at_bank = refunds.iter().any(|found| found.reason == RefundReason::AtBank);
+    turn.emit(changed.reservation.0, RefundChanged { is_at_bank, ..changed });
     for found in refunds {
         let Some(record) = turn.get(&PAYMENTS, &payment) else { return };
         refund_reported::refund_reported(turn, record, found.refund, found.status);
@@ -102,7 +98,7 @@ fn replace(
     let index = record.refunds.iter().position(|row| row.id == id && row.status == RefundStatus::Pending)?;
     let reason = record.refunds[index].reason.clone();
     // `reservations` asks for a total. Staff ask for a specific amount, in addition to any dashboard refunds.
-    let is_by_staff = matches!(reason, RefundReason::Requested(_) | RefundReason::Correction);
+    let is_by_staff = matches!(reason, RefundReason::Requested(_));
     let counted = made(refunds).filter(|found| !is_by_staff || found.reason != RefundReason::AtBank);
     let covered: i64 = counted.map(|found| found.amount).sum();
     let Some(first) = made(refunds).next().filter(|_| covered > 0 || !fit(record, refunds)) else {
@@ -120,7 +116,7 @@ fn replace(
 fn make_good(record: &mut Record, found: &FoundRefund) {
     let mut left = found.amount;
     for row in &mut record.refunds {
-        if row.status == RefundStatus::Failed && row.retried_as.is_none() && row.amount <= left {
+        if row.is_unresolved() && row.amount <= left {
             row.retried_as = Some(found.refund);
             left -= row.amount;
         }

@@ -14,7 +14,7 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
     let payment = record.id;
     let now = turn.now();
     issue_receipt(turn, &mut record, amount);
-    if turn.get(&OPEN, &reservation).is_none_or(|open| open == payment) {
+    if record.hotel_method().is_some() || turn.get(&OPEN, &reservation).is_none_or(|open| open == payment) {
         saved_card::report(turn, &mut record, false);
         save(turn, &record);
         // Reservations accepts it, or requests a refund if it is not due any more.
@@ -28,6 +28,7 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
                 by: record.recorded_by,
                 invoice: record.invoice,
                 payer: record.payer,
+                value_date: record.value_date,
             },
         );
     } else {
@@ -53,5 +54,7 @@ pub(super) fn issue_receipt(turn: &mut T<'_>, record: &mut Record, amount: Money
     record.succeeded_at = Some(now);
     record.record(now, TimelineEvent::Succeeded { receipt: number });
     store_text(turn, record);
-    turn.effect(mail_key(payment), &Effect::MailReceipt { payment });
+    if !record.is_erased {
+        turn.effect(mail_key(payment), &Effect::MailReceipt { payment });
+    }
 }

@@ -268,7 +268,6 @@ pub(super) const fn reason_code(reason: &RefundReason) -> &'static str {
         RefundReason::BankMismatch => "bank_mismatch",
         RefundReason::BookingLost => "booking_lost",
         RefundReason::Changed => "changed",
-        RefundReason::Correction => "correction",
         RefundReason::Requested(_) | RefundReason::AtBank => "requested",
     }
 }
@@ -280,7 +279,6 @@ fn reason_of(code: &str) -> RefundReason {
         "bank_mismatch" => RefundReason::BankMismatch,
         "booking_lost" => RefundReason::BookingLost,
         "changed" => RefundReason::Changed,
-        "correction" => RefundReason::Correction,
         _ => RefundReason::Requested(String::new()),
     }
 }

@@ -20,6 +20,9 @@ impl Bank {
                 ("cancelled", ("metadata[cancellation_fee]", fee.to_string()))
             }
             RecoveryRecordKind::Changed { number } => ("changed", ("metadata[change]", number.to_string())),
+            RecoveryRecordKind::Reinstated { number } => {
+                ("reinstated", ("metadata[reinstatement]", number.to_string()))
+            }
         };
         let form = vec![
             ("email", self.recovery_address()),
@@ -53,9 +56,10 @@ impl Bank {
 
 fn parse(customer: &Customer) -> Option<RecoveryRecord> {
     let metadata = customer.metadata.as_ref()?;
-    let kind = match metadata.get("cancellation_fee") {
-        Some(fee) => RecoveryRecordKind::Cancelled { fee: fee.parse::<u64>().ok()?.try_into().ok()? },
-        None => RecoveryRecordKind::Changed { number: metadata.get("change")?.parse().ok()? },
+    let kind = match (metadata.get("cancellation_fee"), metadata.get("reinstatement")) {
+        (Some(fee), _) => RecoveryRecordKind::Cancelled { fee: fee.parse::<u64>().ok()?.try_into().ok()? },
+        (None, Some(number)) => RecoveryRecordKind::Reinstated { number: number.parse().ok()? },
+        (None, None) => RecoveryRecordKind::Changed { number: metadata.get("change")?.parse().ok()? },
     };
     let reservation = metadata.get("reservation")?.parse().ok()?;
     let payment = metadata.get("payment")?.parse().ok()?;

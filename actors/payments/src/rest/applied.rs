@@ -32,7 +32,8 @@ impl Api {
         let deadline =
             (Instant::now() + WAIT_MAX).min(call.deadline.checked_sub(MARGIN).unwrap_or(call.deadline));
         let own = Call { token: self.own_token().await.ok(), key: None, deadline, ..call.clone() };
-        let request = AwaitPaymentApplied { reservation: payment.reservation, payment: payment.id };
+        let request =
+            AwaitPaymentApplied { reservation: payment.reservation, payment: payment.id, left: None };
         match self.client.call(&own, request).await {
             Ok(false) | Err(_) if has_succeeded => before_success(payment),
             Ok(_) | Err(_) => payment,

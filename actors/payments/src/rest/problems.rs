@@ -1,6 +1,6 @@
 //! The problem types of the API.
 
-use contracts::payments::{Failure, NotPayable, Refusal};
+use contracts::payments::{Failure, InvalidField, NotPayable, Refusal};
 use contracts::reservations;
 use edge::{Problem, problem_types};
 
@@ -13,6 +13,8 @@ edge::problems! {
     NOT_PAYABLE = "not-payable", "The reservation cannot be paid now", 409;
     /// Only a captured payment can be refunded.
     NOT_REFUNDABLE = "not-refundable", "Only a payment that succeeded can be refunded", 409;
+    /// The payment is at the bank, or has a refund.
+    NOT_VOIDABLE = "not-voidable", "The payment cannot be voided", 409;
     /// A chargeback of the payment is open.
     PAYMENT_DISPUTED = "payment-disputed", "The payment is disputed", 409;
     /// The refund exceeds the refundable amount of the payment.
@@ -40,6 +42,16 @@ pub(super) fn payment_problem(refusal: Refusal) -> Problem {
         | Refusal::NoSuchFinding => of(&problem_types::NOT_FOUND),
         Refusal::PaymentOpen(payment) => of(&PAYMENT_OPEN).with("payment_id", &payment.to_string()),
         Refusal::AlreadyPaid(payment) => of(&ALREADY_PAID).with("payment_id", &payment.to_string()),
+        Refusal::MoreThanCredit { .. }
+        | Refusal::Invalid(
+            InvalidField::PayoutMethod
+            | InvalidField::SameMethod
+            | InvalidField::OtherCurrency { .. }
+            | InvalidField::AmountRange { .. }
+            | InvalidField::TooManyPayments { .. }
+            | InvalidField::ValueDate { .. },
+        ) => of(&problem_types::UNPROCESSABLE),
+        Refusal::NotVoidable => of(&NOT_VOIDABLE),
         Refusal::Invalid(_) | Refusal::KeyLacks { .. } => of(&problem_types::INVALID),
         Refusal::NotYourHotel => of(&problem_types::FORBIDDEN),
         Refusal::Changed => of(&problem_types::PRECONDITION_FAILED),
@@ -60,7 +72,7 @@ pub(super) fn payment_problem(refusal: Refusal) -> Problem {
     }
 }
 
-/// Converts a refusal of [`reservations::StartPayment`], or of the lines of a refund.
+/// Converts a refusal of [`reservations::StartPayment`], or of [`reservations::PrepareRefund`].
 pub(super) fn reservation_problem(refusal: reservations::Refusal) -> Problem {
     let kind = match &refusal {
         reservations::Refusal::NotPayable(why) => match why {
@@ -72,9 +84,15 @@ pub(super) fn reservation_problem(refusal: reservations::Refusal) -> Problem {
                 &problem_types::UNPROCESSABLE
             }
         },
-        reservations::Refusal::NoSuchReservation => &problem_types::NOT_FOUND,
-        reservations::Refusal::Invalid(_) => &problem_types::UNPROCESSABLE,
-        reservations::Refusal::Cash(_) => &problem_types::UNPROCESSABLE,
+        reservations::Refusal::NoSuchReservation | reservations::Refusal::NoSuchPayment => {
+            &problem_types::NOT_FOUND
+        }
+        reservations::Refusal::NotYourHotel | reservations::Refusal::MissingScope { .. } => {
+            &problem_types::FORBIDDEN
+        }
+        reservations::Refusal::Invalid(_)
+        | reservations::Refusal::Cash(_)
+        | reservations::Refusal::BeyondCredit { .. } => &problem_types::UNPROCESSABLE,
         // The request has no other refusals.
         _ => &NOT_PAYABLE,
     };

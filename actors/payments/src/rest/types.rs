@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use api_types::{Money, PaymentMethodCode, TimelineEntry};
 use contracts::payments::{self, HotelMethod, RefundReason};
+use contracts::reservations::BeyondCredit;
 use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::{ParseError, ParseFromJSON, ParseResult, ToJSON, Type};
 use poem_openapi::{Enum, Object};
@@ -22,6 +23,8 @@ pub enum PaymentStatus {
     Failed,
     PartiallyRefunded,
     Refunded,
+    /// Staff had entered it by mistake. No money has moved.
+    Voided,
 }
 
 /// The status of a refund.
@@ -73,6 +76,8 @@ pub struct Refund {
     pub settled_otherwise: Option<String>,
     /// The `method` with which it was settled.
     pub settled_with: Option<PaymentMethodCode>,
+    /// Whether it failed and is not owed any more, because the payer's credit is used up.
+    pub withdrawn: bool,
 }
 
 /// Why staff has to act on a payment.
@@ -98,18 +103,21 @@ pub struct RefundSettle {
     pub method: Option<PaymentMethodCode>,
 }
 
-impl RefundSettle {
-    pub(super) fn hotel_method(&self) -> Result<Option<HotelMethod>, edge::ApiError> {
-        Ok(match self.method {
-            None => None,
-            Some(PaymentMethodCode::Cash) => Some(HotelMethod::Cash),
-            Some(PaymentMethodCode::CardTerminal) => Some(HotelMethod::CardTerminal),
-            Some(PaymentMethodCode::BankTransfer) => Some(HotelMethod::BankTransfer),
-            Some(PaymentMethodCode::Card) => {
-                return Err(edge::ApiError::unprocessable("/method", "to refund the card, retry the refund"));
-            }
-        })
-    }
+/// A method of staff in the member of a body at `pointer`.
+pub(super) fn hotel_method(
+    code: Option<PaymentMethodCode>,
+    pointer: &'static str,
+) -> Result<Option<HotelMethod>, edge::ApiError> {
+    Ok(match code {
+        None => None,
+        Some(PaymentMethodCode::Cash) => Some(HotelMethod::Cash),
+        Some(PaymentMethodCode::CardTerminal) => Some(HotelMethod::CardTerminal),
+        Some(PaymentMethodCode::BankTransfer) => Some(HotelMethod::BankTransfer),
+        Some(PaymentMethodCode::Card) => {
+            let why = "must be `cash`, `card_terminal` or `bank_transfer`";
+            return Err(edge::ApiError::unprocessable(pointer, why));
+        }
+    })
 }
 
 /// A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
@@ -187,6 +195,10 @@ pub struct Payment {
     pub created_at: edge::Instant,
     /// When it succeeded.
     pub succeeded_at: Option<edge::Instant>,
+    /// The day on which the money arrived, if staff has entered one.
+    pub value_date: Option<edge::Date>,
+    /// Why it was voided, for staff. Absent after an erasure.
+    pub void_reason: Option<String>,
     /// Why staff has to act; empty if nothing is to be done.
     pub attention: Vec<Attention>,
     /// The history.
@@ -206,7 +218,8 @@ pub struct PaymentCreate {
     #[oai(validator(min_length = 8, max_length = 2048, pattern = "^https?://[!-~]+$"))]
     pub return_url: Option<String>,
     /// A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
-    /// that only for the methods of staff. A hold, and a change that waits for its payment, are paid in full.
+    /// that only for the methods of staff. By card, a hold and a change that waits for its payment are paid in full. Staff can enter
+    /// any amount above 0.
     pub amount: Option<PartAmount>,
     /// For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that document. Without it,
     /// a payment settles the invoices without days to pay and then the rest of the guest's part, unless it is a bank transfer of exactly
@@ -216,6 +229,8 @@ pub struct PaymentCreate {
     /// The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without it and without
     /// `invoice_id`, it is the booker's, and pays for the other guests as far as it exceeds the booker's balance.
     pub payer: Option<api_types::Payer>,
+    /// For the methods of staff: the day on which the money arrived, today at the latest. The journal has it on the open day all the same.
+    pub value_date: Option<edge::Date>,
 }
 
 /// The bank's id of a card, or a method of the hotel. A type of its own, because poem-openapi compiles the expression of `pattern` for
@@ -256,12 +271,12 @@ pub struct RefundCreate {
     /// The reason, which the guest reads.
     #[oai(validator(max_length = 200))]
     pub reason: Option<String>,
-    /// If true, the amount is due again, and `reason` is not used: the payment was recorded by mistake, or the guest pays in another
-    /// way. Otherwise the folio gets a discount of this amount.
-    #[oai(default)]
-    pub correction: bool,
-    /// The numbers of the folio's charges that it is for. The discount then takes back exactly their taxes, and `amount` is by default all
-    /// that is left of them. Without them, the discount is spread over the nights.
+    /// The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there are `lines`.
+    pub beyond_credit: Option<api_types::Schema<BeyondCredit>>,
+    /// How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the payment's own method.
+    pub payment_method: Option<PaymentMethodCode>,
+    /// The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by default all
+    /// that is left of them. Without them, it lowers the payer's nights first.
     #[oai(validator(min_items = 1, max_items = 4000))]
     pub lines: Option<Vec<u32>>,
 }
@@ -329,7 +344,6 @@ impl Refund {
                 RefundReason::BankMismatch => "bank_mismatch".to_owned(),
                 RefundReason::BookingLost => "booking_lost".to_owned(),
                 RefundReason::Changed => "changed".to_owned(),
-                RefundReason::Correction => "correction".to_owned(),
                 RefundReason::AtBank => "at_bank".to_owned(),
                 RefundReason::Requested(text) => text,
             },
@@ -338,6 +352,7 @@ impl Refund {
             retry_id: refund.retried_as.map(|refund| refund.to_string()),
             settled_otherwise: refund.settled_otherwise,
             settled_with: refund.settled_with.map(|method| Some(method).into()),
+            withdrawn: refund.is_withdrawn,
         }
     }
 }
@@ -369,6 +384,8 @@ impl From<payments::Payment> for Payment {
             attention: payment.attention.into_iter().map(Attention::from).collect(),
             created_at: payment.created_at.into(),
             succeeded_at: payment.succeeded_at.map(Into::into),
+            value_date: payment.value_date.map(api_types::date),
+            void_reason: payment.void_reason.filter(|reason| !reason.is_empty()),
             timeline: payment.timeline.into_iter().map(|(at, event)| TimelineEntry::new(at, event)).collect(),
         }
     }

@@ -130,6 +130,8 @@ pub struct FakeState {
     pub lags: bool,
     /// Whether payments save their cards.
     pub saves_cards: bool,
+    /// The credit of every payer, in minor units; `None`: enough for any refund.
+    pub credit: Option<i64>,
 }
 
 impl FakeState {
@@ -251,7 +253,16 @@ impl Service for FakeReservations {
                 };
                 turn.emit(reservation.0, PaymentReconciled { payment, outcome });
             }
+            reservations::Command::PrepareRefund(request) => {
+                let amount = request.amount.unwrap_or(request.left);
+                return match state.credit.filter(|credit| amount > *credit && request.beyond_credit.is_none())
+                {
+                    Some(credit) => Err(reservations::Refusal::BeyondCredit { credit: euros(credit) }),
+                    None => Ok(amount.into()),
+                };
+            }
             reservations::Command::RefundChanged(_)
+            | reservations::Command::PaymentVoided(_)
             | reservations::Command::BeginPass(_)
             | reservations::Command::ChargePostponed(_)
             | reservations::Command::ReconcileRecoveryRecord(_)

@@ -36,7 +36,10 @@ pub async fn hold(
     let NewBooking { quote, guest, requests, reference, details, guest_names, return_url } = booking;
     let shards = client.shards_of("reservations").unwrap_or(1);
     let mut in_progress = InProgress::begin(channel, quote.hotel.slot(), shards);
-    let has_verified_account = quote.due_now() == 0 && has_verified_account(client, call, &guest.email).await;
+    let has_verified_account = match &guest.email {
+        Some(email) if quote.due_now() == 0 => has_verified_account(client, call, email).await,
+        _ => false,
+    };
     let rooms = (quote.hotel, quote.rooms);
     let quote = quote.clone();
     let hold = Hold {

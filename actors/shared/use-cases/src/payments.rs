@@ -1,39 +1,20 @@
-//! Starts payments and refunds.
+//! Starts payments and refunds, and voids payments.
 
-use contracts::payments::{self, GetPayment, HotelMethod, RequestRefund};
-use contracts::reservations::{
-    CashRefusal, GetHotel, GetReservation, PaymentOpening, RecordPayment, Refusal, StartPayment,
+use contracts::payments::{
+    self, CheckRefund, GetPayment, HotelMethod, Refundable, RequestRefund, RetryRefund, SettleRefund,
+    VoidPayment,
 };
-use domain::{PaymentId, RefundId};
+use contracts::reservations::{
+    AwaitPaymentApplied, BeyondCredit, CashRefusal, GetHotel, PaymentOpening, PrepareRefund, RecordPayment,
+    Refusal, StartPayment,
+};
+use domain::{PaymentId, RefundId, ReservationId};
 use edge::ClientAddress;
 use group::{Call, Client, Failure};
 use visitor::limits::VisitorLimits;
 
-/// Refuses to settle a refund in cash at a hotel that has turned cash off, unless the payment was in cash too.
-///
-/// # Errors
-/// [`CashRefusal::TurnedOff`], and those of [`GetHotel`].
-pub async fn check_payout(
-    client: &Client,
-    call: &Call,
-    payment: PaymentId,
-    method: Option<HotelMethod>,
-) -> Result<(), Failure<Refusal>> {
-    if method != Some(HotelMethod::Cash) {
-        return Ok(());
-    }
-    let call = &call.preliminary();
-    // The command reports a payment that cannot be read.
-    let found = client.call(call, GetPayment { payment }).await.ok();
-    let Some(hotel) = found.filter(|found| found.hotel_method != method).and_then(|found| found.hotel) else {
-        return Ok(());
-    };
-    if client.call(call, GetHotel { hotel }).await?.takes_cash() {
-        Ok(())
-    } else {
-        Err(Failure::Refused(CashRefusal::TurnedOff.into()))
-    }
-}
+/// How often a refund begins anew, because its payment has changed meanwhile.
+const REFUND_ATTEMPTS_MAX: u32 = 10;
 
 /// Why no payment was started, by the service whose refusal it is.
 pub enum StartFailure {
@@ -57,7 +38,7 @@ pub async fn pay_by_card(
     opened(limits.try_card(call, address, client.call(call, start)).await)
 }
 
-/// Records money that staff has taken, if it is due.
+/// Records money that staff has taken.
 ///
 /// # Errors
 /// Those of [`RecordPayment`].
@@ -79,39 +60,175 @@ fn opened(reply: Result<PaymentOpening, Failure<Refusal>>) -> Result<PaymentId, 
     }
 }
 
-/// Why [`refund`] has started no refund, by the service that failed.
+/// Why a refund or a void was not made, by the service that failed.
 pub enum RefundFailure {
     Reservations(Failure<Refusal>),
     Payments(Failure<payments::Refusal>),
 }
 
-/// Starts a refund by staff. Its lines and its amount are checked against the folio first, which `payments` does not have.
+/// The meaning of a refund for the folio: see [`PrepareRefund`].
+#[derive(Debug, Clone, Default)]
+pub struct RefundChoice {
+    pub beyond_credit: Option<BeyondCredit>,
+    pub lines: Vec<u32>,
+}
+
+/// Makes a refund for staff, after the discount for any goodwill, and waits until the folio shows it. Each step is a command under the
+/// call's idempotency key, so a retry gets the first refund, or continues where the first attempt ended.
 ///
 /// # Errors
-/// Those of [`contracts::reservations::Reservation::refund_for`] and [`RequestRefund`].
+/// Those of [`RequestRefund`] and [`PrepareRefund`], and [`CashRefusal::TurnedOff`].
 pub async fn refund(
     client: &Client,
     call: &Call,
-    mut request: RequestRefund,
+    request: RequestRefund,
+    choice: RefundChoice,
 ) -> Result<RefundId, RefundFailure> {
-    if !request.lines.is_empty() {
-        let first = &call.preliminary();
-        let paid = client
-            .call(first, GetPayment { payment: request.payment })
-            .await
-            .map_err(RefundFailure::Payments)?;
-        let read = GetReservation { reservation: paid.reservation };
-        let found = client.call(first, read).await.map_err(RefundFailure::Reservations)?;
-        match found.refund_for(paid.payer.unwrap_or_default(), &request.lines, request.amount) {
-            Ok(amount) => request.amount = Some(amount),
-            Err(field) => {
-                // This may be the retry of the request that has reduced these lines. That gets its first reply, and any other is refused
-                // for its amount.
-                let replayed = client.call(call, RequestRefund { amount: Some(0), ..request }).await;
-                return replayed
-                    .map_err(|_| RefundFailure::Reservations(Failure::Refused(Refusal::Invalid(field))));
+    check_cash(client, call, request.payment, request.method).await?;
+    let mut attempt = 1;
+    loop {
+        let own = call.part(&format!("attempt {attempt}"));
+        match try_refund(client, &own, request.clone(), choice.clone()).await {
+            Err(RefundFailure::Payments(Failure::Refused(payments::Refusal::Changed)))
+                if request.expect.is_none() && attempt < REFUND_ATTEMPTS_MAX =>
+            {
+                attempt += 1
             }
+            outcome => return outcome,
         }
     }
+}
+
+/// Refused if the payment changes between the steps. Otherwise two refunds at once would both find a credit of 6, and pay out 12.
+async fn try_refund(
+    client: &Client,
+    call: &Call,
+    request: RequestRefund,
+    choice: RefundChoice,
+) -> Result<RefundId, RefundFailure> {
+    let RequestRefund { payment, amount, method, expect, .. } = request;
+    let checked = client.call(&call.part("check"), CheckRefund { payment, amount, method, expect }).await;
+    let Refundable { reservation, is_booked, left, version } = checked.map_err(RefundFailure::Payments)?;
+    if !is_booked {
+        return client.call(call, request).await.map_err(RefundFailure::Payments);
+    }
+    let RefundChoice { beyond_credit, lines } = choice;
+    let reason = Some(request.reason.clone()).filter(|reason| !reason.trim().is_empty());
+    let prepare = PrepareRefund { reservation, payment, amount, left, beyond_credit, lines, reason };
+    let amount = client.call(call, prepare).await.map_err(RefundFailure::Reservations)?;
+    let request = RequestRefund { amount: Some(amount), expect: Some(version), ..request };
+    let refund = client.call(call, request).await.map_err(RefundFailure::Payments)?;
+    await_folio(client, call, reservation, payment, left - amount).await;
+    Ok(refund)
+}
+
+/// Retries a failed refund, if it is still owed.
+///
+/// # Errors
+/// Those of [`RetryRefund`], and [`payments::Refusal::MoreThanCredit`].
+pub async fn retry_refund(
+    client: &Client,
+    call: &Call,
+    request: RetryRefund,
+) -> Result<RefundId, RefundFailure> {
+    check_owed(client, call, request.payment, request.refund).await?;
     client.call(call, request).await.map_err(RefundFailure::Payments)
+}
+
+/// Records that staff has paid a failed refund in another way, if it is still owed.
+///
+/// # Errors
+/// Those of [`SettleRefund`], [`payments::Refusal::MoreThanCredit`] and [`CashRefusal::TurnedOff`].
+pub async fn settle_refund(client: &Client, call: &Call, request: SettleRefund) -> Result<(), RefundFailure> {
+    check_cash(client, call, request.payment, request.method).await?;
+    check_owed(client, call, request.payment, request.refund).await?;
+    client.call(call, request).await.map_err(RefundFailure::Payments)
+}
+
+/// Voids a payment, and waits until the folio shows that and any payment that replaces it.
+///
+/// # Errors
+/// Those of [`VoidPayment`], and [`CashRefusal::TurnedOff`].
+pub async fn void(client: &Client, call: &Call, request: VoidPayment) -> Result<(), RefundFailure> {
+    let payment = request.payment;
+    check_cash(client, call, payment, request.replace_with).await?;
+    client.call(call, request).await.map_err(RefundFailure::Payments)?;
+    if let Ok(found) = client.call(&call.preliminary(), GetPayment { payment }).await {
+        await_folio(client, call, found.reservation, payment, 0).await;
+    }
+    Ok(())
+}
+
+/// Refuses cash at a hotel that has turned it off, unless the payment was in cash too.
+async fn check_cash(
+    client: &Client,
+    call: &Call,
+    payment: PaymentId,
+    method: Option<HotelMethod>,
+) -> Result<(), RefundFailure> {
+    if method != Some(HotelMethod::Cash) {
+        return Ok(());
+    }
+    let call = &call.preliminary();
+    // The command reports a payment that cannot be read.
+    let found = client.call(call, GetPayment { payment }).await.ok();
+    let Some(hotel) = found.filter(|found| found.hotel_method != method).and_then(|found| found.hotel) else {
+        return Ok(());
+    };
+    if client.call(call, GetHotel { hotel }).await.map_err(RefundFailure::Reservations)?.takes_cash() {
+        Ok(())
+    } else {
+        Err(RefundFailure::Reservations(Failure::Refused(CashRefusal::TurnedOff.into())))
+    }
+}
+
+/// Refuses a failed refund that exceeds the payer's credit. For example, a refund of 107 has failed and the guest has dined for 50
+/// since: staff makes a new refund of 57 instead.
+async fn check_owed(
+    client: &Client,
+    call: &Call,
+    payment: PaymentId,
+    refund: RefundId,
+) -> Result<(), RefundFailure> {
+    let call = &call.preliminary();
+    let found = client.call(call, GetPayment { payment }).await.map_err(RefundFailure::Payments)?;
+    // The command replies to a retry, and refuses any other refund.
+    let Some(failed) = found.refunds.iter().find(|one| one.id == refund && one.is_unresolved()) else {
+        return Ok(());
+    };
+    let check = CheckRefund { payment, amount: None, method: None, expect: None };
+    let (reservation, left) = match client.call(call, check).await {
+        Ok(Refundable { reservation, is_booked: true, left, .. }) => (reservation, left),
+        Ok(_) | Err(Failure::Refused(_)) => return Ok(()),
+        Err(failure) => return Err(RefundFailure::Payments(failure)),
+    };
+    let amount = Some(failed.amount.amount.min(left));
+    let prepare = PrepareRefund {
+        reservation,
+        payment,
+        amount,
+        left,
+        beyond_credit: None,
+        lines: Vec::new(),
+        reason: None,
+    };
+    match client.call(call, prepare).await {
+        Ok(_) => Ok(()),
+        Err(Failure::Refused(Refusal::BeyondCredit { credit })) => {
+            Err(RefundFailure::Payments(Failure::Refused(payments::Refusal::MoreThanCredit { credit })))
+        }
+        Err(failure) => Err(RefundFailure::Reservations(failure)),
+    }
+}
+
+/// Waits until the reservation has at most `left` of a payment. The command has succeeded, so a failure to wait is no error.
+async fn await_folio(
+    client: &Client,
+    call: &Call,
+    reservation: ReservationId,
+    payment: PaymentId,
+    left: i64,
+) {
+    let request = AwaitPaymentApplied { reservation, payment, left: Some(left) };
+    let _ = client.call(&call.preliminary(), request).await;
 }

@@ -1,0 +1,69 @@
+//! Voids a payment that staff has entered by mistake. Its receipt keeps its number, so the series has no gap.
+
+use contracts::events::{RecordSecurityEntry, SecurityKind};
+use contracts::payments::{BankMode, InvalidField, Refusal, RestoreVoid, VoidPayment};
+use contracts::reservations::{PaymentVoided, RecordPayment, ReplacingPayment};
+use domain::text::is_blank;
+
+use super::{T, refund, save};
+use crate::limits;
+use crate::state::{OF_RESERVATION, PAYMENTS, Record, TimelineEvent};
+
+pub(super) fn void_payment(turn: &mut T<'_>, request: VoidPayment) -> Result<(), Refusal> {
+    let VoidPayment { payment, reason, replace_with, expect } = request;
+    let record = refund::find_for_staff(turn, payment, expect)?;
+    if is_blank(&reason) || reason.chars().count() > limits::REASON_CHARS_MAX {
+        return Err(Refusal::Invalid(InvalidField::VoidReason {
+            chars_max: limits::REASON_CHARS_MAX as u32,
+        }));
+    }
+    // A retry, because the first reply was lost.
+    if record.is_voided() {
+        return Ok(());
+    }
+    if !is_voidable(&record) {
+        return Err(Refusal::NotVoidable);
+    }
+    if replace_with == record.hotel_method() {
+        return Err(Refusal::Invalid(InvalidField::SameMethod));
+    }
+    let max = RecordPayment::PAYMENTS_MAX;
+    if replace_with.is_some()
+        && turn.scan(&OF_RESERVATION, &record.reservation, max as usize).len() >= max as usize
+    {
+        return Err(Refusal::Invalid(InvalidField::TooManyPayments { max }));
+    }
+    // No writes above this line, no refusals below it.
+    let reservation = record.reservation;
+    let reason = reason.trim_ascii().to_owned();
+    let by = refund::cashier(turn);
+    let replacement = replace_with.map(|method| ReplacingPayment {
+        method,
+        mode: record.mode.unwrap_or(BankMode::None),
+        by: record.recorded_by.clone().or_else(|| by.clone()).unwrap_or_default(),
+        payer: record.payer,
+    });
+    let entry = RecordSecurityEntry::new(SecurityKind::PaymentVoided, turn.caller(), turn.now());
+    let credit = record.captured_amount().map(|amount| (reservation, amount));
+    turn.audit(payment.0, RecordSecurityEntry { hotel: record.hotel(), credit, ..entry });
+    mark(turn, record, reason.clone());
+    turn.emit(reservation.0, PaymentVoided { reservation, payment, by, reason, replacement });
+    Ok(())
+}
+
+/// The folio still has the reason and the author.
+pub(super) fn restore_void(turn: &mut T<'_>, request: RestoreVoid) {
+    if let Some(record) = turn.get(&PAYMENTS, &request.payment).filter(is_voidable) {
+        mark(turn, record, String::new());
+    }
+}
+
+fn is_voidable(record: &Record) -> bool {
+    record.hotel_method().is_some() && record.is_booked() && record.refunds.is_empty() && !record.is_voided()
+}
+
+fn mark(turn: &mut T<'_>, mut record: Record, reason: String) {
+    record.void_reason = Some(reason);
+    record.record(turn.now(), TimelineEvent::Voided);
+    save(turn, &record);
+}
