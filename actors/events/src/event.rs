@@ -106,7 +106,8 @@ pub struct EventObject {
     pub lines: Option<Vec<EventFolioLine>>,
     /// The number of an invoice or a room.
     pub number: Option<String>,
-    /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund` or `refund_reversal`.
+    /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`, `refund_reversal`,
+    /// `write_off` or `write_off_reversal`.
     pub kind: Option<String>,
     /// The date of an invoice.
     pub issued_on: Option<Date>,
@@ -295,6 +296,7 @@ impl From<&PaymentChange> for EventObject {
             PaymentStatus::Failed => "failed",
             PaymentStatus::PartiallyRefunded => "partially_refunded",
             PaymentStatus::Refunded => "refunded",
+            PaymentStatus::Voided => "voided",
         };
         let refunded = payment.amount.map(|amount| Money::new(payment.refunded, amount.currency));
         Self {

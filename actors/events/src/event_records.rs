@@ -141,7 +141,7 @@ impl From<&contracts::events::CompanyPaymentChange> for EventObject {
             company_id: Some(payment.company.to_string()),
             entry_number: Some(payment.entry),
             kind: Some(payment.kind.as_str().to_owned()),
-            method: Some(Some(payment.method).into()),
+            method: payment.method.map(|method| Some(method).into()),
             amount: Some(Money::new(payment.amount, payment.currency)),
             credit: Some(Money::new(payment.credit, payment.currency)),
             invoice_ids: Some(payment.invoices.iter().map(ToString::to_string).collect()),

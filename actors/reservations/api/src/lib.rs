@@ -95,6 +95,10 @@ mod problems {
         LINE_REFERENCE_TAKEN = "line-reference-taken", "Another folio line has this reference", 409;
         /// Only lines that staff has posted can be reversed.
         NOT_REVERSIBLE = "not-reversible", "This folio line cannot be reversed", 409;
+        /// Only standing incidentals and fees that are on no invoice can be split.
+        NOT_SPLITTABLE = "not-splittable", "This folio line cannot be split", 409;
+        /// The reservation was never confirmed, was cancelled elsewhere, or its stay is over.
+        NOT_REINSTATABLE = "not-reinstatable", "This reservation cannot be reinstated", 409;
         /// The charges, the property or the document do not allow it.
         NOT_INVOICEABLE = "not-invoiceable", "This invoice or credit note cannot be issued", 409;
     }
@@ -174,6 +178,7 @@ pub fn api(
         (money::collection::Api(shared.clone()), front_desk::deadlines::Api(shared.clone())),
         (
             money::postings::Api(shared.clone()),
+            money::corrections::Api(shared.clone()),
             money::invoices::Api(shared.clone()),
             money::folio_lines::Api(shared.clone()),
             companies::operations::Api(shared.clone()),
@@ -248,12 +253,13 @@ impl Shared {
             // The id would tell a booker whether an address is that of an earlier guest.
             let may_read =
                 |caller| contracts::staff_may(caller, found.hotel, contracts::scope::RESERVATIONS_READ);
-            if !caller.as_ref().is_some_and(may_read) {
+            let is_staff = caller.as_ref().is_some_and(may_read);
+            if !is_staff {
                 found.detach_guests();
             }
             let now = time_at(found.hotel);
             let url = self.payment_url(call, &found);
-            let mut response = ReservationResponse::new(found, now);
+            let mut response = ReservationResponse::new(found, now, is_staff);
             response.payment.url = url;
             response
         };
@@ -266,7 +272,8 @@ impl Shared {
         use contracts::scope::{PAYMENTS_WRITE, RESERVATIONS_WRITE};
         let caller = token::unverified_principal(call.token.as_deref().filter(|_| hold.awaits_card())?)?;
         let may_pay = caller.has_scope(RESERVATIONS_WRITE) || caller.has_scope(PAYMENTS_WRITE);
-        (may_pay && hold.owner.is(caller.effective_subject())).then(|| self.links.payment_page(hold.link()))
+        (may_pay && hold.booker.owner.is(caller.effective_subject()))
+            .then(|| self.links.payment_page(hold.link()))
     }
 
     async fn hotel(&self, call: &Call, hotel: HotelId) -> Result<Hotel, ApiError> {
@@ -302,6 +309,9 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::InThePast { .. }
         | Refusal::BeyondHorizon { .. }
         | Refusal::NothingChanges
+        | Refusal::UnlistedTaxRate { .. }
+        | Refusal::NoSuchPayment
+        | Refusal::BeyondCredit { .. }
         | Refusal::SameGuest
         | Refusal::Cash(_)
         | Refusal::Message(_)
@@ -317,6 +327,8 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         }
         Refusal::LineReferenceTaken { .. } => of(&problems::LINE_REFERENCE_TAKEN),
         Refusal::NotReversible => of(&problems::NOT_REVERSIBLE),
+        Refusal::NotSplittable { .. } => of(&problems::NOT_SPLITTABLE),
+        Refusal::NotReinstatable(_) => of(&problems::NOT_REINSTATABLE),
         Refusal::Company(why) => of(companies::problem_type(why)),
         Refusal::Inactive => of(&problems::INACTIVE),
         Refusal::OfferExpired => of(&problems::OFFER_EXPIRED),

@@ -71,6 +71,7 @@ enum NightAuditTaskKind {
     OverdueDeposit,
     Dispute,
     OutdatedInvoice,
+    UnexplainedRefund,
 }
 
 /// A night on which more rooms of a type are taken than exist.

@@ -33,13 +33,13 @@ impl std::fmt::Debug for Guest {
 
 impl From<contracts::reservations::Guest> for Guest {
     fn from(guest: contracts::reservations::Guest) -> Self {
-        Self { name: guest.name, email: guest.email, phone: guest.phone, language: None }
+        Self { name: guest.name, email: guest.email.unwrap_or_default(), phone: guest.phone, language: None }
     }
 }
 
 impl From<Guest> for contracts::reservations::Guest {
     fn from(guest: Guest) -> Self {
-        Self { name: guest.name, email: guest.email, phone: guest.phone }
+        Self { name: guest.name, email: Some(guest.email), phone: guest.phone }
     }
 }
 

@@ -3,7 +3,7 @@
 use contracts::payments::NotPayable;
 use contracts::reservations::{
     CASH_REASON_CHARS_MAX, CancelledBy, CashRefusal, CurrencyUse, InvalidField, MESSAGES_MAX, MessageRefusal,
-    Refusal, Restriction,
+    NotReinstatable, REINSTATEMENTS_MAX, Refusal, Restriction,
 };
 use domain::party::{PartyError, ROOMS_MAX};
 use domain::{Money, StayDates, StayError};
@@ -101,9 +101,16 @@ impl Coded for Refusal {
             Self::UnpaidLimitReached => Code::new("refused-unpaid-limit"),
             Self::NoSuchRoom => Code::new("refused-no-such-room"),
             Self::RoomTaken { night: date } => code!(locale, "refused-room-taken", date),
+            Self::UnlistedTaxRate { rates } if rates.is_empty() => Code::new("refused-no-tax-rates"),
+            Self::UnlistedTaxRate { rates } => code!(locale, "refused-unlisted-tax-rate", rates),
             Self::NoSuchLine => Code::new("refused-no-such-line"),
             Self::LineReferenceTaken { line } => code!(locale, "refused-line-reference-taken", line),
             Self::NotReversible => Code::new("refused-not-reversible"),
+            Self::NotSplittable { is_invoiced: false } => Code::new("refused-not-splittable"),
+            Self::NotSplittable { is_invoiced: true } => Code::new("refused-split-invoiced"),
+            Self::NotReinstatable(why) => why.code(locale),
+            Self::BeyondCredit { credit: amount } => code!(locale, "refused-beyond-credit", amount),
+            Self::NoSuchPayment => Code::new("refused-no-such-payment"),
             Self::NoSuchInvoice => Code::new("refused-no-such-invoice"),
             Self::NoSuchFeed => Code::new("refused-no-such-feed"),
             Self::NoSuchGuest => Code::new("refused-no-such-guest"),
@@ -156,6 +163,9 @@ impl Coded for Refusal {
                 "amount"
             }
             Self::NothingChanges => "offer",
+            Self::BeyondCredit { .. } => "beyond_credit",
+            Self::NoSuchPayment => "payment_id",
+            Self::UnlistedTaxRate { .. } => "tax_percent",
             Self::SameGuest | Self::TooManyToMerge { .. } => "duplicate_id",
             Self::Company(why) => why.field()?,
             Self::Message(MessageRefusal::NoAddress) => "email",
@@ -186,6 +196,18 @@ impl Coded for CashRefusal {
     }
 }
 
+impl Coded for NotReinstatable {
+    fn code(&self, locale: Locale) -> Code {
+        match self {
+            Self::NotConfirmed => Code::new("refused-reinstate-unconfirmed"),
+            Self::CancelledElsewhere => Code::new("refused-reinstate-elsewhere"),
+            Self::StayOver => Code::new("refused-reinstate-stay-over"),
+            Self::OtherCurrency => Code::new("refused-reinstate-currency"),
+            Self::TooOften => code!(locale, "refused-reinstate-too-often", max = REINSTATEMENTS_MAX),
+        }
+    }
+}
+
 impl Coded for Restriction {
     fn code(&self, locale: Locale) -> Code {
         match self {
@@ -208,7 +230,9 @@ impl Coded for InvalidField {
             Self::FeeNotByHotel => Code::new("invalid-fee-not-by-hotel"),
             Self::KeepPrice => Code::new("invalid-keep-price"),
             Self::FeeOfHold => Code::new("invalid-fee-of-hold"),
-            Self::FeeCurrency { currency } => code!(locale, "invalid-fee-currency", currency),
+            Self::FeeCurrency { currency } | Self::AmountCurrency { currency } => {
+                code!(locale, "invalid-fee-currency", currency)
+            }
             Self::FeeIncrement { currency, increment } => {
                 code!(locale, "invalid-increment", step = Money::new(*increment, *currency))
             }
@@ -241,7 +265,8 @@ impl Coded for InvalidField {
             Self::DiscountLine { number } => code!(locale, "invalid-discount-line", number),
             Self::NothingToWaive => Code::new("invalid-nothing-to-waive"),
             Self::WaiverStay => Code::new("invalid-waiver-stay"),
-            Self::WaiverReason { chars_max: max } => code!(locale, "invalid-waiver-reason", max),
+            Self::DiscountPayer => Code::new("invalid-discount-payer"),
+            Self::WriteOffOfCompany => Code::new("invalid-write-off-of-company"),
             Self::UnknownPayer => Code::new("invalid-unknown-payer"),
             Self::PayerIsCompany => Code::new("invalid-payer-is-company"),
             Self::ReturnUrl => Code::new("invalid-return-url"),

@@ -1,7 +1,7 @@
 //! The values that the messages of refusals contain.
 
 use contracts::reservations::LocalTime;
-use domain::{Currency, Date, Money};
+use domain::{Currency, Date, Money, Percent};
 use input::{Code, Value};
 use language::{DateStyle, Locale};
 
@@ -42,6 +42,13 @@ impl Variable for Currency {
 impl Variable for Date {
     fn shown(&self, locale: Locale) -> Value {
         language::date(locale, self.civil(), DateStyle::Full).into()
+    }
+}
+
+impl Variable for [Percent] {
+    fn shown(&self, locale: Locale) -> Value {
+        let rates: Vec<_> = self.iter().map(|rate| language::percentage(locale, rate.to_f64())).collect();
+        rates.join(", ").into()
     }
 }
 

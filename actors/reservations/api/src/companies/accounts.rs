@@ -1,10 +1,11 @@
 //! Operations on the account of a company.
 
-use api_types::{Money, PaymentMethodCode, contract_date, id_in_body, id_in_path, scope};
+use api_types::{Money, PaymentMethodCode, Schema, contract_date, id_in_body, id_in_path, scope};
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    AllocateCompanyPayment, GetAccount, GetAccountEntry, GetCommission, GetReceivables, GetStatement,
-    InvoiceCompany, Nights, RecordCompanyPayment, ReverseCompanyPayment,
+    AccountEntry, AllocateCompanyPayment, GetAccount, GetAccountEntry, GetCommission, GetReceivables,
+    GetStatement, InvoiceCompany, Nights, RecordCompanyPayment, ReverseCompanyPayment, WriteOffCompanyItem,
+    WriteOffKind,
 };
 use domain::{CompanyId, HotelId, InvoiceId};
 use edge::{ApiError, Created, CreatedUnversioned, Json, SignedIn};
@@ -38,12 +39,37 @@ struct CompanyPaymentCreate {
     /// The text of the transfer.
     #[oai(validator(min_length = 1, max_length = 100))]
     reference: Option<String>,
-    /// The open invoices that it settles, in this order; by default all, the oldest first.
+    /// The day on which the money moved, today at the latest. The entry is posted today all the same.
+    value_date: Option<edge::Date>,
+    /// The open or written-off invoices that it settles, in this order; by default all that are open, the oldest first.
     #[oai(validator(max_items = 200, max_length = 64))]
     invoice_ids: Option<Vec<String>>,
     /// Records a refund instead: the property has paid this much of the company's credit back to it.
     #[oai(default)]
     pay_out: bool,
+}
+
+/// An amount that the property gives up.
+#[derive(Object)]
+struct CompanyWriteOffCreate {
+    /// The `number` of one of the account's `open_items`: an invoice, or a payment with credit.
+    #[oai(validator(minimum(value = "1"), maximum(value = "4294967295")))]
+    entry_number: u32,
+    /// At most its open amount, in the currency of the property.
+    amount: Money,
+    /// The expense. Credit can only be written off as `rounding`.
+    kind: Schema<WriteOffKind>,
+    /// An erasure keeps it, so it must not name a guest.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    reason: Option<String>,
+}
+
+/// Why an entry is reversed.
+#[derive(Object)]
+struct CompanyEntryReverse {
+    /// An erasure keeps it, so it must not name a guest.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    reason: String,
 }
 
 /// The invoices to settle.
@@ -90,7 +116,8 @@ impl Api {
 
     /// Record a payment of a company
     ///
-    /// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The rest stays as credit.
+    /// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An excess first reverses
+    /// the write-offs of the invoices that it names, or else the company's bad debts. The rest stays as credit.
     /// With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people need a recent sign-in.
     #[oai(
         path = "/properties/:hotel_id/companies/:company_id/payments",
@@ -107,7 +134,7 @@ impl Api {
         new: Json<CompanyPaymentCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
         let (hotel, company) = ids(&hotel_id, &company_id)?;
-        let CompanyPaymentCreate { amount, method, reference, invoice_ids, pay_out } = new.0;
+        let CompanyPaymentCreate { amount, method, reference, value_date, invoice_ids, pay_out } = new.0;
         let method = match method {
             Some(PaymentMethodCode::BankTransfer) | None => HotelMethod::BankTransfer,
             Some(PaymentMethodCode::Cash) => HotelMethod::Cash,
@@ -120,15 +147,54 @@ impl Api {
         let invoices = invoices(invoice_ids)?;
         let amount = amount.amount_in(self.0.hotel(&caller.call(), hotel).await?.currency, "/amount")?;
         let amount = if pay_out { -amount } else { amount };
-        let request = RecordCompanyPayment { hotel, company, amount, method, reference, invoices };
-        let entry = self.0.call(&caller.call(), request).await?;
-        let location = format!("/v1/properties/{hotel}/companies/{company}/entries/{}", entry.number);
-        Ok(CreatedUnversioned { location, value: entry.into() })
+        let request = RecordCompanyPayment {
+            hotel,
+            company,
+            amount,
+            method,
+            reference,
+            value_date: value_date.map(contract_date),
+            invoices,
+            refuses_excess: false,
+        };
+        Ok(posted(hotel, self.0.call(&caller.call(), request).await?))
+    }
+
+    /// Write off an open item of a company
+    ///
+    /// A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the journal has the expense
+    /// by the invoice's VAT rates. A credit note reverses it, and so does a later payment as far as it covers it. People need a recent
+    /// sign-in.
+    #[oai(
+        path = "/properties/:hotel_id/companies/:company_id/write-offs",
+        method = "post",
+        operation_id = "createCompanyWriteOff"
+    )]
+    async fn write_off(
+        &self,
+        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+        new: Json<CompanyWriteOffCreate>,
+    ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
+        let (hotel, company) = ids(&hotel_id, &company_id)?;
+        let CompanyWriteOffCreate { entry_number, amount, kind, reason } = new.0;
+        let request = WriteOffCompanyItem {
+            hotel,
+            company,
+            entry: entry_number,
+            amount: amount.into_contract("/amount")?,
+            kind: kind.0,
+            reason: line(reason, "/reason")?,
+        };
+        Ok(posted(hotel, self.0.call(&caller.call(), request).await?))
     }
 
     /// Get an entry of an account
     ///
-    /// An invoice, a credit note, a payment, a refund or a reversal, with its open amount and its allocations.
+    /// An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its allocations.
     #[oai(
         path = "/properties/:hotel_id/companies/:company_id/entries/:entry_number",
         method = "get",
@@ -149,10 +215,10 @@ impl Api {
         Ok(Json(self.0.call(&caller.call(), request).await?.into()))
     }
 
-    /// Reverse a payment of a company
+    /// Reverse a payment or a write-off of a company
     ///
-    /// For a payment or a refund that was recorded by mistake: no money moves, and the entries that it has settled are open again.
-    /// Returns the reversal. Repeating it changes nothing.
+    /// For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it has settled are open
+    /// again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in, except for a write-off.
     #[oai(
         path = "/properties/:hotel_id/companies/:company_id/entries/:entry_number/reverse",
         method = "post",
@@ -160,16 +226,17 @@ impl Api {
     )]
     async fn reverse(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
         /// The `number` of the entry
         entry_number: Path<u32>,
+        why: Json<CompanyEntryReverse>,
     ) -> Result<Json<CompanyEntry>, ApiError> {
         let (hotel, company) = ids(&hotel_id, &company_id)?;
-        let request = ReverseCompanyPayment { hotel, company, entry: entry_number.0 };
+        let request = ReverseCompanyPayment { hotel, company, entry: entry_number.0, reason: why.0.reason };
         Ok(Json(self.0.call(&caller.call(), request).await?.into()))
     }
 
@@ -220,7 +287,7 @@ impl Api {
 
     /// Get the statement of a company
     ///
-    /// The opening balance, the invoices, credit notes and payments of a period, and the closing balance; 422 for more than 5,000 entries.
+    /// The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
     #[oai(
         path = "/properties/:hotel_id/companies/:company_id/statement",
         method = "get",
@@ -287,6 +354,11 @@ impl Api {
     ) -> Result<Json<ReceivablesReport>, ApiError> {
         Ok(Json(self.0.call(&caller.call(), GetReceivables { hotel: id_in_path(&hotel_id)? }).await?.into()))
     }
+}
+
+fn posted(hotel: HotelId, entry: AccountEntry) -> CreatedUnversioned<CompanyEntry> {
+    let location = format!("/v1/properties/{hotel}/companies/{}/entries/{}", entry.company, entry.number);
+    CreatedUnversioned { location, value: entry.into() }
 }
 
 fn ids(hotel: &str, company: &str) -> Result<(HotelId, CompanyId), ApiError> {

@@ -28,6 +28,10 @@ pub(super) fn problem_type(refusal: CompanyRefusal) -> &'static ProblemType {
         | CompanyRefusal::TooManyAllocations { .. }
         | CompanyRefusal::RefundExceedsCredit
         | CompanyRefusal::RefundNamesInvoices
+        | CompanyRefusal::ValueDate { .. }
+        | CompanyRefusal::Excess
+        | CompanyRefusal::WriteOffAmount
+        | CompanyRefusal::WriteOffOfCredit
         | CompanyRefusal::PeriodTooLong { .. } => &problem_types::UNPROCESSABLE,
     }
 }

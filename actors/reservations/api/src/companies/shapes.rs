@@ -1,15 +1,15 @@
 //! The account of a company in responses.
 
-use api_types::{Balance, Money, PaymentMethodCode, date};
+use api_types::{Balance, Money, PaymentMethodCode, Schema, date};
 use contracts::reservations::{
     Account, AccountEntry, AccountItem, Ages, Allocation, BookingCommission, Commission, Company, EntryKind,
-    Nights, Receivables, Statement, Uninvoiced,
+    Nights, Receivables, Statement, Uninvoiced, WriteOffKind,
 };
 use domain::Currency;
 use poem_openapi::{Enum, Object};
 
-/// The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, and a `refund_reversal`
-/// a refund.
+/// The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, a `refund_reversal`
+/// a refund, and a `write_off_reversal` a write-off.
 #[derive(Debug, Clone, Copy, Enum)]
 #[oai(rename_all = "snake_case")]
 enum CompanyEntryKind {
@@ -19,6 +19,8 @@ enum CompanyEntryKind {
     Reversal,
     Refund,
     RefundReversal,
+    WriteOff,
+    WriteOffReversal,
 }
 
 /// An entry of a company's account.
@@ -45,7 +47,13 @@ pub(super) struct CompanyEntry {
     method: Option<PaymentMethodCode>,
     /// The text of a transfer.
     reference: Option<String>,
-    /// Of a payment its invoices and refunds, and of an invoice or a refund its payments.
+    /// The day on which the money moved, if one was entered.
+    value_date: Option<edge::Date>,
+    /// The expense of a write-off.
+    write_off_kind: Option<Schema<WriteOffKind>>,
+    /// Why it was written off or reversed.
+    reason: Option<String>,
+    /// The entries that it settles, or that settle it.
     allocations: Vec<CompanyAllocation>,
     /// The `number` of the entry that this one cancels.
     cancels_entry_number: Option<u32>,
@@ -55,13 +63,13 @@ pub(super) struct CompanyEntry {
     by: String,
 }
 
-/// The part of a payment that settles an invoice, or that was refunded.
+/// The part of a payment or a write-off that settles another entry.
 #[derive(Object)]
 #[oai(skip_serializing_if_is_none)]
 struct CompanyAllocation {
     /// The `number` of the other entry.
     entry_number: u32,
-    /// The invoice; absent for a refund.
+    /// The invoice; absent if neither entry is one.
     invoice_id: Option<String>,
     /// The part.
     amount: Money,
@@ -186,10 +194,14 @@ struct ReservationCommission {
 impl From<AccountEntry> for CompanyEntry {
     fn from(entry: AccountEntry) -> Self {
         let currency = entry.currency;
-        let (method, reference) = match &entry.item {
-            AccountItem::Payment { method, reference } => (Some(Some(*method).into()), reference.clone()),
-            AccountItem::Document { .. } => (None, None),
+        let (method, reference, value_date) = match &entry.item {
+            AccountItem::Payment { method, reference, value_date } => {
+                (Some(Some(*method).into()), reference.clone(), value_date.map(date))
+            }
+            AccountItem::Document { .. } | AccountItem::WriteOff { .. } => (None, None, None),
         };
+        let write_off_kind =
+            if let AccountItem::WriteOff { kind, .. } = entry.item { Some(kind.into()) } else { None };
         let allocation = |one: &Allocation| CompanyAllocation {
             entry_number: one.entry,
             invoice_id: one.invoice.as_ref().map(|invoice| invoice.id.to_string()),
@@ -204,6 +216,8 @@ impl From<AccountEntry> for CompanyEntry {
                 EntryKind::Reversal => CompanyEntryKind::Reversal,
                 EntryKind::Refund => CompanyEntryKind::Refund,
                 EntryKind::RefundReversal => CompanyEntryKind::RefundReversal,
+                EntryKind::WriteOff => CompanyEntryKind::WriteOff,
+                EntryKind::WriteOffReversal => CompanyEntryKind::WriteOffReversal,
             },
             date: date(entry.date),
             amount: Balance::new(entry.amount, currency),
@@ -213,6 +227,9 @@ impl From<AccountEntry> for CompanyEntry {
             due_on: entry.due_on().map(date),
             method,
             reference,
+            value_date,
+            write_off_kind,
+            reason: entry.reason,
             allocations: entry.allocations.iter().map(allocation).collect(),
             cancels_entry_number: entry.cancels,
             cancelled_by_entry_number: entry.cancelled_by,

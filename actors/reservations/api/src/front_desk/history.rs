@@ -1,6 +1,6 @@
 //! The entries in the history of a reservation.
 
-use contracts::reservations::{Note, Reservation, TimelineEntry};
+use contracts::reservations::{FolioLine, Note, Reservation, TimelineEntry};
 use poem_openapi::Object;
 
 use super::messages::ReservationMessage;
@@ -12,7 +12,7 @@ pub(super) struct HistoryEntry {
     /// When it happened.
     pub at: edge::Instant,
     /// The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
-    /// `restrictions_overridden`, `line_posted` and `line_moved`.
+    /// `restrictions_overridden`, `line_posted`, `line_moved` and `line_split`.
     pub what: String,
     /// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
     by: Option<String>,
@@ -41,20 +41,28 @@ pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<History
         stay_id: None,
         sent_message: None,
     });
-    let messages = reservation.messages.into_iter().enumerate().map(|(index, message)| HistoryEntry {
-        at: message.at.into(),
-        what: "message".to_owned(),
-        by: Some(message.by.clone()),
-        text: None,
-        stay_id: None,
-        sent_message: Some(ReservationMessage::of(index, message)),
-    });
-    // The copy of a line that has moved has the author of the first posting.
-    let lines =
-        reservation.folio.lines.into_iter().filter(|line| line.moved_from.is_none() || line.is_moved_away());
+    let messages =
+        reservation.correspondence.messages.into_iter().enumerate().map(|(index, message)| HistoryEntry {
+            at: message.at.into(),
+            what: "message".to_owned(),
+            by: Some(message.by.clone()),
+            text: None,
+            stay_id: None,
+            sent_message: Some(ReservationMessage::of(index, message)),
+        });
+    // The copy of a line that has moved, and the parts of one that was split, have the author of the first posting.
+    let is_copy = |line: &FolioLine| line.reverses.is_none() && line.moved_from.or(line.split_from).is_some();
+    let lines = reservation.folio.lines.into_iter().filter(|line| !is_copy(line));
     let lines = lines.filter(|line| line.by.is_some() && line.replaces.is_none()).map(|line| HistoryEntry {
         at: line.posted_at.into(),
-        what: if line.is_moved_away() { "line_moved" } else { "line_posted" }.to_owned(),
+        what: if line.is_moved_away() {
+            "line_moved"
+        } else if line.is_split_away() {
+            "line_split"
+        } else {
+            "line_posted"
+        }
+        .to_owned(),
         text: Some(guest_texts::folio_text(guest_texts::Locale::DEFAULT, &line.item, line.amount)),
         by: line.by,
         sent_message: None,

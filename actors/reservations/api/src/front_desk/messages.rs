@@ -102,8 +102,12 @@ impl Api {
         };
         let mut found = self.0.call(&caller.call(), request).await?;
         // The reply to a repeated request has no messages after an erasure.
-        let message = found.messages.pop().ok_or_else(|| crate::problem(contract::Refusal::GuestErased))?;
-        let value = ReservationMessage::of(found.messages.len(), message);
+        let message = found
+            .correspondence
+            .messages
+            .pop()
+            .ok_or_else(|| crate::problem(contract::Refusal::GuestErased))?;
+        let value = ReservationMessage::of(found.correspondence.messages.len(), message);
         let location = format!("/v1/reservations/{}/messages/{}", found.id, value.id);
         Ok(CreatedUnversioned { location, value })
     }

@@ -343,6 +343,5 @@ fn checked_guest(
     let has_email = email.is_some();
     let email = email.unwrap_or_else(|| "none@none.invalid".to_owned());
     let guest = api_types::Guest { name, email, phone, language: None }.checked(at)?;
-    let email = if has_email { guest.email } else { String::new() };
-    Ok(Guest { name: guest.name, email, phone: guest.phone })
+    Ok(Guest { name: guest.name, email: has_email.then_some(guest.email), phone: guest.phone })
 }

@@ -96,6 +96,8 @@ pub(crate) struct Invoice {
     paid: Money,
     /// The payments that make up `paid`, by date.
     payments: Vec<InvoicePayment>,
+    /// The part that was written off when it was issued.
+    written_off: Money,
     /// The part that is still to be paid.
     open: Money,
     /// Of a credit note: the invoice that it cancels.
@@ -213,6 +215,7 @@ impl From<InvoiceStatus> for Invoice {
             total: Money::new(content.total, content.currency),
             paid: Money::new(content.paid, content.currency),
             payments: content.payments.iter().map(payment).collect(),
+            written_off: Money::new(content.written_off, content.currency),
             open: Money::new(open, content.currency),
             cancels_id: content.cancels.as_ref().map(|invoice| invoice.id.to_string()),
             credit_note_id: credit_note.map(|note| note.id.to_string()),

@@ -1,6 +1,7 @@
 //! Postings to a folio, collection and invoices.
 
 pub(super) mod collection;
+pub(super) mod corrections;
 pub(super) mod folio_lines;
 pub(super) mod invoices;
 pub(super) mod postings;

@@ -3,10 +3,11 @@
 
 use api_types::{Payer, scope};
 use contracts::reservations::{
-    InvalidField, MoveLines, NewLine, PostLine, PostedLine, Refusal, ReverseLine, Routing, SetRouting,
+    DiscountSize, InvalidField, MoveLines, NewLine, PostLine, PostedLine, Refusal, ReverseLine, Routing,
+    SetRouting,
 };
 use domain::Percent;
-use edge::{ApiError, Created, IfMatch, Json, Problem, SignedIn, WithETag, problem_types};
+use edge::{ApiError, Created, IfMatch, Json, OptionalJson, Problem, SignedIn, WithETag, problem_types};
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
 
@@ -17,8 +18,8 @@ use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
 
-/// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a `discount`; or a waiver of
-/// tourist tax with `exempt_persons` and `reason`.
+/// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a `discount` or a
+/// `discount_percent`; or a waiver of tourist tax with `exempt_persons` and `reason`.
 #[derive(Debug, Object)]
 struct FolioLineCreate {
     /// The text on the folio and on receipts.
@@ -27,8 +28,8 @@ struct FolioLineCreate {
     /// With its tax, in minor units.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
     amount: Option<i64>,
-    /// The rate of the tax in `amount`; 0 for none. It is the property's VAT or sales tax with this rate. Any other rate is a VAT, or
-    /// a sales tax if the property has sales taxes and no VAT.
+    /// The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the property's `taxes`; one
+    /// that is due on no night has `"applies_to": "other"`.
     #[oai(validator(minimum(value = "0"), maximum(value = "100")))]
     tax_percent: Option<f64>,
     /// One of the property's extras or articles, at its present price and with its tax.
@@ -37,19 +38,22 @@ struct FolioLineCreate {
     /// How many of the extra; 1 by default.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
     quantity: Option<u32>,
-    /// An amount to take off the stay, in minor units. It is spread over the nights with their taxes and percentage tourist taxes, and
-    /// over other charges only if these do not suffice. If it was paid, the balance becomes negative until staff refunds it.
+    /// An amount to take off `lines`, in minor units and at most their rest. It lowers them and their taxes in proportion, follows them
+    /// to another payer, and lapses with them. If it was paid, the balance becomes negative until staff refunds it.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
     discount: Option<i64>,
-    /// With `discount`: the numbers of standing charges of one payer. It is then at most their rest, lowers only these lines, goes
-    /// to their payer, and lapses only with them.
+    /// Instead of `discount`: a percentage of `lines` after earlier discounts.
+    #[oai(validator(minimum(value = "0"), maximum(value = "100")))]
+    discount_percent: Option<f64>,
+    /// For a discount: the numbers of standing charges of one payer. By default one payer's nights with their percentage tourist taxes,
+    /// or their fees if they have no nights. Among several payers that is the booker, unless `payer` names another.
     #[oai(validator(min_items = 1, max_items = 4000))]
     lines: Option<Vec<u32>>,
     /// So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the stay has now: post it
     /// again after an extension. Each payer of the taxes gets a `discount` line, and the response is the first.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
     exempt_persons: Option<u32>,
-    /// With `exempt_persons`: why they are exempt. Only staff reads it, and it is erased with the guest.
+    /// Why a discount is given, or the guests are exempt. Only staff reads it, and it is erased with the guest.
     #[oai(validator(min_length = 1, max_length = 200))]
     reason: Option<String>,
     /// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
@@ -85,42 +89,62 @@ struct FolioRoutingCreate {
     move_lines: bool,
 }
 
+/// Why a line is reversed.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct FolioLineReverse {
+    /// Only staff reads it, and it is erased with the guest.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    reason: Option<String>,
+}
+
 impl FolioLineCreate {
+    fn discount_size(&self) -> Result<Option<DiscountSize>, ApiError> {
+        match (self.discount, self.discount_percent) {
+            (None, None) => Ok(None),
+            (Some(amount), None) => Ok(Some(DiscountSize::Amount { amount })),
+            (None, Some(value)) => {
+                Ok(Some(DiscountSize::Percent { percent: percent(value, "/discount_percent")? }))
+            }
+            (Some(_), Some(_)) => Err(ApiError::invalid("/discount_percent", "not together with `discount`")),
+        }
+    }
+
     fn into_contract(self) -> Result<NewLine, ApiError> {
         let missing = |pointer| ApiError::invalid(pointer, "required without `extra_id` and `discount`");
         let is_charge = self.description.is_some() || self.amount.is_some() || self.tax_percent.is_some();
-        if self.lines.is_some() && self.discount.is_none() {
-            return Err(ApiError::invalid("/lines", "only with `discount`"));
+        let discount = self.discount_size()?;
+        let reason = line(self.reason, "/reason")?;
+        if self.lines.is_some() && discount.is_none() {
+            return Err(ApiError::invalid("/lines", "only with a discount"));
         }
         if let Some(persons) = self.exempt_persons {
-            if is_charge || self.extra_id.is_some() || self.quantity.is_some() || self.discount.is_some() {
+            if is_charge || self.extra_id.is_some() || self.quantity.is_some() || discount.is_some() {
                 return Err(ApiError::invalid(
                     "/exempt_persons",
                     "not together with a charge, an extra or a discount",
                 ));
             }
-            let reason = line(self.reason, "/reason")?;
             let reason =
                 reason.ok_or_else(|| ApiError::invalid("/reason", "required with `exempt_persons`"))?;
             return Ok(NewLine::TaxWaiver { persons, reason });
         }
-        if self.reason.is_some() {
-            return Err(ApiError::invalid("/reason", "only with `exempt_persons`"));
+        if reason.is_some() && discount.is_none() {
+            return Err(ApiError::invalid("/reason", "only with a discount or `exempt_persons`"));
         }
-        match (self.extra_id, self.quantity, self.discount) {
+        match (self.extra_id, self.quantity, discount) {
             (None, None, None) => Ok(NewLine::Charge {
                 description: line(self.description, "/description")?
                     .ok_or_else(|| missing("/description"))?,
                 amount: self.amount.ok_or_else(|| missing("/amount"))?,
-                tax: Percent::from_f64(self.tax_percent.ok_or_else(|| missing("/tax_percent"))?)
-                    .ok_or_else(|| ApiError::invalid("/tax_percent", "at most four decimals"))?,
+                tax: percent(self.tax_percent.ok_or_else(|| missing("/tax_percent"))?, "/tax_percent")?,
             }),
             (Some(extra), quantity, None) if !is_charge => Ok(NewLine::Extra {
                 extra: api_types::id_in_body(&extra, "/extra_id")?,
                 quantity: quantity.unwrap_or(1),
             }),
-            (None, None, Some(amount)) if !is_charge => {
-                Ok(NewLine::Discount { amount, lines: self.lines.unwrap_or_default() })
+            (None, None, Some(size)) if !is_charge => {
+                Ok(NewLine::Discount { size, lines: self.lines.unwrap_or_default(), reason })
             }
             (extra, _, Some(_)) => {
                 let members = [
@@ -131,7 +155,7 @@ impl FolioLineCreate {
                 ];
                 let other =
                     members.into_iter().find(|member| member.1).map_or("/quantity", |member| member.0);
-                Err(ApiError::invalid(other, "not together with `discount`"))
+                Err(ApiError::invalid(other, "not together with a discount"))
             }
             (Some(_), ..) => Err(ApiError::invalid(
                 "/extra_id",
@@ -142,12 +166,16 @@ impl FolioLineCreate {
     }
 }
 
-/// The amount of a discount is in its member `discount`.
-fn discount_problem(refusal: Refusal) -> Problem {
+fn percent(value: f64, pointer: &str) -> Result<Percent, ApiError> {
+    Percent::from_f64(value).ok_or_else(|| ApiError::invalid(pointer, "at most four decimals"))
+}
+
+/// A refusal, whose amount is the member at `pointer`.
+pub(super) fn problem_at(pointer: &str, refusal: Refusal) -> Problem {
     if !matches!(refusal, Refusal::Invalid(InvalidField::Amount { .. })) {
         return crate::problem(refusal);
     }
-    let field = api_types::refused_field("/discount", &refusal);
+    let field = api_types::refused_field(pointer, &refusal);
     Problem::new(&problem_types::UNPROCESSABLE).detail(field.detail.clone()).fields([field])
 }
 
@@ -179,8 +207,12 @@ impl Api {
         let stay = new.stay_id.take().map(|id| stays::number(&id, "/stay_id")).transpose()?;
         let payer = new.payer.take().map(Payer::into_contract).transpose()?;
         let request = PostLine { reservation, stay, line: new.into_contract()?, reference, expect, payer };
-        let is_discount = matches!(request.line, NewLine::Discount { .. });
-        let refused = if is_discount { discount_problem } else { crate::problem };
+        let pointer = match request.line {
+            NewLine::Discount { size: DiscountSize::Amount { .. }, .. } => "/discount",
+            NewLine::Discount { size: DiscountSize::Percent { .. }, .. } => "/discount_percent",
+            _ => "/amount",
+        };
+        let refused = |refusal| problem_at(pointer, refusal);
         let reply = self.0.client.call(&caller.call(), request).await;
         let (version, posted) = versioned(reply.map_err(|failure| edge::api_error(failure, refused))?);
         Ok(Created::new(format!("/v1/reservations/{reservation}/folio"), version, posted))
@@ -188,8 +220,9 @@ impl Api {
 
     /// Reverse a line of a folio
     ///
-    /// Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409 `not-reversible`.
-    /// Without `desk:write`, only your own lines can be reversed. Repeating it changes nothing. `If-Match` and `ETag` have the version
+    /// Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other lines get 409
+    /// `not-reversible`. Without `desk:write`, only your own lines can be reversed, and a write-off needs `refunds:write`.
+    /// Repeating it changes nothing. `If-Match` and `ETag` have the version
     /// of the reservation.
     #[oai(
         path = "/reservations/:reservation_id/folio/lines/:line_number/reverse",
@@ -204,10 +237,12 @@ impl Api {
         reservation_id: Path<String>,
         /// The `number` of the line
         line_number: Path<u32>,
+        why: OptionalJson<FolioLineReverse>,
     ) -> Result<WithETag<FolioLine>, ApiError> {
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let request =
-            ReverseLine { reservation, line: line_number.0, expect: expected_version(if_match.0.as_ref())? };
+        let expect = expected_version(if_match.0.as_ref())?;
+        let reason = line(why.0.and_then(|why| why.reason), "/reason")?;
+        let request = ReverseLine { reservation, line: line_number.0, reason, expect };
         let (version, reversal) = versioned(self.0.call(&caller.call(), request).await?);
         Ok(WithETag::new(version, reversal))
     }
@@ -270,6 +305,6 @@ impl Api {
 }
 
 /// The version of the reservation, and the line as the folio shows it.
-fn versioned(PostedLine { reservation, number }: PostedLine) -> (u64, FolioLine) {
+pub(super) fn versioned(PostedLine { reservation, number }: PostedLine) -> (u64, FolioLine) {
     (reservation.version.into(), Folio::from(reservation).lines.swap_remove(number as usize - 1))
 }

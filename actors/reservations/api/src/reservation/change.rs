@@ -93,7 +93,7 @@ pub struct StayChangeResponse {
     pub refundable: Money,
     /// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
     pub penalty: Option<Money>,
-    /// The part of earlier refunds by staff that is deducted from the refund.
+    /// The discounts that lapse with the nights that are given up. They are deducted from the refund.
     pub discount_used: Option<Money>,
     /// The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
     pub due_at_hotel: Option<Money>,

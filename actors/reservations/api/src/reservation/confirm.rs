@@ -77,7 +77,7 @@ fn obstacle(hold: &Reservation, had_code: bool) -> Option<Problem> {
     let awaited = hold.awaited()?;
     let required =
         |detail| Problem::new(&problems::PAYMENT_REQUIRED).detail(detail).with("awaits", &awaited.as_str());
-    Some(match (awaited, hold.unpaid_limit) {
+    Some(match (awaited, hold.terms.unpaid_limit) {
         (Awaited::Payment, Some(UnpaidLimit::OfGuest)) => {
             required("The guest has too many unpaid rooms at this hotel. Pay the total now.")
         }
@@ -85,7 +85,7 @@ fn obstacle(hold: &Reservation, had_code: bool) -> Option<Problem> {
         (Awaited::Card, _) => required(
             "It needs a card as guarantee. Create a payment without an amount, which saves the card.",
         ),
-        _ if hold.email_check.is_used_up() => {
+        _ if hold.booker.email_check.is_used_up() => {
             required("No more codes can be tried. Pay the total, or book again.")
         }
         _ if had_code => {

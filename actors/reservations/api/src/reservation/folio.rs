@@ -1,7 +1,7 @@
 //! Folios in responses.
 
-use api_types::{Balance, Payer, Tax};
-use contracts::reservations::{self, DiscountKind, FolioItem, Reservation};
+use api_types::{Balance, Payer, Schema, Tax};
+use contracts::reservations::{self, FolioItem, Reservation, WriteOffKind};
 use guest_texts::Locale;
 use poem_openapi::{Enum, Object};
 
@@ -52,6 +52,7 @@ pub enum FolioLineKind {
     Incidental,
     PaidElsewhere,
     Chargeback,
+    WriteOff,
 }
 
 /// A line of a folio.
@@ -61,7 +62,8 @@ pub struct FolioLine {
     /// Counts the lines, from 1.
     pub number: u32,
     /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
-    /// former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
+    /// former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost. A `write_off`
+    /// changes the balance, but no revenue or tax.
     pub kind: FolioLineKind,
     /// The night that it is for, or else the hotel's business date when it was posted.
     pub date: edge::Date,
@@ -79,6 +81,10 @@ pub struct FolioLine {
     pub payer: Payer,
     /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
     pub moved_from: Option<u32>,
+    /// Of the reversal and the two parts by which a charge was split: the number of the charge's first line.
+    pub split_from: Option<u32>,
+    /// The expense of a write-off. Only for staff.
+    pub write_off_kind: Option<Schema<WriteOffKind>>,
     /// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
     pub paid_at_hotel: Option<bool>,
     /// The payment, of a payment, a refund or a chargeback.
@@ -87,9 +93,10 @@ pub struct FolioLine {
     pub reverses: Option<u32>,
     /// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
     pub reduces: Option<Vec<FolioReduction>>,
-    /// Of the reversal and the new line by which a discount has followed a change of its charges: the number of its first line.
+    /// Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has shrunk: the number
+    /// of its first line.
     pub replaces: Option<u32>,
-    /// Of a waiver of tourist tax: why the guests are exempt. Only for staff, and not in the list of a property's lines.
+    /// Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a property's lines.
     pub reason: Option<String>,
     /// The reference with which it was posted.
     pub reference: Option<String>,
@@ -131,12 +138,13 @@ impl Folio {
         let shows = |payer: reservations::Payer| is_staff || payer.stay().is_none();
         let balance = Balance::new(reservation.folio.balance(), reservation.currency);
         let line = |(number, line): (u32, &reservations::FolioLine)| {
-            let reason = match &line.discount {
-                DiscountKind::Waiver { reason } if is_staff && !reason.is_empty() => Some(reason.clone()),
-                _ => None,
-            };
             let invoice_id = reservation.invoice_of_line(number).map(|id| id.to_string());
-            FolioLine { reason, ..FolioLine::new(number, line.clone(), invoice_id) }
+            let shown = FolioLine::new(number, line.clone(), invoice_id);
+            if is_staff {
+                FolioLine { reason: line.reason.clone(), ..shown }
+            } else {
+                FolioLine { write_off_kind: None, ..shown }
+            }
         };
         let payer = |(payer, sum): (reservations::Payer, i64)| FolioPayer {
             payer: payer.into(),
@@ -165,13 +173,14 @@ impl FolioLine {
             FolioItem::RoomNight { .. } => FolioLineKind::RoomNight,
             FolioItem::Extra { .. } => FolioLineKind::Extra,
             FolioItem::Tax { .. } => FolioLineKind::Tax,
-            FolioItem::Fee(_) => FolioLineKind::Fee,
-            FolioItem::Discount => FolioLineKind::Discount,
-            FolioItem::Payment(_) => FolioLineKind::Payment,
-            FolioItem::Refund(_) => FolioLineKind::Refund,
+            FolioItem::Fee { .. } => FolioLineKind::Fee,
+            FolioItem::Discount | FolioItem::TaxWaiver => FolioLineKind::Discount,
+            FolioItem::WriteOff { .. } => FolioLineKind::WriteOff,
+            FolioItem::Payment { .. } => FolioLineKind::Payment,
+            FolioItem::Refund { .. } => FolioLineKind::Refund,
             FolioItem::Incidental { .. } => FolioLineKind::Incidental,
             FolioItem::PaidElsewhere => FolioLineKind::PaidElsewhere,
-            FolioItem::Chargeback(_) => FolioLineKind::Chargeback,
+            FolioItem::Chargeback { .. } => FolioLineKind::Chargeback,
         };
         let share =
             |share: &reservations::Reduction| FolioReduction { number: share.line, amount: share.amount };
@@ -187,15 +196,21 @@ impl FolioLine {
             net_amount: line.amount - line.taxes.iter().map(|tax| tax.amount).sum::<i64>(),
             paid_at_hotel: (kind == FolioLineKind::Tax).then(|| line.item.is_tax_at_hotel()),
             payment_id: match line.item {
-                FolioItem::Payment(payment) | FolioItem::Refund(payment) | FolioItem::Chargeback(payment) => {
-                    Some(payment.to_string())
-                }
+                FolioItem::Payment { payment }
+                | FolioItem::Refund { payment }
+                | FolioItem::Chargeback { payment } => Some(payment.to_string()),
                 _ => None,
             },
             taxes: line.taxes.into_iter().map(FolioTax::from).collect(),
             stay_id: line.stay.map(|stay| stay.to_string()),
             payer: line.payer.into(),
             moved_from: line.moved_from,
+            split_from: line.split_from,
+            write_off_kind: if let FolioItem::WriteOff { kind } = line.item {
+                Some(kind.into())
+            } else {
+                None
+            },
             reverses: line.reverses,
             reference: line.reference.map(|reference| reference.text),
             invoice_id,

@@ -132,7 +132,7 @@ impl Api {
             invoice: new.invoice_address.map(InvoiceAddress::checked).transpose()?,
             country: None,
         };
-        let guest = Guest { name: guest.name, email: guest.email, phone: guest.phone };
+        let guest = Guest { name: guest.name, email: Some(guest.email), phone: guest.phone };
         let (quote, guest_names) = self.0.open_offers(new.offer, new.stays)?;
         let quote = self.0.with_extras(&caller.call(), quote, new.extras).await?;
         let requests = prose(new.requests, "/requests")?;
@@ -288,7 +288,7 @@ impl Api {
             None => (None, expected),
             Some(guest) => {
                 let found = self.0.call(&call, GetReservation { reservation: id }).await?;
-                (Some(merged(found.guest, guest)?), Some(expected.unwrap_or(found.version)))
+                (Some(merged(found.booker.guest, guest)?), Some(expected.unwrap_or(found.version)))
             }
         };
         let changed = self
@@ -508,9 +508,9 @@ fn merged(guest: Guest, change: GuestUpdate) -> Result<Guest, ApiError> {
         MaybeUndefined::Value(phone) => Some(phone),
     };
     let name = change.name.unwrap_or(guest.name);
-    let email = change.email.unwrap_or(guest.email);
+    let email = change.email.or(guest.email).unwrap_or_default();
     let guest = api_types::Guest { name, email, phone, language: None }.checked("/guest")?;
-    Ok(Guest { name: guest.name, email: guest.email, phone: guest.phone })
+    Ok(Guest { name: guest.name, email: Some(guest.email), phone: guest.phone })
 }
 
 /// A member of a `PATCH`: absent, null, or a new value.

@@ -141,11 +141,20 @@ fn taxes_at_hotel(quote: &Quote) -> Option<Vec<TaxAtHotel>> {
 pub struct RefundResponse {
     /// The sum of the refunds with this `status`.
     pub amount: Money,
-    /// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. The hotel pays out refunds of payments
-    /// that it has taken itself. For these and after a failure, staff has to act: see `attention` of the payment.
+    /// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. `due_at_hotel` is credit from
+    /// payments that the hotel has taken itself, until staff refunds it. After a failure, see `attention` of the payment.
     pub status: String,
     /// The sum of all refunds, whatever their status is.
     pub total: Money,
+}
+
+/// The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
+#[derive(Debug, Clone, Object)]
+pub struct UnexplainedRefund {
+    /// The payment.
+    pub payment_id: String,
+    /// The part.
+    pub amount: Money,
 }
 
 /// Who cancelled a reservation.
@@ -240,6 +249,12 @@ pub struct ReservationResponse {
     /// The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from when it is on its
     /// way.
     pub balance: Balance,
+    /// The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for staff, and omitted if
+    /// there is none.
+    pub payout_due: Option<Money>,
+    /// The refunds in the bank's dashboard that exceeded the payer's credit, until staff calls `explainRefund`. Only for staff, and
+    /// omitted if there are none.
+    pub unexplained_refunds: Option<Vec<UnexplainedRefund>>,
     /// The open payment, or the first that succeeded.
     pub payment_id: Option<String>,
     /// When the hold ends; only while held.
@@ -302,7 +317,7 @@ impl ReservationResponse {
         Self { warnings: Some(Vec::from_iter(warnings)).filter(|warnings| !warnings.is_empty()), ..self }
     }
 
-    pub(crate) fn new(reservation: Reservation, now: Timestamp) -> Self {
+    pub(crate) fn new(reservation: Reservation, now: Timestamp, is_staff: bool) -> Self {
         let refund_if_cancelled_now = reservation.refund_at(now).into();
         let payment = ReservationPayment::new(&reservation, now);
         let fee_now = match reservation.status() {
@@ -312,13 +327,13 @@ impl ReservationResponse {
         let totals = reservation.totals();
         let penalty = reservation.penalty();
         let refund = reservation.refund();
-        let payment_id = reservation.open_payment.or(reservation.first_payment()).map(|id| id.to_string());
+        let payment_id =
+            reservation.dues.open_payment.or(reservation.first_payment()).map(|id| id.to_string());
         let change = reservation.change().cloned().map(Into::into);
         let quote = reservation.price();
         let departed_on = reservation.departed_on().map(api_types::date);
         // The terms are those of all nights that were booked.
-        let cancellation =
-            if reservation.is_shortened() { (&reservation.standing_quote()).into() } else { (&quote).into() };
+        let cancellation = (&reservation.fee_quote()).into();
         let dates = reservation.dates();
         let hold_expires_at = reservation.hold_expires_at().map(Into::into);
         let status = reservation.status();
@@ -327,7 +342,16 @@ impl ReservationResponse {
         let refund_total = reservation.refunds().map(|refund| refund.amount).sum();
         let nightly = nightly(&quote, |date| Some(reservation.nights_on(date).next()?.room_type));
         let company_total = reservation.company_total();
-        let Reservation { id, guest, details, .. } = reservation;
+        let payout_due: i64 =
+            if is_staff { reservation.payouts().map(|(_, amount)| amount).sum() } else { 0 };
+        let unexplained = |payment: &reservations::ReceivedPayment| UnexplainedRefund {
+            payment_id: payment.id.to_string(),
+            amount: Money::new(payment.unexplained, quote.currency),
+        };
+        let waiting = reservation.accepted_payments().filter(|payment| is_staff && payment.unexplained > 0);
+        let unexplained_refunds: Vec<_> = waiting.map(unexplained).collect();
+        let (id, created_at) = (reservation.id, reservation.created_at());
+        let contracts::reservations::Booker { guest, details, .. } = reservation.booker;
         let money = |amount| Money::new(amount, quote.currency);
         let refund = refund.map(|refund| RefundResponse {
             amount: money(refund.amount),
@@ -348,16 +372,16 @@ impl ReservationResponse {
             children: children(&quote),
             guest: ReservationGuest {
                 name: guest.name,
-                email: Some(guest.email).filter(|email| !email.is_empty()),
+                email: guest.email,
                 phone: guest.phone,
                 language: Some(details.language).filter(|tag| !tag.is_empty()),
                 country: details.country,
             },
-            source: reservation.source.name().to_owned(),
-            day_use: reservation.is_day_use.then_some(true),
+            source: reservation.origin.source.name().to_owned(),
+            day_use: reservation.terms.is_day_use.then_some(true),
             warnings: None,
-            requests: reservation.requests,
-            reference: reservation.reference,
+            requests: reservation.booker.requests,
+            reference: reservation.booker.reference,
             arrival_time: details.arrival.map(|time| time.to_string()),
             invoice_address: details.invoice.map(Into::into),
             meal_plan: quote.meal_plan.map(Into::into),
@@ -372,13 +396,15 @@ impl ReservationResponse {
             payment,
             paid: money(totals.paid),
             balance: Balance::new(totals.balance, quote.currency),
+            payout_due: (payout_due > 0).then(|| money(payout_due)),
+            unexplained_refunds: Some(unexplained_refunds).filter(|refunds| !refunds.is_empty()),
             payment_id,
             hold_expires_at,
-            option_until: reservation.option_until.map(api_types::date),
-            guest_id: reservation.guest_id.map(|guest| guest.to_string()),
-            company_id: reservation.company.map(|company| company.to_string()),
+            option_until: reservation.terms.option_until.map(api_types::date),
+            guest_id: reservation.booker.guest_id.map(|guest| guest.to_string()),
+            company_id: reservation.billing.company.map(|company| company.to_string()),
             company_total: (company_total > 0).then(|| money(company_total)),
-            block_id: reservation.block.map(|block| block.to_string()),
+            block_id: reservation.origin.block.map(|block| block.to_string()),
             refund_if_cancelled_now,
             fee_if_cancelled_now: money(fee_now),
             cancelled_by,
@@ -395,7 +421,7 @@ impl ReservationResponse {
                 })
                 .collect(),
             time_zone: quote.time_zone.clone(),
-            created_at: reservation.created_at.into(),
+            created_at: created_at.into(),
             updated_at: reservation.updated_at.into(),
             room_type_name: quote.room_name,
             rate_plan_name: quote.plan_name,

@@ -192,7 +192,7 @@ impl ReservationPayment {
             awaits: reservation.awaited().map(HoldStep::from),
             url: None,
             deposit: UnpaidDeposit::of(reservation),
-            card: reservation.card.as_ref().map(|card| card.label.clone()),
+            card: reservation.dues.card.as_ref().map(|card| card.label.clone()),
             request: reservation.payment_request().map(|request| PaymentRequest {
                 amount: money(request.amount),
                 at: request.at.into(),

@@ -132,7 +132,7 @@ impl ChannelReservation {
             id,
             revision: self.revision,
             is_cancelled: self.status == ChannelStatus::Cancelled,
-            guest: Guest { name: name.unwrap_or_default(), email: email.unwrap_or_default(), phone },
+            guest: Guest { name: name.unwrap_or_default(), email, phone },
             country,
             requests: self.requests,
             stays: stays.collect::<Result<_, _>>()?,

@@ -7,14 +7,12 @@ use contracts::reservations::{
     merge_pages,
 };
 use contracts::search::ReviewStatus;
-use data_encoding::BASE64;
 use edge::{ApiError, Cursor, Json, JsonLines, Limit, NoContent, Page, SignedIn, Unread};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::types::ToJSON;
 use poem_openapi::{Enum, Object, OpenApi};
-use protocol::codec;
-use serde::de::DeserializeOwned;
 
+use super::archive;
 use super::record::ReservationRecord;
 use crate::{Shared, Tag};
 
@@ -44,7 +42,7 @@ enum OriginalRecordKind {
 struct OriginalRecord {
     /// Its kind.
     kind: OriginalRecordKind,
-    /// Its stored form, in Base64.
+    /// Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
     #[oai(validator(max_length = 16000000))]
     original: String,
 }
@@ -72,7 +70,7 @@ struct InvoiceRecord {
     /// Its number.
     #[oai(validator(max_length = 100))]
     number: String,
-    /// The bytes from which its hash, PDF and XML are made, in Base64.
+    /// Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
     #[oai(validator(max_length = 16000000))]
     original: String,
 }
@@ -160,11 +158,12 @@ impl Api {
         let rooms = self.0.call(&call, ListRooms { hotel: hotel.id }).await?;
         let mut items = Vec::new();
         let mut companies = Vec::new();
-        if found.iter().any(|found| found.company.is_some()) {
+        if found.iter().any(|found| found.billing.company.is_some()) {
             companies = self.0.call(&call, ListCompanies { hotel: hotel.id }).await?;
         }
         for found in &found {
-            let review = if found.review.is_some() { self.0.review_of(found.id).await? } else { None };
+            let review =
+                if found.correspondence.review.is_some() { self.0.review_of(found.id).await? } else { None };
             let mut register = Vec::new();
             if found.stays.iter().any(|stay| stay.registered_people > 0) {
                 register = self.0.call(&call, GetRegistrations { reservation: found.id }).await?;
@@ -200,7 +199,7 @@ impl Api {
         let mut items = Vec::new();
         for mut original in page.items {
             if let TransferredRecord::Reservation(moved) = &mut original.record
-                && moved.reservation.review.is_some()
+                && moved.reservation.correspondence.review.is_some()
             {
                 let review = self.0.review_of(moved.reservation.id).await?;
                 let review = review.filter(|review| !matches!(review.status, ReviewStatus::Rejected { .. }));
@@ -215,7 +214,7 @@ impl Api {
                 TransferredRecord::AccountEntry(_) => OriginalRecordKind::AccountEntry,
                 TransferredRecord::CashEntry(_) => OriginalRecordKind::CashEntry,
             };
-            items.push(OriginalRecord { kind, original: BASE64.encode(&codec::encode(&original)) });
+            items.push(OriginalRecord { kind, original: archive::encode(&original) });
         }
         Ok(Json(Page::new(items, page.next.map(|next| cursors.encode(&list, &next)))))
     }
@@ -226,6 +225,7 @@ impl Api {
     /// keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
     ///
     /// A property that has postings refuses the records of the kind `books`. Without them, the past of each record is an opening entry.
+    /// Records from a release with another archive version are refused: upgrade the older server first.
     #[oai(path = "/properties/:hotel_id/export/records", method = "post", operation_id = "importRecords")]
     async fn import(
         &self,
@@ -237,7 +237,8 @@ impl Api {
         let hotel = api_types::id_in_path(&hotel_id)?;
         // Only bytes from the hotel's staff are read.
         self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
-        let originals = decoded(records.read().await?.items.into_iter().map(|item| item.original))?;
+        let originals =
+            archive::decode_all(records.read().await?.items.into_iter().map(|item| item.original))?;
         let imported = self.0.call(&caller.call(), ImportRecords { hotel, originals }).await?;
         Ok(Json(OriginalRecordsResult { created: imported.created, unchanged: imported.unchanged }))
     }
@@ -280,7 +281,7 @@ impl Api {
             for original in self.0.call(&caller.call(), ListInvoiceOriginals { hotel, first, last }).await? {
                 first = original.invoice.content.sequence + 1;
                 let number = original.invoice.content.number.clone();
-                items.push(InvoiceRecord { number, original: BASE64.encode(&codec::encode(&original)) });
+                items.push(InvoiceRecord { number, original: archive::encode(&original) });
             }
         }
         items.reverse();
@@ -306,19 +307,9 @@ impl Api {
         let hotel = api_types::id_in_path(&hotel_id)?;
         // Only bytes from the hotel's staff are read.
         self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
-        let originals = decoded(records.read().await?.items.into_iter().map(|item| item.original))?;
+        let originals =
+            archive::decode_all(records.read().await?.items.into_iter().map(|item| item.original))?;
         self.0.call(&caller.call(), ImportInvoices { hotel, originals }).await?;
         Ok(NoContent)
     }
-}
-
-/// Reads the `original` of each item.
-fn decoded<T: DeserializeOwned>(originals: impl Iterator<Item = String>) -> Result<Vec<T>, ApiError> {
-    let read = |(nth, text): (usize, String)| {
-        let original = BASE64.decode(text.as_bytes()).ok().and_then(|bytes| codec::decode(&bytes).ok());
-        original.ok_or_else(|| {
-            ApiError::unprocessable(format!("/items/{nth}/original"), "not an original of an export")
-        })
-    };
-    originals.enumerate().map(read).collect()
 }

@@ -45,7 +45,7 @@ pub(crate) struct ReservationRecord {
     /// One for each room. Those that were cancelled alone come last.
     #[oai(validator(min_items = 1, max_items = 500))]
     stays: Vec<RecordStay>,
-    /// The charges besides the nights.
+    /// The charges besides the nights, with discounts and write-offs.
     #[oai(validator(max_items = 1000))]
     charges: Vec<RecordCharge>,
     /// The extras that were booked with the stay. Their charges are among `charges`.
@@ -180,6 +180,8 @@ enum RecordChargeKind {
     CancellationFee,
     NoShowFee,
     EarlyDepartureFee,
+    TaxWaiver,
+    WriteOff,
 }
 
 /// A charge in an export.
@@ -204,6 +206,9 @@ struct RecordCharge {
     /// The `reference` with which it was posted.
     #[oai(skip_serializing_if_is_none, validator(min_length = 1, max_length = 100))]
     reference: Option<String>,
+    /// Why staff has posted a discount, a waiver or a write-off.
+    #[oai(skip_serializing_if_is_none, validator(max_length = 200))]
+    reason: Option<String>,
 }
 
 /// A tax in a charge of an export.

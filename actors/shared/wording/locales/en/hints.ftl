@@ -4,6 +4,7 @@ hint-refused-overstayed = Extend the stay, or check out with `keep_price` to cha
 hint-refused-card-payment-open = Complete the action that it requires, or cancel it to use another card.
 hint-refused-refund-too-large = { $max } minor units are left.
 hint-refused-partial-access = All of these scopes are required: profile, reservations:read, payments:read.
+hint-refused-beyond-credit = Send `beyond_credit`: `discount` or `due_again`.
 hint-invalid-keep-price = Send either `keep_price` or `penalty`.
 hint-invalid-fee-range = The maximum is { $max } minor units.
 hint-invalid-fee-above-difference = The maximum is { $max } minor units.

@@ -24,14 +24,14 @@ impl ReservationRecord {
         review: Option<Review>,
         register: &[RegisterEntry],
     ) -> Self {
-        let guest = &found.guest;
-        let details = &found.details;
-        let filled = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
+        let guest = &found.booker.guest;
+        let details = &found.booker.details;
         let reference = found
+            .origin
             .source
             .external_id()
             .map_or_else(|| BookingNumber::from(found.id).to_string(), |(_, id)| id.to_owned());
-        let channel = if let Source::Channel { revision, commission, .. } = found.source {
+        let channel = if let Source::Channel { revision, commission, .. } = found.origin.source {
             Some((revision, commission))
         } else {
             None
@@ -44,24 +44,24 @@ impl ReservationRecord {
         };
         let (numbers, stays): (Vec<_>, Vec<_>) = found.all_stays().filter_map(numbered).unzip();
         let extras = found.extras.iter().flat_map(BookedExtra::each_stay);
-        let company = companies.iter().find(|company| Some(company.id) == found.company);
+        let company = companies.iter().find(|company| Some(company.id) == found.billing.company);
         Self {
             id: Some(found.id.to_string()),
             reference,
-            source: found.source.name().to_owned(),
+            source: found.origin.source.name().to_owned(),
             revision: channel.map(|(revision, _)| revision),
             commission: channel.map(|(_, commission)| Money::new(commission, found.currency)),
             status: found.status().into(),
-            created_at: found.created_at.into(),
+            created_at: found.created_at().into(),
             guest: RecordGuest {
                 name: guest.name.clone(),
-                email: filled(&guest.email),
+                email: guest.email.clone(),
                 phone: guest.phone.clone(),
-                language: filled(&details.language),
+                language: Some(details.language.clone()).filter(|tag| !tag.is_empty()),
                 country: details.country.clone(),
             },
             company_name: company.map(|company| company.details.name.clone()),
-            requests: found.requests.clone(),
+            requests: found.booker.requests.clone(),
             arrival_time: details.arrival.map(|time| time.to_string()),
             stays,
             charges: standing().filter_map(charge).collect(),
@@ -73,7 +73,7 @@ impl ReservationRecord {
             invoices: Some(
                 found.open_invoices().into_iter().map(|(one, open)| invoice(found, one, open)).collect(),
             ),
-            notes: found.notes.iter().map(note).collect(),
+            notes: found.correspondence.notes.iter().map(note).collect(),
         }
     }
 }
@@ -101,7 +101,7 @@ fn stay(
     hotel: &Hotel,
     rooms: &[RoomStatus],
 ) -> Option<RecordStay> {
-    let end = if found.is_day_use { stay.check_in() } else { stay.leaves_on() };
+    let end = if found.terms.is_day_use { stay.check_in() } else { stay.leaves_on() };
     let night_prices: Vec<i64> =
         stay.nights.iter().filter(|night| night.date < end).map(|night| night.price).collect();
     let last = stay.nights[night_prices.len().saturating_sub(1)];
@@ -138,17 +138,19 @@ fn charge(line: &FolioLine) -> Option<RecordCharge> {
         FolioItem::Extra { quantity, .. } => (RecordChargeKind::Extra, quantity),
         FolioItem::Incidental { quantity, .. } => (RecordChargeKind::Item, quantity),
         FolioItem::Discount => (RecordChargeKind::Discount, 1),
-        FolioItem::Fee(FeeKind::Change) => (RecordChargeKind::ChangeFee, 1),
-        FolioItem::Fee(FeeKind::Cancellation | FeeKind::RoomCancellation) => {
+        FolioItem::TaxWaiver => (RecordChargeKind::TaxWaiver, 1),
+        FolioItem::WriteOff { .. } => (RecordChargeKind::WriteOff, 1),
+        FolioItem::Fee { kind: FeeKind::Change } => (RecordChargeKind::ChangeFee, 1),
+        FolioItem::Fee { kind: FeeKind::Cancellation | FeeKind::RoomCancellation } => {
             (RecordChargeKind::CancellationFee, 1)
         }
-        FolioItem::Fee(FeeKind::NoShow) => (RecordChargeKind::NoShowFee, 1),
-        FolioItem::Fee(FeeKind::EarlyDeparture) => (RecordChargeKind::EarlyDepartureFee, 1),
+        FolioItem::Fee { kind: FeeKind::NoShow } => (RecordChargeKind::NoShowFee, 1),
+        FolioItem::Fee { kind: FeeKind::EarlyDeparture } => (RecordChargeKind::EarlyDepartureFee, 1),
         FolioItem::RoomNight { .. }
         | FolioItem::Tax { .. }
-        | FolioItem::Payment(_)
-        | FolioItem::Refund(_)
-        | FolioItem::Chargeback(_)
+        | FolioItem::Payment { .. }
+        | FolioItem::Refund { .. }
+        | FolioItem::Chargeback { .. }
         | FolioItem::PaidElsewhere => return None,
     };
     let description = match &line.item {
@@ -165,14 +167,21 @@ fn charge(line: &FolioLine) -> Option<RecordCharge> {
     let date = api_types::date(line.date);
     let taxes = line.taxes.iter().map(tax).collect();
     let reference = line.reference.as_ref().map(|reference| reference.text.clone());
-    Some(RecordCharge { date, kind, description, quantity, amount: line.amount, taxes, reference })
+    let reason = line.reason.clone();
+    Some(RecordCharge { date, kind, description, quantity, amount: line.amount, taxes, reference, reason })
 }
 
 fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
     let kind = match line.item {
-        FolioItem::Payment(id) | FolioItem::Refund(id) | FolioItem::Chargeback(id) => {
-            let method =
-                found.payments.iter().find(|payment| payment.id == id).and_then(|payment| payment.method);
+        FolioItem::Payment { payment: id }
+        | FolioItem::Refund { payment: id }
+        | FolioItem::Chargeback { payment: id } => {
+            let method = found
+                .billing
+                .payments
+                .iter()
+                .find(|payment| payment.id == id)
+                .and_then(|payment| payment.method);
             method.map_or(PaymentKind::Online, PaymentKind::AtHotel)
         }
         FolioItem::PaidElsewhere => PaymentKind::Elsewhere,

@@ -1,0 +1,193 @@
+//! Staff puts a bill right: write-offs, split charges, explained refunds, and reinstated cancellations.
+
+use api_types::{Money, Payer, Schema, scope};
+use contracts::reservations::{BeyondCredit, ExplainRefund, Reinstate, SplitLine, WriteOff, WriteOffKind};
+use edge::{ApiError, Created, IfMatch, Json, OptionalJson, SignedIn, WithETag};
+use poem_openapi::param::{Header, Path};
+use poem_openapi::{Object, OpenApi};
+
+use super::postings::{problem_at, versioned};
+use crate::reservation::folio::{Folio, FolioLine};
+use crate::reservation::operations::line;
+use crate::reservation::response::ReservationResponse;
+use crate::{Shared, Tag, expected_version};
+
+pub(crate) struct Api(pub Shared);
+
+/// A part of a guest's balance that the property gives up.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct WriteOffCreate {
+    /// At most the amount that the payer owes. For `rounding` it can be a part of their credit instead.
+    amount: Money,
+    /// The expense.
+    kind: Schema<WriteOffKind>,
+    /// Only staff reads it, and it is erased with the guest.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    reason: Option<String>,
+    /// The booker or a guest. By default the only one with a balance, or else the booker.
+    payer: Option<Payer>,
+}
+
+/// The part to split off a charge.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct FolioLineSplit {
+    /// In minor units, with its taxes and before discounts. It must be less than the line's `amount`.
+    #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
+    amount: i64,
+    /// The payer of this part; by default that of the line. The rest keeps its payer.
+    payer: Option<Payer>,
+}
+
+/// The meaning of a refund that was made in the bank's dashboard.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct RefundExplain {
+    /// One of the reservation's `unexplained_refunds`.
+    #[oai(validator(max_length = 40))]
+    payment_id: String,
+    /// `discount` lowers the charges by the refund. With `due_again`, the payer owes it.
+    beyond_credit: Schema<BeyondCredit>,
+    /// The reason of the discount.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    reason: Option<String>,
+}
+
+/// Why a cancellation is taken back.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct ReservationReinstate {
+    /// It is kept as a note for staff.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    reason: Option<String>,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
+impl Api {
+    /// Write off a balance
+    ///
+    /// Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they are. A payment that
+    /// comes after all reverses it first, and `reverseFolioLine` takes it back. A company's debts are written off on its account.
+    /// People need a recent sign-in. `If-Match` and `ETag` have the version of the reservation.
+    #[oai(
+        path = "/reservations/:reservation_id/write-offs",
+        method = "post",
+        operation_id = "createWriteOff"
+    )]
+    async fn write_off(
+        &self,
+        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        new: Json<WriteOffCreate>,
+    ) -> Result<Created<FolioLine>, ApiError> {
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let WriteOffCreate { amount, kind, reason, payer } = new.0;
+        let request = WriteOff {
+            reservation,
+            amount: amount.into_contract("/amount")?,
+            kind: kind.0,
+            reason: line(reason, "/reason")?,
+            payer: payer.map(Payer::into_contract).transpose()?,
+            expect: expected_version(if_match.0.as_ref())?,
+        };
+        let (version, posted) = versioned(self.0.call(&caller.call(), request).await?);
+        Ok(Created::new(format!("/v1/reservations/{reservation}/folio"), version, posted))
+    }
+
+    /// Split a charge
+    ///
+    /// An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its discounts. Other lines,
+    /// and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have
+    /// the version of the reservation.
+    #[oai(
+        path = "/reservations/:reservation_id/folio/lines/:line_number/split",
+        method = "post",
+        operation_id = "splitFolioLine"
+    )]
+    async fn split(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The `number` of the line
+        line_number: Path<u32>,
+        part: Json<FolioLineSplit>,
+    ) -> Result<WithETag<Folio>, ApiError> {
+        let FolioLineSplit { amount, payer } = part.0;
+        let request = SplitLine {
+            reservation: api_types::id_in_path(&reservation_id)?,
+            line: line_number.0,
+            amount,
+            payer: payer.map(Payer::into_contract).transpose()?,
+            expect: expected_version(if_match.0.as_ref())?,
+        };
+        let changed = self.0.call(&caller.call(), request).await?;
+        Ok(WithETag::new(changed.version.into(), changed.into()))
+    }
+
+    /// Explain a refund
+    ///
+    /// A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected automatically. This
+    /// makes it a discount, or confirms that it is due again. Repeating it changes nothing.
+    #[oai(
+        path = "/reservations/:reservation_id/explain-refund",
+        method = "post",
+        operation_id = "explainRefund"
+    )]
+    async fn explain_refund(
+        &self,
+        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        choice: Json<RefundExplain>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let RefundExplain { payment_id, beyond_credit, reason } = choice.0;
+        let request = ExplainRefund {
+            reservation: api_types::id_in_path(&reservation_id)?,
+            payment: api_types::id_in_body(&payment_id, "/payment_id")?,
+            beyond_credit: beyond_credit.0,
+            reason: line(reason, "/reason")?,
+            expect: expected_version(if_match.0.as_ref())?,
+        };
+        let call = caller.call();
+        let refused = |refusal| problem_at("/beyond_credit", refusal);
+        let found =
+            self.0.client.call(&call, request).await.map_err(|failure| edge::api_error(failure, refused))?;
+        Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await))
+    }
+
+    /// Reinstate a cancelled reservation
+    ///
+    /// It is confirmed again on its former terms and prices, until its check-out time and if its rooms are free. Restrictions do not
+    /// apply. Its fee is reversed, its charges and discounts return, credit notes stay, and the guest is mailed. Money that has gone back
+    /// is due again, and is never collected automatically. If the guest or a partner has cancelled, the saved card is not charged for
+    /// the rest either: they get a payment link. A hold, and a booking that its portal has cancelled, get 409 `not-reinstatable`.
+    /// Repeating it changes nothing.
+    #[oai(
+        path = "/reservations/:reservation_id/reinstate",
+        method = "post",
+        operation_id = "reinstateReservation"
+    )]
+    async fn reinstate(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        why: OptionalJson<ReservationReinstate>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let request = Reinstate {
+            reservation: api_types::id_in_path(&reservation_id)?,
+            reason: line(why.0.and_then(|why| why.reason), "/reason")?,
+            expect: expected_version(if_match.0.as_ref())?,
+        };
+        let call = caller.call();
+        let found = self.0.call(&call, request).await?;
+        Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await))
+    }
+}
