@@ -184,7 +184,7 @@ fn an_undone_departure_gives_an_extra_that_has_passed_to_a_stay_its_discount_and
     let (reservation, stay) = (held.id, Some(1));
     let folio = read(&bench, &clerk(), reservation).unwrap().folio;
     let lines = vec![folio.standing().filter(|(_, line)| line.item.is_extra()).last().unwrap().0];
-    let discount = NewLine::Discount { amount: 400, lines: lines.clone() };
+    let discount = NewLine::discount(400, &lines);
     bench.call(&clerk(), PostLine::new(reservation, discount)).unwrap();
     bench.call(&clerk(), MoveLines { reservation, lines, payer: Payer::Guest(1), expect: None }).unwrap();
     bench.call(&clerk(), request(&held, single(&bench, nights("2026-12-27", 1)))).unwrap();

@@ -51,8 +51,16 @@ async fn pay(api: &TestApi, id: &str) {
     let (reservation, payment) = (id.parse::<ReservationId>().unwrap(), PaymentId(1));
     let amount = Money::new(21_000, "EUR".parse().unwrap());
     let call = group::Call::bearer(api.services.token(&payments()), std::time::Duration::from_secs(60));
-    let request =
-        PaymentSucceeded { reservation, payment, amount, method: None, by: None, invoice: None, payer: None };
+    let request = PaymentSucceeded {
+        reservation,
+        payment,
+        amount,
+        method: None,
+        by: None,
+        invoice: None,
+        payer: None,
+        value_date: None,
+    };
     api.services.client().call(&call, request).await.unwrap();
     api.services.settle().await;
 }

@@ -10,7 +10,7 @@ use crate::common::*;
 
 #[test]
 fn an_incidental_is_no_fee_and_outlasts_a_cancellation() {
-    let (bench, clerk) = (open(), staff(hotel().id));
+    let (bench, clerk) = (open_with(with_other_vat(hotel())), staff(hotel().id));
     let booked = confirmed(&bench, &user("ann"), nights("2026-12-24", 2));
     let line = NewLine::Charge {
         description: "Flowers".into(),
@@ -34,17 +34,16 @@ fn an_incidental_is_no_fee_and_outlasts_a_cancellation() {
 fn only_lines_of_staff_are_reversed_and_only_once() {
     let (bench, clerk) = (open(), staff(hotel().id));
     let reservation = confirmed(&bench, &user("ann"), nights("2026-12-24", 2)).id;
-    let discount = |amount| {
-        bench.call(&clerk, PostLine::new(reservation, NewLine::Discount { amount, lines: Vec::new() }))
-    };
+    let discount = |amount| bench.call(&clerk, PostLine::new(reservation, NewLine::discount(amount, &[])));
     assert!(discount(21_001).is_err());
     let line = discount(1_000).unwrap().number;
     for _ in 0..2 {
-        let reversal = bench.call(&clerk, ReverseLine { reservation, line, expect: None }).unwrap();
+        let reversal =
+            bench.call(&clerk, ReverseLine { reservation, line, reason: None, expect: None }).unwrap();
         assert_eq!((reversal.number, reversal.reservation.folio.balance()), (line + 1, 0));
     }
     assert_eq!(
-        bench.call(&clerk, ReverseLine { reservation, line: 1, expect: None }),
+        bench.call(&clerk, ReverseLine { reservation, line: 1, reason: None, expect: None }),
         Err(Refusal::NotReversible)
     );
 }
@@ -53,10 +52,8 @@ fn only_lines_of_staff_are_reversed_and_only_once() {
 fn a_discount_shrinks_with_the_stay() {
     let (bench, clerk) = (open(), staff(hotel().id));
     let reservation = confirmed(&bench, &user("ann"), nights("2026-12-14", 3)).id;
-    let booked = bench
-        .call(&clerk, PostLine::new(reservation, NewLine::Discount { amount: 9_000, lines: Vec::new() }))
-        .unwrap()
-        .reservation;
+    let booked =
+        bench.call(&clerk, PostLine::new(reservation, NewLine::discount(9_000, &[]))).unwrap().reservation;
     crate::change_stay::change(&bench, &clerk, &booked, nights("2026-12-14", 2), 1).unwrap();
     assert_eq!(read(&bench, &clerk, reservation).unwrap().folio.discount(), 6_000);
     assert_eq!(bench.violations(), [] as [String; 0]);
@@ -94,6 +91,6 @@ fn staff_books_a_closed_night_at_an_agreed_price() {
     };
     assert_eq!(book(None), Err(Refusal::StopSell { night: stay.check_in() }));
     let booked = book(Some("A regular")).unwrap();
-    assert_eq!((booked.folio.balance(), booked.notes[0].is_override), (25_003, true));
+    assert_eq!((booked.folio.balance(), booked.correspondence.notes[0].is_override), (25_003, true));
     assert_eq!(bench.violations(), [] as [String; 0]);
 }

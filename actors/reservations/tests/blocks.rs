@@ -176,7 +176,7 @@ fn a_pick_up_takes_from_the_block_and_returns_to_it_until_the_release() {
     assert_eq!(quote.nightly, [8_000, 8_000, 10_000]);
     let foreign = crate::change_stay::change_to(&bench, &clerk(), &other, quote.clone(), None);
     assert_eq!(foreign, Err(Refusal::Invalid(InvalidField::OfferOfOtherBlock)));
-    assert_eq!(hold(&bench, &ann, quote).unwrap().block, Some(block.id));
+    assert_eq!(hold(&bench, &ann, quote).unwrap().origin.block, Some(block.id));
     assert_eq!(counts(&bench, &block), ([4, 4, 1], 3));
     bench.advance_secs(3_600);
     assert_eq!(counts(&bench, &block), ([4, 4, 0], 0));
@@ -263,8 +263,11 @@ fn guests_of_an_organiser_who_pays_owe_nothing_and_get_only_the_rooms_of_the_blo
     }
     let quote = by_code(&bench, &block, nights(DAY, 2), 3).unwrap().remove(0).quote;
     let held = hold(&bench, &user("ann"), quote.clone()).unwrap();
-    assert_eq!((held.company, held.due_now(), held.unpaid_limit), (block.details.company, 0, None));
-    assert!(held.company.is_some() && held.folio.routing.bills_rooms());
+    assert_eq!(
+        (held.billing.company, held.due_now(), held.terms.unpaid_limit),
+        (block.details.company, 0, None)
+    );
+    assert!(held.billing.company.is_some() && held.folio.routing.bills_rooms());
     assert_eq!(hold(&bench, &user("bob"), quote), Err(Refusal::SoldOut { night: date(DAY) }));
     assert_eq!(counts(&bench, &block), ([3, 3, 0], 6));
 }
@@ -275,7 +278,7 @@ fn a_rooming_list_is_booked_whole_or_not_at_all() {
     let stored = put(&bench, None, definite(3)).unwrap();
     let (hotel, block) = (stored.hotel, stored.id);
     let line = |name: &str| RoomingLine {
-        guest: Guest { name: name.into(), email: String::new(), phone: None },
+        guest: Guest { name: name.into(), email: None, phone: None },
         check_in: None,
         check_out: None,
         room_type: None,
@@ -344,4 +347,17 @@ async fn a_rooming_list_names_its_wrong_lines_and_can_be_repeated() {
     let calendar = api.get(&clerk, &format!("{base}/calendar?from={from}&to={from}")).await.json;
     let night = &calendar["items"][0]["nights"][0];
     assert_eq!(json!([night["taken"], night["blocked"], night["rooms_left"]]), json!([2, 1, 0]));
+}
+
+#[test]
+fn a_reinstated_pick_up_takes_from_its_block_again() {
+    let (bench, ann) = (opened(), user("ann"));
+    let block = put(&bench, None, definite(4)).unwrap();
+    let held =
+        hold(&bench, &ann, by_code(&bench, &block, nights(DAY, 2), 1).unwrap().remove(0).quote).unwrap();
+    pay(&bench, &held, 1);
+    cancel(&bench, &ann, held.id).unwrap();
+    assert_eq!(counts(&bench, &block), ([4, 4, 0], 0));
+    crate::reinstate::reinstate(&bench, &held).unwrap();
+    assert_eq!(counts(&bench, &block), ([4, 4, 0], 2));
 }

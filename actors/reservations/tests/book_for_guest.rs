@@ -61,7 +61,7 @@ fn a_taken_room_books_nothing() {
 #[test]
 fn a_link_without_an_address_books_nothing() {
     let (bench, rooms) = with_rooms();
-    let guest = Guest { email: String::new(), ..guest() };
+    let guest = Guest { email: None, ..guest() };
     let request = BookForGuest { guest, ..booking(&bench, rooms[0], DeskPayment::Link) };
     assert_eq!(bench.call(&clerk(), request), Err(Refusal::Invalid(InvalidField::NoEmail)));
     assert_eq!(taken_by_type(&bench), [0, 0]);

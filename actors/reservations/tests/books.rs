@@ -6,6 +6,7 @@ use contracts::reservations::{
     Balances, BooksStatus, Cancel, CheckIn, CheckOut, ClosedDays, CreateTestClock, DaySeal, ExternalStatus,
     Figures, GetBalances, GetJournal, JournalEntry, JournalPosting, LedgerAccount, ListClosedDays, Measure,
     Nights, PaymentSucceeded, RecordCompanyPayment, RecordReservations, Refusal, SetBankMode, Source,
+    WriteOffKind,
 };
 use contracts::{HotelRole, scope};
 use domain::{Date, Money, PaymentId, Percent, PricePart, ReservationId, TaxRule, TimeOfDay};
@@ -15,7 +16,9 @@ use store::{Batch, State};
 use crate::change_stay::check;
 use crate::common::*;
 use crate::companies::{DAY, book, booking, with_company};
+use crate::discounts::{plain, post, reverse, spa};
 use crate::external::{external, record};
+use crate::postings::write_off;
 use crate::rooms::clerk;
 use crate::transfer::{import, successor};
 
@@ -94,6 +97,7 @@ fn pay_cash(bench: &ReservationBench, reservation: ReservationId, amount: i64) {
         by: None,
         invoice: None,
         payer: None,
+        value_date: None,
     };
     bench.call(&payments(), paid).unwrap();
 }
@@ -212,6 +216,29 @@ fn a_cancellation_leaves_its_fee_and_its_refund_and_no_night() {
 }
 
 #[test]
+fn a_write_off_has_the_rates_of_the_charges_and_posts_no_tax() {
+    let bench = open_with(with_other_vat(plain()));
+    let booked = bench.call(&clerk(), booking(&bench, None, "2026-11-24", 1)).unwrap();
+    post(&bench, &booked, spa(1_190)).unwrap();
+    stay(&bench, booked.id, "11-24", "11-25");
+    let line = write_off(&bench, &booked, 5_945, WriteOffKind::BadDebt).unwrap().number;
+    wait_until(&bench, "11-26T12:00");
+    // A later charge does not change the rates of the reversal.
+    post(&bench, &booked, spa(11_900)).unwrap();
+    reverse(&bench, &booked, line).unwrap();
+    let written_off: Vec<_> =
+        entries(&bench).iter().filter(|one| one.kind() == "write_off").map(text).collect();
+    assert_eq!(
+        written_off,
+        [
+            "11-25 write_off: write_offs:bad_debt@7 5350, write_offs:bad_debt@19 595, guests -5945",
+            "11-26 write_off: guests 5945, write_offs:bad_debt@7 -5350, write_offs:bad_debt@19 -595",
+        ]
+    );
+    check(&bench);
+}
+
+#[test]
 fn a_company_owes_its_nights_and_earns_its_commission_at_departure() {
     let (bench, of) = with_company();
     stay(&bench, book(&bench, &of, "2026-11-24", 1).id, "11-24", "11-25");
@@ -223,6 +250,8 @@ fn a_company_owes_its_nights_and_earns_its_commission_at_departure() {
         amount: 10_700,
         method,
         reference: None,
+        value_date: None,
+        refuses_excess: false,
         invoices: Vec::new(),
     };
     bench.call(&clerk(), paid).unwrap();
@@ -299,7 +328,7 @@ fn a_large_day_is_sealed_in_several_turns_while_postings_go_on() {
             let dates = nights(&date(DAY).plus_days(number % 100).to_string(), 1);
             let mut one = external(portal(number), ExternalStatus::Confirmed, dates, 10_700, 10_700);
             one.stays[0].room_type = hotel().room_types[0].id;
-            one.guest.email = format!("guest{number}@example.org");
+            one.guest.email = Some(format!("guest{number}@example.org"));
             one
         };
         let reservations = (batch * 170..(batch + 1) * 170).map(sold).collect();

@@ -142,7 +142,7 @@ fn a_link_that_staff_has_sent_to_another_address_cannot_raise_the_limit() {
         let bench = open_with(hotel_with(DEPOSIT));
         let redirect = |found: &Reservation| {
             if when == Some(found.status()) {
-                let guest = Some(Guest { email: "desk@example.org".into(), ..guest() });
+                let guest = Some(Guest { email: Some("desk@example.org".into()), ..guest() });
                 bench
                     .call(&receptionist(), UpdateReservation { guest, ..UpdateReservation::new(found.id) })
                     .unwrap();

@@ -4,8 +4,9 @@ use contracts::payments::{self as bank, HotelMethod, NotPayable, RefundStatus, R
 use contracts::reservations::CashKind::{CashIn, CashOut, Count, Payment, Payout, Refund, Reversal};
 use contracts::reservations::{
     BookForGuest, CashDay, CashEntry, CashKind, CashRefusal, Company, DeskPayment, GetBalances, GetCashDay,
-    LedgerAccount, PaymentKind, PaymentOpening, PaymentSucceeded, RecordCash, RecordCompanyPayment,
-    RecordPayment, RefundChanged, Refusal, Reservation, ReverseCashEntry, TransferredRecord,
+    LedgerAccount, PaymentKind, PaymentOpening, PaymentSucceeded, PaymentVoided, RecordCash,
+    RecordCompanyPayment, RecordPayment, RefundChanged, Refusal, Reservation, ReverseCashEntry,
+    TransferredRecord,
 };
 use contracts::{HotelRole, scope};
 use domain::{CashPayments, Date, Money, PaymentId, RefundId};
@@ -44,7 +45,16 @@ fn balance(bench: &ReservationBench, account: &LedgerAccount) -> i64 {
 
 fn company_pays(company: &Company, amount: i64) -> RecordCompanyPayment {
     let (hotel, company, method) = (company.hotel, company.id, HotelMethod::Cash);
-    RecordCompanyPayment { hotel, company, amount, method, reference: None, invoices: Vec::new() }
+    RecordCompanyPayment {
+        hotel,
+        company,
+        amount,
+        method,
+        reference: None,
+        value_date: None,
+        refuses_excess: false,
+        invoices: Vec::new(),
+    }
 }
 
 /// Tom takes 107.00 for a booking, and Uma refunds 7.00 of it.
@@ -52,7 +62,16 @@ fn take_and_refund(bench: &ReservationBench) -> Reservation {
     let booked = bench.call(&clerk(), booking(bench, None, DAY, 1)).unwrap();
     let (reservation, payment, amount) = (booked.id, PaymentId(booked.id.0), booked.total());
     let (method, by) = (Some(HotelMethod::Cash), Some("usr_tom".to_owned()));
-    let paid = PaymentSucceeded { reservation, payment, amount, method, by, invoice: None, payer: None };
+    let paid = PaymentSucceeded {
+        reservation,
+        payment,
+        amount,
+        method,
+        by,
+        invoice: None,
+        payer: None,
+        value_date: None,
+    };
     bench.call(&payments(), paid).unwrap();
     let changed = RefundChanged {
         reservation,
@@ -61,12 +80,30 @@ fn take_and_refund(bench: &ReservationBench) -> Reservation {
         amount: Money::new(700, booked.currency),
         status: RefundStatus::Succeeded,
         sums: RefundSums { refunded: 700, ..RefundSums::default() },
-        lines: Vec::new(),
         by: Some("usr_uma".to_owned()),
         is_at_bank: false,
     };
     bench.call(&payments(), changed).unwrap();
     booked
+}
+
+#[test]
+fn a_void_is_a_negative_payment_of_its_own_day_and_author() {
+    let (bench, _) = with_company();
+    let booked = bench.call(&clerk(), booking(&bench, None, DAY, 1)).unwrap();
+    crate::invoices::receive(&bench, &booked, 1, HotelMethod::Cash, 10_700);
+    let first = day(&bench, None);
+    bench.advance_secs(86_400);
+    let voided = PaymentVoided { by: Some("usr_uma".into()), ..crate::postings::voided(&booked, 1) };
+    bench.call(&payments(), voided).unwrap();
+    assert_eq!(day(&bench, Some(first.date)).entries, first.entries);
+    let second = day(&bench, None);
+    let entries: Vec<_> =
+        second.entries.iter().map(|one| (one.kind, one.amount, one.by.as_deref())).collect();
+    assert_eq!(entries, [(Payment, -10_700, Some("usr_uma"))]);
+    let takings: Vec<_> = second.takings.iter().map(|one| (one.received, one.refunded)).collect();
+    assert_eq!((takings, balance(&bench, &LedgerAccount::Cash)), (vec![(-10_700, 0)], 0));
+    check(&bench);
 }
 
 #[test]
@@ -161,7 +198,15 @@ fn a_hotel_without_cash_takes_none_and_can_empty_its_drawer() {
     let refused = bench.call(&clerk(), BookForGuest { payment, ..booking(&bench, None, DAY, 1) });
     assert_eq!(refused, Err(Refusal::NotPayable(NotPayable::CashTurnedOff)));
     let (reservation, method, mode) = (booked.id, HotelMethod::Cash, bank::BankMode::Live);
-    let taken = RecordPayment { reservation, method, amount: None, mode, invoice: None, payer: None };
+    let taken = RecordPayment {
+        reservation,
+        method,
+        amount: None,
+        mode,
+        invoice: None,
+        payer: None,
+        value_date: None,
+    };
     assert_eq!(bench.call(&clerk(), taken), Ok(PaymentOpening::NotPayable(NotPayable::CashTurnedOff)));
     assert_eq!(enter(&bench, CashOut, 5_000, "").unwrap().balance, 0);
     check(&bench);

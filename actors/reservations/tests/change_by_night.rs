@@ -2,6 +2,7 @@
 
 use crate::change_stay::{change, change_to, check, offer, pay_change};
 use crate::common::*;
+use crate::discounted_fees::give_back;
 use contracts::payments::{Payments, RefundReason};
 use contracts::reservations::{
     BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, GetOffers, GetPayable, Refusal, Reservation,
@@ -186,22 +187,17 @@ fn a_guest_can_at_most_double_a_booking_that_is_not_paid() {
     check(&bench);
 }
 
-fn refund_by_staff(bench: &ReservationBench, paid: &Reservation, amount: i64) {
-    report_refunds(bench, paid, paid.id.0, refunded(amount));
-    bench.sent::<Payments>();
-}
-
 #[test]
 fn after_a_refund_by_staff_shortening_first_gains_nothing_over_cancelling() {
     let (bench, ann) = (open(), user("ann"));
     let paid = confirmed(&bench, &ann, nights(DAY, 4));
     bench.set_now(at("2026-12-23T20:00:00Z"));
-    refund_by_staff(&bench, &paid, 5_000);
+    give_back(&bench, &paid, 5_000);
     let direct = read(&bench, &ann, paid.id).unwrap().refund_at(bench.now()).amount;
     let shorter = change(&bench, &ann, &paid, nights(DAY, 1), 1).unwrap();
     let after = shorter.reservation.refund_at(bench.now()).amount;
-    assert_eq!((direct, shorter.change.refund + after), (3_400, 3_400));
-    assert_eq!(cancel(&bench, &ann, paid.id).unwrap().paid(), 42_000 - 5_000 - 3_400);
+    assert_eq!((direct, shorter.change.refund + after), (7_400, 7_400));
+    assert_eq!(cancel(&bench, &ann, paid.id).unwrap().paid(), 42_000 - 5_000 - 7_400);
     check(&bench);
 }
 
@@ -209,12 +205,12 @@ fn after_a_refund_by_staff_shortening_first_gains_nothing_over_cancelling() {
 fn a_change_states_the_refund_that_is_left_after_one_by_staff() {
     let (bench, ann) = (open(), user("ann"));
     let paid = confirmed(&bench, &ann, nights(DAY, 3));
-    refund_by_staff(&bench, &paid, 26_500);
+    give_back(&bench, &paid, 26_400);
     let shorter = change(&bench, &ann, &paid, nights(DAY, 1), 1).unwrap();
-    // The guest has had more back than the two nights cost.
-    assert_eq!((shorter.change.refund, shorter.change.discount_used), (0, 21_000));
-    assert_eq!((shorter.reservation.paid(), shorter.reservation.totals().balance), (5_000, 0));
-    assert_eq!(refunds_ordered(&bench), []);
+    // The two nights cost 210.00, of which the guest has had 176.00 back.
+    assert_eq!((shorter.change.refund, shorter.change.discount_used), (3_400, 17_600));
+    assert_eq!((shorter.reservation.paid(), shorter.reservation.totals().due), (1_700, 0));
+    assert_eq!(refunds_ordered(&bench), [(paid.id.0, 26_400 + 3_400, RefundReason::Changed)]);
     check(&bench);
 }
 

@@ -1,8 +1,8 @@
 //! A change keeps what it does not name, and is no way around a restriction, a discount's length or a fee.
 
 use contracts::reservations::{
-    CalendarChange, ChangedReservation, CheckIn, GetOffers, Nights, Refusal, Reservation, SetCalendar,
-    StayChange,
+    CalendarChange, ChangedReservation, CheckIn, GetOffers, Nights, Refusal, Reservation, RestrictionsChange,
+    SetCalendar, StayChange,
 };
 use domain::{Hotel, StayDates};
 use protocol::Principal;
@@ -146,9 +146,82 @@ fn an_earlier_night_costs_its_price_and_does_not_lower_a_fee_in_nights() {
     let longer = move_to(&bench, &booked, nights("2026-12-23", 2));
     assert_eq!((longer.penalty, charges(&bench, &booked)), (0, 40_000));
     assert_eq!(read(&bench, &user("ann"), booked.id).unwrap().penalty_at(bench.now()), 30_000);
-    // The night that is left covers a third of the fee.
-    assert_eq!(move_to(&bench, &booked, nights("2026-12-23", 1)).penalty, 20_000);
     assert_eq!(cancel(&bench, &user("ann"), booked.id).unwrap().totals().charges, 30_000);
+}
+
+#[test]
+fn a_cheap_night_that_is_left_covers_a_part_of_a_fee_in_nights() {
+    let (bench, booked) =
+        booked_at(&json!({"cancellation": {"penalty_nights": 1}}), Some(DAY), nights(DAY, 2));
+    assert_eq!(move_to(&bench, &booked, nights("2026-12-25", 1)).penalty, 20_000);
+    assert_eq!(cancel(&bench, &user("ann"), booked.id).unwrap().totals().charges, 30_000);
+}
+
+#[test]
+fn fixed_dates_that_move_by_adding_and_dropping_nights_cost_the_fee_in_nights_once() {
+    let (bench, booked) = booked_at(&json!({"cancellation": {"penalty_nights": 1}}), None, nights(DAY, 2));
+    for (from, length, fee) in [
+        (DAY, 32, 0),
+        ("2026-12-25", 31, 0),
+        // The last of the booked nights is given up.
+        ("2027-01-23", 2, 10_000),
+        ("2027-01-23", 3, 0),
+        ("2027-01-23", 2, 0),
+    ] {
+        assert_eq!(move_to(&bench, &booked, nights(from, length)).penalty, fee, "{from} {length}");
+    }
+    assert_eq!(charges(&bench, &booked), 30_000);
+}
+
+#[test]
+fn a_guest_keeps_the_booked_rooms_under_a_new_restriction_and_gets_no_more() {
+    let (inn, ann, none) = (of_line(&line(json!([{}]))), user("ann"), CalendarChange::default());
+    let closed = RestrictionsChange { closed: Some(true), ..RestrictionsChange::default() };
+    for restriction in [
+        CalendarChange { stop_sell: Some(true), ..none.clone() },
+        CalendarChange { closed_to_arrival: Some(true), ..none.clone() },
+        CalendarChange { min_stay: Some(4), ..none.clone() },
+        CalendarChange { restrictions: vec![(inn.room_types[0].rate_plans[0].id, closed)], ..none },
+    ] {
+        let (bench, booked) = booked_at(&json!({}), None, nights(DAY, 2));
+        let more = |caller: &Principal| offer(&bench, caller, &booked, nights(DAY, 2), 5, 0);
+        let earlier = more(&ann).unwrap();
+        set(&bench, &inn, 0, DAY, restriction.clone());
+        assert!(more(&ann).is_err() && more(&staff(inn.id)).is_ok(), "{restriction:?}");
+        let refused = change_to(&bench, &ann, &booked, earlier, None);
+        assert!(matches!(refused, Err(Refusal::StopSell { .. } | Refusal::Restricted { .. })), "{refused:?}");
+        move_to(&bench, &booked, nights(DAY, 3));
+    }
+}
+
+#[test]
+fn a_room_gets_no_closed_night_because_another_room_of_the_booking_has_it() {
+    let (bench, ann) = (open(), user("ann"));
+    let rooms = vec![room(0, 0, nights(DAY, 1), 2), room(0, 0, nights("2026-12-25", 1), 2)];
+    let held = hold(&bench, &ann, chosen(&bench, rooms).unwrap().unwrap()).unwrap();
+    let longer = GetOffers::new(hotel().id, nights(DAY, 2), 2, 1);
+    let request = GetOffers { change_of: Some(held.id), changed_room: Some(1), ..longer };
+    let earlier = quotes(&bench, &ann, request.clone()).unwrap().remove(0);
+    set(
+        &bench,
+        &hotel(),
+        0,
+        "2026-12-25",
+        CalendarChange { stop_sell: Some(true), ..CalendarChange::default() },
+    );
+    assert!(quotes(&bench, &ann, request).unwrap().is_empty());
+    let refused = change_to(&bench, &ann, &held, earlier, None);
+    assert_eq!(refused.unwrap_err(), Refusal::StopSell { night: date("2026-12-25") });
+}
+
+#[test]
+fn the_price_of_a_change_is_valid_until_its_offer_expires() {
+    for (late_secs, refusal) in [(0, None), (1, Some(Refusal::OfferExpired))] {
+        let (bench, booked) = booked_at(&json!({}), None, nights(DAY, 2));
+        let quote = offer(&bench, &user("ann"), &booked, nights(DAY, 1), 1, 0).unwrap();
+        bench.set_now(quote.expires_at.plus_secs(late_secs));
+        assert_eq!(change_to(&bench, &user("ann"), &booked, quote, None).err(), refusal);
+    }
 }
 
 #[test]

@@ -1,18 +1,21 @@
 //! Random changes by a guest, at hotels with all kinds of prices, restrictions and terms. While the hotel's settings stay the same,
 //! no sequence of changes does better than booking the same stay, changing to it in one step, or cancelling at once.
+//! Nor does one avoid the fee of a discounted stay, or take rooms that the hotel has closed since the booking.
 
 use contracts::reservations::{
-    CalendarChange, GetOffers, Nights, PreviewChange, Quote, Refusal, Reservation, SetCalendar,
+    CalendarChange, DiscountSize, FolioItem, GetOffers, NewLine, Nights, PostLine, PreviewChange, Quote,
+    Refusal, Reservation, RestrictionsChange, SetCalendar,
 };
-use domain::{Hotel, StayDates};
+use domain::{Hotel, Percent, StayDates};
 use proptest::prelude::*;
 use proptest::sample::select;
-use protocol::Principal;
+use protocol::{Principal, Timestamp};
 use serde_json::{Value, json};
 
 use crate::change_stay::{change_to, check, pay_change};
 use crate::common::*;
 use crate::price_rules::{line, of_line, quotes};
+use crate::rooms::clerk;
 use crate::several_rooms::cancel_room;
 
 /// Three days after the bench's date. Stays begin from then on.
@@ -21,6 +24,11 @@ const DAYS: i32 = 12;
 
 /// Each change rounds a few prices, taxes and fees.
 const ROUNDING: i64 = 20;
+
+/// Kinds of [`set_calendar`]. The last two are for the first rate plan.
+const STOP_SELL: u8 = 8;
+const PLAN_CLOSED: u8 = 9;
+const MAX_STAY: u8 = 10;
 
 /// A stay that a guest asks for.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -32,6 +40,14 @@ struct Wish {
     rooms: u32,
     adults_per_room: u32,
     has_code: bool,
+}
+
+impl Wish {
+    /// The rooms that it has on a night of a room type, or only of its first rate plan.
+    fn rooms_on(self, room_type: usize, day: i32, is_first_plan: bool) -> u32 {
+        let has_rate = self.rate.0 == room_type && (self.rate.1 == 0 || !is_first_plan);
+        if has_rate && (self.dates.0..self.dates.1).contains(&day) { self.rooms } else { 0 }
+    }
 }
 
 #[derive(Debug, Clone)]
@@ -126,6 +142,12 @@ fn set_calendar(bench: &ReservationBench, hotel: &Hotel, (room_type, day, kind):
         0 => change.min_stay = Some(3),
         1 => change.closed_to_arrival = Some(true),
         2 => change.closed_to_departure = Some(true),
+        STOP_SELL => change.stop_sell = Some(true),
+        PLAN_CLOSED | MAX_STAY => {
+            let (closed, max_stay) = ((kind == PLAN_CLOSED).then_some(true), (kind == MAX_STAY).then_some(3));
+            let own = RestrictionsChange { closed, max_stay, ..RestrictionsChange::default() };
+            change.restrictions = vec![(room_type.rate_plans[0].id, own)];
+        }
         _ => {
             change.prices = room_type
                 .rate_plans
@@ -201,13 +223,26 @@ impl Desk {
     }
 }
 
+/// Cancelling after the changes costs at least the fee of the `original`, and a stay with none of its nights has paid that fee.
+fn check_fees(original: &Reservation, changed: &Reservation, now: Timestamp) -> Result<(), TestCaseError> {
+    let (old, new) = (original.dates(), changed.dates());
+    let has_moved = new.check_in() >= old.check_out() || old.check_in() >= new.check_out();
+    let fees = changed.folio.sum(FolioItem::is_fee) + if has_moved { 0 } else { changed.penalty_at(now) };
+    let at_once = original.penalty_at(now);
+    prop_assert!(
+        fees + ROUNDING >= at_once,
+        "giving up {old:?} for {new:?} costs {fees}, and at once {at_once}"
+    );
+    Ok(())
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(48))]
 
     #[test]
     fn no_sequence_of_changes_beats_the_direct_way(
         hotel in any_hotel(),
-        calendar in prop::collection::vec((0..2_usize, 0..DAYS, 0..8_u8), 0..10),
+        calendar in prop::collection::vec((0..2_usize, 0..DAYS, 0..=MAX_STAY), 0..10),
         wishes in prop::collection::vec(wish(), 3),
         steps in prop::collection::vec(step(), 1..9),
     ) {
@@ -231,8 +266,39 @@ proptest! {
             for (way, least) in [("a booking", as_new), ("one change", desk.cost_in_one_step(wish, &original))] {
                 prop_assert!(Some(cost + ROUNDING) >= least, "{wish:?} costs {cost}, and {way} {least:?}");
             }
-            let (fees, at_once) = (cost - booked.booked_total() + booked.penalty_at(now), original.penalty_at(now));
-            prop_assert!(fees + ROUNDING >= at_once, "cancelling {wish:?} costs {fees}, and at once {at_once}");
+            check_fees(&original, &booked, now)?;
+        }
+        check(&desk.bench);
+    }
+
+    #[test]
+    fn no_sequence_of_changes_beats_a_discounted_fee_or_a_later_restriction(
+        hotel in any_hotel(),
+        wishes in prop::collection::vec(wish(), 3),
+        points in select(vec![3_000_u16, 10_000]),
+        lines in select(vec![Vec::new(), vec![1_u32]]),
+        calendar in prop::collection::vec((0..2_usize, 0..DAYS, select(vec![0, 1, 2, STOP_SELL, PLAN_CLOSED, MAX_STAY])), 0..16),
+        steps in prop::collection::vec(step(), 1..9),
+    ) {
+        let hotel = of_line(&hotel);
+        let desk = Desk { bench: open_with(hotel.clone()), hotel, guest: client("agency") };
+        let first = wishes.into_iter().find_map(|wish| Some((wish, desk.book(wish)?)));
+        let Some((mut wish, mut booked)) = first else { return Ok(()) };
+        let size = DiscountSize::Percent { percent: Percent::from_basis_points(points) };
+        let discount = PostLine::new(booked.id, NewLine::Discount { size, lines, reason: None });
+        let original = desk.bench.call(&clerk(), discount).unwrap().reservation;
+        for entry in &calendar {
+            set_calendar(&desk.bench, &desk.hotel, *entry);
+        }
+        for step in &steps {
+            let Some((after, _)) = desk.take(step, wish, &booked) else { continue };
+            prop_assert!(after.rooms <= wish.rooms || desk.offer(after, None).is_some(), "a booking of {after:?} is refused");
+            for &(room_type, day, kind) in calendar.iter().filter(|entry| matches!(entry.2, STOP_SELL | PLAN_CLOSED)) {
+                let rooms = |of: Wish| of.rooms_on(room_type, day, kind == PLAN_CLOSED);
+                prop_assert!(rooms(after) <= rooms(wish), "{after:?} takes a room on closed night {day}");
+            }
+            (wish, booked) = (after, desk.read(&booked));
+            check_fees(&original, &booked, desk.bench.now())?;
         }
         check(&desk.bench);
     }

@@ -1,6 +1,7 @@
 //! Changes of a stay: their cost, the rooms that they take and release, and their payments.
 
 use crate::common::*;
+use crate::discounted_fees::give_back;
 use contracts::payments::{self, BeginPayment, CancelPayment, Payments, RefundPayment, RefundReason};
 use contracts::reservations::{
     AwaitPaymentApplied, ChangeStatus, ChangeStay, ChangedReservation, CheckIn, GetOffers, GetPayable,
@@ -108,6 +109,7 @@ pub fn pay_change(bench: &ReservationBench, reservation: ReservationId, change: 
                 by: None,
                 invoice: None,
                 payer: None,
+                value_date: None,
             },
         )
         .unwrap();
@@ -290,6 +292,7 @@ fn a_change_that_is_not_paid_ends_and_the_old_stay_stands() {
         by: None,
         invoice: None,
         payer: None,
+        value_date: None,
     };
     bench.call(&payments(), late).unwrap();
     let refund =
@@ -428,23 +431,17 @@ fn the_hotel_extends_and_shortens_a_stay_while_the_guest_is_there() {
 }
 
 #[test]
-fn a_refund_by_staff_counts_towards_that_of_a_change() {
+fn the_goodwill_for_a_night_counts_towards_its_refund() {
     let (bench, ann) = (open(), user("ann"));
     let paid = confirmed(&bench, &ann, nights(DAY, 3));
-    let report = |sum| report_refunds(&bench, &paid, paid.id.0, refunded(sum));
-    // Staff refunded 50.00 for the noise; then the stay gets shorter.
-    report(5_000);
-    bench.sent::<Payments>();
+    // Staff gave back 20.00 a night for the noise; then the stay gets shorter.
+    give_back(&bench, &paid, 6_000);
     change(&bench, &ann, &paid, nights(DAY, 2), 1).unwrap();
-    assert_eq!(
-        refunds_ordered(&bench),
-        [(paid.id.0, 10_500, RefundReason::Changed)],
-        "it counts towards the night"
-    );
-    report(10_500);
+    assert_eq!(refunds_ordered(&bench), [(paid.id.0, 6_000 + 8_500, RefundReason::Changed)]);
+    report_refunds(&bench, &paid, paid.id.0, refunded(14_500));
     let found = read(&bench, &ann, paid.id).unwrap();
-    assert_eq!((found.paid(), found.totals().balance, found.refund().unwrap().amount), (21_000, 0, 10_500));
-    assert_eq!(found.refund_at(bench.now()), money(21_000));
+    assert_eq!((found.paid(), found.totals().balance, found.refund().unwrap().amount), (17_000, 0, 14_500));
+    assert_eq!(found.refund_at(bench.now()), money(17_000));
     check(&bench);
     cancel(&bench, &ann, paid.id).unwrap();
     let all = RefundPayment {
@@ -546,8 +543,11 @@ fn a_payment_is_applied_when_its_success_has_arrived() {
     let held = hold(&bench, &ann, quote(&bench, nights(DAY, 1), 1)).unwrap();
     let pay = |number, amount| {
         let payment = PaymentId(number);
-        let is_applied =
-            || bench.call(&payments(), AwaitPaymentApplied { reservation: held.id, payment }).unwrap();
+        let is_applied = || {
+            bench
+                .call(&payments(), AwaitPaymentApplied { reservation: held.id, payment, left: None })
+                .unwrap()
+        };
         open_payment(&bench, held.id, number);
         assert!(!is_applied());
         bench
@@ -561,6 +561,7 @@ fn a_payment_is_applied_when_its_success_has_arrived() {
                     by: None,
                     invoice: None,
                     payer: None,
+                    value_date: None,
                 },
             )
             .unwrap();

@@ -122,7 +122,7 @@ fn the_rest_of_a_deposit_is_charged_once_when_it_is_due() {
     pay_sum(&bench, &booked, charge.payment.0, charge.amount);
     go_to(&bench, "2026-12-24T20:00:00Z");
     assert_eq!(
-        (charges(&bench), now(&bench, &booked).collection, now(&bench, &booked).totals().balance),
+        (charges(&bench), now(&bench, &booked).dues.collection, now(&bench, &booked).totals().balance),
         (vec![], None, 0)
     );
 }
@@ -193,7 +193,7 @@ fn a_charge_that_fails_becomes_a_payment_link_that_staff_sees() {
     bench.call(&payments(), PaymentFailed { reservation, payment, needs_authentication: false }).unwrap();
     assert_eq!(requested(&now(&bench, &booked)), Some((14_700, RequestReason::ChargeFailed)));
     pay_sum(&bench, &booked, 9, Money::new(14_700, booked.currency));
-    assert_eq!((now(&bench, &booked).collection, listed(&bench)), (None, 0));
+    assert_eq!((now(&bench, &booked).dues.collection, listed(&bench)), (None, 0));
 }
 
 #[test]
@@ -331,4 +331,17 @@ fn staff_asks_for_a_part_by_link() {
         .amount;
     pay_sum(&bench, &booked, 2, amount);
     assert_eq!((now(&bench, &booked).totals().due, listed(&bench)), (16_000, 0));
+}
+
+#[test]
+fn a_hold_that_is_paid_at_the_desk_saves_no_card_and_so_pays_a_guaranteed_stay_in_full() {
+    for (terms, at_hotel, amount) in
+        [(GUARANTEE, false, 0), (GUARANTEE, true, 21_000), (DEPOSIT, false, 6_300), (DEPOSIT, true, 6_300)]
+    {
+        let bench = open_with(hotel_with(terms));
+        let held = hold(&bench, &agency(), quote(&bench, nights(DAY, 2), 1)).unwrap();
+        let request = GetPayable { reservation: held.id, amount: None, at_hotel, payer: None };
+        let payable = bench.call(&payments(), request).unwrap();
+        assert_eq!((payable.amount.amount, payable.saves_card), (amount, !at_hotel), "{terms:?}");
+    }
 }

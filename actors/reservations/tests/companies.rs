@@ -173,7 +173,7 @@ fn a_private_rate_is_offered_only_for_its_company() {
 
     let quote = offered(&bench, &clerk(), asking(id, None), "Corporate").unwrap().unwrap();
     let booked = bench.call(&clerk(), BookForGuest { quote, ..booking(&bench, None, DAY, 2) }).unwrap();
-    assert_eq!((booked.company, account(&bench, &company).uninvoiced_total), (id, 17_120));
+    assert_eq!((booked.billing.company, account(&bench, &company).uninvoiced_total), (id, 17_120));
     update(&bench, &company, CompanyDetails { active: false, rate_plans: Vec::new(), ..details() }).unwrap();
     let longer = GetOffers { change_of: Some(booked.id), stay: nights(DAY, 3), ..asking(None, None) };
     assert_eq!(total(&clerk(), longer), Ok(Some(25_680)));
@@ -191,7 +191,7 @@ fn a_code_charges_the_account_only_if_the_company_allows_it() {
     let partner = client("agency");
     let by_code = || offered(&bench, &partner, asking(None, Some("NORDWIND")), "Corporate").unwrap().unwrap();
     let own = hold(&bench, &partner, by_code()).unwrap();
-    assert_eq!((own.company, own.due_now(), own.company_total()), (Some(company.id), 17_120, 0));
+    assert_eq!((own.billing.company, own.due_now(), own.company_total()), (Some(company.id), 17_120, 0));
 
     update(&bench, &company, CompanyDetails { code_bills_account: true, ..details() }).unwrap();
     let (held, kept) = (hold(&bench, &partner, by_code()).unwrap(), by_code());
@@ -252,7 +252,10 @@ fn the_company_of_a_booking_is_set_changed_and_removed() {
             expected,
             "{pays:?}"
         );
-        assert_eq!((changed.company, changed.commission != Percent::default()), (to, to.is_some()));
+        assert_eq!(
+            (changed.billing.company, changed.billing.commission != Percent::default()),
+            (to, to.is_some())
+        );
         assert_eq!(set(to, pays), Ok(changed));
         check(&bench);
     }
@@ -313,6 +316,22 @@ async fn a_company_is_made_booked_invoiced_and_paid_by_rest() {
     };
     assert_eq!((pay("USD").await, pay("EUR").await), (422, 201));
     assert_eq!(api.get(&clerk, &format!("{path}/account")).await.json["ages"]["not_due"]["amount"], 10_000);
+    let write_off = async |amount: i64, currency: &str| {
+        let amount = json!({"amount": amount, "currency": currency});
+        let new = json!({"entry_number": 1, "amount": amount, "kind": "bad_debt", "reason": "Insolvent"});
+        api.post(&clerk, &format!("{path}/write-offs"), new).await
+    };
+    for (amount, currency, status, field) in
+        [(0, "EUR", 422, "/amount"), (-1, "EUR", 400, "amount"), (100, "USD", 422, "/amount/currency")]
+    {
+        let refused = write_off(amount, currency).await;
+        assert!(refused.status == status && refused.text.contains(field), "{}", refused.text);
+    }
+    let lost = write_off(10_000, "EUR").await;
+    assert_eq!((lost.status, &lost.json["write_off_kind"]), (201, &json!("bad_debt")), "{}", lost.text);
+    let reverse = format!("{}/reverse", lost.location.as_ref().unwrap());
+    let reversal = api.post(&clerk, &reverse, json!({"reason": "Solvent"})).await.json;
+    assert_eq!((&reversal["kind"], &reversal["reason"]), (&json!("write_off_reversal"), &json!("Solvent")));
     assert_eq!(pay("EUR").await, 201);
     let refund = json!({"amount": {"amount": 20_000, "currency": "EUR"}, "pay_out": true});
     let refund = api.post(&clerk, &format!("{path}/payments"), refund).await;

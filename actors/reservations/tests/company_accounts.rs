@@ -18,9 +18,9 @@ use crate::companies::{DAY, account, book, booking, details, update, with_compan
 use crate::rooms::clerk;
 
 /// After all stays.
-const END: &str = "2027-12-31";
+pub const END: &str = "2027-12-31";
 
-fn invoice(bench: &ReservationBench, of: &Company, until: &str) -> Result<InvoiceStatus, Refusal> {
+pub fn invoice(bench: &ReservationBench, of: &Company, until: &str) -> Result<InvoiceStatus, Refusal> {
     let (hotel, company, letterhead) = (of.hotel, of.id, "{}".to_owned());
     bench.call(
         &clerk(),
@@ -29,12 +29,12 @@ fn invoice(bench: &ReservationBench, of: &Company, until: &str) -> Result<Invoic
 }
 
 /// Books a night in summer for 107.00, and invoices it.
-fn invoice_a_night(bench: &ReservationBench, of: &Company) -> InvoiceStatus {
+pub fn invoice_a_night(bench: &ReservationBench, of: &Company) -> InvoiceStatus {
     book(bench, of, "2027-06-01", 1);
     invoice(bench, of, END).unwrap()
 }
 
-fn transfer(
+pub fn transfer(
     bench: &ReservationBench,
     of: &Company,
     amount: i64,
@@ -43,7 +43,16 @@ fn transfer(
     let (hotel, company, method) = (of.hotel, of.id, HotelMethod::BankTransfer);
     bench.call(
         &clerk(),
-        RecordCompanyPayment { hotel, company, amount, method, reference: None, invoices: invoices.to_vec() },
+        RecordCompanyPayment {
+            hotel,
+            company,
+            amount,
+            method,
+            reference: None,
+            value_date: None,
+            refuses_excess: false,
+            invoices: invoices.to_vec(),
+        },
     )
 }
 
@@ -109,7 +118,7 @@ fn the_rounding_of_an_invoice_does_not_grow_with_its_stays() {
     change_hotel(&bench, |hotel| hotel.room_types[0].rate_plans[0].amount = 9_000).unwrap();
     let request = booking(&bench, Some(company.id), DAY, 1);
     for number in 0..40 {
-        let guest = Guest { name: format!("Guest {number}"), email: String::new(), phone: None };
+        let guest = Guest { name: format!("Guest {number}"), email: None, phone: None };
         bench.call(&clerk(), BookForGuest { guest, ..request.clone() }).unwrap();
     }
     let content = invoice(&bench, &company, END).unwrap().invoice.content;
@@ -123,7 +132,7 @@ fn a_full_invoice_says_that_more_are_left() {
     let (bench, company) = with_company();
     let requests = [DAY, "2026-12-25", "2026-12-26"].map(|day| booking(&bench, Some(company.id), day, 1));
     for (number, request) in (0..=INVOICED_BOOKINGS_MAX).zip(requests.iter().cycle()) {
-        let guest = Guest { name: format!("Guest {number}"), email: String::new(), phone: None };
+        let guest = Guest { name: format!("Guest {number}"), email: None, phone: None };
         bench.call(&clerk(), BookForGuest { guest, ..request.clone() }).unwrap();
     }
     for expected in [(INVOICED_BOOKINGS_MAX, true), (1, false)] {
@@ -144,7 +153,9 @@ fn one_transfer_settles_several_invoices_and_a_mistake_is_reversed() {
     };
     let allocate =
         |entry| bench.call(&clerk(), AllocateCompanyPayment { hotel, company, entry, invoices: Vec::new() });
-    let reverse = |entry| bench.call(&clerk(), ReverseCompanyPayment { hotel, company, entry });
+    let reverse = |entry| {
+        bench.call(&clerk(), ReverseCompanyPayment { hotel, company, entry, reason: "Entered twice".into() })
+    };
     bench.set_now(at("2026-12-01T12:00:00Z"));
     let oldest = transfer(&bench, &of, 15_000, &[]).unwrap().number;
     assert_eq!(open(), ([0, 6_400, 10_700], 0));
@@ -213,6 +224,8 @@ fn credit_is_paid_out_by_staff_who_may_refund() {
         amount: -4_000,
         method,
         reference: None,
+        value_date: None,
+        refuses_excess: false,
         invoices: Vec::new(),
     };
     let biller = Principal { scopes: vec![scope::BILLING_WRITE.into()], ..clerk() };
@@ -224,7 +237,11 @@ fn credit_is_paid_out_by_staff_who_may_refund() {
 
     let mistake = transfer(&bench, &of, -4_000, &[]).unwrap();
     assert_eq!((mistake.kind(), mistake.open(), books()), (EntryKind::Refund, 0, (300, -300, 15_000, 4_000)));
-    let reverse = |entry| bench.call(&clerk(), ReverseCompanyPayment { hotel, company, entry }).unwrap();
+    let reverse = |entry| {
+        bench
+            .call(&clerk(), ReverseCompanyPayment { hotel, company, entry, reason: "Entered twice".into() })
+            .unwrap()
+    };
     assert_eq!(reverse(mistake.number).kind(), EntryKind::RefundReversal);
     assert_eq!(books(), (4_300, -4_300, 15_000, 0));
     // The payment of a cancelled invoice is credit too.
@@ -246,7 +263,7 @@ fn long_texts_fill_an_invoice_before_its_pdf_is_too_large() {
     let long = "𠮷".repeat(98);
     let request = booking(&bench, Some(company.id), DAY, 1);
     for number in 0..32 {
-        let guest = Guest { name: format!("Guest {number}"), email: String::new(), phone: None };
+        let guest = Guest { name: format!("Guest {number}"), email: None, phone: None };
         let request = BookForGuest { guest, reference: Some(format!("{number}{long}")), ..request.clone() };
         let reservation = bench.call(&clerk(), request).unwrap().id;
         for nth in 0..25 {

@@ -23,7 +23,8 @@ fn book(
     name: &str,
     email: &str,
 ) -> Result<Reservation, Refusal> {
-    let guest = Guest { name: name.into(), email: email.into(), phone: Some("+48 12 345-67-89".into()) };
+    let email = (!email.is_empty()).then(|| email.to_owned());
+    let guest = Guest { name: name.into(), email, phone: Some("+48 12 345-67-89".into()) };
     let quote = quote(bench, nights("2026-11-24", 2), 1);
     let request = BookForGuest {
         quote,
@@ -53,7 +54,7 @@ fn a_guest_who_pays_at_the_hotel_is_booked_at_once_and_pays_later() {
     let bench = open();
     let booked = book(&bench, DeskPayment::AtHotel, "Ada", "").unwrap();
     assert_eq!((booked.status(), booked.totals().due), (Status::Confirmed, booked.booked_total()));
-    assert_eq!(booked.owner, contracts::reservations::Owner::Hotel(hotel().id));
+    assert_eq!(booked.booker.owner, contracts::reservations::Owner::Hotel(hotel().id));
     assert_eq!(taken(&bench, booked.room_type(), date("2026-11-25")), 1);
     let mail = |to| Effect::Mail { reservation: booked.id, occasion: Occasion::Confirmed, to };
     assert_eq!(bench.effects(), [mail(Recipient::Guest), mail(Recipient::Hotel)]);
@@ -123,7 +124,10 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_a_part_payment(
     pay(&bench, &booked, 7);
     assert_eq!(bench.sent::<Payments>(), []);
     let now = read(&bench, &clerk(), reservation).unwrap();
-    assert_eq!((now.open_payment, now.totals().due), (None, longer.booked_total() - booked.booked_total()));
+    assert_eq!(
+        (now.dues.open_payment, now.totals().due),
+        (None, longer.booked_total() - booked.booked_total())
+    );
     pay_sum(&bench, &now, 8, Money::new(now.totals().due, now.currency));
     assert_eq!(read(&bench, &clerk(), reservation).unwrap().totals().due, 0);
     assert_eq!(bench.violations(), [] as [String; 0]);

@@ -42,7 +42,7 @@ fn read_details(
     caller: &Principal,
     reservation: &Reservation,
 ) -> Result<GuestDetails, Refusal> {
-    Ok(read(bench, caller, reservation.id)?.details)
+    Ok(read(bench, caller, reservation.id)?.booker.details)
 }
 
 fn change(
@@ -90,7 +90,7 @@ fn each_change_has_a_version_and_an_entry_in_the_timeline() {
     let guest = Guest { name: "Ann".into(), ..guest() };
     let arrival = DetailsChange { arrival: Some(None), ..DetailsChange::default() };
     let both = change(&bench, &held, Some(guest), arrival).unwrap();
-    assert_eq!((both.version, both.guest.name.as_str()), (changed.version + 1, "Ann"));
+    assert_eq!((both.version, both.booker.guest.name.as_str()), (changed.version + 1, "Ann"));
     let now = read_details(&bench, &user("ann"), &held).unwrap();
     assert_eq!(now, GuestDetails { language: "de".into(), arrival: None, ..details() });
 }

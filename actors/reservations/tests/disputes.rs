@@ -62,7 +62,7 @@ fn a_dispute_is_due_from_the_guest_only_while_it_is_lost() {
     ] {
         report_refunds(&bench, &booked, booked.id.0, disputed(&booked, 21_000, status));
         let found = now(&bench, &booked);
-        let lines = found.folio.sum(|item| matches!(item, FolioItem::Chargeback(_)));
+        let lines = found.folio.sum(|item| matches!(item, FolioItem::Chargeback { .. }));
         assert_eq!((found.totals().due, found.folio.balance(), lines), (due, due, due), "{status:?}");
         assert_eq!(
             (books(&bench), mails(&bench), found.folio.discount()),
@@ -104,7 +104,43 @@ fn a_guest_who_disputes_a_refunded_amount_owes_it_too() {
     report_refunds(&bench, &booked, booked.id.0, refunded(1_000));
     let lost = RefundSums { refunded: 1_000, ..disputed(&booked, 21_000, DisputeStatus::Lost) };
     report_refunds(&bench, &booked, booked.id.0, lost);
-    assert_eq!((now(&bench, &booked).totals().due, books(&bench)), (21_000, (-1_000, 0, false)));
+    assert_eq!((now(&bench, &booked).totals().due, books(&bench)), (22_000, (-1_000, 0, false)));
+}
+
+#[test]
+fn a_loss_that_is_reversed_is_refunded_as_far_as_the_guest_owes_nothing() {
+    use contracts::reservations::{NewLine, PostLine};
+    for (flowers, total, due) in [(0, Some(10_500), 0), (2_000, Some(8_500), 0), (8_000, None, 3_000)] {
+        let bench = open();
+        let booked = confirmed(&bench, &user("ann"), nights(DAY, 2));
+        let report = |status, refunded| {
+            report_refunds(
+                &bench,
+                &booked,
+                booked.id.0,
+                RefundSums { refunded, ..disputed(&booked, 5_000, status) },
+            );
+        };
+        report(DisputeStatus::Lost, 0);
+        // The loss counts towards the refund of 105.00 for the night.
+        crate::change_stay::change(&bench, &clerk(), &booked, nights(DAY, 1), 1).unwrap();
+        assert_eq!(refunds_ordered(&bench), [(booked.id.0, 10_500, RefundReason::Changed)]);
+        report(DisputeStatus::Lost, 5_500);
+        if flowers > 0 {
+            let line = NewLine::Charge {
+                description: "Flowers".into(),
+                amount: flowers,
+                tax: domain::Percent::default(),
+            };
+            bench.call(&clerk(), PostLine::new(booked.id, line)).unwrap();
+        }
+        report(DisputeStatus::Won, 5_500);
+        let order = total.map(|total| (booked.id.0, total, RefundReason::Changed));
+        assert_eq!(
+            (refunds_ordered(&bench), now(&bench, &booked).totals().due),
+            (Vec::from_iter(order), due)
+        );
+    }
 }
 
 #[test]
@@ -171,11 +207,11 @@ fn the_hotel_is_told_of_a_refund_in_the_dashboard() {
             amount,
             status,
             sums: refunded(1_000),
-            lines: Vec::new(),
             by: None,
             is_at_bank,
         };
         bench.call(&payments(), changed).unwrap();
+        assert_eq!(now(&bench, &booked).unexplained_refunds(), if is_at_bank { 1_000 } else { 0 });
         let occasion = Occasion::RefundAtBank { refund, amount };
         let mail = Effect::Mail { reservation, occasion, to: Recipient::Hotel };
         assert_eq!(bench.effects().into_iter().filter(|effect| *effect == mail).count(), count);

@@ -1,6 +1,6 @@
 //! Erasure of a guest's data.
 
-use contracts::payments::{Command, HotelMethod, Payments, RefundSums};
+use contracts::payments::{Command, HotelMethod, Payments};
 use contracts::privacy::{AddressHash, ERASED_NAME, Retention};
 use contracts::reservations::{
     AddNote, BookForGuest, CheckOut, DeskAction, EraseGuest, EraseGuestRecord, ErasureCause, ErasureObstacle,
@@ -90,8 +90,8 @@ fn the_guest_of_a_room_is_erased_alone_also_by_a_merged_id() {
     bench.set_now(at("2026-12-10T12:00:00Z"));
     assert_eq!(erase_person(&bench, None, Some(duplicate)), [RecordPart::Whole]);
     let texts = read(&bench, &clerk(), booked.id).unwrap().texts();
-    assert_eq!(texts, ["Carl", "Ann", "ann@example.org", "Incidental", "Tulips for Carl"]);
-    assert!(!exists(&bench, bob) && exists(&bench, booked.guest_id.unwrap()));
+    assert_eq!(texts, ["Ann", "ann@example.org", "Carl", "Incidental", "Tulips for Carl"]);
+    assert!(!exists(&bench, bob) && exists(&bench, booked.booker.guest_id.unwrap()));
     let is_of_room = |sent: &Command| matches!(sent, Command::ErasePayer(erase) if erase.stay == Some(1));
     assert!(bench.sent::<Payments>().iter().any(is_of_room));
 }
@@ -110,15 +110,22 @@ fn the_guest_of_a_room_is_not_erased_while_the_hotel_owes_them_money() {
     let post = PostLine { stay: Some(1), payer, ..PostLine::new(reservation, roses) };
     let line = bench.call(&clerk(), post).unwrap().number;
     let (payment, amount, method) = (PaymentId(1), Money::new(900, booked.currency), Some(HotelMethod::Cash));
-    let paid = PaymentSucceeded { reservation, payment, amount, method, by: None, invoice: None, payer };
+    let paid = PaymentSucceeded {
+        reservation,
+        payment,
+        amount,
+        method,
+        by: None,
+        invoice: None,
+        payer,
+        value_date: None,
+    };
     bench.call(&payments(), paid).unwrap();
-    bench.call(&clerk(), ReverseLine { reservation, line, expect: None }).unwrap();
+    bench.call(&clerk(), ReverseLine { reservation, line, reason: None, expect: None }).unwrap();
     bench.set_now(at("2026-12-10T12:00:00Z"));
     let obstacle =
         |room: usize| reservations_of(&bench, None, booked.stays[room].guest_id).remove(0).obstacle;
     assert_eq!([0, 1].map(obstacle), [Some(ErasureObstacle::RefundOwed), None]);
-    report_refunds(&bench, &booked, 1, RefundSums { failed: 900, at_hotel: 900, ..RefundSums::default() });
-    assert_eq!(obstacle(0), Some(ErasureObstacle::RefundOwed));
     report_refunds(&bench, &booked, 1, refunded(900));
     assert_eq!(obstacle(0), None);
 }
@@ -128,8 +135,8 @@ fn an_address_does_not_reach_the_other_reservations_of_its_record() {
     let bench = open();
     let [by_mail, by_phone] = [(1, "ann@example.org"), (2, "")]
         .map(|(day, email)| book(&bench, day, ["Ann", email, "+43 664 1234567"]));
-    let (record, unbooked) = (by_mail.guest_id.unwrap(), create(&bench, "Bob", "bob@example.org").id);
-    let name = |id| read(&bench, &clerk(), id).unwrap().guest.name;
+    let (record, unbooked) = (by_mail.booker.guest_id.unwrap(), create(&bench, "Bob", "bob@example.org").id);
+    let name = |id| read(&bench, &clerk(), id).unwrap().booker.guest.name;
     bench.set_now(at("2026-12-10T12:00:00Z"));
     assert_eq!(erase_person(&bench, Some("ANN@example.org"), None), [RecordPart::Address]);
     assert_eq!([by_mail.id, by_phone.id].map(name), [ERASED_NAME, "Ann"]);
@@ -157,7 +164,7 @@ fn retention_ends_holds_stays_and_records_without_a_stay() {
             [(0, 0), expected]
         );
     }
-    assert!(!exists(&bench, unbooked) && !exists(&bench, booked.guest_id.unwrap()));
+    assert!(!exists(&bench, unbooked) && !exists(&bench, booked.booker.guest_id.unwrap()));
 }
 
 #[test]
@@ -166,7 +173,7 @@ fn an_erased_reservation_takes_no_personal_data_and_is_not_resumed() {
     let (partner, clerk) = (client("cli_agency"), clerk());
     let reservation = confirmed(&bench, &partner, nights("2026-11-24", 1)).id;
     bench.set_now(at("2026-11-26T12:00:00Z"));
-    let address = Some(AddressHash::of(&guest().email));
+    let address = guest().address();
     let cause = ErasureCause::Request { hotel: hotel().id, address, account: None };
     bench.call(&Principal::service("users"), EraseGuest { reservation, cause }).unwrap();
 
@@ -200,11 +207,7 @@ fn the_guest_names_of_rooms_and_of_cancelled_rooms_are_erased() {
     assert_eq!(names(), [Some("Ann".to_owned()), Some("Bob".to_owned())]);
 
     bench.set_now(at("2026-11-29T12:00:00Z"));
-    let cause = ErasureCause::Request {
-        hotel: hotel().id,
-        address: Some(AddressHash::of(&guest().email)),
-        account: None,
-    };
+    let cause = ErasureCause::Request { hotel: hotel().id, address: guest().address(), account: None };
     bench.call(&Principal::service("users"), EraseGuest { reservation: held.id, cause }).unwrap();
     assert_eq!(names(), [None, None]);
 }

@@ -202,7 +202,7 @@ proptest! {
             }
             if pays_cash {
                 let (payment, amount) = (PaymentId(id as u128 + 1), Money::new(total, hotel().currency));
-                bench.call(&payments(), PaymentSucceeded { reservation, payment, amount, method: Some(HotelMethod::Cash), by: None,  invoice: None, payer: None }).unwrap();
+                bench.call(&payments(), PaymentSucceeded { reservation, payment, amount, method: Some(HotelMethod::Cash), by: None,  invoice: None, payer: None, value_date: None }).unwrap();
                 cash += total;
             }
             let within = dates.nights().filter(|night| nights.contains(*night)).count() as i64;

@@ -42,7 +42,7 @@ fn request(length: i32, adults: u32, extras: Option<&[(&str, Option<u32>)]>) -> 
 /// The day of the month, the description and the amount of each extra that stands on the folio.
 fn charges(reservation: &Reservation) -> Vec<(i8, String, i64)> {
     let lines = reservation.folio.standing().filter_map(|(_, line)| match &line.item {
-        FolioItem::Extra { name, quantity } => {
+        FolioItem::Extra { name, quantity, .. } => {
             Some((line.date.civil().day(), format!("{quantity} {name}"), line.amount))
         }
         _ => None,

@@ -22,7 +22,7 @@ fn an_import_completes_the_stay_of_its_closure() {
     let feed = Portal::new(&bench, rooms[2], "Booking.com");
     feed.lists(&[(24, 25)]);
     let (own, mut row) = (feed.book((24, 25)).unwrap(), row(5_000));
-    assert_eq!(own.details.language, "de");
+    assert_eq!(own.booker.details.language, "de");
     row.stays[0].adults = 2;
     let all = RecordReservations { hotel: hotel().id, reservations: vec![row.clone()] };
     let preview = bench.call(&staff(hotel().id), PreviewRecording { record: all }).unwrap();
@@ -30,7 +30,10 @@ fn an_import_completes_the_stay_of_its_closure() {
     for outcome in [RecordOutcome::Completed, RecordOutcome::Unchanged] {
         assert_eq!(record(&bench, row.clone()).outcome, outcome);
         let found = read(&bench, &clerk(), own.id).unwrap();
-        assert_eq!((found.reference.as_deref(), &found.guest, found.guests()), (Some("I1"), &row.guest, 2));
+        assert_eq!(
+            (found.booker.reference.as_deref(), &found.booker.guest, found.guests()),
+            (Some("I1"), &row.guest, 2)
+        );
         assert_eq!((found.totals().charges, found.paid()), (22_200, 5_000));
     }
     assert_eq!(rooms_of(&bench, &rooms, &own), [2, 2]);
@@ -52,7 +55,7 @@ fn a_stay_that_may_be_doubled_is_a_task_until_it_has_another_name() {
     row.stays[0].room_type = hotel().room_types[0].id;
     assert_eq!(record(&bench, row).outcome, RecordOutcome::Created);
     assert_eq!(tasks(&bench), [FeedTaskKind::PossibleDuplicate]);
-    let guest = Some(Guest { name: "Bo Other".into(), ..own.guest });
+    let guest = Some(Guest { name: "Bo Other".into(), ..own.booker.guest });
     bench.call(&clerk(), UpdateReservation { guest, ..UpdateReservation::new(own.id) }).unwrap();
     assert_eq!(tasks(&bench), []);
 }

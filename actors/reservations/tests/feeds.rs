@@ -141,12 +141,12 @@ fn a_stay_from_a_closure_becomes_its_booking_only_if_that_is_certain() {
 
     let source = Source::Import { id: "4002".into(), name: Some("booking".into()) };
     let mut row = external(source, ExternalStatus::Confirmed, stay((24, 25)), 20_000, 0);
-    (row.guest, row.stays[0].room_type) = (own.guest.clone(), hotel().room_types[0].id);
+    (row.guest, row.stays[0].room_type) = (own.booker.guest.clone(), hotel().room_types[0].id);
     assert_eq!(record(&bench, row.clone()).reservation, own.id);
-    (message.id, message.guest) = ("4002".into(), own.guest);
+    (message.id, message.guest) = ("4002".into(), own.booker.guest);
     let found = portal::applied(&bench, message.clone());
     assert_eq!(
-        (found.id, found.totals().charges, found.reference.as_deref()),
+        (found.id, found.totals().charges, found.booker.reference.as_deref()),
         (own.id, 20_000, Some("4002"))
     );
     assert_eq!(doubles_taken(&bench, 24), 2);
@@ -225,7 +225,7 @@ fn a_stay_that_is_made_of_a_closure_counts_once_and_outlasts_it() {
     portal.lists(&[(1, 5)]);
     assert_eq!(portal.book((5, 6)), Err(Refusal::Invalid(InvalidField::NotClosed)));
     let booked = portal.book((1, 2)).unwrap();
-    assert_eq!((booked.source.name(), bench.effects()), ("Airbnb", vec![]));
+    assert_eq!((booked.origin.source.name(), bench.effects()), ("Airbnb", vec![]));
     assert_eq!(portal.book((2, 3)), Err(Refusal::RoomTaken { night: day(2) }));
     assert_eq!((portal.lists(&[(1, 5)]), portal.reads(), tasks(&bench)), (vec![(3, 5)], vec![], vec![]));
     bench.set_now(at("2026-12-01T22:00:00Z"));

@@ -10,6 +10,7 @@ use proptest::prelude::*;
 
 use crate::change_stay::{change, change_to, check, offer, pay_change};
 use crate::common::*;
+use crate::postings::goodwill;
 
 const DAY: &str = "2026-12-24";
 const SINGLE_FLEXIBLE: usize = 2;
@@ -139,7 +140,7 @@ fn the_tax_at_the_hotel_is_paid_there_and_has_a_receipt() {
 }
 
 #[test]
-fn part_payments_never_exceed_the_balance() {
+fn part_payments_by_card_never_exceed_the_balance() {
     let bench = open_with(spa());
     let booked = unpaid(&bench, 3);
     let first = payable(&bench, &booked, Some(15_000), true).unwrap();
@@ -147,7 +148,7 @@ fn part_payments_never_exceed_the_balance() {
     pay_sum(&bench, &booked, 1, money(15_000));
     for wrong in [0, -1, 16_801] {
         let why = NotPayable::WrongAmount { due: money(16_800), in_full: false };
-        assert_eq!(payable(&bench, &booked, Some(wrong), true), Err(Refusal::NotPayable(why)));
+        assert_eq!(payable(&bench, &booked, Some(wrong), false), Err(Refusal::NotPayable(why)));
     }
     let rest = payable(&bench, &booked, None, true).unwrap();
     assert_eq!((rest.amount, rest.remaining), (money(16_800), 0));
@@ -375,25 +376,12 @@ fn nights_that_staff_gave_for_free_incur_no_fee() {
 }
 
 #[test]
-fn a_refund_by_staff_is_a_discount_unless_it_corrects_the_payment() {
-    let bench = open();
-    let paid = confirmed(&bench, &user("ann"), nights(DAY, 2));
-    report_refunds(&bench, &paid, paid.id.0, refunded(5_000));
-    let found = now(&bench, &paid);
-    assert_eq!((found.paid(), found.folio.discount(), found.totals().due), (16_000, 5_000, 0));
-    report_refunds(&bench, &paid, paid.id.0, RefundSums { corrections: 6_000, ..refunded(11_000) });
-    let found = now(&bench, &paid);
-    assert_eq!((found.paid(), found.folio.discount(), found.totals().due), (10_000, 5_000, 6_000));
-    check(&bench);
-}
-
-#[test]
 fn a_tourist_tax_that_staff_has_refunded_is_not_owed_again_after_a_change() {
     let mut prepaid = spa();
     prepaid.tourist_taxes[0].due = TaxDue::Online;
     let (bench, ann) = (open_with(prepaid), user("ann"));
     let paid = confirmed(&bench, &ann, nights(DAY, 3));
-    report_refunds(&bench, &paid, paid.id.0, refunded(paid.paid()));
+    goodwill(&bench, &paid, paid.paid(), &[]);
     let shorter = offer(&bench, &ann, &paid, nights(DAY, 2), 1, 0).unwrap();
     let totals = change_to(&bench, &ann, &now(&bench, &paid), shorter, None).unwrap().reservation.totals();
     assert_eq!((totals.charges, totals.balance, totals.refundable), (0, 0, 0));
@@ -406,7 +394,7 @@ fn a_no_show_that_is_refunded_and_undone_has_to_be_paid_again() {
     let paid = confirmed(&bench, &user("ann"), nights(DAY, 2));
     bench.set_now(at("2026-12-24T20:00:00Z"));
     bench.call(&desk, NoShow::all(paid.id)).unwrap();
-    report_refunds(&bench, &paid, paid.id.0, refunded(21_000));
+    goodwill(&bench, &paid, 21_000, &[]);
     assert_eq!(now(&bench, &paid).totals().balance, 0);
     let undone = bench
         .call(&desk, Undo { reservation: paid.id, stay: None, expect: None, action: DeskAction::NoShow })
@@ -522,7 +510,7 @@ proptest! {
             prop_assert_eq!(&found.folio.lines[..before.len()], &before[..], "lines are only appended");
             // The exact price with its tax, rounded half up.
             let exact = (price * i64::from(*length) * i64::from(*rooms) * (10_000 + i64::from(rate)) + 5_000) / 10_000;
-            let fees = found.folio.sum(|item| *item == FolioItem::Fee(FeeKind::Change));
+            let fees = found.folio.sum(|item| *item == FolioItem::Fee { kind: FeeKind::Change });
             prop_assert_eq!((found.paid(), found.totals().due_for_stay), (exact + fees, 0));
             check(&bench);
         }

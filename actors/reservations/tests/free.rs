@@ -29,7 +29,7 @@ fn a_stay_for_nothing_is_confirmed_and_mailed_at_once_and_does_not_expire() {
     assert_eq!((offer.total, offer.penalty()), (0, 0));
     let booked = hold(&bench, &client("agency"), offer).unwrap();
     assert_eq!((booked.status(), booked.hold_expires_at()), (Status::Confirmed, None));
-    assert_eq!((booked.open_payment, booked.was_paid()), (None, false));
+    assert_eq!((booked.dues.open_payment, booked.was_paid()), (None, false));
     let events: Vec<_> = booked.events().collect();
     assert_eq!(events, [TimelineEvent::Held, TimelineEvent::Confirmed]);
     assert_eq!(bench.effects(), mails(booked.id, Occasion::Confirmed));

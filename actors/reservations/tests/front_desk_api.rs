@@ -88,8 +88,16 @@ pub async fn paid(api: &TestApi, nights: i32) -> String {
     let (reservation, payment) = (id.parse::<ReservationId>().unwrap(), PaymentId(7));
     let amount = Money::new(held.json["total"]["amount"].as_i64().unwrap(), "EUR".parse().unwrap());
     let call = group::Call::bearer(api.services.token(&payments()), std::time::Duration::from_secs(60));
-    let request =
-        PaymentSucceeded { reservation, payment, amount, method: None, by: None, invoice: None, payer: None };
+    let request = PaymentSucceeded {
+        reservation,
+        payment,
+        amount,
+        method: None,
+        by: None,
+        invoice: None,
+        payer: None,
+        value_date: None,
+    };
     api.services.client().call(&call, request).await.unwrap();
     api.services.settle().await;
     id

@@ -27,7 +27,7 @@ fn test_bookings_leave_no_guests_no_entries_in_the_register_and_no_balances() {
     bench.call(&clerk(), BookForGuest { guest_names, ..request(&bench, 23, ["Booker", "", ""]) }).unwrap();
     let past = book(&bench, 1, ["Noted", "noted@example.org", ""]);
     book(&bench, 24, ["Noted", "noted@example.org", ""]);
-    let (reservation, guest) = (past.id, past.guest_id.unwrap());
+    let (reservation, guest) = (past.id, past.booker.guest_id.unwrap());
     bench.call(&clerk(), AddGuestNote { hotel, guest, text: "Vegan".into(), expect: None }).unwrap();
     let registration = Registration { people: vec![crate::markers::registered()] };
     bench

@@ -1,7 +1,6 @@
 //! The records of guests: how reservations get them, and their changes, merging and erasure.
 
 use contracts::events::{Command, EventType, Events};
-use contracts::privacy::AddressHash;
 use contracts::reservations::{
     AddGuestNote, BookForGuest, ContactDetails, CreateGuest, DeskPayment, EraseGuest, ErasureCause, GetGuest,
     Guest, GuestRecord, InvalidField, ListGuestReservations, MergeGuests, Refusal, RemoveGuestNote,
@@ -25,7 +24,8 @@ pub fn night(day: i32) -> StayDates {
 
 pub fn request(bench: &ReservationBench, day: i32, [name, email, phone]: [&str; 3]) -> BookForGuest {
     let phone = (!phone.is_empty()).then(|| phone.to_owned());
-    let guest = Guest { name: name.into(), email: email.into(), phone };
+    let email = (!email.is_empty()).then(|| email.to_owned());
+    let guest = Guest { name: name.into(), email, phone };
     let quote = quote(bench, night(day), 1);
     BookForGuest { quote, guest, room: None, ..booking(&open(), RoomId(0), DeskPayment::AtHotel) }
 }
@@ -66,7 +66,7 @@ const ANNA: [&str; 3] = ["Anna Müller", "anna@example.org", "+43 664 1234567"];
 #[test]
 fn a_returning_guest_is_known_by_the_address_or_by_name_and_phone() {
     let bench = open();
-    let anna = book(&bench, 1, ANNA).guest_id;
+    let anna = book(&bench, 1, ANNA).booker.guest_id;
     let cases = [
         (["A. Müller", "ANNA@example.org", ""], true),
         (["Mueller Anna", "", "0664 1234567"], true),
@@ -75,7 +75,7 @@ fn a_returning_guest_is_known_by_the_address_or_by_name_and_phone() {
         (["Anna Müller", "another@example.org", ""], false),
     ];
     for (day, (guest, is_anna)) in (2..).zip(cases) {
-        let booked = book(&bench, day, guest).guest_id;
+        let booked = book(&bench, day, guest).booker.guest_id;
         assert_eq!((booked.is_some(), booked == anna), (true, is_anna), "{guest:?}");
     }
     assert_eq!(stays(&bench, anna.unwrap()).len(), 3);
@@ -85,10 +85,10 @@ fn a_returning_guest_is_known_by_the_address_or_by_name_and_phone() {
 #[test]
 fn a_hold_has_no_record_and_a_stranger_s_booking_changes_none() {
     let bench = open();
-    let known = create(&bench, "Anna Müller", &guest().email);
+    let known = create(&bench, "Anna Müller", &guest().email.unwrap());
     assert_eq!(guest_events(&bench), [EventType::GuestCreated]);
     let held = hold(&bench, &user("eve"), quote(&bench, night(1), 1)).unwrap();
-    assert_eq!((held.guest_id, stays(&bench, known.id)), (None, vec![]));
+    assert_eq!((held.booker.guest_id, stays(&bench, known.id)), (None, vec![]));
     pay(&bench, &held, 1);
     let now = get(&bench, known.id).unwrap();
     assert_eq!((now.details, now.version, stays(&bench, known.id)), (known.details, 1, vec![held.id]));
@@ -114,7 +114,7 @@ fn staff_picks_a_guest_and_the_guest_of_a_room_gets_a_record() {
     let booked = book(known.id).unwrap();
     let (email, bob) = (get(&bench, known.id).unwrap().details.email, booked.stays[1].guest_id.unwrap());
     assert_eq!(
-        (booked.guest_id, booked.stays[0].guest_id, email.as_deref()),
+        (booked.booker.guest_id, booked.stays[0].guest_id, email.as_deref()),
         (Some(known.id), None, Some(ANNA[1]))
     );
     assert_eq!(
@@ -132,7 +132,7 @@ fn staff_picks_a_guest_and_the_guest_of_a_room_gets_a_record() {
 #[test]
 fn staff_changes_the_details_and_the_notes() {
     let bench = open();
-    let (hotel, guest) = (hotel().id, book(&bench, 1, ANNA).guest_id.unwrap());
+    let (hotel, guest) = (hotel().id, book(&bench, 1, ANNA).booker.guest_id.unwrap());
     let change = |caller: &Principal, guest, name: &str, expect| {
         let details =
             ContactDetails { name: name.into(), city: Some("Graz".into()), ..ContactDetails::default() };
@@ -165,7 +165,7 @@ fn a_merge_moves_stays_and_notes_and_the_old_id_stands_for_the_guest() {
     let bench = open();
     let (first, second) =
         (book(&bench, 1, [ANNA[0], ANNA[1], ""]), book(&bench, 2, ["A. Müller", "", ANNA[2]]));
-    let (hotel, anna, twin) = (hotel().id, first.guest_id.unwrap(), second.guest_id.unwrap());
+    let (hotel, anna, twin) = (hotel().id, first.booker.guest_id.unwrap(), second.booker.guest_id.unwrap());
     note(&bench, twin, "Has a dog").unwrap();
     let merge =
         |guest, duplicate, expect| bench.call(&clerk(), MergeGuests { hotel, guest, duplicate, expect });
@@ -181,7 +181,7 @@ fn a_merge_moves_stays_and_notes_and_the_old_id_stands_for_the_guest() {
         (ANNA[0], Some(ANNA[2]), 1)
     );
     assert_eq!(stays(&bench, twin), [second.id, first.id]);
-    assert_eq!(read(&bench, &clerk(), second.id).unwrap().guest_id, Some(anna));
+    assert_eq!(read(&bench, &clerk(), second.id).unwrap().booker.guest_id, Some(anna));
     assert_eq!([get(&bench, twin), merge(anna, twin, None)], [Ok(merged.clone()), Ok(merged)]);
     assert_eq!(found(&bench, "müller"), [ANNA[0]]);
 
@@ -196,14 +196,14 @@ fn a_merge_moves_stays_and_notes_and_the_old_id_stands_for_the_guest() {
 fn a_record_is_erased_with_its_last_reservation() {
     let bench = open();
     let [first, second] = [10, 24].map(|day| confirmed(&bench, &user("ann"), night(day)));
-    let (record, address) = (first.guest_id.unwrap(), Some(AddressHash::of(&guest().email)));
+    let (record, address) = (first.booker.guest_id.unwrap(), guest().address());
     note(&bench, record, "Likes room 2").unwrap();
     bench.set_now(at("2026-12-28T12:00:00Z"));
     let erase = |reservation| {
         let cause = ErasureCause::Request { hotel: hotel().id, address, account: None };
         bench.call(&Principal::service("users"), EraseGuest { reservation, cause }).unwrap();
         assert_eq!(
-            (read(&bench, &clerk(), reservation).unwrap().guest_id, bench.violations()),
+            (read(&bench, &clerk(), reservation).unwrap().booker.guest_id, bench.violations()),
             (None, vec![])
         );
     };

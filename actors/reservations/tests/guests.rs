@@ -53,7 +53,7 @@ fn a_day_use_has_no_night_and_frees_its_room_at_check_out() {
 
 #[test]
 fn a_cancelled_day_use_keeps_its_other_incidentals() {
-    let (bench, desk) = (open(), staff(hotel().id));
+    let (bench, desk) = (open_with(with_other_vat(hotel())), staff(hotel().id));
     let booked = day_use(&bench, 1).unwrap();
     let line = NewLine::Charge {
         description: "Flowers".into(),

@@ -36,7 +36,8 @@ fn repeated(bench: &ReservationBench) -> impl Fn() -> Reservation {
 
 fn rows_with_the_guest(bench: &ReservationBench) -> usize {
     bench.sent::<Events>();
-    bench.rows().iter().filter(|(_, value)| String::from_utf8_lossy(value).contains(&guest().email)).count()
+    let email = guest().email.unwrap();
+    bench.rows().iter().filter(|(_, value)| String::from_utf8_lossy(value).contains(&email)).count()
 }
 
 #[test]
@@ -86,9 +87,9 @@ fn the_reply_to_a_hold_is_erased_with_its_guest() {
     let send = repeated(&bench);
     let first = send();
     bench.advance_secs(900);
-    erase_person(&bench, Some(&guest().email), None);
+    erase_person(&bench, guest().email.as_deref(), None);
     vacuum(&bench, bench.service().clone());
-    assert_eq!((send().id, send().guest.email, rows_with_the_guest(&bench)), (first.id, String::new(), 0));
+    assert_eq!((send().id, send().booker.guest.email, rows_with_the_guest(&bench)), (first.id, None, 0));
 }
 
 #[test]

@@ -17,7 +17,7 @@ fn a_hold_takes_rooms_notifies_search_and_expires_after_fifteen_minutes() {
     let double = hotel().room_types[0].id;
     let held = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 3), 2)).unwrap();
     assert_eq!(held.status(), Status::Held);
-    assert_eq!((held.version, &held.owner), (1, &Owner::Account("usr_ann".into())));
+    assert_eq!((held.version, &held.booker.owner), (1, &Owner::Account("usr_ann".into())));
     // Two rooms, three nights, 100.00 each, and 5 % city tax on top.
     assert_eq!(held.as_quote().nightly, [20_000, 20_000, 20_000]);
     assert_eq!(held.total().amount, 63_000);
@@ -197,7 +197,7 @@ fn a_service_in_its_own_name_cannot_hold() {
     let refusal = invalid(InvalidField::NoOwner);
     assert_eq!(hold(&bench, &Principal::service("ui"), quote(&bench, nights(DAY, 1), 1)), Err(refusal));
     let held = hold(&bench, &guest_session("gst_1"), quote(&bench, nights(DAY, 1), 1)).unwrap();
-    assert_eq!(held.owner, Owner::Session("gst_1".into()));
+    assert_eq!(held.booker.owner, Owner::Session("gst_1".into()));
 }
 
 #[test]

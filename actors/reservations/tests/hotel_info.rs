@@ -201,6 +201,7 @@ async fn mails_and_documents_state_the_times_and_the_phone_of_the_hotel() {
                 by: None,
                 invoice: None,
                 payer: None,
+                value_date: None,
             },
         )
         .await

@@ -58,7 +58,7 @@ fn add_address(of: &Reservation) -> UpdateReservation {
 }
 
 fn reverse_minibar(bench: &ReservationBench, of: &Reservation) {
-    bench.call(&clerk(), ReverseLine { reservation: of.id, line: 5, expect: None }).unwrap();
+    bench.call(&clerk(), ReverseLine { reservation: of.id, line: 5, reason: None, expect: None }).unwrap();
     bench.advance_secs(0);
 }
 
@@ -204,7 +204,7 @@ fn tests_use_up_no_real_number() {
 
 #[test]
 fn a_hotel_without_a_tax_number_issues_plain_bills() {
-    let bench = open();
+    let bench = open_with(with_other_vat(hotel()));
     let bill = bench.call(&clerk(), to_company(&unpaid(&bench), None)).unwrap().invoice;
     assert!(bill.buyer().is_some() && !bill.content.has_xml());
 }

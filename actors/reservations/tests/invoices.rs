@@ -1,7 +1,7 @@
 //! Invoices, credit notes, and the split of a bill.
 
 use contracts::payments::HotelMethod;
-use contracts::privacy::{AddressHash, Retention};
+use contracts::privacy::Retention;
 use contracts::reservations::{
     BookForGuest, Buyer, Collection, DeskPayment, EraseGuest, ErasureCause, GetInvoice, GetJournal,
     InvalidField, InvoiceStatus, IssueCreditNote, IssueInvoice, ListInvoices, NewLine, Nights,
@@ -123,6 +123,7 @@ pub fn receive(
                 by: None,
                 invoice: None,
                 payer: None,
+                value_date: None,
             },
         )
         .unwrap();
@@ -180,7 +181,7 @@ fn a_guest_with_an_invoice_is_still_charged_on_schedule() {
     request.buyer.vat_id = None;
     bench.call(&clerk(), request).unwrap();
     bench.advance_secs(at("2026-12-17T14:01:00Z").seconds() - bench.now().seconds());
-    let collection = read(&bench, &clerk(), held.id).unwrap().collection;
+    let collection = read(&bench, &clerk(), held.id).unwrap().dues.collection;
     assert!(matches!(collection, Some(Collection::Charging { amount: 21_000, .. })), "{collection:?}");
 }
 
@@ -193,7 +194,7 @@ fn after_a_credit_note_the_card_pays_what_the_company_was_to_pay() {
     let invoice = bench.call(&clerk(), request).unwrap().invoice.content.id;
     bench.advance_secs(at("2026-12-18T14:00:00Z").seconds() - bench.now().seconds());
     bench.call(&clerk(), IssueCreditNote { invoice, expect: None }).unwrap();
-    let collection = || read(&bench, &clerk(), held.id).unwrap().collection;
+    let collection = || read(&bench, &clerk(), held.id).unwrap().dues.collection;
     assert_eq!(collection(), None);
     bench.advance_secs(15 * 60);
     assert!(matches!(collection(), Some(Collection::Charging { amount: 21_000, .. })), "{:?}", collection());
@@ -280,11 +281,8 @@ fn the_chain_survives_anonymising_and_shows_a_change() {
         assert_eq!(bench.violations(), [] as [String; 0]);
         bench.call(&clerk(), GetInvoice { invoice }).unwrap().status.invoice.recipient.is_some()
     };
-    let request = ErasureCause::Request {
-        hotel: booked.hotel,
-        address: Some(AddressHash::of(&booked.guest.email)),
-        account: None,
-    };
+    let request =
+        ErasureCause::Request { hotel: booked.hotel, address: booked.booker.guest.address(), account: None };
     let retention = ErasureCause::Retention(Retention::default());
     assert!(has_buyer("2027-01-10T12:00:00Z", request) && has_buyer("2036-12-30T12:00:00Z", retention));
     assert!(!has_buyer("2037-01-02T12:00:00Z", retention));
@@ -308,7 +306,9 @@ fn the_guest_and_the_company_each_pay_their_own_part() {
     let booked = unpaid(&bench);
     let invoice = issue(&bench, &booked, None).unwrap().invoice.content.id;
     let dues = |found: Reservation| (found.due_from_guest(), found.due_on_account());
-    bench.call(&clerk(), ReverseLine { reservation: booked.id, line: 5, expect: None }).unwrap();
+    bench
+        .call(&clerk(), ReverseLine { reservation: booked.id, line: 5, reason: None, expect: None })
+        .unwrap();
     assert_eq!(dues(with_minibar(&bench, &booked)), (1_190, 21_000));
     assert_eq!(dues(receive(&bench, &booked, 1, HotelMethod::BankTransfer, 1_000)), (190, 21_000));
     let named = PaymentSucceeded {
@@ -319,6 +319,7 @@ fn the_guest_and_the_company_each_pay_their_own_part() {
         by: Some("usr_clerk".into()),
         invoice: Some(invoice),
         payer: None,
+        value_date: None,
     };
     bench.call(&payments(), named).unwrap();
     let paid = read(&bench, &clerk(), booked.id).unwrap();
@@ -332,7 +333,7 @@ fn with_taxes(taxes: Vec<TaxRule>, discount: i64) -> contracts::reservations::In
     change_hotel(&bench, |hotel| hotel.taxes.clone_from(&taxes)).unwrap();
     let booked = confirmed(&bench, &user("ann"), nights("2026-12-24", 2));
     if discount > 0 {
-        let line = NewLine::Discount { amount: discount, lines: vec![1] };
+        let line = NewLine::discount(discount, &[1]);
         bench.call(&clerk(), PostLine::new(booked.id, line)).unwrap();
     }
     let invoice = issue(&bench, &booked, None).unwrap().invoice;

@@ -102,7 +102,7 @@ fn an_erasure_leaves_the_text_of_a_simplified_invoice_that_has_no_personal_data(
     let simplified = |lines| IssueInvoice { buyer: Buyer::default(), ..to_company(&booked, Some(lines)) };
     let [nights, minibar] = [&[1, 2, 3, 4][..], &[5]].map(|lines| issue(&bench, simplified(lines)));
     bench.set_now(at("2027-01-10T12:00:00Z"));
-    erase_person(&bench, Some(&booked.guest.email), None);
+    erase_person(&bench, booked.booker.guest.email.as_deref(), None);
     let after = |document: &InvoiceDocument| get(&bench, document.status.invoice.content.id).issued;
     assert_eq!(after(&nights), nights.issued);
     assert_eq!((after(&minibar).link, after(&minibar).files), (minibar.issued.link.clone(), None));

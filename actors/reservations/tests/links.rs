@@ -34,7 +34,7 @@ impl Fixture {
         let parts = BookingLink { reservation, number }.parts();
         let tag = self.key.tag(&parts.each_ref().map(String::as_str));
         let opened = self.bench.call(&Principal::anonymous(), GetReservationByLink { reservation, tag })?;
-        Ok(opened.link)
+        Ok(opened.correspondence.link)
     }
 
     fn confirmed(&self, owner: &Principal) -> Reservation {
@@ -117,7 +117,7 @@ fn a_new_link_replaces_the_earlier_ones() {
         assert_eq!(send(&fixture, &stranger, booked.id), Err(Refusal::NoSuchReservation));
     }
     let sent = send(&fixture, &partner, booked.id).unwrap();
-    assert_eq!((sent.link, sent.version), (2, booked.version + 1));
+    assert_eq!((sent.correspondence.link, sent.version), (2, booked.version + 1));
     assert_eq!(sent.events().next_back(), Some(TimelineEvent::LinkReplaced));
     let mail = |number| Effect::Mail {
         reservation: booked.id,
@@ -140,12 +140,15 @@ fn a_new_link_replaces_the_earlier_ones() {
         Err(Refusal::LinkJustSent { wait_secs: 45 })
     );
     fixture.bench.advance_secs(45);
-    assert_eq!(send(&fixture, &bearer(booked.id, 2), booked.id).unwrap().link, 3);
+    assert_eq!(send(&fixture, &bearer(booked.id, 2), booked.id).unwrap().correspondence.link, 3);
     assert_eq!(fixture.bench.effects(), [mail(3)]);
 
     // Turning links off sends no mail, and works at any time.
     let revoke = |caller: &Principal, expect| {
-        fixture.bench.call(caller, RevokeLinks { reservation: booked.id, expect }).map(|found| found.link)
+        fixture
+            .bench
+            .call(caller, RevokeLinks { reservation: booked.id, expect })
+            .map(|found| found.correspondence.link)
     };
     assert_eq!(revoke(&staff(hotel().id), Some(1)), Err(Refusal::Changed));
     assert_eq!(revoke(&staff(hotel().id), None), Ok(4));
@@ -161,14 +164,18 @@ fn a_changed_mail_address_gets_a_new_link_and_the_old_mailbox_loses_its_own() {
     let fixture = Fixture::new();
     let ann = user("ann");
     let change = |caller: &Principal, reservation: ReservationId, email: &str, name: &str| {
-        let guest = Some(Guest { name: name.into(), email: email.into(), phone: None });
+        let guest = Some(Guest { name: name.into(), email: Some(email.into()), phone: None });
         fixture.bench.call(caller, UpdateReservation { guest, ..UpdateReservation::new(reservation) })
     };
     let booked = fixture.confirmed(&ann);
     let renamed = change(&ann, booked.id, "guest@example.org", "Ann").unwrap();
-    assert_eq!((renamed.link, fixture.bench.effects()), (1, vec![]), "the mailbox is the same");
+    assert_eq!(
+        (renamed.correspondence.link, fixture.bench.effects()),
+        (1, vec![]),
+        "the mailbox is the same"
+    );
     let moved = change(&ann, booked.id, "ann@example.org", "Ann").unwrap();
-    assert_eq!(moved.link, 2);
+    assert_eq!(moved.correspondence.link, 2);
     let mail = |occasion| Effect::Mail { reservation: booked.id, occasion, to: Recipient::Guest };
     let occasions = [Occasion::LinkReplaced { number: 2 }, Occasion::EmailReplaced { index: 0 }];
     assert_eq!(fixture.bench.effects(), occasions.map(mail));
@@ -177,14 +184,17 @@ fn a_changed_mail_address_gets_a_new_link_and_the_old_mailbox_loses_its_own() {
     let with_link = bearer(booked.id, 2);
     let refused = change(&with_link, booked.id, "thief@example.org", "Ann");
     assert_eq!(refused, Err(Refusal::Invalid(InvalidField::EmailByLink)));
-    assert_eq!(change(&with_link, booked.id, "ann@example.org", "Ann B.").unwrap().guest.name, "Ann B.");
+    assert_eq!(
+        change(&with_link, booked.id, "ann@example.org", "Ann B.").unwrap().booker.guest.name,
+        "Ann B."
+    );
     let accepted =
         (1..9).filter(|number| change(&ann, booked.id, &format!("{number}@example.org"), "Ann").is_ok());
     assert_eq!(accepted.count(), 2, "three addresses after the first");
     fixture.bench.effects();
     // A hold has had no mail: the new address gets the confirmation.
     let held = hold(&fixture.bench, &ann, quote(&fixture.bench, nights("2027-01-10", 1), 1)).unwrap();
-    assert_eq!(change(&ann, held.id, "ann@example.org", "Ann").unwrap().link, 2);
+    assert_eq!(change(&ann, held.id, "ann@example.org", "Ann").unwrap().correspondence.link, 2);
     assert_eq!(fixture.bench.effects(), []);
     assert_eq!(fixture.bench.violations(), [] as [String; 0]);
 }
@@ -258,6 +268,7 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
         by: None,
         invoice: None,
         payer: None,
+        value_date: None,
     };
     client.call(&call(&payments()), paid).await.unwrap();
     api.services.settle().await;

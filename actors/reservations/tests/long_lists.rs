@@ -81,7 +81,7 @@ fn a_search_that_stops_early_says_so_and_can_be_continued() {
     const GUEST_TERMS: Tree<(HotelId, u8, String, GuestId), ()> = Tree::new(126, "guests by term");
     let (bench, clerk) = (large_hotel(), staff(hotel().id));
     let old = import(&bench, 1, ExternalStatus::CheckedOut, nights("2026-05-01", 2))[0];
-    let guest = read(&bench, &clerk, old).unwrap().guest_id.unwrap();
+    let guest = read(&bench, &clerk, old).unwrap().booker.guest_id.unwrap();
     // Rows without a record stand for guests who lack another word of the search.
     let key = |guest| GUEST_TERMS.key(&(hotel().id, 1, "zolc".to_owned(), guest));
     let (_, value) = bench.rows().into_iter().find(|(other, _)| *other == key(guest)).unwrap();
@@ -107,7 +107,7 @@ fn a_search_that_stops_early_says_so_and_can_be_continued() {
 fn the_stays_of_a_regular_guest_are_paged_and_too_many_to_be_moved() {
     let (bench, hotel) = (large_hotel(), hotel().id);
     let reservation = import(&bench, MERGED_MAX + 1, ExternalStatus::CheckedOut, nights("2026-11-01", 1))[0];
-    let guest = read(&bench, &staff(hotel), reservation).unwrap().guest_id.unwrap();
+    let guest = read(&bench, &staff(hotel), reservation).unwrap().booker.guest_id.unwrap();
     let mut after = None;
     for expected in [100, 100, 1] {
         let page =

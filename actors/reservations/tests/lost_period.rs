@@ -67,7 +67,7 @@ fn enter(
 fn a_state_that_was_set_back_charges_no_card_before_the_bank_was_read() {
     let (bench, booked) = restored();
     go_to(&bench, "2026-12-17T16:00:00Z");
-    assert_eq!((charges(&bench), now(&bench, &booked).collection), (vec![], None));
+    assert_eq!((charges(&bench), now(&bench, &booked).dues.collection), (vec![], None));
     let by_staff = RetryCharge { reservation: booked.id, amount: None, expect: None };
     assert_eq!(bench.call(&staff(hotel().id), by_staff), Err(Refusal::ChargesPaused));
     catch_up(&bench);
@@ -85,7 +85,7 @@ fn a_charge_that_the_reconciliation_has_found_is_not_made_again() {
         cancelled: false,
         changed_at: bench.now(),
         version: 1,
-        named: Vec::new(),
+        entered: None,
     };
     bench.call(&payments(), ReconcilePayment { payment }).unwrap();
     catch_up(&bench);
@@ -126,7 +126,7 @@ fn the_card_of_a_hold_counts_only_if_its_payment_was_opened_after_the_loss() {
         // The bank may have the card before the reservation hears of it.
         bench.call(&guest_session("gst_1"), by_card(held.id)).unwrap();
         let request =
-            GetBookingStates { payments: vec![(held.id, now(&bench, &held).open_payment.unwrap())] };
+            GetBookingStates { payments: vec![(held.id, now(&bench, &held).dues.open_payment.unwrap())] };
         if !is_after_loss {
             bench.begin_generation();
         }
@@ -169,7 +169,7 @@ fn a_lost_cancellation_gets_the_fee_of_its_recovery_record_and_charges_nothing()
         catch_up(&bench);
         let found = now(&bench, &booked);
         assert_eq!(
-            (found.status(), found.penalty(), found.collection, charges(&bench)),
+            (found.status(), found.penalty(), found.dues.collection, charges(&bench)),
             (Status::Cancelled, fee, None, vec![])
         );
     }
@@ -187,7 +187,7 @@ fn a_guest_who_has_cancelled_pays_no_fee_for_a_no_show() {
     );
     catch_up(&bench);
     go_to(&bench, "2026-12-27T00:00:00Z");
-    assert_eq!((charges(&bench), now(&bench, &booked).collection), (vec![], None));
+    assert_eq!((charges(&bench), now(&bench, &booked).dues.collection), (vec![], None));
 }
 
 #[test]
@@ -229,7 +229,7 @@ fn a_card_is_not_charged_for_what_the_desk_has_settled_in_the_lost_period() {
     let settlements: [fn(&ReservationBench, &Reservation); 2] = [
         |bench, of| drop(receive(bench, of, 9, HotelMethod::Cash, 14_700)),
         |bench, of| {
-            let line = NewLine::Discount { amount: 5_000, lines: Vec::new() };
+            let line = NewLine::discount(5_000, &[]);
             bench.call(&staff(hotel().id), PostLine::new(of.id, line)).unwrap();
         },
     ];
@@ -263,4 +263,25 @@ fn an_undone_no_show_and_a_waived_fee_write_a_recovery_record_and_a_charge_of_th
     go_to(&bench, DUE);
     pay_sum(&bench, &booked, charged(&bench, 14_700).payment.0, Money::new(14_700, booked.currency));
     assert_eq!(recovery_records(&bench), []);
+}
+
+#[test]
+fn a_reinstatement_and_a_second_cancellation_are_changes_at_the_bank() {
+    let (bench, booked) = booked_with(GUARANTEE);
+    let lost = (Some((FindingKind::ChangeLost, None)), 0);
+    let records = [
+        RecoveryRecordKind::Cancelled { fee: 0 },
+        RecoveryRecordKind::Reinstated { number: 1 },
+        RecoveryRecordKind::Changed { number: 2 },
+        RecoveryRecordKind::Reinstated { number: 3 },
+    ];
+    for _ in 0..2 {
+        cancel(&bench, &agency(), booked.id).unwrap();
+        crate::reinstate::reinstate(&bench, &booked).unwrap();
+    }
+    assert_eq!(recovery_records(&bench), records);
+    assert_eq!(records.map(|kind| enter(&bench, &booked, kind)), [(None, 0); 4]);
+    assert_eq!(enter(&bench, &booked, RecoveryRecordKind::Changed { number: 4 }), lost);
+    assert_eq!(enter(&bench, &booked, RecoveryRecordKind::Reinstated { number: 5 }), lost);
+    assert_eq!(now(&bench, &booked).status(), Status::Confirmed);
 }

@@ -4,17 +4,19 @@ use std::collections::BTreeSet;
 
 use contracts::channels::{ChannelBooking, ChannelStay};
 use contracts::events::{self, EventObject, Events};
+use contracts::payments::RefundStatus;
 use contracts::privacy::Retention;
 use contracts::reservations::{
-    AddGuestNote, AddNote, AddStays, BlockDetails, BlockRooms, BlockStatus, BookForGuest, BookRoomingList,
-    Buyer, CardSaved, CompanyDetails, CompanyPays, ContactDetails, CreateGuest, DeskPayment, DetailsChange,
-    ExternalCharge, ExternalStatus, FolioItem, GetBlock, GetOffers, Guest, GuestDetails, Hold,
-    IdentityDocument, IdentityDocumentKind, InvoiceAddress, IssueInvoice, NewLine, PostLine, PostalAddress,
-    PutBlock, RecordReservations, Register, RegisteredPerson, Registration, ReviewStay, SavedCard,
-    SendMessage, Source, UpdateCompany, UpdateGuest, UpdateReservation,
+    AddGuestNote, AddNote, AddStays, BeyondCredit, BlockDetails, BlockRooms, BlockStatus, BookForGuest,
+    BookRoomingList, Buyer, CardSaved, CompanyDetails, CompanyPays, ContactDetails, CreateGuest, DeskPayment,
+    DetailsChange, ExplainRefund, ExternalCharge, ExternalStatus, FolioItem, GetBlock, GetOffers, Guest,
+    GuestDetails, Hold, IdentityDocument, IdentityDocumentKind, InvoiceAddress, IssueInvoice, NewLine,
+    PostLine, PostalAddress, PrepareRefund, PutBlock, RecordReservations, RefundChanged, Register,
+    RegisteredPerson, Registration, Reinstate, ReverseLine, ReviewStay, SavedCard, SendMessage, Source,
+    UpdateCompany, UpdateGuest, UpdateReservation, WriteOff, WriteOffKind,
 };
 use contracts::search::{ReviewText, Search};
-use domain::{BlockId, GuestId, PaymentId, Percent, ReservationId, RoomId, RoomTypeId};
+use domain::{BlockId, GuestId, Money, PaymentId, Percent, RefundId, ReservationId, RoomId, RoomTypeId};
 use protocol::{Personal, Principal, Variant, codec};
 use reservations::Reservations;
 
@@ -34,11 +36,11 @@ const NOT_SENT: [(&str, &str); 3] = [
     (
         "they have only the hotel's own texts, and the ids of callers",
         "AddOutage AddRoomType AddRooms ChangeStay Configure DismissChannelBooking ImportHotels InvoiceCompany KeepReply \
-         PaymentSucceeded PutHotel RecordCash RefundChanged ReportFeed UpdateRoom",
+         PaymentSucceeded PutHotel ReconcilePayment RecordCash RefundChanged ReportFeed UpdateRoom",
     ),
     (
         "an erasure lists companies and blocks as kept",
-        "CreateCompany PutBlock RecordCompanyPayment UpdateCompany",
+        "CreateCompany PutBlock RecordCompanyPayment ReverseCompanyPayment UpdateCompany WriteOffCompanyItem",
     ),
 ];
 
@@ -64,7 +66,7 @@ fn text(text: &str) -> Option<String> {
 }
 
 fn person() -> Guest {
-    Guest { name: "Ann".into(), email: EMAIL.into(), phone: text("+48 123456") }
+    Guest { name: "Ann".into(), email: Some(EMAIL.into()), phone: text("+48 123456") }
 }
 
 fn details() -> GuestDetails {
@@ -156,10 +158,14 @@ fn book(marking: &mut Marking) -> ReservationId {
 /// Staff writes about the stay, and invoices it.
 fn host(marking: &mut Marking, reservation: ReservationId) {
     marking.send(&clerk(), AddNote { reservation, text: "Left a coat".into(), expect: None });
+    let booked = read(&marking.bench, &payments(), reservation).unwrap();
+    let payment = crate::entered_payments::enter(&marking.bench, &booked, 100);
+    marking.send(&payments(), crate::entered_payments::voided(&booked, payment, None));
     let message = crate::messages::letter(reservation);
     marking.send(&clerk(), SendMessage { to: text("office@guest.example"), ..message });
     let line = NewLine::Charge { description: "Flowers".into(), amount: 1_000, tax: Percent::default() };
     marking.send(&clerk(), PostLine { reference: text("check-1"), ..PostLine::new(reservation, line) });
+    correct(marking, reservation);
     let registration = Registration { people: vec![registered()] };
     marking.send(&clerk(), Register { reservation, stay: 1, registration, arrival: None, expect: None });
     let invoice = IssueInvoice {
@@ -182,6 +188,44 @@ fn host(marking: &mut Marking, reservation: ReservationId) {
     marking.send(&clerk(), invoice);
 }
 
+/// Staff gives a reason for each kind of correction.
+fn correct(marking: &mut Marking, reservation: ReservationId) {
+    let (reason, payment) = (|| text("For Ann"), PaymentId(reservation.0));
+    let booked = read(&marking.bench, &payments(), reservation).unwrap();
+    let amount = |amount| Money::new(amount, booked.currency);
+    let kind = WriteOffKind::BadDebt;
+    let write_off =
+        WriteOff { reservation, amount: amount(100), kind, reason: reason(), payer: None, expect: None };
+    let line = marking.send(&clerk(), write_off).number;
+    marking.send(&clerk(), ReverseLine { reservation, line, reason: reason(), expect: None });
+    let beyond_credit = BeyondCredit::Discount;
+    let goodwill = PrepareRefund {
+        reservation,
+        payment,
+        amount: Some(100),
+        left: booked.billing.payments[0].captured,
+        beyond_credit: Some(beyond_credit),
+        lines: Vec::new(),
+        reason: reason(),
+    };
+    marking.send(&clerk(), goodwill);
+    let in_dashboard = RefundChanged {
+        reservation,
+        payment,
+        refund: RefundId(1),
+        amount: amount(100),
+        status: RefundStatus::Succeeded,
+        sums: refunded(100),
+        by: None,
+        is_at_bank: true,
+    };
+    marking.bench.call(&payments(), in_dashboard).unwrap();
+    marking.send(
+        &clerk(),
+        ExplainRefund { reservation, payment, beyond_credit, reason: reason(), expect: None },
+    );
+}
+
 /// Staff makes a second record, and books for it.
 fn book_at_desk(marking: &mut Marking) -> GuestId {
     let contact = |name: &str| ContactDetails {
@@ -199,11 +243,13 @@ fn book_at_desk(marking: &mut Marking) -> GuestId {
     marking.send(&clerk(), UpdateGuest { hotel, guest, details: contact("Eva"), expect: None });
     marking.send(&clerk(), AddGuestNote { hotel, guest, text: "Likes room 2".into(), expect: None });
     let booking = BookForGuest {
-        guest: Guest { email: "eve@work.example".into(), ..person() },
+        guest: Guest { email: Some("eve@work.example".into()), ..person() },
         guest_id: Some(guest),
         ..at_desk(&marking.bench)
     };
-    marking.send(&clerk(), booking);
+    let reservation = marking.send(&clerk(), booking).id;
+    cancel(&marking.bench, &clerk(), reservation).unwrap();
+    marking.send(&clerk(), Reinstate { reservation, reason: text("Eve comes after all"), expect: None });
     guest
 }
 
@@ -240,7 +286,7 @@ fn record_external(marking: &mut Marking) {
     let portal = Source::Channel { name: "portal".into(), id: "B2".into(), revision: 1, commission: 0 };
     let booking = |(source, day): (Source, &str)| {
         let mut one = external(source, ExternalStatus::Confirmed, nights(day, 1), 7_000, 0);
-        let item = FolioItem::Incidental { name: "Cake".into(), quantity: 1 };
+        let item = FolioItem::Incidental { name: "Cake".into(), quantity: 1, extra: None };
         let charge = ExternalCharge { date: date(day), item, amount: 500, taxes: Vec::new() };
         one.guest = person();
         one.stays[0].guest_name = text("Gus");

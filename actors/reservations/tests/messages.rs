@@ -22,7 +22,7 @@ pub fn letter(reservation: ReservationId) -> SendMessage {
 }
 
 fn messages(bench: &ReservationBench, reservation: ReservationId) -> Vec<GuestMessage> {
-    bench.call(&clerk(), GetReservation { reservation }).unwrap().messages
+    bench.call(&clerk(), GetReservation { reservation }).unwrap().correspondence.messages
 }
 
 #[test]
@@ -39,7 +39,10 @@ fn a_message_stays_on_record_with_its_result_and_moves_with_the_hotel() {
         .call(&Principal::service("reservations"), MessageHandled { reservation, index: 0, status })
         .unwrap();
     let kept = messages(&bench, reservation).remove(0);
-    assert_eq!((&kept.to, &kept.invoice, kept.status), (&guest().email, &Some(content.number), status));
+    assert_eq!(
+        (&kept.to, &kept.invoice, kept.status),
+        (&guest().email.unwrap(), &Some(content.number), status)
+    );
 
     let moved = successor(&bench);
     import(&bench, &moved);
@@ -73,11 +76,11 @@ fn the_erasure_of_a_former_address_empties_only_the_messages_to_it() {
     let bench = open_inn();
     let id = unpaid(&bench).id;
     bench.call(&clerk(), letter(id)).unwrap();
-    let moved = Some(Guest { email: "new@guest.example".into(), ..guest() });
+    let moved = Some(Guest { email: Some("new@guest.example".into()), ..guest() });
     bench.call(&clerk(), UpdateReservation { guest: moved, ..UpdateReservation::new(id) }).unwrap();
     bench.call(&clerk(), letter(id)).unwrap();
     go_to(&bench, "2027-01-10T12:00:00Z");
-    erase_person(&bench, Some(&guest().email), None);
+    erase_person(&bench, guest().email.as_deref(), None);
     let left: Vec<_> = messages(&bench, id).into_iter().map(|one| one.to + &one.text).collect();
     assert_eq!(left, ["", "new@guest.exampleWe have found it."]);
     erase_person(&bench, Some("new@guest.example"), None);
@@ -114,13 +117,13 @@ fn a_booking_at_the_desk_has_the_language_of_the_hotel_which_can_change_after_it
     let bench = open_inn();
     change_hotel(&bench, |inn| inn.language = Some("de".into())).unwrap();
     let booked = unpaid(&bench);
-    assert_eq!(booked.details.language, "de");
+    assert_eq!(booked.booker.details.language, "de");
     cancel(&bench, &clerk(), booked.id).unwrap();
     let details = DetailsChange { language: Some("fr".into()), ..DetailsChange::default() };
     let change = UpdateReservation { details, ..UpdateReservation::new(booked.id) };
     let more = bench.call(&clerk(), UpdateReservation { guest: Some(guest()), ..change.clone() });
     assert!(matches!(more, Err(Refusal::WrongStatus { .. })));
-    assert_eq!(bench.call(&clerk(), change).unwrap().details.language, "fr");
+    assert_eq!(bench.call(&clerk(), change).unwrap().booker.details.language, "fr");
 }
 
 #[test]

@@ -11,7 +11,7 @@ use crate::rooms::clerk;
 
 const DAY: &str = "2026-12-24";
 
-fn tasks(bench: &ReservationBench, of: &Reservation) -> Vec<AuditTask> {
+pub fn tasks(bench: &ReservationBench, of: &Reservation) -> Vec<AuditTask> {
     check(bench);
     let tasks = bench.call(&clerk(), GetNightAudit { hotel: hotel().id }).unwrap().tasks;
     tasks.into_iter().filter(|(_, id, _)| *id == of.id).map(|(task, ..)| task).collect()
@@ -36,14 +36,9 @@ fn money_that_is_owed_to_a_guest_is_listed_until_it_is_refunded() {
     assert_eq!(tasks(&bench, &booked), []);
     assert_eq!(check_out(&bench, &booked, false).unwrap().totals().balance, -4_200);
     assert_eq!(tasks(&bench, &booked), [AuditTask::OwedToGuest]);
-    // The guest paid in cash, so the desk pays the refund out.
+    // The refund is ordered when the day ends, and fails.
     bench.advance_secs(100 * 86_400);
-    report_refunds(
-        &bench,
-        &booked,
-        booked.id.0,
-        RefundSums { failed: 4_200, at_hotel: 4_200, ..RefundSums::default() },
-    );
+    report_refunds(&bench, &booked, booked.id.0, RefundSums { failed: 4_200, ..RefundSums::default() });
     assert_eq!(tasks(&bench, &booked), [AuditTask::OwedToGuest]);
     report_refunds(&bench, &booked, booked.id.0, refunded(4_200));
     assert_eq!(tasks(&bench, &booked), []);
@@ -53,7 +48,7 @@ fn money_that_is_owed_to_a_guest_is_listed_until_it_is_refunded() {
 fn a_discount_on_a_paid_stay_and_a_failed_refund_of_a_late_payment_are_owed() {
     let bench = open();
     let [discounted, paid_twice] = [0, 1].map(|_| confirmed(&bench, &user("ann"), nights(DAY, 1)));
-    let line = NewLine::Discount { amount: 1_000, lines: Vec::new() };
+    let line = NewLine::discount(1_000, &[]);
     bench.call(&clerk(), PostLine::new(discounted.id, line)).unwrap();
     pay(&bench, &paid_twice, 7);
     assert_eq!(tasks(&bench, &paid_twice), []);

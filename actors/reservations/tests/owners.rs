@@ -71,11 +71,11 @@ fn a_change_requires_the_expected_version() {
         bench.call(&ann, UpdateReservation { expect, guest, requests, ..UpdateReservation::new(held.id) })
     };
     let changed = change(Some(1), "Ann", Some("Quiet, please.")).unwrap();
-    assert_eq!((changed.version, changed.guest.name.as_str()), (2, "Ann"));
+    assert_eq!((changed.version, changed.booker.guest.name.as_str()), (2, "Ann"));
     assert_eq!(change(Some(1), "Bob", None), Err(Refusal::Changed));
     // A request that changes nothing does not increment the version.
     assert_eq!(change(Some(2), "Ann", Some("Quiet, please.")).unwrap().version, 2);
-    assert_eq!(change(None, "Ann", None).unwrap().requests, None);
+    assert_eq!(change(None, "Ann", None).unwrap().booker.requests, None);
     assert_eq!(
         bench.call(&ann, Cancel { reservation: held.id, expect: Some(2), penalty: None }),
         Err(Refusal::Changed)

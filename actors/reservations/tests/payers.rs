@@ -54,8 +54,16 @@ fn payable(
 fn pay_cash(bench: &ReservationBench, of: &Reservation, payment: u128, amount: i64, payer: Option<Payer>) {
     let (payment, amount, method) =
         (PaymentId(payment), Money::new(amount, of.currency), Some(HotelMethod::Cash));
-    let paid =
-        PaymentSucceeded { reservation: of.id, payment, amount, method, by: None, invoice: None, payer };
+    let paid = PaymentSucceeded {
+        reservation: of.id,
+        payment,
+        amount,
+        method,
+        by: None,
+        invoice: None,
+        payer,
+        value_date: None,
+    };
     bench.call(&payments(), paid).unwrap();
 }
 
@@ -111,8 +119,6 @@ fn the_couple_pays_the_rooms_and_each_guest_their_minibar() {
 
     let receipt = payable(&bench, &booked, None, FIRST).unwrap();
     assert_eq!((receipt.amount.amount, receipt.rooms), (900, 1));
-    let wrong = NotPayable::WrongAmount { due: receipt.amount, in_full: false };
-    assert_eq!(payable(&bench, &booked, Some(1_000), FIRST), Err(Refusal::NotPayable(wrong)));
     assert_eq!(payable(&bench, &booked, None, Payer::Booker), Err(Refusal::NotPayable(NotPayable::Paid)));
     let link = RequestPayment { reservation: booked.id, amount: Some(receipt.amount), expect: None };
     assert_eq!(bench.call(&clerk(), link).map(drop), Err(Refusal::NotPayable(NotPayable::Paid)));
@@ -133,7 +139,9 @@ fn the_couple_pays_the_rooms_and_each_guest_their_minibar() {
     pay_cash(&bench, &booked, 3, 500, None);
     assert_eq!(balances(&bench, &booked), [0, 0, 0]);
     assert_eq!(read(&bench, &clerk(), booked.id).unwrap().totals().overpaid, 0);
-    bench.call(&clerk(), ReverseLine { reservation: booked.id, line: second, expect: None }).unwrap();
+    bench
+        .call(&clerk(), ReverseLine { reservation: booked.id, line: second, reason: None, expect: None })
+        .unwrap();
     report_refunds(&bench, &booked, 3, refunded(500));
     assert_eq!(balances(&bench, &booked), [0, 0, 0]);
     assert_eq!(read(&bench, &clerk(), booked.id).unwrap().folio.discount(), 0);
@@ -212,7 +220,7 @@ fn a_discount_names_nights_of_one_payer() {
     bench.call(&clerk(), minibar(&booked, 2, 900)).unwrap();
     let paid = booked.folio.lines.len() as u32;
     let discount = |amount, lines: &[u32]| {
-        bench.call(&clerk(), PostLine::new(booked.id, NewLine::Discount { amount, lines: lines.to_vec() }))
+        bench.call(&clerk(), PostLine::new(booked.id, NewLine::discount(amount, lines)))
     };
     for (lines, number) in
         [(vec![of_booker, night], night), (vec![reversed], reversed), (vec![paid], paid), (vec![0], 0)]
@@ -240,7 +248,9 @@ fn the_booker_gets_no_event_with_the_lines_of_another_guest() {
         let Command::Publish(publish) = command else { continue };
         for change in publish.changes {
             if let EventObject::Folio(folio) = change.object {
-                posted.extend(folio.lines.iter().map(|line| (line.payer, booked.owner.is(&folio.owner))));
+                posted.extend(
+                    folio.lines.iter().map(|line| (line.payer, booked.booker.owner.is(&folio.owner))),
+                );
             }
         }
     }
@@ -261,8 +271,12 @@ fn a_till_repeats_and_reverses_its_line_after_a_move() {
     assert_eq!(bench.call(&till, check).unwrap().number, line);
     assert!(bench.call(&till, PostLine { payer: Some(SECOND), ..minibar(&booked, 1, 100) }).is_err());
     assert_eq!(balances(&bench, &booked), [0, 0, 900]);
-    let reverse =
-        || bench.call(&till, ReverseLine { reservation: booked.id, line, expect: None }).unwrap().number;
+    let reverse = || {
+        bench
+            .call(&till, ReverseLine { reservation: booked.id, line, reason: None, expect: None })
+            .unwrap()
+            .number
+    };
     assert_eq!(reverse(), reverse());
     assert_eq!(balances(&bench, &booked), [0, 0, 0]);
 }
@@ -272,7 +286,7 @@ fn a_fee_follows_its_nights_and_undoing_keeps_a_later_move() {
     let (bench, booked) = party();
     bench.call(&clerk(), move_to(&booked, &nights_of(&booked, 2), SECOND)).unwrap();
     let absent = bench.call(&clerk(), NoShow { stay: Some(2), ..NoShow::all(booked.id) }).unwrap();
-    let fee = absent.folio.sum_of(SECOND, |item| matches!(item, FolioItem::Fee(_)));
+    let fee = absent.folio.sum_of(SECOND, FolioItem::is_fee);
     assert_eq!((fee, absent.refund()), (16_800, None));
 
     bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();

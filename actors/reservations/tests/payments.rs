@@ -46,13 +46,13 @@ fn a_paid_hold_is_confirmed_and_mailed_once() {
     // Starting a payment does not extend the hold. A card that the bank accepts extends it by ten minutes, once.
     assert_eq!(
         read(&bench, &user("ann"), held.id).unwrap().hold_expires_at(),
-        Some(held.created_at.plus_secs(900))
+        Some(held.created_at().plus_secs(900))
     );
     accept_payment(&bench, held.id, 7);
     accept_payment(&bench, held.id, 7);
     assert_eq!(
         read(&bench, &user("ann"), held.id).unwrap().hold_expires_at(),
-        Some(held.created_at.plus_secs(1500))
+        Some(held.created_at().plus_secs(1500))
     );
     bench.advance_secs(1499);
     assert_eq!(status(&bench, held.id), Status::Held);
@@ -124,7 +124,6 @@ fn refund_changed(
         amount,
         status,
         sums: RefundSums { refunded, pending, failed, ..RefundSums::default() },
-        lines: Vec::new(),
         by: None,
         is_at_bank: false,
     };
@@ -205,6 +204,7 @@ fn a_late_payment_is_refunded_in_full() {
                 by: None,
                 invoice: None,
                 payer: None,
+                value_date: None,
             },
         )
         .unwrap();
@@ -303,7 +303,7 @@ fn a_hold_that_ends_has_its_open_payment_cancelled() {
             PaymentFailed { reservation: released.id, payment: PaymentId(2), needs_authentication: false },
         )
         .unwrap();
-    assert_eq!(read(&bench, &ann, released.id).unwrap().open_payment, None);
+    assert_eq!(read(&bench, &ann, released.id).unwrap().dues.open_payment, None);
     // A hold without an open payment, and one that is paid.
     let unpaid = hold(&bench, &ann, quote(&bench, nights(DAY, 1), 1)).unwrap();
     bench.advance_secs(900);

@@ -25,15 +25,15 @@ fn odd_values_are_corrected_or_left_out() {
         ..room(nights("2026-12-29", 1), -5)
     };
     let odd = ChannelBooking {
-        guest: Guest { name: " ".into(), email: "none".into(), phone: Some("N/A".into()) },
+        guest: Guest { name: " ".into(), email: Some("none".into()), phone: Some("N/A".into()) },
         country: Some("gb".into()),
         requests: Some("A cot\r\nplease".into()),
         ..booking(1, [first, later])
     };
     let found = applied(&open_with(Hotel { taxes: Vec::new(), ..hotel() }), odd);
-    assert_eq!(found.guest, Guest { name: "4001".into(), email: String::new(), phone: None });
+    assert_eq!(found.booker.guest, Guest { name: "4001".into(), email: None, phone: None });
     assert_eq!(
-        (found.details.country.as_deref(), found.requests.as_deref()),
+        (found.booker.details.country.as_deref(), found.booker.requests.as_deref()),
         (Some("GB"), Some("A cot\nplease"))
     );
     assert_eq!(found.nights().map(|night| night.price).collect::<Vec<_>>(), [10_000, 30_000, 0]);
@@ -127,7 +127,7 @@ fn the_folio_follows_who_collects_the_price_and_the_tourist_tax() {
         );
         let tax = found.folio.sum(|item| matches!(item, FolioItem::Tax { .. }));
         assert_eq!((tax, found.totals().due), expected, "{tourist_tax:?}");
-        assert_eq!(found.portal.unwrap().payment, payment);
+        assert_eq!(found.origin.portal.unwrap().payment, payment);
     }
 }
 

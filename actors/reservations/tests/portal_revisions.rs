@@ -30,8 +30,16 @@ fn stay_of(revision: u64, length: i32) -> ChannelBooking {
 pub fn pay_all(bench: &ReservationBench, found: &Reservation) {
     let (reservation, payment) = (found.id, PaymentId(found.version.into()));
     let (amount, method) = (Money::new(found.totals().due, found.currency), Some(HotelMethod::Cash));
-    let paid =
-        PaymentSucceeded { reservation, payment, amount, method, by: None, invoice: None, payer: None };
+    let paid = PaymentSucceeded {
+        reservation,
+        payment,
+        amount,
+        method,
+        by: None,
+        invoice: None,
+        payer: None,
+        value_date: None,
+    };
     bench.call(&payments(), paid).unwrap();
 }
 
@@ -182,7 +190,8 @@ fn a_cancellation_after_one_room_s_arrival_does_not_clash_with_the_other() {
 #[test]
 fn the_desk_s_contact_details_stay() {
     let bench = open();
-    let entered = Guest { email: "own@example.org".into(), phone: Some("+49 89 123456".into()), ..guest() };
+    let entered =
+        Guest { email: Some("own@example.org".into()), phone: Some("+49 89 123456".into()), ..guest() };
     let update = UpdateReservation {
         guest: Some(entered.clone()),
         ..UpdateReservation::new(applied(&bench, stay_of(1, 2)).id)
@@ -190,12 +199,18 @@ fn the_desk_s_contact_details_stay() {
     bench.call(&clerk(), update).unwrap();
     let mut message = stay_of(2, 2);
     message.guest.name = "Ann Other".into();
-    assert_eq!(applied(&bench, message.clone()).guest, Guest { name: "Ann Other".into(), ..entered.clone() });
-    (message.revision, message.guest.email) = (3, "alias@portal.example".into());
-    let clash =
-        Clash::Text { field: GuestField::Email, desk: entered.email, portal: message.guest.email.clone() };
+    assert_eq!(
+        applied(&bench, message.clone()).booker.guest,
+        Guest { name: "Ann Other".into(), ..entered.clone() }
+    );
+    (message.revision, message.guest.email) = (3, Some("alias@portal.example".into()));
+    let clash = Clash::Text {
+        field: GuestField::Email,
+        desk: entered.email.unwrap(),
+        portal: "alias@portal.example".into(),
+    };
     assert_eq!(send(&bench, message.clone()).problems, [Problem::Clash(clash)]);
-    assert_eq!(pick(&bench, message, Side::Portal).guest.email, "alias@portal.example");
+    assert_eq!(pick(&bench, message, Side::Portal).booker.guest.email.unwrap(), "alias@portal.example");
 }
 
 #[test]

@@ -22,7 +22,7 @@ fn captured(reservation: ReservationId, payment: u128) -> CapturedPayment {
         cancelled: false,
         changed_at: Timestamp(1),
         version: 3,
-        named: Vec::new(),
+        entered: None,
     }
 }
 
@@ -72,7 +72,10 @@ fn a_payment_whose_event_was_lost_confirms_its_reservation() {
     assert!(differs(&bench, &payment));
     assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Confirmed, None));
     let found = read(&bench, &payments(), waiting.id).unwrap();
-    assert_eq!((found.status(), found.refunded()), (Status::Confirmed, 500));
+    assert_eq!(
+        (found.status(), found.refunded(), found.unexplained_refunds()),
+        (Status::Confirmed, 500, 500)
+    );
     assert!(!differs(&bench, &payment));
     assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Agreed, None));
     // The rooms of an expired hold are taken again while they are free.
@@ -205,4 +208,16 @@ fn a_receipt_is_possible_whatever_the_status() {
     };
     assert_eq!(details(paid.id).unwrap().amount, paid.total());
     assert_eq!(details(ReservationId(paid.id.0 ^ 1)), Err(Refusal::NoSuchReservation));
+}
+
+#[test]
+fn the_refund_of_a_cancellation_that_was_taken_back_cancels_nothing() {
+    let (bench, ann) = (open(), user("ann"));
+    let paid = confirmed(&bench, &ann, nights(DAY, 1));
+    cancel(&bench, &ann, paid.id).unwrap();
+    report_refunds(&bench, &paid, paid.id.0, refunded(10_500));
+    crate::reinstate::reinstate(&bench, &paid).unwrap();
+    let payment =
+        CapturedPayment { refunds: refunded(10_500), cancelled: true, ..captured(paid.id, paid.id.0) };
+    assert!(!differs(&bench, &payment));
 }

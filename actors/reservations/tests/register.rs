@@ -1,6 +1,5 @@
 //! The guest register: its entries, who sees their documents, and how long they stay.
 
-use contracts::privacy::AddressHash;
 use contracts::reservations::{
     CheckIn, EraseGuest, ErasureCause, GetRegistrations, IdentityDocument, IdentityDocumentKind,
     InvalidField, ListRegister, Nights, NoShow, PersonDetail, PostalAddress, Refusal, Register,
@@ -88,7 +87,7 @@ fn a_registration_has_the_details_that_the_hotel_asks_for() {
         assert_eq!(saved.map(|saved| saved.stays[0].registered_people), expected);
     }
     assert_eq!(bench.call(&user("bob"), register(&booked, 1, vec![ann()])), Err(Refusal::NoSuchReservation));
-    assert_eq!(read(&bench, &clerk(), booked.id).unwrap().details.country.as_deref(), Some("PL"));
+    assert_eq!(read(&bench, &clerk(), booked.id).unwrap().booker.details.country.as_deref(), Some("PL"));
 
     bench.set_now(at("2026-12-24T16:00:00Z"));
     bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();
@@ -157,7 +156,7 @@ fn an_entry_ends_with_its_retention_or_with_an_erasure_that_it_does_not_outlive(
         booked
     });
     let erase = |of: &Reservation| {
-        let address = Some(AddressHash::of(&of.guest.email));
+        let address = of.booker.guest.address();
         let cause = ErasureCause::Request { hotel: of.hotel, address, account: None };
         bench.call(&Principal::service("ui"), EraseGuest { reservation: of.id, cause }).unwrap();
     };

@@ -35,7 +35,7 @@ fn wait_until(bench: &ReservationBench, time: &str) {
 }
 
 fn discount(reservation: ReservationId, amount: i64, lines: &[u32]) -> PostLine {
-    PostLine::new(reservation, NewLine::Discount { amount, lines: lines.to_vec() })
+    PostLine::new(reservation, NewLine::discount(amount, lines))
 }
 
 fn pay_cash(bench: &ReservationBench, reservation: ReservationId, payment: u128, amount: i64) {
@@ -47,6 +47,7 @@ fn pay_cash(bench: &ReservationBench, reservation: ReservationId, payment: u128,
         by: None,
         invoice: None,
         payer: None,
+        value_date: None,
     };
     bench.call(&payments(), paid).unwrap();
 }
@@ -209,7 +210,7 @@ fn act(bench: &ReservationBench, booked: &mut Vec<ReservationId>, step: usize, (
         (6, Some(id)) => drop(bench.call(&clerk(), discount(id, 1 + i64::from(number), &[]))),
         (7, Some(id)) => pay_cash(bench, id, step as u128 + 1, 1_000),
         (8, Some(id)) => {
-            let (description, tax) = ("Bar".to_owned(), Percent::from_basis_points(1_900));
+            let (description, tax) = ("Bar".to_owned(), Percent::from_basis_points(700));
             drop(bench.call(&clerk(), PostLine::new(id, NewLine::Charge { description, amount: 950, tax })));
         }
         _ => bench.advance_secs(i64::from(number) * 900),

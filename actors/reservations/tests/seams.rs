@@ -84,14 +84,14 @@ fn the_last_room_beside_a_no_show_is_cancelled_with_its_booking() {
 }
 
 #[test]
-fn a_cancellation_uses_up_goodwill_from_a_payment_for_another_guest() {
+fn a_cancellation_refunds_the_rest_after_goodwill_from_a_payment_for_another_guest() {
     let (bench, _) = with_company();
     let booked = at_desk(&bench, 1);
     let routing = Routing { rooms: PaidBy::Guests, others: PaidBy::Guests };
     let route = SetRouting { reservation: booked.id, routing, moves_lines: true, expect: None };
     bench.call(&clerk(), route).unwrap();
     pay(&bench, &booked, 1);
-    report_refunds(&bench, &booked, 1, refunded(5_000));
+    crate::postings::goodwill(&bench, &booked, 5_000, &[]);
     let cancelled = cancel(&bench, &clerk(), booked.id).unwrap();
     assert_eq!((cancelled.folio.discount(), cancelled.owed_to_guest()), (0, 16_400));
     check(&bench);

@@ -1,7 +1,7 @@
 //! The taxes of posted charges and of fees.
 
 use contracts::reservations::{
-    CheckIn, CheckOut, ExternalStatus, FolioItem, NewLine, PostLine, Reservation, Source,
+    CheckIn, CheckOut, ExternalStatus, FolioItem, NewLine, PostLine, Refusal, Reservation, Source,
 };
 use domain::{Hotel, Percent, PricePart, TaxBase, TaxKind, TaxRule};
 
@@ -24,13 +24,9 @@ fn a_posted_charge_has_a_vat_or_a_sales_tax_and_never_a_tourist_tax() {
     let (bench, clerk) = (open_with(Hotel { taxes, ..hotel() }), staff(hotel().id));
     let booked = confirmed(&bench, &user("ann"), nights("2026-12-24", 2));
     assert_eq!(booked.parts[0].taxes.len(), 5);
-    for (points, name, kind) in [
-        (1_900, "USt. 19", TaxKind::Vat),
-        (700, "USt.", TaxKind::Vat),
-        (300, "Levy", TaxKind::Sales),
-        (500, "USt.", TaxKind::Vat),
-        (1_000, "USt.", TaxKind::Vat),
-    ] {
+    for (points, name, kind) in
+        [(1_900, "USt. 19", TaxKind::Vat), (700, "USt.", TaxKind::Vat), (300, "Levy", TaxKind::Sales)]
+    {
         let tax = Percent::from_basis_points(points);
         let line = NewLine::Charge { description: "Flowers".into(), amount: 1_190, tax };
         let folio = bench.call(&clerk, PostLine::new(booked.id, line)).unwrap().reservation.folio;
@@ -42,8 +38,29 @@ fn a_posted_charge_has_a_vat_or_a_sales_tax_and_never_a_tourist_tax() {
 }
 
 #[test]
+fn a_posted_charge_has_no_tax_or_one_of_the_rates_of_the_hotel() {
+    let bed_tax = TaxRule::new("Bed tax", Percent::from_basis_points(300), false).of_kind(TaxKind::Tourist);
+    let mut taxed = hotel();
+    taxed.taxes.push(bed_tax);
+    for (inn, listed) in [(taxed, vec![500, 700]), (Hotel { taxes: Vec::new(), ..hotel() }, Vec::new())] {
+        let bench = open_with(inn);
+        let booked = confirmed(&bench, &user("ann"), nights("2026-12-24", 2));
+        let post = |points| {
+            let tax = Percent::from_basis_points(points);
+            let line = NewLine::Charge { description: "Flowers".into(), amount: 1_190, tax };
+            bench.call(&staff(booked.hotel), PostLine::new(booked.id, line))
+        };
+        let rates: Vec<_> = listed.into_iter().map(Percent::from_basis_points).collect();
+        for points in [7, 300, 9_100] {
+            assert_eq!(post(points), Err(Refusal::UnlistedTaxRate { rates: rates.clone() }));
+        }
+        assert!(post(0).unwrap().reservation.folio.lines.last().unwrap().taxes.is_empty());
+    }
+}
+
+#[test]
 fn a_fee_has_vat_if_the_hotel_says_so_when_it_is_posted() {
-    let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee(_));
+    let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee { .. });
     for (vat_on_fees, taxes) in [(true, vec![1_046, 800]), (false, vec![800])] {
         let (bench, ann) = (open(), user("ann"));
         let paid = confirmed(&bench, &ann, nights("2026-12-24", 2));
@@ -68,7 +85,7 @@ fn with_vat_on(kind: TaxKind, [own, vat]: [u16; 2], included: bool, vat_on_fees:
 
 /// The sum of the fees, and their taxes.
 fn fees(of: &Reservation) -> (i64, Vec<i64>) {
-    let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee(_));
+    let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee { .. });
     (of.folio.sum(is_fee), of.folio.taxes(is_fee).iter().map(|tax| tax.amount).collect())
 }
 

@@ -164,7 +164,7 @@ fn other_hotels_do_not_notice() {
     assert!(matches!(offers(&bench, stay, 2, 1), Err(Refusal::InThePast { .. })));
     assert_eq!(time_at(&bench, other().id), bench.now());
     assert_eq!(status(&bench, held.id), Status::Held);
-    assert_eq!(hold(&bench, &ann, theirs).unwrap().created_at, bench.now());
+    assert_eq!(hold(&bench, &ann, theirs).unwrap().created_at(), bench.now());
     bench.advance_secs(15 * 60);
     assert_eq!(status(&bench, held.id), Status::Expired);
     assert_eq!(bench.violations(), [] as [String; 0]);

@@ -33,7 +33,7 @@ fn check_out(bench: &ReservationBench, booked: &Reservation) {
 
 #[test]
 fn a_till_charges_guests_in_the_house_and_nobody_charges_a_cancelled_stay() {
-    let bench = open();
+    let bench = open_with(with_other_vat(hotel()));
     let [booked, cancelled] = [0, 1].map(|_| confirmed(&bench, &user("ann"), nights("2026-11-24", 2)));
     cancel(&bench, &user("ann"), cancelled.id).unwrap();
     let results = |to: &Reservation| {
@@ -51,7 +51,7 @@ fn a_till_charges_guests_in_the_house_and_nobody_charges_a_cancelled_stay() {
 
 #[test]
 fn a_reference_is_posted_once_by_each_caller() {
-    let bench = open();
+    let bench = open_with(with_other_vat(hotel()));
     let booked = check_in(&bench, &confirmed(&bench, &user("ann"), nights("2026-11-24", 2)));
     let post = |name, amount| bench.call(&till(name), dinner(&booked, amount, Some("7")));
     let outcome = |posted: PostedLine| (posted.number, posted.reservation.folio.balance());
@@ -60,7 +60,9 @@ fn a_reference_is_posted_once_by_each_caller() {
     assert_eq!(post("bar", 4_100), Err(Refusal::LineReferenceTaken { line }));
     assert_eq!(post("spa", 900).map(outcome), Ok((line + 1, 4_900)));
 
-    let reverse = |name| bench.call(&till(name), ReverseLine { reservation: booked.id, line, expect: None });
+    let reverse = |name| {
+        bench.call(&till(name), ReverseLine { reservation: booked.id, line, reason: None, expect: None })
+    };
     assert_eq!(reverse("spa"), Err(Refusal::MissingScope { scope: scope::DESK_WRITE.into() }));
     assert_eq!(reverse("bar").map(outcome), Ok((line + 2, 900)));
     check_out(&bench, &booked);
@@ -70,7 +72,7 @@ fn a_reference_is_posted_once_by_each_caller() {
 
 #[test]
 fn the_guests_in_the_house_today_are_those_who_are_checked_in() {
-    let bench = open();
+    let bench = open_with(with_other_vat(hotel()));
     let leaving = confirmed(&bench, &user("ann"), nights("2026-11-24", 2));
     let arriving = confirmed(&bench, &user("bob"), nights("2026-11-26", 2));
     check_in(&bench, &leaving);

@@ -158,6 +158,7 @@ fn a_change_of_the_stay_computes_the_taxes_anew() {
         by: None,
         invoice: None,
         payer: None,
+        value_date: None,
     };
     bench.call(&payments(), paid).unwrap();
     assert_eq!(stored_party(&bench, &held), (vec![9, 10], 2_700));

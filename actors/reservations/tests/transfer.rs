@@ -1,15 +1,15 @@
 //! A hotel's records are exported, and imported into another store.
 
-use contracts::payments::{Command, HotelMethod, Payments, RefundReason, RefundSums};
+use contracts::payments::{Command, HotelMethod, Payments, RefundSums};
 use contracts::reservations::InvalidField::{RecordChanged, RecordConflict, RecordOutOfOrder};
 use contracts::reservations::{
     AddGuestNote, BlockDetails, BlockRooms, BlockStatus, BookForGuest, CheckIn, CheckOut, Company,
     CompanyPays, ContactDetails, CreateGuest, DeskPayment, DeskTerms, ExportRecords, ExternalStatus,
     GetInvoice, GetManagedHotel, GetOffers, GetStatement, ImportHotels, ImportInvoices, ImportRecords,
     InvalidField, InvoiceCompany, InvoiceOriginal, InvoiceStatus, IssueCreditNote, ListInvoices, Nights,
-    NoShow, PaidBy, PaymentSucceeded, PutBlock, RecordCompanyPayment, RecordOriginal, RecordReservations,
-    RefundStatus, Refusal, Reservation, ReverseCompanyPayment, Routing, SetRouting, Source, Status,
-    StayStatus, TransferredRecord,
+    NoShow, PaidBy, Payer, PaymentOutcome, PaymentSucceeded, PaymentVoided, PutBlock, RecordCompanyPayment,
+    RecordOriginal, RecordReservations, RefundStatus, Refusal, Reservation, ReverseCompanyPayment, Routing,
+    SetRouting, Source, Status, StayStatus, TransferredRecord,
 };
 use domain::{CompanyId, Hotel, PaymentId, RatePlanId, ReservationId, RoomTypeId};
 use protocol::Timestamp;
@@ -81,8 +81,16 @@ fn scene() -> Scene {
     // A cancelled invoice, a reversed payment, credit that a later invoice takes, and a charge that is on no invoice.
     let transfer = |amount| {
         let (hotel, company, method) = (inn.id, company.id, HotelMethod::BankTransfer);
-        let request =
-            RecordCompanyPayment { hotel, company, amount, method, reference: None, invoices: Vec::new() };
+        let request = RecordCompanyPayment {
+            hotel,
+            company,
+            amount,
+            method,
+            reference: None,
+            value_date: None,
+            refuses_excess: false,
+            invoices: Vec::new(),
+        };
         bench.call(&clerk(), request).unwrap().number
     };
     let first = invoice(&bench, &company).unwrap().invoice.content.id;
@@ -91,12 +99,32 @@ fn scene() -> Scene {
     book(&bench, &company, "2027-03-01", 2);
     invoice(&bench, &company).unwrap();
     let entry = transfer(1_000);
-    bench.call(&clerk(), ReverseCompanyPayment { hotel: inn.id, company: company.id, entry }).unwrap();
+    bench
+        .call(
+            &clerk(),
+            ReverseCompanyPayment {
+                hotel: inn.id,
+                company: company.id,
+                entry,
+                reason: "Entered twice".into(),
+            },
+        )
+        .unwrap();
     transfer(2_000);
     // Credit that was paid out, once by mistake.
     transfer(5_000_000);
     let entry = transfer(-4_000);
-    bench.call(&clerk(), ReverseCompanyPayment { hotel: inn.id, company: company.id, entry }).unwrap();
+    bench
+        .call(
+            &clerk(),
+            ReverseCompanyPayment {
+                hotel: inn.id,
+                company: company.id,
+                entry,
+                reason: "Entered twice".into(),
+            },
+        )
+        .unwrap();
     transfer(-3_000);
     book(&bench, &company, "2027-04-01", 1);
 
@@ -255,16 +283,17 @@ fn an_imported_hotel_is_the_one_that_was_exported() {
 }
 
 #[test]
-fn a_refund_that_is_owed_can_be_paid_out_after_an_import() {
+fn credit_can_be_paid_out_after_an_import() {
     let (old, _) = with_company();
     let in_cash = old.call(&clerk(), booking(&old, None, DAY, 1)).unwrap();
     let (reservation, payment, amount) = (in_cash.id, PaymentId(in_cash.id.0), in_cash.total());
     let (method, by, invoice, payer) = (Some(HotelMethod::Cash), None, None, None);
-    old.call(&payments(), PaymentSucceeded { reservation, payment, amount, method, by, invoice, payer })
-        .unwrap();
+    old.call(
+        &payments(),
+        PaymentSucceeded { reservation, payment, amount, method, by, invoice, payer, value_date: None },
+    )
+    .unwrap();
     cancel(&old, &clerk(), reservation).unwrap();
-    let owed = RefundSums { failed: 10_700, at_hotel: 10_700, ..RefundSums::default() };
-    report_refunds(&old, &in_cash, payment.0, owed);
     let by_card = confirmed(&old, &user("ann"), nights(WEDDING, 1));
 
     let new = successor(&old);
@@ -273,24 +302,29 @@ fn a_refund_that_is_owed_can_be_paid_out_after_an_import() {
         let found = read(bench, &clerk(), reservation).unwrap();
         (found.paid(), found.owed_to_guest(), found.refund().map(|refund| refund.status))
     };
-    assert_eq!([&old, &new].map(money), [(0, 10_700, Some(RefundStatus::DueAtHotel)); 2]);
+    assert_eq!([&old, &new].map(money), [(10_700, 10_700, Some(RefundStatus::DueAtHotel)); 2]);
     let imported = |command| match command {
         Command::ImportPayment(one) => Some((one.payment.0, one.method, one.refunded, one.owed)),
         _ => None,
     };
     let sent: Vec<_> = new.sent::<Payments>().into_iter().filter_map(imported).collect();
-    assert_eq!(sent, [(payment.0, method, 0, 10_700), (by_card.id.0, None, 0, 0)]);
+    assert_eq!(sent, [(payment.0, method, 0, 0), (by_card.id.0, None, 0, 0)]);
     report_refunds(&new, &in_cash, payment.0, refunded(10_700));
     assert_eq!(money(&new), (0, 0, Some(RefundStatus::Succeeded)));
+    // The other server's bank has the card payment, so staff pays this one out too.
     cancel(&new, &clerk(), by_card.id).unwrap();
-    assert_eq!(refunds_ordered(&new), [(by_card.id.0, by_card.total().amount, RefundReason::Cancelled)]);
+    let payouts: Vec<_> = read(&new, &clerk(), by_card.id).unwrap().payouts().collect();
+    assert_eq!((refunds_ordered(&new), payouts), (Vec::new(), vec![(Payer::Booker, by_card.total().amount)]));
     check(&new);
 
-    let edits: [fn(&mut Reservation); 4] = [
-        |one| one.payments.clear(),
-        |one| one.payments[0].captured += 1,
-        |one| one.payments[0].refunds.failed = i64::MAX,
-        |one| one.payments.extend_from_within(..),
+    let edits: [fn(&mut Reservation); 7] = [
+        |one| one.billing.payments.clear(),
+        |one| one.billing.payments[0].captured += 1,
+        |one| one.billing.payments[0].refunds.failed = i64::MAX,
+        |one| one.billing.payments.extend_from_within(..),
+        |one| one.billing.payments[0].outcome = PaymentOutcome::Voided,
+        |one| one.billing.payments[0].unexplained = i64::MAX,
+        |one| one.folio.left_to_staff = -1,
     ];
     let other = successor(&old);
     let is_booking = |one: &RecordOriginal| matches!(one.record, TransferredRecord::Reservation(_));
@@ -301,6 +335,46 @@ fn a_refund_that_is_owed_can_be_paid_out_after_an_import() {
         edit(&mut moved.reservation);
         assert_eq!(send(&other, &changed), Err(Refusal::InvalidItem { index: 0, why: RecordChanged }));
     }
+}
+
+#[test]
+fn a_void_and_a_failed_refund_move_with_the_hotel() {
+    let (old, _) = with_company();
+    let in_cash = old.call(&clerk(), booking(&old, None, DAY, 1)).unwrap();
+    let (reservation, payment, amount) = (in_cash.id, PaymentId(in_cash.id.0), in_cash.total());
+    let (method, value_date) = (Some(HotelMethod::Cash), Some(date("2026-10-30")));
+    let paid = PaymentSucceeded {
+        reservation,
+        payment,
+        amount,
+        method,
+        by: None,
+        invoice: None,
+        payer: None,
+        value_date,
+    };
+    old.call(&payments(), paid).unwrap();
+    let reason = "Wrong booking".to_owned();
+    old.call(&payments(), PaymentVoided { reservation, payment, by: None, reason, replacement: None })
+        .unwrap();
+    let by_card = confirmed(&old, &user("ann"), nights(WEDDING, 1));
+    let total = by_card.total().amount;
+    cancel(&old, &clerk(), by_card.id).unwrap();
+    report_refunds(&old, &by_card, by_card.id.0, RefundSums { failed: total, ..RefundSums::default() });
+
+    let new = successor(&old);
+    import(&old, &new);
+    let [before, after] = [&old, &new].map(|bench| read(bench, &clerk(), reservation).unwrap());
+    assert_eq!((after.balance(), after.folio.left_to_staff), (before.balance(), before.folio.left_to_staff));
+    assert_eq!(after.billing.payments[0].outcome, PaymentOutcome::Voided);
+    let imported = |command| match command {
+        Command::ImportPayment(one) => Some((one.value_date, one.void_reason, one.owed)),
+        _ => None,
+    };
+    let sent: Vec<_> = new.sent::<Payments>().into_iter().filter_map(imported).collect();
+    assert_eq!(sent, [(value_date, Some("Wrong booking".to_owned()), 0), (None, None, 0)]);
+    let payouts: Vec<_> = read(&new, &clerk(), by_card.id).unwrap().payouts().collect();
+    assert_eq!(payouts, [(Payer::Booker, total)]);
 }
 
 #[test]
@@ -324,7 +398,7 @@ fn a_changed_reservation_is_refused() {
         (|one| one.folio.lines[0].reverses = Some(0), RecordChanged),
         (|one| one.timeline.clear(), RecordChanged),
         (|one| one.stays[1].nights[0].upgrade = Some(RoomTypeId(1)), InvalidField::UnknownRoomType),
-        (|one| one.company = Some(CompanyId(1)), RecordOutOfOrder),
+        (|one| one.billing.company = Some(CompanyId(1)), RecordOutOfOrder),
         (|one| one.hotel = hotel_in("other", "UTC").id, RecordConflict),
     ];
     for (nth, (edit, why)) in table.into_iter().enumerate() {
@@ -372,7 +446,7 @@ fn a_row_of_a_file_goes_to_the_account_of_its_company_unless_it_is_paid() {
     };
     for (id, paid) in [("1", 0), ("2", 7_000)] {
         let found = record(id, paid, company.id).unwrap();
-        assert_eq!((found.commission, found.totals().due), (company.details.commission_percent, 0));
+        assert_eq!((found.billing.commission, found.totals().due), (company.details.commission_percent, 0));
     }
     assert!(record("3", 0, CompanyId(1)).is_err());
     assert_eq!(account(&bench, &company).uninvoiced_total, 7_000);

@@ -6,7 +6,8 @@ use contracts::reservations::{
     BookForGuest, CheckIn, CheckOut, Company, CompanyDetails, CreateCompany, DaySeal, ExtraChoice,
     GetBalances, GetJournal, GetOffers, GetReport, InvalidField, InvoiceCompany, JournalRow, LedgerAccount,
     ListClosedDays, Measure, NewLine, Nights, Origin, PaymentSucceeded, PostLine, RecordCompanyPayment,
-    RecordOriginal, Refusal, Reservation, Status, Subject, TransferredBooks, TransferredRecord,
+    RecordOriginal, Refusal, Reservation, Status, Subject, TransferredBooks, TransferredRecord, WriteOff,
+    WriteOffKind,
 };
 use domain::{Cancellation, Date, ExtraId, Money, PaymentId, Percent, ReservationId, StayDates};
 use proptest::prelude::*;
@@ -47,6 +48,7 @@ enum Action {
     Cancel,
     Minibar,
     Discount,
+    WriteOff,
     Invoice,
 }
 
@@ -127,8 +129,16 @@ impl Inn {
             }
             Step::CompanyPays => {
                 let (amount, method, invoices) = (5_000, HotelMethod::BankTransfer, Vec::new());
-                let request =
-                    RecordCompanyPayment { hotel, company, amount, method, reference: None, invoices };
+                let request = RecordCompanyPayment {
+                    hotel,
+                    company,
+                    amount,
+                    method,
+                    reference: None,
+                    value_date: None,
+                    refuses_excess: false,
+                    invoices,
+                };
                 let _ = bench.call(&clerk(), request);
             }
             Step::Set(setting) => {
@@ -154,7 +164,16 @@ impl Inn {
                 if due > 0 {
                     let payment = PaymentId(reservation.0 ^ ((self.payments.len() as u128 + 1) << 40));
                     let (amount, by, invoice, payer) = (Money::new(due, booked.currency), None, None, None);
-                    let paid = PaymentSucceeded { reservation, payment, amount, method, by, invoice, payer };
+                    let paid = PaymentSucceeded {
+                        reservation,
+                        payment,
+                        amount,
+                        method,
+                        by,
+                        invoice,
+                        payer,
+                        value_date: None,
+                    };
                     bench.call(&payments(), paid).unwrap();
                     self.payments.push((payment, reservation));
                 }
@@ -170,7 +189,15 @@ impl Inn {
                 let tax = Percent::from_basis_points(1_900);
                 post(NewLine::Charge { description: "Minibar".into(), amount: 450, tax });
             }
-            Action::Discount => post(NewLine::Discount { amount: 1_001, lines: Vec::new() }),
+            Action::Discount => post(NewLine::discount(1_001, &[])),
+            Action::WriteOff => {
+                let (amount, kind) = (Money::new(300, booked.currency), WriteOffKind::BadDebt);
+                let reason = Some("Disputed".to_owned());
+                let _ = bench.call(
+                    &clerk(),
+                    WriteOff { reservation, amount, kind, reason, payer: None, expect: None },
+                );
+            }
             Action::Invoice => drop(bench.call(&clerk(), to_company(booked, None))),
         }
     }
@@ -228,9 +255,18 @@ fn refused(why: InvalidField) -> Result<u32, Refusal> {
 }
 
 fn step() -> impl Strategy<Value = Step> {
-    use Action::{Cancel, Discount, Extend, Invoice, Leave, Minibar, Pay};
-    let actions =
-        vec![Pay(None), Pay(Some(HotelMethod::Cash)), Extend, Leave, Cancel, Minibar, Discount, Invoice];
+    use Action::{Cancel, Discount, Extend, Invoice, Leave, Minibar, Pay, WriteOff};
+    let actions = vec![
+        Pay(None),
+        Pay(Some(HotelMethod::Cash)),
+        Extend,
+        Leave,
+        Cancel,
+        Minibar,
+        Discount,
+        WriteOff,
+        Invoice,
+    ];
     let settings = vec![Setting::Vat, Setting::NonRefundable, Setting::MoreRooms, Setting::Rename];
     let book = |(in_days, nights, for_company)| Step::Book { in_days, nights, for_company };
     prop_oneof![
@@ -324,7 +360,7 @@ fn books_are_refused_by_a_hotel_with_postings_and_far_from_their_time() {
     // The two stores would make the same ids.
     used.advance_secs(60);
     let mut request = booking(&used, None, "2027-03-01", 1);
-    request.guest.email = "other@example.org".into();
+    request.guest.email = Some("other@example.org".into());
     used.call(&clerk(), request).unwrap();
     for record in &records {
         let is_of_books = matches!(record.record, TransferredRecord::Books(_));

@@ -48,7 +48,7 @@ pub fn set_email(bench: &ReservationBench, caller: &Principal, of: &Reservation,
         .call(
             caller,
             UpdateReservation {
-                guest: Some(Guest { email: email.into(), ..guest() }),
+                guest: Some(Guest { email: Some(email.into()), ..guest() }),
                 ..UpdateReservation::new(of.id)
             },
         )
@@ -60,7 +60,7 @@ fn visit(bench: &ReservationBench, email: &str, day: &str) -> (Principal, Reserv
     let visitor = guest_session(&format!("gst_{email}{day}"));
     let held = hold(bench, &visitor, quote(bench, nights(day, 2), 1)).unwrap();
     set_email(bench, &visitor, &held, email);
-    let code = confirm(bench, &visitor, &held, None).email_check.code;
+    let code = confirm(bench, &visitor, &held, None).booker.email_check.code;
     (visitor.clone(), confirm(bench, &visitor, &held, code))
 }
 
@@ -120,9 +120,9 @@ fn a_visitor_proves_the_address_that_the_booking_has() {
     assert_eq!((first.awaited(), codes_mailed(&bench)), (Some(Awaited::EmailCode), 1));
     assert!(first.hold_expires_at() > held.hold_expires_at());
     set_email(&bench, &visitor, &held, "victim@example.org");
-    let second = confirm(&bench, &visitor, &held, first.email_check.code);
+    let second = confirm(&bench, &visitor, &held, first.booker.email_check.code);
     assert_eq!((second.status(), codes_mailed(&bench)), (Status::Held, 1));
-    assert_eq!(confirm(&bench, &visitor, &held, second.email_check.code).status(), Status::Confirmed);
+    assert_eq!(confirm(&bench, &visitor, &held, second.booker.email_check.code).status(), Status::Confirmed);
 }
 
 #[test]
@@ -131,7 +131,7 @@ fn a_code_cannot_be_guessed_or_mailed_without_end() {
     let held = hold(&bench, &visitor, quote(&bench, nights(DAY, 2), 1)).unwrap();
     let ask = |_| {
         bench.advance_secs(61);
-        confirm(&bench, &visitor, &held, None).email_check.code.unwrap()
+        confirm(&bench, &visitor, &held, None).booker.email_check.code.unwrap()
     };
     let code = (0..6).map(ask).collect::<Vec<_>>()[0];
     assert_eq!(codes_mailed(&bench), usize::from(EmailCheck::MAILS_MAX));
@@ -155,7 +155,7 @@ fn a_guarantee_needs_the_card_and_then_the_code() {
         (confirm(&bench, &visitor, &held, None).awaited(), codes_mailed(&bench)),
         (Some(Awaited::Card), 0)
     );
-    let code = give_card(&bench, &held).email_check.code;
+    let code = give_card(&bench, &held).booker.email_check.code;
     assert_eq!(
         (confirm(&bench, &visitor, &held, code).status(), codes_mailed(&bench)),
         (Status::Confirmed, 1)
@@ -169,7 +169,7 @@ fn bookings_without_a_card_get_half_of_the_rooms() {
     let (ann, first) = visit(&bench, "ann@example.org", DAY);
     let (_, second) = visit(&bench, "bob@example.org", "2026-12-25");
     assert_eq!(
-        (first.status(), second.unpaid_limit, second.awaited()),
+        (first.status(), second.terms.unpaid_limit, second.awaited()),
         (Status::Confirmed, Some(UnpaidLimit::OfHotel), Some(Awaited::Card))
     );
     assert_eq!(give_card(&bench, &second).status(), Status::Confirmed);
@@ -189,7 +189,7 @@ fn a_mailbox_has_a_limited_number_of_unpaid_rooms() {
     assert_eq!(visit(&bench, "Ann+2@example.org", "2027-01-05").1.status(), Status::Confirmed);
     let (_, third) = visit(&bench, "ann+3@example.org", "2027-02-05");
     assert_eq!(
-        (third.unpaid_limit, third.awaited(), third.due_now()),
+        (third.terms.unpaid_limit, third.awaited(), third.due_now()),
         (Some(UnpaidLimit::OfGuest), Some(Awaited::Payment), 21_000)
     );
     pay(&bench, &third, 1);

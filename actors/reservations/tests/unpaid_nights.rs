@@ -85,7 +85,7 @@ fn no_payment_starts_for_a_hold_that_has_come_over_the_limit() {
     pay_due(&bench, &first, 1);
     open_payment(&bench, second.id, 2);
     let second = now(&bench, &second);
-    assert_eq!((second.open_payment, second.unpaid_limit), (None, Some(UnpaidLimit::OfGuest)));
+    assert_eq!((second.dues.open_payment, second.terms.unpaid_limit), (None, Some(UnpaidLimit::OfGuest)));
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn a_free_stay_needs_a_proved_address_and_counts_as_unpaid() {
         let held = hold(&bench, &visitor, free(&bench, 4, 10)).unwrap();
         assert_eq!(held.awaited(), Some(Awaited::Confirmation));
         set_email(&bench, &visitor, &held, "ann@example.org");
-        let code = confirm(&bench, &visitor, &held, None).email_check.code;
+        let code = confirm(&bench, &visitor, &held, None).booker.email_check.code;
         bench.call(
             &visitor,
             Confirm {

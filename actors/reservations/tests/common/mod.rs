@@ -53,7 +53,7 @@ pub fn guest_session(session: &str) -> Principal {
 }
 
 pub fn guest() -> Guest {
-    Guest { name: "Łukasz Żółć".into(), email: "guest@example.org".into(), phone: None }
+    Guest { name: "Łukasz Żółć".into(), email: Some("guest@example.org".into()), phone: None }
 }
 
 /// A hotel of two doubles and one single, in a zone.
@@ -135,6 +135,13 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
 
 pub fn hotel() -> Hotel {
     hotel_in("grand", "Europe/Berlin")
+}
+
+/// The same hotel with a VAT of 19 % for posted charges.
+pub fn with_other_vat(mut hotel: Hotel) -> Hotel {
+    let vat = TaxRule::new("VAT", domain::Percent::from_basis_points(1_900), true);
+    hotel.taxes.push(TaxRule { id: "other".into(), applies_to: domain::PricePart::Other, ..vat });
+    hotel
 }
 
 pub fn links() -> MacKey {
@@ -265,14 +272,14 @@ pub fn by_card(reservation: ReservationId) -> StartPayment {
 
 /// The owner starts a payment. If it is opened, its random id is replaced by `payment` in the reservation, so that tests can name it.
 pub fn open_payment(bench: &ReservationBench, reservation: ReservationId, payment: u128) -> PaymentOpening {
-    let owner = guest_session(&read(bench, &payments(), reservation).unwrap().owner.subject());
+    let owner = guest_session(&read(bench, &payments(), reservation).unwrap().booker.owner.subject());
     let opening = bench.call(&owner, by_card(reservation)).unwrap();
     let PaymentOpening::Opened(random) = opening else { return opening };
     let key = group::Tree::<ReservationId, ()>::new(35, "reservations").key(&reservation);
     let mut row: Reservation =
         protocol::codec::decode(&store::State::get(&*bench.memory(), &key).unwrap().unwrap()).unwrap();
     let of_change = row.changes.pending.as_mut().and_then(|pending| pending.change.payment.as_mut());
-    let ids = [row.open_payment.as_mut(), row.changes.payment.as_mut(), of_change];
+    let ids = [row.dues.open_payment.as_mut(), row.changes.payment.as_mut(), of_change];
     ids.into_iter().flatten().filter(|id| **id == random).for_each(|id| *id = PaymentId(payment));
     let rows = [(key, Some(protocol::codec::encode(&row)))].into_iter().collect();
     store::State::commit(&*bench.memory(), store::Batch { rows }).unwrap();
@@ -298,6 +305,7 @@ pub fn pay_sum(bench: &ReservationBench, reservation: &Reservation, payment: u12
         by: None,
         invoice: None,
         payer: None,
+        value_date: None,
     };
     bench.call(&payments(), command).unwrap();
 }
@@ -313,7 +321,6 @@ pub fn report_refunds(bench: &ReservationBench, of: &Reservation, payment: u128,
         amount,
         status,
         sums,
-        lines: Vec::new(),
         by: None,
         is_at_bank: false,
     };
