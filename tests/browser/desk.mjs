@@ -76,10 +76,8 @@ export async function desk() {
   await page.getByRole("link", { name: "Cancel the booking" }).click();
   await page.getByRole("button", { name: "Cancel the booking" }).click();
   await notice(page, "The booking has been cancelled.");
-  const deadline = Date.now() + 120_000;
-  while (Date.now() < deadline && !(await page.getByRole("button", { name: "Paid out" }).count())) await page.reload();
-  await page.getByRole("button", { name: "Paid out" }).click();
-  await notice(page, "The refund is recorded as paid out.");
+  await page.getByRole("button", { name: /^Pay out / }).click();
+  await notice(page, "refunded.");
 
   await navigate(page, "Rates");
   await page.getByLabel("Sale").selectOption("closed");

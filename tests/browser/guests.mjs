@@ -114,6 +114,6 @@ export async function guests(page, { desk, day, press, advance }) {
     assert.doesNotMatch(await page.locator("body").textContent(), /\bdesk-[a-z]/, `a message of ${path} is missing`);
     if (["", "/reports"].includes(path) || path.startsWith("/bookings")) await shoot(page, `desk-german-${path.split("/")[1] ?? "today"}`);
   }
-  await page.getByText("Per Überweisung bezahlt").or(page.getByText("Überweisung")).first().waitFor();
+  await page.getByText("Per Überweisung bezahlt").or(page.getByText("Überweisung")).filter({ visible: true }).first().waitFor();
   await page.goto(`${desk}?lang=en`);
 }

@@ -12,6 +12,7 @@ import { day } from "./day.mjs";
 import { desk } from "./desk.mjs";
 import { family } from "./family.mjs";
 import { inn } from "./inn.mjs";
+import { mistakes } from "./mistakes.mjs";
 import { oneForm } from "./one-form.mjs";
 import { phone } from "./phone.mjs";
 import { reference } from "./reference.mjs";
@@ -22,7 +23,7 @@ import { wedding } from "./wedding.mjs";
 import { week } from "./week.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...live, ...operator, channelManager, day, desk, family, inn, oneForm, phone, reference, selling, site, tour, wedding, week };
+const journeys = { ...account, ...booking, ...history, ...live, ...operator, channelManager, day, desk, family, inn, mistakes, oneForm, phone, reference, selling, site, tour, wedding, week };
 
 const [, , name] = process.argv;
 try {

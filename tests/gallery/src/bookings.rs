@@ -131,7 +131,7 @@ impl Gallery {
         let quote = offers.into_iter().next().expect("a free room").quote;
         let hold = Hold {
             quote,
-            guest: Guest { name: "Ada Lovelace".into(), email: EMAIL.into(), phone: None },
+            guest: Guest { name: "Ada Lovelace".into(), email: Some(EMAIL.into()), phone: None },
             requests: Some("A quiet room, please. We arrive late.".into()),
             reference: None,
             address: None,

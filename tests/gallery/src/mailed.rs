@@ -171,7 +171,7 @@ impl MailingHotel<'_> {
             quote,
             guest: Guest {
                 name: "Ada Lovelace".into(),
-                email: format!("ada@{language}.example"),
+                email: Some(format!("ada@{language}.example")),
                 phone: None,
             },
             requests: None,
@@ -202,7 +202,7 @@ impl MailingHotel<'_> {
     }
 
     async fn enter_code(&self, reservation: domain::ReservationId) -> Reservation {
-        let code = self.gallery.reservation(reservation).await.email_check.code;
+        let code = self.gallery.reservation(reservation).await.booker.email_check.code;
         self.gallery
             .call(
                 &visitor(),

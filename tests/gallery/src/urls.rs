@@ -61,6 +61,7 @@ impl Gallery {
             ("company's invoice", format!("{company}/invoice")),
             ("company's payment", format!("{company}/payment")),
             ("company's refund", format!("{company}/refund")),
+            ("company's write-off", format!("{company}/write-off")),
             ("company's statement", format!("{company}/statement")),
             ("company's commission", format!("{company}/commission")),
             ("company of a booking", format!("bookings/{}/company", party.id)),
@@ -71,7 +72,7 @@ impl Gallery {
                 format!("/desk/{}/{page}", party.hotel),
             ));
         }
-        let guest = format!("guests/{}", party.guest_id.expect("a confirmed booking has its guest"));
+        let guest = format!("guests/{}", party.booker.guest_id.expect("a confirmed booking has its guest"));
         for (name, page) in [
             ("bookings", "bookings"),
             ("guests", "guests"),

@@ -247,7 +247,7 @@ async fn a_stay_for_nothing_is_booked_without_a_card() {
     let asked = browser.follow(&booked).await;
     assert!(asked.has("We have sent a six-digit code"), "{}", asked.body);
     let id = booked.location.split(['/', '?']).nth(2).unwrap();
-    let code = site.reservation(id.parse().unwrap()).await.email_check.code.unwrap().to_string();
+    let code = site.reservation(id.parse().unwrap()).await.booker.email_check.code.unwrap().to_string();
     let (place, csrf, expected) = (format!("/bookings/{id}"), asked.hidden("csrf"), asked.hidden("expected"));
     let fields = [("csrf", &*csrf), ("expected", &expected), ("code", &code)];
     let confirmed = browser.post(&format!("{place}/confirm"), &fields).await;

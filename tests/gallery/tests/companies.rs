@@ -59,20 +59,34 @@ async fn a_company_is_added_booked_invoiced_and_paid() {
     assert_eq!(browser.get(file).await.status, StatusCode::OK);
 
     let page = open(&mut browser, &format!("{account}/payment")).await;
-    let page =
-        submit(&mut browser, &page.body, "/payment", &[("amount", "5000"), ("method", "bank_transfer")])
-            .await;
+    let short = [("amount", "10"), ("method", "bank_transfer")];
+    let page = submit(&mut browser, &page.body, "/payment", &short).await;
+    assert!(page.has("is still open"), "{}", page.body);
+    let lost = [("entry_number", "1"), ("kind", "bad_debt"), ("reason", "Insolvent")];
+    let page = submit(&mut browser, &page.body, "/write-off", &lost).await;
+    assert!(page.has("is written off") && page.has("Nothing is open."), "{}", page.body);
+
+    let page = open(&mut browser, &format!("{account}/payment")).await;
+    let mut excess = vec![("amount", "5000"), ("method", "bank_transfer")];
+    let page = submit(&mut browser, &page.body, "/payment", &excess).await;
+    assert!(page.has("This is more than is open."), "{}", page.body);
+    excess.push(("keep_excess", "1"));
+    let page = submit(&mut browser, &page.body, "/payment", &excess).await;
     assert!(page.has("stays as credit"), "{}", page.body);
     let page = open(&mut browser, &format!("{account}/refund")).await;
     let page =
         submit(&mut browser, &page.body, "/refund", &[("amount", "100"), ("method", "bank_transfer")]).await;
     assert!(page.has("The refund is recorded.") && page.has("Pay out credit"), "{}", page.body);
-    assert!(submit(&mut browser, &page.body, "/entries", &[]).await.has("The payment is reversed"));
-    assert!(open(&mut browser, &format!("{account}/statement")).await.has("Payment reversed"));
+    let page = submit(&mut browser, &page.body, "/entries", &[("reason", "Wrong company")]).await;
+    assert!(page.has("The payment is reversed"), "{}", page.body);
+    let page = open(&mut browser, &format!("{account}/statement")).await;
+    for text in ["Insolvent", "Write-off reversed", "Payment reversed", "Wrong company"] {
+        assert!(page.has(text), "{text}: {}", page.body);
+    }
 
     browser.language = "de";
-    let of_company =
-        ["", "/edit", "/refund", "/statement", "/commission"].map(|page| format!("{account}{page}"));
+    let of_company = ["", "/edit", "/refund", "/write-off", "/statement", "/commission"]
+        .map(|page| format!("{account}{page}"));
     for path in of_company
         .into_iter()
         .chain(["companies", "receivables", "invoices"].map(|page| format!("{desk}/{page}")))

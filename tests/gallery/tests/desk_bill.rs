@@ -56,11 +56,15 @@ async fn the_booker_pays_the_rooms_and_a_guest_the_minibar() {
 
     // A paid line moves, and its payer is refunded by staff.
     let path = "/move-lines?payer=guest-2";
-    let page = submit(&mut browser, &page.body, path, &[("to", "booker")]).await;
+    // A line that has moved has a form with the same action, which moves it back.
+    let below_lines =
+        |body: &str| body[body.find(r#"<form class="inline" id="move-lines""#).unwrap()..].to_owned();
+    let page = submit(&mut browser, &below_lines(&page.body), path, &[("to", "booker")]).await;
     assert!(page.has("Please tick at least one charge."), "{}", page.body);
     let found = site.reservation(party.id).await;
     let line = found.folio.standing().find(|(_, line)| line.item.is_incidental()).unwrap().0.to_string();
-    let page = submit(&mut browser, &page.body, path, &[("to", "booker"), ("lines", &line)]).await;
+    let page =
+        submit(&mut browser, &below_lines(&page.body), path, &[("to", "booker"), ("lines", &line)]).await;
     assert!(page.has("Nothing is refunded until") && page.has("(moved to another payer)"), "{}", page.body);
     submit(&mut browser, &page.body, "/refunds?payer=guest-2", &[]).await;
     assert_eq!(balance(Payer::Guest(2)).await, 0);
@@ -102,8 +106,7 @@ async fn a_simplified_invoice_gets_an_address_and_is_corrected() {
     let forms: Vec<_> = site.reservation(stay.id).await.valid_invoices().map(|one| one.form).collect();
     assert_eq!(forms, [InvoiceForm::Written]);
 
-    site.as_administrator(PostLine::new(stay.id, NewLine::Discount { amount: 1_000, lines: Vec::new() }))
-        .await;
+    site.as_administrator(PostLine::new(stay.id, NewLine::discount(1_000, &[]))).await;
     let page = open(&mut desk, &format!("/desk/{}", stay.hotel)).await;
     let page = submit(&mut desk, &page.body, "/correction", &[]).await;
     assert!(page.has("value=\"Nordwind AG\""), "{}", page.body);
@@ -220,6 +223,6 @@ async fn the_desk_says_what_an_invoice_lacks_and_which_one_is_paid() {
     }
     submit(&mut browser, &page.body, "/check-out", &[("action", "with-invoice")]).await;
     let page = open(&mut browser, &format!("{desk}/invoices")).await;
-    let named = format!("{}</a> <small class=\"soft\">Simplified invoice", party.guest.name);
+    let named = format!("{}</a> <small class=\"soft\">Simplified invoice", party.booker.guest.name);
     assert!(page.has(&named), "{}", page.body);
 }

@@ -13,16 +13,16 @@ async fn a_dispute_is_a_task_with_its_deadline_until_it_is_lost() {
     let site = Site::start().await;
     let booked = site.reservation(site.book(Status::Confirmed).await).await;
     let report = async |status: DisputeStatus| {
-        let respond_by = status.is_open().then(|| booked.created_at.plus_secs(9 * 86_400));
+        let respond_by = status.is_open().then(|| booked.created_at().plus_secs(9 * 86_400));
         let dispute = Dispute {
             reference: "du_1".into(),
             reason: "fraudulent".into(),
             state: DisputeState { amount: booked.total(), status, is_inquiry: false, respond_by },
             is_withdrawn: true,
-            created_at: booked.created_at,
+            created_at: booked.created_at(),
         };
         let report = BankReport::Disputes(vec![dispute]);
-        site.as_payments(BankReported { payment: booked.payments[0].id, report }).await;
+        site.as_payments(BankReported { payment: booked.billing.payments[0].id, report }).await;
     };
     let (mut browser, desk) = (site.browser(), format!("/desk/{}", booked.hotel));
     let booking = format!("{desk}/bookings/{}", booked.id);

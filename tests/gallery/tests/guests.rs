@@ -11,7 +11,7 @@ use crate::steps::sign_in;
 async fn a_guest_is_found_merged_and_booked_again() {
     let site = Site::start().await;
     let first = site.reservation(site.book(Status::Confirmed).await).await;
-    let (desk, id) = (format!("/desk/{}", first.hotel), first.guest_id.unwrap().to_string());
+    let (desk, id) = (format!("/desk/{}", first.hotel), first.booker.guest_id.unwrap().to_string());
     let (guest, mut browser) = (format!("{desk}/guests/{id}"), site.browser());
     sign_in(&mut browser, STAFF_EMAIL, &desk).await;
     let page = open(&mut browser, &format!("{desk}/find?q=lovel")).await;

@@ -19,7 +19,7 @@ pub fn booking(id: &str) -> ChannelBooking {
         id: id.to_owned(),
         revision: 1,
         is_cancelled: false,
-        guest: Guest { name: "Jo Roe".to_owned(), email: String::new(), phone: None },
+        guest: Guest { name: "Jo Roe".to_owned(), email: None, phone: None },
         country: None,
         requests: None,
         stays: Vec::new(),

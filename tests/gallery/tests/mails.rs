@@ -116,8 +116,8 @@ async fn staff_writes_to_a_guest_in_their_language_and_mails_an_invoice_to_anoth
     let booking = format!("/desk/{}/bookings/{}", stay.hotel, stay.id);
     sign_in(&mut desk, STAFF_EMAIL, &booking).await;
     let page = open(&mut desk, &booking).await;
-    let number = site.reservation(stay.id).await.invoices.remove(0).invoice.number;
-    assert!(mail(&site, &stay.guest.email, &number).pdf().is_some());
+    let number = site.reservation(stay.id).await.billing.invoices.remove(0).invoice.number;
+    assert!(mail(&site, stay.booker.guest.email.as_deref().unwrap(), &number).pdf().is_some());
     check(page.body.split_once("sent-mails").unwrap().1, &[&format!("<li>Invoice {number} <small")], &[]);
     submit(&mut desk, &page.body, "/language", &[("language", "de")]).await;
 
@@ -127,12 +127,12 @@ async fn staff_writes_to_a_guest_in_their_language_and_mails_an_invoice_to_anoth
     for _ in 0..2 {
         submit(&mut desk, &form.body, "/message", &[("text", "Ihr <Schirm>\nist hier.")]).await;
     }
-    assert_eq!(site.reservation(stay.id).await.messages.len(), 1);
-    let letter = mail(&site, &stay.guest.email, "Ihre Buchung");
+    assert_eq!(site.reservation(stay.id).await.correspondence.messages.len(), 1);
+    let letter = mail(&site, stay.booker.guest.email.as_deref().unwrap(), "Ihre Buchung");
     check(&letter.text, &["Ihr <Schirm>"], &["key="]);
     check(&letter.html, &["Ihr &lt;Schirm&gt;<br>ist hier."], &["key="]);
 
-    let invoice = site.reservation(stay.id).await.invoices.remove(0).invoice;
+    let invoice = site.reservation(stay.id).await.billing.invoices.remove(0).invoice;
     let path = format!("/message?invoice={}", invoice.id);
     let page = open(&mut desk, &format!("{booking}{path}")).await;
     submit(&mut desk, &page.body, "/message", &[("email", "office@firm.example"), ("text", "As agreed.")])
@@ -173,7 +173,7 @@ async fn the_texts_of_a_hotel_are_previewed_and_sent_and_its_own_mails_are_in_it
     check(&mail(&site, GUEST, "is confirmed").html, &["Park in the yard."], &["The key"]);
     check(&mail(&site, HOTEL, "Neue Buchung").text, &["Der Gast zahlt", "Anreise: "], &["Park", "Check-in"]);
     for (days, subject, text) in [(39, "Before you arrive", "The key"), (46, "How was", "Come again.")] {
-        site.advance_hotel_clock(hotel.id, booked.created_at.plus_secs(days * 86_400)).await;
+        site.advance_hotel_clock(hotel.id, booked.created_at().plus_secs(days * 86_400)).await;
         let sent = mail(&site, GUEST, subject);
         [sent.text, sent.html].iter().for_each(|body| check(body, &[text, "key="], &["Park"]));
     }

@@ -25,6 +25,7 @@ mod invitations;
 mod languages;
 mod layout;
 mod mails;
+mod mistakes;
 mod new_booking;
 mod rates;
 mod register;

@@ -102,7 +102,7 @@ async fn a_company_that_is_added_for_a_booking_is_chosen_there() {
     let new = links.split('"').find(|link| link.contains("/companies/new")).unwrap();
     let saved = save(&mut browser, new, "name=Nordwind&address=Kai 1&city=Kiel&country=DE&active=1").await;
     let page = browser.follow(&saved).await;
-    assert!(page.has(" selected>Nordwind<") && page.has(&party.guest.name), "{}", page.body);
+    assert!(page.has(" selected>Nordwind<") && page.has(&party.booker.guest.name), "{}", page.body);
 }
 
 #[tokio::test]

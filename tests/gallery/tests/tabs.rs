@@ -77,7 +77,7 @@ async fn a_hold_that_another_tab_has_paid_is_neither_paid_again_nor_released() {
     let released = submit(&mut browser, &cancel, &release, &["csrf", "expected"]).await;
     assert!(browser.follow(&released).await.has("The refund has changed"));
     let reservation = site.reservation(id).await;
-    assert_eq!((reservation.status(), reservation.payments.len()), (Status::Confirmed, 1));
+    assert_eq!((reservation.status(), reservation.billing.payments.len()), (Status::Confirmed, 1));
 }
 
 #[tokio::test]
@@ -103,7 +103,7 @@ async fn the_payment_page_of_a_change_pays_and_releases_only_that_change() {
     let released = submit(&mut browser, &change, &paid, &["csrf", "do"]).await;
     let shown = browser.follow(&released).await;
     assert!(shown.has("has been changed") && !shown.has("Nothing was charged"), "{}", shown.body);
-    assert_eq!(site.reservation(id).await.payments.len(), 2);
+    assert_eq!(site.reservation(id).await.billing.payments.len(), 2);
 }
 
 #[tokio::test]

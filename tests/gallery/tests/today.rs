@@ -49,14 +49,14 @@ async fn a_payment_without_a_booking_is_a_task_until_it_is_refunded_or_resolved(
     sign_in(&mut browser, STAFF_EMAIL, "/desk").await;
     for (action, done) in [("/findings/resolve", "Saved."), ("/findings/refund", "being refunded")] {
         let booked = site.reservation(site.book(Status::Confirmed).await).await;
-        let (desk, payment) = (format!("/desk/{}", booked.hotel), booked.payments[0].id);
+        let (desk, payment) = (format!("/desk/{}", booked.hotel), booked.billing.payments[0].id);
         site.as_reservations(PaymentUnmatched { payment }).await;
         assert!(!open(&mut browser, &format!("/desk/{}", gallery::hotel(0))).await.has(action));
         let all = open(&mut browser, "/desk").await;
         assert!(between(&all.body, &format!("{desk}#tasks"), "</a>").contains(">1</b>"), "{}", all.body);
 
         let today = open(&mut browser, &desk).await;
-        assert!(today.has(&booked.guest.name), "{}", today.body);
+        assert!(today.has(&booked.booker.guest.name), "{}", today.body);
         let today = submit(&mut browser, &today.body, action, &[("note", "Booked again")]).await;
         assert!(today.has(done) && !today.has("/findings/"), "{}", today.body);
     }
@@ -71,7 +71,7 @@ async fn the_lists_and_the_overview_count_the_guests_and_the_revenue_of_a_party(
 
     let rooms = open(&mut browser, &format!("{desk}/housekeeping")).await;
     assert_eq!(rooms.body.matches(&format!("Tonight: {} adult", party.stays[0].adults)).count(), 3);
-    assert!(!rooms.has(&party.guest.name));
+    assert!(!rooms.has(&party.booker.guest.name));
     assert!(open(&mut browser, &format!("{desk}/breakfast")).await.has("No guests stay"));
     let last = open(&mut browser, &format!("{desk}/breakfast?date={}", party.stays[0].check_out())).await;
     assert_eq!(last.body.matches(">Departure<").count(), 3, "{}", last.body);

@@ -14,7 +14,7 @@ const securityKinds = {
   "refund.created": "Refund", "card.charged": "Saved card charged",
   "credit.granted": "Credit granted", "bank_details.changed": "Bank details changed", "stripe_account.changed": "Stripe account changed", "second_factor.reset": "Factors reset",
   "channel_connection.changed": "Channel manager connected or disconnected",
-  "dispute.decided": "Dispute decided",
+  "dispute.decided": "Dispute decided", "payment.voided": "Payment voided", "write_off.created": "Write-off",
   "refund.settled": "Refund paid another way", "hotel.exported": "Hotel exported", "accounts.listed": "Accounts listed",
   "backup.deleted": "Backup deleted", "signing_key.rotated": "Signing keys rotated", "signing_key.withdrawn": "Signing key withdrawn",
   "webhook_endpoint.created": "Webhook endpoint created", "webhook_endpoint.updated": "Webhook endpoint updated", "webhook_endpoint.secret_rotated": "Webhook secret rotated",

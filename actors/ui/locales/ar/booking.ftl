@@ -32,13 +32,13 @@ booking-missed-text = سجّل الفندق عدم حضورك. إذا كان ذ�
 cancelled-by-hotel = ألغى الفندق هذا الحجز.
 cancelled-by-partner = ألغى الشريك الذي حجزت عن طريقه هذا الحجز.
 cancelled-not-charged = لم يُخصم أي مبلغ.
-cancelled-refunded = يُعاد المبلغ كاملًا إلى بطاقتك.
+cancelled-refunded = يُعاد المبلغ كاملًا.
 cancelled-kept-by-hotel = ويحتفظ بمبلغ { $kept }. إذا لم يكن هذا هو المتفق عليه، يُرجى التواصل مع الفندق.
 cancelled-kept = يحتفظ الفندق بمبلغ { $kept } وفق شروط الإلغاء في العرض الذي اخترته.
 
 refund-at-day-end = سيصدر استرداد بمبلغ { $amount } في نهاية اليوم.
 refund-pending = استرداد بمبلغ { $amount } في طريقه إلى بطاقتك.
-refund-done = أُعيد مبلغ { $amount } إلى بطاقتك. قد يستغرق ظهوره في حسابك حتى عشرة أيام.
+refund-done = أُعيد مبلغ { $amount }. قد يستغرق ظهور المبلغ المُعاد إلى البطاقة حتى عشرة أيام.
 refund-failed = لم يتمكن البنك من إضافة المبلغ المسترد { $amount }. سيتواصل معك الفندق بهذا الشأن.
 refund-owed = على الفندق أن يعيد إليك { $amount }، وسيتواصل معك بهذا الشأن.
 
@@ -109,6 +109,7 @@ event-departed-early = مغادرة مبكرة، وأُتيحت الليالي �
 event-check-in-undone = أُلغي تسجيل الوصول
 event-check-out-undone = أُلغي تسجيل المغادرة
 event-no-show-undone = أُلغي تسجيل عدم الحضور
+event-reinstated = أُعيد تفعيل الحجز
 event-rooms-taken-again = دُفع بعد انتهاء المهلة والغرفة ما زالت متاحة
 event-link-replaced = استُبدل رابط الحجز
 event-change-held = طُلب التغيير وهو بانتظار الدفع

@@ -32,13 +32,13 @@ booking-missed-text = Das Hotel hat diese Buchung als Nichtanreise vermerkt. Fal
 cancelled-by-hotel = Das Hotel hat diese Buchung storniert.
 cancelled-by-partner = Der Partner, bei dem Sie gebucht haben, hat diese Buchung storniert.
 cancelled-not-charged = Es wurde nichts abgebucht.
-cancelled-refunded = Der volle Betrag wird auf Ihre Karte erstattet.
+cancelled-refunded = Der volle Betrag wird erstattet.
 cancelled-kept-by-hotel = Es behält { $kept } ein. Falls das nicht so vereinbart war, wenden Sie sich bitte an das Hotel.
 cancelled-kept = Das Hotel behält { $kept } ein, gemäß den Stornobedingungen Ihrer Rate.
 
 refund-at-day-end = Eine Erstattung von { $amount } wird am Tagesende veranlasst.
 refund-pending = Eine Erstattung von { $amount } auf Ihre Karte ist unterwegs.
-refund-done = { $amount } wurden auf Ihre Karte erstattet. Bis Ihre Bank den Betrag anzeigt, kann es bis zu zehn Tage dauern.
+refund-done = { $amount } wurden erstattet. Bis Ihre Bank eine Erstattung auf eine Karte anzeigt, kann es bis zu zehn Tage dauern.
 refund-failed = Ihre Bank konnte die Erstattung von { $amount } nicht gutschreiben. Das Hotel wird sich deshalb bei Ihnen melden.
 refund-owed = Das Hotel schuldet Ihnen eine Erstattung von { $amount } und meldet sich deswegen bei Ihnen.
 
@@ -109,6 +109,7 @@ event-departed-early = Vorzeitige Abreise, übrige Nächte freigegeben
 event-check-in-undone = Check-in zurückgenommen
 event-check-out-undone = Check-out zurückgenommen
 event-no-show-undone = Nichtanreise zurückgenommen
+event-reinstated = Buchung wiederhergestellt
 event-rooms-taken-again = Nach Ablauf der Reservierung bezahlt, Zimmer noch verfügbar
 event-link-replaced = Link zur Buchung ersetzt
 event-change-held = Änderung angefragt, Zahlung offen

@@ -33,13 +33,13 @@ booking-missed-text = The hotel has recorded this booking as a no-show. If this 
 cancelled-by-hotel = The hotel cancelled this booking.
 cancelled-by-partner = The partner you booked with cancelled this booking.
 cancelled-not-charged = Nothing was charged.
-cancelled-refunded = You get a full refund to your card.
+cancelled-refunded = You get a full refund.
 cancelled-kept-by-hotel = The cancellation fee is { $kept }. If this is not what you agreed, please contact the hotel.
 cancelled-kept = The hotel keeps { $kept } under your rate’s cancellation policy.
 
 refund-at-day-end = A refund of { $amount } will be issued at the end of the day.
 refund-pending = A refund of { $amount } to your card is on its way.
-refund-done = { $amount } has been refunded to your card. It can take up to ten days to appear on your statement.
+refund-done = { $amount } has been refunded. A refund to a card can take up to ten days to appear on your statement.
 refund-failed = Your bank could not credit the refund of { $amount }. The hotel will contact you about it.
 refund-owed = The hotel owes you a refund of { $amount }, and will contact you about it.
 
@@ -110,6 +110,7 @@ event-departed-early = Early departure, remaining nights released
 event-check-in-undone = Check-in undone
 event-check-out-undone = Check-out undone
 event-no-show-undone = No-show undone
+event-reinstated = Booking reinstated
 event-rooms-taken-again = Paid after the hold had expired, room still available
 event-link-replaced = Link to the booking replaced
 event-change-held = Change requested, waiting for payment

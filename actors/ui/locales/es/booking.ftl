@@ -32,13 +32,13 @@ booking-missed-text = El hotel ha registrado que no se presentó. Si no es corre
 cancelled-by-hotel = El hotel canceló esta reserva.
 cancelled-by-partner = La agencia con la que reservó canceló esta reserva.
 cancelled-not-charged = No se ha cobrado nada.
-cancelled-refunded = El importe completo se devuelve a su tarjeta.
+cancelled-refunded = Se le devuelve el importe completo.
 cancelled-kept-by-hotel = Retiene { $kept }. Si no es lo acordado, póngase en contacto con el hotel.
 cancelled-kept = El hotel retiene { $kept }, según las condiciones de cancelación de su tarifa.
 
 refund-at-day-end = Al final del día se emitirá una devolución de { $amount }.
 refund-pending = Hay una devolución de { $amount } en camino a su tarjeta.
-refund-done = Se han devuelto { $amount } a su tarjeta. Su banco puede tardar hasta diez días en mostrarlo.
+refund-done = Se han devuelto { $amount }. Su banco puede tardar hasta diez días en mostrar una devolución a una tarjeta.
 refund-failed = Su banco no pudo abonar la devolución de { $amount }. El hotel se pondrá en contacto con usted.
 refund-owed = El hotel le debe un reembolso de { $amount } y se pondrá en contacto con usted.
 
@@ -109,6 +109,7 @@ event-departed-early = Salida anticipada, noches restantes liberadas
 event-check-in-undone = Entrada anulada
 event-check-out-undone = Salida anulada
 event-no-show-undone = Anotación de no presentado anulada
+event-reinstated = Reserva restablecida
 event-rooms-taken-again = Pagada después del plazo, habitación aún disponible
 event-link-replaced = Enlace de la reserva sustituido
 event-change-held = Cambio solicitado, pendiente de pago

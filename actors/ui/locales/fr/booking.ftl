@@ -32,13 +32,13 @@ booking-missed-text = L’hôtel a enregistré une non-présentation. Si c’est
 cancelled-by-hotel = L’hôtel a annulé cette réservation.
 cancelled-by-partner = Le partenaire auprès duquel vous avez réservé a annulé cette réservation.
 cancelled-not-charged = Rien n’a été débité.
-cancelled-refunded = La totalité du montant est remboursée sur votre carte.
+cancelled-refunded = La totalité du montant est remboursée.
 cancelled-kept-by-hotel = Il retient { $kept }. Si ce n’est pas ce qui était convenu, contactez l’hôtel.
 cancelled-kept = L’hôtel retient { $kept }, conformément aux conditions d’annulation de votre tarif.
 
 refund-at-day-end = Un remboursement de { $amount } sera émis en fin de journée.
 refund-pending = Un remboursement de { $amount } sur votre carte est en cours.
-refund-done = { $amount } ont été remboursés sur votre carte. Votre banque peut mettre jusqu’à dix jours à l’afficher.
+refund-done = { $amount } ont été remboursés. Votre banque peut mettre jusqu’à dix jours à afficher un remboursement sur une carte.
 refund-failed = Votre banque n’a pas pu créditer le remboursement de { $amount }. L’hôtel vous contactera à ce sujet.
 refund-owed = L’hôtel vous doit un remboursement de { $amount } et vous contactera à ce sujet.
 
@@ -109,6 +109,7 @@ event-departed-early = Départ anticipé, nuits restantes libérées
 event-check-in-undone = Arrivée annulée
 event-check-out-undone = Départ annulé
 event-no-show-undone = Non-présentation annulée
+event-reinstated = Réservation rétablie
 event-rooms-taken-again = Payée après le délai, chambre encore disponible
 event-link-replaced = Lien de la réservation remplacé
 event-change-held = Modification demandée, en attente de paiement

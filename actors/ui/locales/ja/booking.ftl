@@ -32,13 +32,13 @@ booking-missed-text = ホテルの記録では、ご到着がなかったこと�
 cancelled-by-hotel = ホテルがこの予約をキャンセルしました。
 cancelled-by-partner = ご予約の代理店がこの予約をキャンセルしました。
 cancelled-not-charged = 請求は発生していません。
-cancelled-refunded = 全額をカードに返金します。
+cancelled-refunded = 全額を返金します。
 cancelled-kept-by-hotel = キャンセル料は{ $kept }です。お心当たりがない場合は、ホテルへお問い合わせください。
 cancelled-kept = ご利用プランのキャンセル規定により、キャンセル料は{ $kept }です。
 
 refund-at-day-end = { $amount }の返金は、本日の終わりに手続きいたします。
 refund-pending = カードへの{ $amount }の返金を手続き中です。
-refund-done = { $amount }をカードに返金しました。明細に反映されるまで、最大10日ほどかかることがあります。
+refund-done = { $amount }を返金しました。カードへの返金は、明細に反映されるまで最大10日ほどかかることがあります。
 refund-failed = { $amount }の返金を完了できませんでした。ホテルからご連絡いたします。
 refund-owed = ホテルから{ $amount }を返金いたします。ホテルよりご連絡します。
 
@@ -109,6 +109,7 @@ event-departed-early = 早期出発、残りの宿泊分を解放
 event-check-in-undone = チェックインを取り消し
 event-check-out-undone = チェックアウトを取り消し
 event-no-show-undone = ご利用なしの記録を取り消し
+event-reinstated = キャンセルを取り消し、ご予約を復元
 event-rooms-taken-again = 期限後のお支払い、空室あり
 event-link-replaced = 予約専用リンクを更新
 event-change-held = 変更を受け付け、お支払い待ち

@@ -32,13 +32,13 @@ booking-missed-text = O hotel registrou que você não compareceu. Se isso não 
 cancelled-by-hotel = O hotel cancelou esta reserva.
 cancelled-by-partner = O parceiro com quem você reservou cancelou esta reserva.
 cancelled-not-charged = Nada foi cobrado.
-cancelled-refunded = O valor total é devolvido ao seu cartão.
+cancelled-refunded = O valor total é devolvido.
 cancelled-kept-by-hotel = Ele retém { $kept }. Se não foi isso o combinado, fale com o hotel.
 cancelled-kept = O hotel retém { $kept }, conforme a política de cancelamento da sua tarifa.
 
 refund-at-day-end = Um reembolso de { $amount } será emitido no fim do dia.
 refund-pending = Um reembolso de { $amount } está a caminho do seu cartão.
-refund-done = { $amount } foram devolvidos ao seu cartão. Seu banco pode levar até dez dias para mostrar.
+refund-done = { $amount } foram devolvidos. Seu banco pode levar até dez dias para mostrar um reembolso no cartão.
 refund-failed = Seu banco não conseguiu creditar o reembolso de { $amount }. O hotel vai entrar em contato com você.
 refund-owed = O hotel deve a você um reembolso de { $amount } e vai entrar em contato.
 
@@ -109,6 +109,7 @@ event-departed-early = Saída antecipada, noites restantes liberadas
 event-check-in-undone = Check-in desfeito
 event-check-out-undone = Check-out desfeito
 event-no-show-undone = Registro de não comparecimento desfeito
+event-reinstated = Reserva restabelecida
 event-rooms-taken-again = Paga depois do prazo, quarto ainda disponível
 event-link-replaced = Link da reserva substituído
 event-change-held = Alteração solicitada, aguardando pagamento

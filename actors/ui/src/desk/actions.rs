@@ -106,7 +106,7 @@ async fn act(
     };
     // Only the booking offers the ways to go on after an overstay.
     let is_overstayed = matches!(result, Err(Refusal::Overstayed { .. }));
-    let block = found.block.filter(|_| back == "block").map(|block| super::blocks::href(desk, block));
+    let block = found.origin.block.filter(|_| back == "block").map(|block| super::blocks::href(desk, block));
     let back =
         if back == "booking" || is_overstayed { booking } else { block.unwrap_or_else(|| desk.href("")) };
     let done = format!("{back}?done={reservation}&{own}");
@@ -178,7 +178,7 @@ pub(super) fn reversible(Opened { desk, reservation }: &Opened, stay: &Stay) -> 
         StayState::NoShow { .. } => (DeskAction::NoShow, TimelineEvent::NoShow),
     };
     let date = format::business_date(&desk.hotel, reservation.time_for(stay.number, event)?);
-    (date == desk.today && reservation.erased_at.is_none()).then_some(action)
+    (date == desk.today && reservation.booker.erased_at.is_none()).then_some(action)
 }
 
 /// The reasons to hesitate before an action. The last guests to leave are asked for the whole balance, and others for their own.

@@ -6,6 +6,7 @@ pub(super) mod card;
 pub(super) mod changes;
 mod collection;
 pub(super) mod company;
+pub(super) mod corrections;
 pub(super) mod departure;
 pub(super) mod final_invoice;
 mod guest;
@@ -17,12 +18,14 @@ pub(super) mod moves;
 pub(super) mod next;
 pub(super) mod postings;
 pub(super) mod price;
+pub(super) mod refunds;
 pub(super) mod registration;
 pub(super) mod rooms;
 pub(super) mod stay;
+pub(super) mod void;
 
 pub(super) use collection::{change_deadline, charge_again, send_link, waive};
-pub(super) use money::{give_refund, settle, take_payment};
+pub(super) use money::take_payment;
 
 use contracts::channels::{ChannelPayment, ChannelTouristTax};
 use contracts::reservations::{BookingNumber, GetReservation, Refusal, Reservation, Source, Status, Stay};
@@ -35,7 +38,7 @@ use serde::Serialize;
 use super::frame::{Desk, Section};
 use super::words;
 use crate::kit::form::FormState;
-use crate::kit::{Fields, Form, Locale, PageContext, PageError, escape, format, template, text};
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, escape, format, template, text};
 use crate::parts::prose::invoice_text;
 use crate::parts::view::{HotelView, StaySummary};
 
@@ -51,6 +54,7 @@ struct BookingPage<'a> {
     /// The name and the page of its block.
     of_block: Option<(String, String)>,
     next: next::NextActions,
+    reinstate: Option<FormView>,
     invoice_notes: final_invoice::InvoiceNotes,
     rooms: Vec<rooms::RoomRow>,
     requests: Option<&'a str>,
@@ -115,9 +119,10 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         head: head(&context, &opened),
         of_block: super::blocks::link(&context, desk, reservation).await?,
         next: actions.of_booking(fields.has("done").then_some(opened.link(&context, &fields)?.stay)),
+        reinstate: corrections::reinstate_form(&context, &opened),
         invoice_notes,
         rooms: rooms::rows(&actions),
-        requests: reservation.requests.as_deref(),
+        requests: reservation.booker.requests.as_deref(),
         portal_notes: portal_notes(context.locale, reservation),
         missing: super::closures::missing(reservation).filter(|_| opened.can_change()),
         details: details(&context, &opened),
@@ -128,7 +133,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         guest: guest?,
         company: company?,
     };
-    let title = guest_texts::guest_name(context.locale, &reservation.guest.name);
+    let title = guest_texts::guest_name(context.locale, &reservation.booker.guest.name);
     desk.show(&mut context, Section::Other, &title, &page)
 }
 
@@ -144,13 +149,13 @@ fn head(context: &PageContext, opened: &Opened) -> Head {
     };
     let from = format::day(locale, check_in);
     let to = format::day(locale, reservation.departure());
-    let dates = if reservation.is_day_use {
+    let dates = if reservation.terms.is_day_use {
         text!(locale, "desk-day-use-date", arrive = from)
     } else {
         let nights = text!(locale, "nights", nights = reservation.departure().0 - check_in.0);
         text!(locale, "desk-date-range-with-nights", from = from, to = to, nights = nights)
     };
-    let can_change_stay = opened.can_change() && !reservation.is_day_use;
+    let can_change_stay = opened.can_change() && !reservation.terms.is_day_use;
     Head {
         status: words::status_of(locale, reservation),
         dates,
@@ -171,7 +176,7 @@ fn head(context: &PageContext, opened: &Opened) -> Head {
 
 fn details<'a>(context: &PageContext, Opened { desk, reservation }: &'a Opened) -> Details<'a> {
     let locale = context.locale;
-    let details = &reservation.details;
+    let details = &reservation.booker.details;
     let hotel = HotelView {
         locale,
         profile: desk.hotel.clone(),
@@ -192,18 +197,18 @@ fn details<'a>(context: &PageContext, Opened { desk, reservation }: &'a Opened) 
     let invoice = details.invoice.as_ref().map(invoice_text);
     let invoice = invoice.map(|invoice| text!(locale, "desk-invoice-recipient", invoice_text = invoice));
     Details {
-        stay: Some(stay.without_paid_taxes(reservation)).filter(|_| !reservation.is_day_use),
+        stay: Some(stay.without_paid_taxes(reservation)).filter(|_| !reservation.terms.is_day_use),
         has_terms: matches!(reservation.status(), Status::Held | Status::Confirmed),
         lines: [arrival, invoice, language, Some(booked(locale, reservation))]
             .into_iter()
             .flatten()
             .collect(),
-        reference: reservation.reference.as_deref(),
+        reference: reservation.booker.reference.as_deref(),
     }
 }
 
 fn portal_notes(locale: Locale, reservation: &Reservation) -> Vec<String> {
-    let Some(portal) = &reservation.portal else { return Vec::new() };
+    let Some(portal) = &reservation.origin.portal else { return Vec::new() };
     let is_still_sold = |stay: &Stay| portal.stays.iter().any(|sold| sold.number == stay.number);
     let notes = [
         (reservation.cancelled_portal_stays().any(is_still_sold), "desk-cancel-at-portal-too"),
@@ -215,8 +220,8 @@ fn portal_notes(locale: Locale, reservation: &Reservation) -> Vec<String> {
 
 /// When and how it was booked.
 fn booked(locale: Locale, reservation: &Reservation) -> String {
-    let at = format::instant(locale, reservation.created_at, &reservation.time_zone);
-    match &reservation.source {
+    let at = format::instant(locale, reservation.created_at(), &reservation.time_zone);
+    match &reservation.origin.source {
         Source::FrontDesk => text!(locale, "desk-booked-at-front-desk", at = &at),
         Source::Website => text!(locale, "desk-booked-online", at = &at),
         Source::Partner => text!(locale, "desk-booked-through-partner", at = &at),
@@ -289,7 +294,11 @@ impl Opened {
         result: Result<String, Failure<R>>,
     ) -> Result<Response, PageError> {
         let Ok(sent) = result else { return self.show_result(context, result, "") };
-        let (tone, text) = super::words::mailed(&context, &self.reservation.guest.email, sent);
+        let (tone, text) = super::words::mailed(
+            &context,
+            self.reservation.booker.guest.email.as_deref().unwrap_or_default(),
+            sent,
+        );
         Ok(context.redirect_with(&self.href(), tone, text))
     }
 
@@ -326,7 +335,7 @@ impl Opened {
     fn can_change(&self) -> bool {
         let is_open =
             matches!(self.reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn);
-        is_open && self.reservation.erased_at.is_none()
+        is_open && self.reservation.booker.erased_at.is_none()
     }
 }
 

@@ -102,7 +102,7 @@ fn offer_choices(form: &mut FormState, locale: Locale, shown: &ReservationPage) 
         ("import", "desk-source-import"),
         ("channel", "desk-source-portals"),
     ];
-    let sources = shown.items.iter().map(|(_, one)| &one.source);
+    let sources = shown.items.iter().map(|(_, one)| &one.origin.source);
     let portals: BTreeSet<_> =
         sources.filter(|source| matches!(source, Source::Channel { .. })).map(Source::name).collect();
     let portals = portals.into_iter().map(|name| Choice::new(name, name));

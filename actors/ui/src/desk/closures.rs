@@ -48,10 +48,14 @@ pub(super) struct MissingDetails {
 }
 
 pub(super) fn missing(reservation: &Reservation) -> Option<MissingDetails> {
-    let name = reservation.guest.name == reservation.source.name();
+    let name = reservation.booker.guest.name == reservation.origin.source.name();
     let party = reservation.guests() == 1;
     let price = reservation.nights().all(|night| night.price == 0);
-    (reservation.source.is_provisional() && (name || price)).then_some(MissingDetails { name, party, price })
+    (reservation.origin.source.is_provisional() && (name || price)).then_some(MissingDetails {
+        name,
+        party,
+        price,
+    })
 }
 
 /// The tasks of one feed.

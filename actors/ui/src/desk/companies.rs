@@ -3,6 +3,7 @@
 pub(super) mod account;
 pub(super) mod billing;
 pub(super) mod statement;
+pub(super) mod write_off;
 
 use contracts::reservations::{
     Ages, Company, CompanyDetails, CompanyKind, CreateCompany, GetCompany, GetReceivables, ListCompanies,

@@ -191,7 +191,12 @@ impl Lists<'_> {
                 in_panel("#bill", "desk-task-collect")
             }
             Some(AuditTask::OverdueDeposit) => in_panel("#terms", "desk-task-collect"),
-            Some(AuditTask::OwedToGuest) => in_panel("#bill", "desk-task-refund"),
+            Some(AuditTask::OwedToGuest) => RowLink {
+                href: format!("{}#bill", row.href),
+                label: text!(locale, "desk-pay-out", amount = amount(locale, booking.owed, booking.currency)),
+                opens_panel: true,
+            },
+            Some(AuditTask::UnexplainedRefund) => in_panel("#bill", "desk-task-review"),
             Some(AuditTask::Dispute | AuditTask::CancelledAtPortal) => in_panel("", "desk-task-review"),
         };
         StayRow { link: Some(link), buttons: Vec::new(), word: String::new(), ..row }

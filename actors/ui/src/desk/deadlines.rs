@@ -70,7 +70,7 @@ async fn show(mut context: PageContext, fields: &Fields, deadline: Deadline) -> 
         let amount = if lists_options { one.booked_total() } else { one.deposit_due() };
         Some(DeadlineRow {
             href: desk.href(&format!("/bookings/{}", one.id)),
-            name: one.guest.name.clone(),
+            name: one.booker.guest.name.clone(),
             number: BookingNumber::from(one.id).to_string(),
             dates: text!(locale, "desk-date-range", from = from, to = to),
             rooms: words::rooms(one),

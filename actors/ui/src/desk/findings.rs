@@ -80,14 +80,7 @@ pub(super) async fn refund(mut context: PageContext, fields: Fields) -> Result<R
     let desk = Desk::of(&mut context, scope::REFUNDS_WRITE).await?;
     let LostPayment { payment } = Form::of_button(&context, &fields)?;
     let reason = text!(context.locale, "desk-finding-refund-reason");
-    let request = RequestRefund {
-        payment,
-        amount: None,
-        reason,
-        is_correction: false,
-        lines: Vec::new(),
-        expect: None,
-    };
+    let request = RequestRefund { payment, amount: None, reason, method: None, expect: None };
     let result = context.client().call(&desk.call, request).await;
     let done = result.map(|_| text!(context.locale, "desk-finding-refunded"));
     outcome::redirect(&mut context, done, &desk.href(""))

@@ -89,6 +89,10 @@ pub(crate) fn add_to(routes: Route) -> Route {
             "/desk/:hotel/companies/:company/payment",
             get(companies::billing::payment).post(companies::billing::payment),
         )
+        .at(
+            "/desk/:hotel/companies/:company/write-off",
+            get(companies::write_off::write_off).post(companies::write_off::write_off),
+        )
         .at("/desk/:hotel/companies/:company/statement", get(companies::statement::statement))
         .at("/desk/:hotel/companies/:company/commission", get(companies::statement::commission))
         .at(
@@ -138,7 +142,10 @@ pub(crate) fn add_to(routes: Route) -> Route {
         )
         .at("/desk/:hotel/bookings/:reservation/move", get(booking::moves::show).post(booking::moves::show))
         .at("/desk/:hotel/bookings/:reservation/folio/post/:kind", post(booking::postings::post_line))
-        .at("/desk/:hotel/bookings/:reservation/folio/reverse", post(booking::postings::reverse))
+        .at("/desk/:hotel/bookings/:reservation/folio/reverse", post(booking::corrections::reverse))
+        .at("/desk/:hotel/bookings/:reservation/folio/split", post(booking::corrections::split))
+        .at("/desk/:hotel/bookings/:reservation/folio/write-off", post(booking::corrections::write_off))
+        .at("/desk/:hotel/bookings/:reservation/reinstate", post(booking::corrections::reinstate))
         .at("/desk/:hotel/bookings/:reservation/folio/move-lines", post(booking::postings::move_lines))
         .at("/desk/:hotel/bookings/:reservation/folio/routing", post(booking::postings::set_routing))
         .at(
@@ -182,8 +189,11 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/bookings/:reservation/option", post(booking::change_deadline))
         .at("/desk/:hotel/bookings/:reservation/waive", post(booking::waive))
         .at("/desk/:hotel/bookings/:reservation/payments", post(booking::take_payment))
-        .at("/desk/:hotel/bookings/:reservation/refunds", post(booking::give_refund))
-        .at("/desk/:hotel/bookings/:reservation/refunds/settle", post(booking::settle))
+        .at("/desk/:hotel/bookings/:reservation/payments/method", post(booking::void::send))
+        .at("/desk/:hotel/bookings/:reservation/payments/void", post(booking::void::send))
+        .at("/desk/:hotel/bookings/:reservation/refunds", post(booking::refunds::give_refund))
+        .at("/desk/:hotel/bookings/:reservation/refunds/explain", post(booking::refunds::explain))
+        .at("/desk/:hotel/bookings/:reservation/refunds/settle", post(booking::refunds::settle))
         .at("/desk/:hotel/bookings/:reservation/check-in", post(actions::check_in))
         .at("/desk/:hotel/bookings/:reservation/check-out", post(actions::check_out))
         .at("/desk/:hotel/bookings/:reservation/no-show", post(actions::no_show))

@@ -263,7 +263,7 @@ async fn book(
         Payment::CardTerminal => DeskPayment::Taken { method: HotelMethod::CardTerminal, mode },
         Payment::Card => DeskPayment::Card,
     };
-    let email = booking.email.as_deref().map(domain::email::readable).unwrap_or_default();
+    let email = booking.email.as_deref().map(domain::email::readable);
     let name = |line: &str| Some(line.trim().to_owned()).filter(|name| !name.is_empty());
     let agreed_price = booking.agreed().map(|agreed| agreed.of_rooms(&quote));
     let command = BookForGuest {
@@ -318,14 +318,16 @@ async fn book(
     if booked.status() == Status::Held {
         return Ok(Some(context.redirect(&format!("{href}/card"))));
     }
-    let confirmed = text!(locale, "desk-booking-made", name = &booked.guest.name);
+    let confirmed = text!(locale, "desk-booking-made", name = &booked.booker.guest.name);
     let is_taken = matches!(payment, DeskPayment::Taken { .. }) && booked.totals().due > 0;
     let (tone, more) = match is_taken {
         true if has_payment(context, desk, &booked).await => ("", text!(locale, "desk-booking-paid")),
         true => ("heed", text!(locale, "desk-slow-answer")),
-        false if booked.payment_request().is_some() => {
-            super::words::mailed(context, &booked.guest.email, text!(locale, "desk-payment-link-sent"))
-        }
+        false if booked.payment_request().is_some() => super::words::mailed(
+            context,
+            booked.booker.guest.email.as_deref().unwrap_or_default(),
+            text!(locale, "desk-payment-link-sent"),
+        ),
         false => ("", String::new()),
     };
     context.flash(tone, format!("{confirmed} {more}").trim_end());
@@ -338,7 +340,7 @@ async fn has_payment(context: &PageContext, desk: &Desk, booked: &Reservation) -
     for _ in 0..reads {
         tokio::time::sleep(pause).await;
         match context.client().call(&desk.call, GetReservation { reservation: booked.id }).await {
-            Ok(now) if now.payments.is_empty() => {}
+            Ok(now) if now.billing.payments.is_empty() => {}
             read => return read.is_ok(),
         }
     }

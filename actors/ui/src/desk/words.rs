@@ -71,7 +71,8 @@ pub(super) fn room_name(
     stay: &Stay,
     rooms: &[RoomStatus],
 ) -> String {
-    let guest = &guest_texts::guest_name(locale, stay.guest_name.as_ref().unwrap_or(&reservation.guest.name));
+    let guest =
+        &guest_texts::guest_name(locale, stay.guest_name.as_ref().unwrap_or(&reservation.booker.guest.name));
     // The door of a room that was cancelled may be that of another one now.
     match room_numbers(reservation.stay(stay.number), rooms) {
         doors if doors.is_empty() => {
@@ -90,7 +91,7 @@ pub(super) fn subject(
 ) -> String {
     let stay = stay.and_then(|number| reservation.stay(number)).filter(|_| reservation.stays.len() > 1);
     stay.map_or_else(
-        || guest_texts::guest_name(locale, &reservation.guest.name),
+        || guest_texts::guest_name(locale, &reservation.booker.guest.name),
         |stay| room_name(locale, reservation, stay, rooms),
     )
 }

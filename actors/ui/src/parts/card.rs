@@ -201,7 +201,8 @@ pub(crate) async fn outcome(context: &PageContext, call: &Call, payment: Payment
 /// Waits until the reservation has the result of a payment that has ended. Otherwise the next page would still show it as open.
 pub(crate) async fn await_applied(context: &PageContext, call: &Call, payment: &Payment) {
     if !payment.is_open() {
-        let request = AwaitPaymentApplied { reservation: payment.reservation, payment: payment.id };
+        let request =
+            AwaitPaymentApplied { reservation: payment.reservation, payment: payment.id, left: None };
         context.client().call(&waiting(call), request).await.ok();
     }
 }

@@ -19,7 +19,7 @@ pub(crate) struct Countdown {
 
 /// That of a hold, or of a change that waits for its payment. An option has a date instead. `expired` is the key of a message.
 pub(crate) fn of_booking(context: &PageContext, booking: &Reservation, expired: &str) -> Option<Countdown> {
-    let until = booking.hold_expires_at().filter(|_| booking.option_until.is_none());
+    let until = booking.hold_expires_at().filter(|_| booking.terms.option_until.is_none());
     let until = until.or_else(|| booking.pending_change()?.expires_at)?;
     Some(countdown(context.locale, "hold-room", until, context.hotel_now, expired))
 }

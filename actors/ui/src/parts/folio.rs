@@ -38,7 +38,7 @@ pub(crate) fn view(
             FolioItem::Extra { quantity, .. } => std::mem::replace(quantity, 1),
             _ => 0,
         };
-        let is_shared = item.is_of_stay() || (matches!(item, FolioItem::Fee(_)) && line.amount > 0);
+        let is_shared = item.is_of_stay() || (matches!(item, FolioItem::Fee { .. }) && line.amount > 0);
         match rows.iter_mut().find(|(date, own, ..)| is_shared && (*date, own) == (line.date, &item)) {
             Some((_, _, all, amount)) => (*all, *amount) = (*all + count, *amount + line.amount),
             None => rows.push((line.date, item, count, line.amount)),

@@ -64,7 +64,8 @@ impl<'a> RoomForm<'a> {
         settings: RegisterSettings,
     ) -> Self {
         let guessed = || {
-            let booker = (reservation.stays[0].number == stay.number).then_some(&reservation.guest.name);
+            let booker =
+                (reservation.stays[0].number == stay.number).then_some(&reservation.booker.guest.name);
             let person = stay.guest_name.as_ref().or(booker).map(|name| {
                 let (given, family) = name.rsplit_once(' ').unwrap_or(("", name.as_str()));
                 RegisteredPerson {
@@ -77,7 +78,7 @@ impl<'a> RoomForm<'a> {
         };
         let stored = entries.iter().find(|entry| entry.stay == stay.number);
         let registration = stored.map_or_else(guessed, |entry| entry.registration.clone());
-        let input = RegistrationInput { registration, arrival: reservation.details.arrival };
+        let input = RegistrationInput { registration, arrival: reservation.booker.details.arrival };
         Self { form: Form::showing(context, input), reservation, stay, settings }
     }
 

@@ -81,7 +81,7 @@ impl Schedule {
             Self { has_card: hold.needs_card() && amount < quote.total, ..Self::of_offer(&quote) };
         terms.due_on = hold.deposit_due_on().filter(|_| amount == hold.deposit_due());
         terms.has_account = hold.transfer_account().is_some();
-        terms.transfer.take_if(|_| hold.deposit.is_some() || hold.unpaid_limit.is_some());
+        terms.transfer.take_if(|_| hold.terms.deposit.is_some() || hold.terms.unpaid_limit.is_some());
         let rest = quote.total - quote.company_total() - amount;
         Self { now: amount, ..terms.for_rest(rest) }
     }
@@ -94,7 +94,7 @@ impl Schedule {
         let overdue = if is_collected { booking.overdue_at(now) } else { 0 };
         let requested = booking.payment_request().map_or(0, |request| request.amount.min(due));
         let charges = booking.scheduled_charges(now);
-        let adjusts = |item: &FolioItem| matches!(item, FolioItem::Fee(_) | FolioItem::Discount);
+        let adjusts = |item: &FolioItem| item.is_fee() || item.is_discount();
         let local = booking.booker_totals().due - due;
         let taxes = booking.price().taxes_at_hotel;
         // Otherwise a part is paid, or is for other charges, and only the bill explains the amount.
@@ -107,7 +107,7 @@ impl Schedule {
             company: booking.company_total() + booking.folio.sum(adjusts)
                 - booking.folio.sum_of_guests(adjusts),
             charges,
-            has_card: booking.card.is_some(),
+            has_card: booking.dues.card.is_some(),
             due_on: booking.deposit_due_on().filter(|_| overdue.max(requested) == booking.deposit_due()),
             has_account: booking.transfer_account().is_some(),
             transfer: None,
@@ -120,7 +120,7 @@ impl Schedule {
 
     /// That of a confirmed booking after a change.
     pub fn after(change: &StayChange, booking: &Reservation, now: Timestamp) -> Self {
-        let has_card = booking.card.is_some();
+        let has_card = booking.dues.card.is_some();
         let due_on = booking.deposit_due_on();
         let mut terms = Self { has_card, due_on, transfer: None, ..Self::of_offer(&change.quote) };
         terms.charges.retain(|charge| charge.at > now);

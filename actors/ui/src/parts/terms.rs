@@ -15,7 +15,7 @@ pub(crate) fn of_offer(quote: &Quote, locale: Locale, now: Timestamp) -> String 
 
 /// See [`of_offer`].
 pub(crate) fn of_booking(reservation: &Reservation, locale: Locale, now: Timestamp) -> String {
-    sentences(&reservation.standing_quote(), reservation.is_on_credit(), locale, now)
+    sentences(&reservation.fee_quote(), reservation.is_on_credit(), locale, now)
 }
 
 /// Only the terms at this time: `Free cancellation until Wed 25 Nov, 15:00`.

@@ -57,19 +57,19 @@ fn payable(booking: &Reservation) -> Option<Money> {
 }
 
 fn is_charging(booking: &Reservation) -> bool {
-    matches!(booking.collection, Some(Collection::Charging { .. }))
+    matches!(booking.dues.collection, Some(Collection::Charging { .. }))
 }
 
 /// Whether the guest has to pay now: after a request, or a fee that no saved card pays.
 fn is_asked_for(booking: &Reservation) -> bool {
     let has_ended = matches!(booking.status(), Status::Cancelled | Status::NoShow);
     payable(booking).is_some()
-        && (booking.payment_request().is_some() || (has_ended && booking.card.is_none()))
+        && (booking.payment_request().is_some() || (has_ended && booking.dues.card.is_none()))
 }
 
 /// Why the guest is asked to pay.
 fn reason(locale: Locale, booking: &Reservation) -> Option<String> {
-    let card = booking.card.as_ref().map_or("", |card| &card.label);
+    let card = booking.dues.card.as_ref().map_or("", |card| &card.label);
     is_asked_for(booking).then(|| match booking.payment_request().map(|request| request.reason) {
         Some(RequestReason::Staff | RequestReason::NotAgreed) => text!(locale, "balance-asked-by-hotel"),
         Some(RequestReason::NoCard) | None => text!(locale, "balance-no-card"),
@@ -95,7 +95,7 @@ pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visito
     }
     let can_pay = visitor != Visitor::Staff && context.site.dependencies.bank.mode != BankMode::None;
     let to_pay = payable(booking).filter(|_| can_pay).map(|due| money(locale, due));
-    let label = booking.card.as_ref().map(|card| card.label.as_str());
+    let label = booking.dues.card.as_ref().map(|card| card.label.as_str());
     let card = label.map(|card| match booking.status() {
         _ if is_charging(booking) => text!(locale, "balance-charging", card = card),
         Status::NoShow if is_due && booking.payment_request().is_none() => {
@@ -136,7 +136,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let locale = context.locale;
     let Some(due) = payable(booking) else { return Ok(context.redirect(&href)) };
     // With the number of payments, because a form that is sent again must not pay another part.
-    let expected = format!("{}_{}", booking.payments.len(), due.amount);
+    let expected = format!("{}_{}", booking.billing.payments.len(), due.amount);
     if let Some(form) = posted {
         let due = Due { reservation: booking.id, amount: due };
         return pay::submit(&mut context, &opened, due, &expected, form).await;

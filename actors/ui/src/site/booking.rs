@@ -1,6 +1,6 @@
 //! A booking: its number, price and terms, next steps, and the cancellation deadline.
 
-use contracts::payments::{ListReservationPayments, Payment};
+use contracts::payments::{ListReservationPayments, Payment, PaymentStatus};
 use contracts::reservations::{BookingNumber, Guest, Payer, RefundStatus, Reservation, Status};
 use poem::{Response, handler};
 use serde::Serialize;
@@ -87,7 +87,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let now = context.hotel_now;
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
     let change = booking.pending_change();
-    let guest = &booking.guest;
+    let guest = &booking.booker.guest;
     let is_staff = visitor == Visitor::Staff;
     let is_held = booking.status() == Status::Held;
     let link = opened.link().filter(|_| booking.status().takes_rooms() && !is_held);
@@ -102,10 +102,10 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         number: BookingNumber::from(booking.id).to_string(),
         guest,
         dial: guest.phone.as_deref().map(format::dialled),
-        reference: booking.reference.as_deref(),
-        requests: booking.requests.as_deref(),
-        arrival: booking.details.arrival.map(|time| format::time(locale, time)),
-        invoice: booking.details.invoice.as_ref().map(prose::invoice_text),
+        reference: booking.booker.reference.as_deref(),
+        requests: booking.booker.requests.as_deref(),
+        arrival: booking.booker.details.arrival.map(|time| format::time(locale, time)),
+        invoice: booking.booker.details.invoice.as_ref().map(prose::invoice_text),
         hold: countdown::of_booking(&context, booking, "hold-room-expired"),
         refund: refund(locale, booking),
         next: if is_staff { Vec::new() } else { next(&context, booking, &hotel) },
@@ -133,7 +133,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 
 pub(super) fn status_label(reservation: &Reservation) -> StatusLabel {
     let (key, pill) = match reservation.status() {
-        Status::Held if reservation.due_now() == 0 || reservation.option_until.is_some() => {
+        Status::Held if reservation.due_now() == 0 || reservation.terms.option_until.is_some() => {
             ("booking-unconfirmed", "heed")
         }
         Status::Held => ("booking-held", "heed"),
@@ -167,11 +167,18 @@ fn next(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> 
     if reservation.status() != Status::Confirmed || is_over(context, reservation, hotel) {
         return Vec::new();
     }
-    let received =
-        if reservation.requests.is_some() { "booking-next-hotel-requests" } else { "booking-next-hotel" };
+    let received = if reservation.booker.requests.is_some() {
+        "booking-next-hotel-requests"
+    } else {
+        "booking-next-hotel"
+    };
     let time = format::time(locale, hotel.profile.times.check_in);
     let mut next = vec![
-        text!(locale, "booking-next-mail", email = &reservation.guest.email),
+        text!(
+            locale,
+            "booking-next-mail",
+            email = reservation.booker.guest.email.as_deref().unwrap_or_default()
+        ),
         text!(locale, received, hotel = &hotel.profile.name),
         text!(locale, "booking-next-arrival", time = time, place = hotel.place()),
     ];
@@ -181,7 +188,7 @@ fn next(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> 
 
 /// The payments, the oldest first. The page is shown without them while `payments` is unavailable.
 async fn payments(context: &PageContext, opened: &OpenedBooking) -> Vec<Payment> {
-    if opened.reservation.payments.is_empty() {
+    if opened.reservation.billing.payments.is_empty() {
         return Vec::new();
     }
     let request = ListReservationPayments { reservation: opened.reservation.id };
@@ -201,7 +208,8 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query:
         files.push(file("calendar.ics", "calendar", text!(locale, "booking-calendar-file")));
     }
     // The documents of other guests are theirs.
-    let is_own = |id| reservation.payments.iter().all(|known| known.id != id || known.payer == Payer::Booker);
+    let is_own =
+        |id| reservation.billing.payments.iter().all(|known| known.id != id || known.payer == Payer::Booker);
     let payments: Vec<_> = payments.iter().filter(|payment| is_own(payment.id)).collect();
     // The receipt of an imported payment is on the other server.
     let has_receipt = |id| payments.iter().all(|known| known.id != id || known.receipt_number.is_some());
@@ -210,7 +218,10 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query:
     if first.is_some() {
         files.insert(files.len().min(1), file("receipt.pdf", "sum", label.clone()));
     }
-    let later = payments.iter().filter(|payment| Some(payment.id) != first);
+    // A voided payment was staff's mistake, and its receipt proves nothing.
+    let later = payments
+        .iter()
+        .filter(|payment| Some(payment.id) != first && payment.status != PaymentStatus::Voided);
     for number in later.filter_map(|payment| payment.receipt_number.as_ref()) {
         let path = format!("receipt.pdf{query}{}number={number}", if query.is_empty() { '?' } else { '&' });
         files.push(FileLink { path, icon: "sum", label: format!("{label} {number}") });
@@ -223,7 +234,7 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query:
         files.push(file(&format!("credit-notes/{number}.pdf"), "sum", label));
     }
     for invoiced in
-        reservation.invoices.iter().filter(|one| reservation.payer_of_invoice(one) == Payer::Booker)
+        reservation.billing.invoices.iter().filter(|one| reservation.payer_of_invoice(one) == Payer::Booker)
     {
         let note = invoiced.credit_note.iter().map(|note| (note, "booking-credit-note-file"));
         for (document, key) in std::iter::once((&invoiced.invoice, "booking-invoice-file")).chain(note) {
@@ -237,7 +248,9 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query:
 fn cancellation_terms(context: &PageContext, booking: &Reservation, hotel: &HotelView) -> Option<String> {
     let locale = context.locale;
     match (booking.guest_can_cancel_at(context.hotel_now), booking.status()) {
-        (true, Status::Held) if booking.option_until.is_none() => Some(text!(locale, "booking-release-free")),
+        (true, Status::Held) if booking.terms.option_until.is_none() => {
+            Some(text!(locale, "booking-release-free"))
+        }
         (true, _) => Some(terms::of_booking(booking, locale, context.hotel_now)),
         (false, Status::Confirmed) if !is_over(context, booking, hotel) => {
             Some(text!(locale, "refused-late-cancellation"))

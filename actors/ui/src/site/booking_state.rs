@@ -76,7 +76,7 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
     let locale = context.locale;
     let booking = format!("/bookings/{}", reservation.id);
     let city = &hotel.city;
-    let email = &reservation.guest.email;
+    let email = reservation.booker.guest.email.as_deref().unwrap_or_default();
     let search = || {
         let label = text!(locale, "booking-find-room");
         Some(NextStep { href: format!("/hotels/{}", reservation.hotel), label })
@@ -85,7 +85,7 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
     let booked = || text!(locale, "booking-booked", city = city);
     let is_all_at_hotel = || Schedule::of_booking(reservation, context.hotel_now).is_all_at_hotel();
     let come_again = || text!(locale, "booking-come-again", city = city);
-    let (tone, icon, title, text, primary) = match (reservation.status(), reservation.open_payment) {
+    let (tone, icon, title, text, primary) = match (reservation.status(), reservation.dues.open_payment) {
         (Status::Held, Some(_)) => {
             let label = text!(locale, "booking-paying-check");
             let check = NextStep { href: format!("{booking}/paying?back=1"), label };
@@ -94,7 +94,8 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
         }
         (Status::Held, _) => {
             let (text, label) = held_texts(locale, reservation);
-            let title = if reservation.option_until.is_some() { "offer-title" } else { "booking-unpaid" };
+            let title =
+                if reservation.terms.option_until.is_some() { "offer-title" } else { "booking-unpaid" };
             let next = NextStep { href: confirm::next_step(reservation), label };
             ("heed", "clock", text!(locale, title), text, Some(next))
         }
@@ -128,7 +129,7 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
         (Status::Expired, _) => {
             let key = if reservation.first_payment().is_some() {
                 "booking-paid-late"
-            } else if reservation.due_now() == 0 || reservation.option_until.is_some() {
+            } else if reservation.due_now() == 0 || reservation.terms.option_until.is_some() {
                 "booking-hold-unconfirmed-text"
             } else {
                 "booking-hold-expired-text"
@@ -148,7 +149,7 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
 
 /// The step that confirms a hold, and the label of its button.
 fn held_texts(locale: Locale, hold: &Reservation) -> (String, String) {
-    if let Some(until) = hold.option_until {
+    if let Some(until) = hold.terms.option_until {
         return (
             text!(locale, "offer-text", date = format::day(locale, until)),
             text!(locale, "offer-accept"),
@@ -187,7 +188,7 @@ fn staff_state(locale: Locale, reservation: &Reservation) -> State {
         Status::Cancelled => ("bad", "cross", "staff-cancelled"),
         Status::NoShow => ("bad", "cross", "staff-no-show"),
     };
-    let title = text!(locale, "staff-title", guest = &reservation.guest.name);
+    let title = text!(locale, "staff-title", guest = &reservation.booker.guest.name);
     let href = format!("/desk/{}/bookings/{}", reservation.hotel, reservation.id);
     let primary = Some(NextStep { href, label: text!(locale, "staff-desk") });
     State { tone, icon, title, text: text!(locale, key), primary }

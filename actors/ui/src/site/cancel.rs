@@ -62,7 +62,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         return Ok(context.redirect(&href));
     }
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
-    let quote = booking.standing_quote();
+    let quote = booking.fee_quote();
     let free_until = quote.fee_steps().first().map_or(Some(quote.policy.guest_until), |step| step.after);
     let explanation = match (booking.status(), free_until) {
         (Status::Held, _) => text!(locale, "cancel-hold"),
@@ -102,14 +102,14 @@ fn owed(opened: &OpenedBooking, now: protocol::Timestamp) -> i64 {
     let booking = &opened.reservation;
     let is_free = opened.visitor == Visitor::Staff || booking.is_billed_to_company();
     let fee = if is_free { 0 } else { booking.penalty_at(now) };
-    (booking.folio.sum_of_guests(|item| matches!(item, FolioItem::Fee(_))) + fee - booking.paid()).max(0)
+    (booking.folio.sum_of_guests(FolioItem::is_fee) + fee - booking.paid()).max(0)
 }
 
 /// How an amount is collected that a cancellation makes due at once.
 pub(super) fn collection_text(locale: Locale, booking: &Reservation, due: i64) -> Option<String> {
     let amount = format::amount(locale, due, booking.currency);
     (booking.is_on_credit() && due >= *booking.currency.charge_limits().start()).then(|| {
-        match &booking.card {
+        match &booking.dues.card {
             Some(card) => text!(locale, "cancel-charges-card", amount = amount, card = &card.label),
             None => text!(locale, "cancel-sends-link", amount = amount),
         }

@@ -60,7 +60,7 @@ template!(ChangePage, "site/change.html");
 /// Whether this visitor can change the stay now.
 pub(super) fn can_change(reservation: &Reservation, visitor: Visitor, now: protocol::Timestamp) -> bool {
     match reservation.status() {
-        Status::Held => visitor == Visitor::Staff || reservation.option_until.is_none(),
+        Status::Held => visitor == Visitor::Staff || reservation.terms.option_until.is_none(),
         Status::Confirmed => visitor == Visitor::Staff || now <= reservation.policy().guest_until,
         Status::CheckedIn => visitor == Visitor::Staff,
         Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow => false,
@@ -96,7 +96,7 @@ pub(super) fn stay_to_pay(
     if change.penalty > 0 {
         let fee = guest_texts::folio_text(
             locale,
-            &contracts::reservations::FolioItem::Fee(change.fee_kind()),
+            &contracts::reservations::FolioItem::Fee { kind: change.fee_kind() },
             change.penalty,
         );
         lines.push(line(fee, price(change.penalty)));

@@ -28,7 +28,7 @@ struct RoomLink {
 }
 
 fn expected(reservation: &Reservation) -> Vec<&Stay> {
-    let is_open = reservation.state == State::Confirmed && reservation.erased_at.is_none();
+    let is_open = reservation.state == State::Confirmed && reservation.booker.erased_at.is_none();
     reservation.stays.iter().filter(|stay| is_open && stay.state == StayState::Expected).collect()
 }
 

@@ -219,7 +219,7 @@ async fn pay(
     let call = context.as_visitor().await?;
     let card = match (held.awaited(), card) {
         // After a limit, the hold needs more than the checkout has shown.
-        (Some(Awaited::Payment | Awaited::Card), Some(card)) if held.unpaid_limit.is_none() => card,
+        (Some(Awaited::Payment | Awaited::Card), Some(card)) if held.terms.unpaid_limit.is_none() => card,
         (awaited, _) if awaited == Some(Awaited::Confirmation) || (by_transfer && held.awaits_card()) => {
             let after = confirm::send(context, &call, held, None, by_transfer).await?;
             return Ok(context.redirect(&confirm::next_step(&after)));

@@ -124,7 +124,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     }
     form.restore(&context, &fields);
     if form.typed("/email").is_empty() {
-        form.fill("/email", &hold.guest.email);
+        form.fill("/email", hold.booker.guest.email.as_deref().unwrap_or_default());
     }
     let hotel = lookup::hotel(&mut context, hold.hotel).await?;
     let view = ConfirmPage {
@@ -134,10 +134,10 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         stay: StaySummary::booked(hold, &hotel, locale, now),
         payment: Schedule::of_hold(hold, hold.deposit_due()).form(&hotel.profile.name, locale, now),
         transfer: if hold.deposit_due() > 0 { guest_texts::transfer_rows(locale, hold) } else { Vec::new() },
-        email: &hold.guest.email,
+        email: hold.booker.guest.email.as_deref().unwrap_or_default(),
         asks_code,
-        can_mail: hold.email_check.mails < EmailCheck::MAILS_MAX,
-        pay_instead: (asks_code && hold.email_check.is_used_up()).then(|| money(locale, hold.total())),
+        can_mail: hold.booker.email_check.mails < EmailCheck::MAILS_MAX,
+        pay_instead: (asks_code && hold.booker.email_check.is_used_up()).then(|| money(locale, hold.total())),
         hold: countdown::of_booking(&context, hold, "hold-room-expired-unpaid"),
     };
     context.show_form(&text!(locale, "confirm-title"), &view)
@@ -170,14 +170,21 @@ async fn mail(
         return Ok(None);
     };
     let correction = UpdateReservation {
-        guest: Some(Guest { email, ..hold.guest.clone() }),
+        guest: Some(Guest { email: Some(email), ..hold.booker.guest.clone() }),
         ..UpdateReservation::new(hold.id)
     };
     let Some(hold) = form.outcome(context.client().call(call, correction).await)? else { return Ok(None) };
     let after = send(context, call, &hold, None, false).await?;
-    let check = after.email_check;
-    if check.mails > hold.email_check.mails {
-        context.flash("", text!(context.locale, "confirm-sent", email = &after.guest.email));
+    let check = after.booker.email_check;
+    if check.mails > hold.booker.email_check.mails {
+        context.flash(
+            "",
+            text!(
+                context.locale,
+                "confirm-sent",
+                email = after.booker.guest.email.as_deref().unwrap_or_default()
+            ),
+        );
     } else if check.code.is_some() && check.mails < EmailCheck::MAILS_MAX {
         context.flash("heed", text!(context.locale, "confirm-just-sent"));
     }

@@ -79,7 +79,7 @@ impl Earlier {
     /// The booking that a form with this offer and guest has made before.
     pub fn same(&self, quote: &Quote, guest: &Guest) -> Option<&Reservation> {
         let rooms = |quote: &Quote| (quote.room_type, quote.rate_plan, quote.stay, quote.rooms, quote.total);
-        self.active().find(|one| one.guest == *guest && rooms(&one.as_quote()) == rooms(quote))
+        self.active().find(|one| one.booker.guest == *guest && rooms(&one.as_quote()) == rooms(quote))
     }
 
     fn active(&self) -> impl Iterator<Item = &Reservation> {
@@ -99,7 +99,7 @@ impl Earlier {
         let now = context.hotel_now;
         let bookings = self.active().map(|one| {
             let stay = StaySummary::booked(one, hotel, locale, now);
-            Booking { id: one.id.to_string(), stay, guest: &one.guest.name, status: status_label(one) }
+            Booking { id: one.id.to_string(), stay, guest: &one.booker.guest.name, status: status_label(one) }
         });
         context.show(
             &text!(locale, "earlier-title"),

@@ -99,7 +99,11 @@ pub(super) fn read<'a>(
     let guests = [guest1, guest2, guest3, guest4, guest5, guest6, guest7, guest8, guest9];
     NewBooking {
         quote,
-        guest: Guest { name: typed.name, email: domain::email::readable(&typed.email), phone: typed.phone },
+        guest: Guest {
+            name: typed.name,
+            email: Some(domain::email::readable(&typed.email)),
+            phone: typed.phone,
+        },
         requests: typed.requests,
         reference: None,
         details: GuestDetails {

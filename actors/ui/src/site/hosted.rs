@@ -69,7 +69,7 @@ fn session_parts(context: &PageContext, link: BookingLink) -> [String; 3] {
 }
 
 pub(super) fn way_back(reservation: &Reservation) -> Option<WayBack> {
-    let url = reservation.return_url.as_ref().filter(|url| is_web_url(url))?;
+    let url = reservation.booker.return_url.as_ref().filter(|url| is_web_url(url))?;
     Some(WayBack { url: url.clone(), host: host(url)?.to_owned() })
 }
 
@@ -98,7 +98,7 @@ pub(super) async fn result(
         number: is_booked.then(|| BookingNumber::from(reservation.id).to_string()),
         back: way_back(reservation),
         // Anybody can get an account, and must not get a redirect to a site of their choice. The operator has admitted each client.
-        returns: is_booked && matches!(reservation.owner, Owner::Client(_)),
+        returns: is_booked && matches!(reservation.booker.owner, Owner::Client(_)),
     };
     context.show(&text!(context.locale, title), &view)
 }

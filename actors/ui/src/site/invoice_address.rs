@@ -30,7 +30,7 @@ template!(AddressPage, "site/invoice-address.html");
 
 /// Whether the booker has a simplified invoice, which an address would replace.
 pub(super) fn is_open(booking: &Reservation) -> bool {
-    booking.details.invoice.is_none()
+    booking.booker.details.invoice.is_none()
         && booking.has_automatic_invoices()
         && booking.simplified_invoices(Payer::Booker).next().is_some()
 }

@@ -19,7 +19,7 @@ pub(super) async fn change(mut context: PageContext, fields: Fields) -> Result<R
     context.check_form(&fields)?;
     let opened = lookup::booking(&mut context, &fields).await?;
     let reservation = opened.reservation.id;
-    let email = opened.reservation.guest.email;
+    let email = opened.reservation.booker.guest.email.unwrap_or_default();
     let call = &opened.call;
     let locale = context.locale;
     let (result, text) = match fields.one::<Button, Button>("do").ok_or(PageError::BadRequest)? {

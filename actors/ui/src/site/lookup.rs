@@ -182,7 +182,7 @@ async fn without_link(
     calls.push((context.on_behalf_of(&guest).await?, guest));
     for (call, subject) in calls {
         if let Some(reservation) = read(context, &call, id).await? {
-            let visitor = if reservation.owner.is(&subject) { Visitor::Owner } else { Visitor::Staff };
+            let visitor = if reservation.booker.owner.is(&subject) { Visitor::Owner } else { Visitor::Staff };
             return Ok(Some(OpenedBooking { reservation, call, visitor, hosted_at: None }));
         }
     }
@@ -204,8 +204,8 @@ async fn read(
 /// Opens a booking whose valid link was given. The link itself is the credential: calls are made for its bearer, who has
 /// rights to this booking only. The browser's session remembers it, so that further URLs need no secret.
 async fn with_link(context: &mut PageContext, reservation: Reservation) -> Result<OpenedBooking, PageError> {
-    if reservation.owner.is(&context.session.guest) {
-        let call = context.on_behalf_of(&reservation.owner.subject()).await?;
+    if reservation.booker.owner.is(&context.session.guest) {
+        let call = context.on_behalf_of(&reservation.booker.owner.subject()).await?;
         return Ok(OpenedBooking { reservation, call, visitor: Visitor::Owner, hosted_at: None });
     }
     let link = reservation.link();
@@ -216,7 +216,7 @@ async fn with_link(context: &mut PageContext, reservation: Reservation) -> Resul
     if context.client().call(&ours, remember).await.is_ok() {
         context.save_session();
     }
-    let owns = context.session.user.as_ref().is_some_and(|user| reservation.owner.is(&user.user));
+    let owns = context.session.user.as_ref().is_some_and(|user| reservation.booker.owner.is(&user.user));
     let visitor = if owns { Visitor::Owner } else { Visitor::Bearer };
     Ok(OpenedBooking { reservation, call, visitor, hosted_at: None })
 }

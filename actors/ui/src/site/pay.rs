@@ -90,7 +90,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         (payment.button, payment.agreement) =
             (text!(locale, "pay-amount", amount = money(locale, due)), None);
     }
-    let limit = reservation.unpaid_limit.filter(|_| change.is_none()).map(|limit| match limit {
+    let limit = reservation.terms.unpaid_limit.filter(|_| change.is_none()).map(|limit| match limit {
         UnpaidLimit::OfHotel => "pay-limit-of-hotel",
         UnpaidLimit::OfGuest => "pay-limit-of-guest",
     });
@@ -101,8 +101,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         stay,
         payment,
         limit,
-        name: &reservation.guest.name,
-        email: &reservation.guest.email,
+        name: &reservation.booker.guest.name,
+        email: reservation.booker.guest.email.as_deref().unwrap_or_default(),
         is_change: change.is_some(),
         is_hosted: opened.hosted_at.is_some(),
         back: opened.hosted_at.as_ref().and_then(|_| hosted::way_back(reservation)),
@@ -144,7 +144,7 @@ pub(super) async fn submit(
 /// Whether a card is the next step. A hold whose codes are used up can still be paid.
 fn takes_card(reservation: &Reservation) -> bool {
     let is_locked_out =
-        reservation.awaited() == Some(Awaited::EmailCode) && reservation.email_check.is_used_up();
+        reservation.awaited() == Some(Awaited::EmailCode) && reservation.booker.email_check.is_used_up();
     reservation.awaits_card() || is_locked_out || reservation.pending_change().is_some()
 }
 

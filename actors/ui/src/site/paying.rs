@@ -53,13 +53,13 @@ pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<R
     let again = format!("{booking}/paying");
     let mut reservation = opened.reservation.clone();
     if let Some(ended) =
-        payment.as_ref().filter(|one| !one.is_open() && reservation.open_payment == Some(one.id))
+        payment.as_ref().filter(|one| !one.is_open() && reservation.dues.open_payment == Some(one.id))
     {
         card::await_applied(&context, &call, ended).await;
         reservation = context.client().call(&call, GetReservation { reservation: id }).await?;
     }
     // A new payment is on its way to payments, or a result to reservations.
-    if reservation.open_payment.is_some() && !payment.as_ref().is_some_and(Payment::is_open) {
+    if reservation.dues.open_payment.is_some() && !payment.as_ref().is_some_and(Payment::is_open) {
         return wait(&mut context, &again, 1, saves_card);
     }
     let Some(payment) = payment else { return Ok(context.redirect(&booking)) };
@@ -67,7 +67,9 @@ pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<R
         // Includes a mistaken capture: it is refunded, and another attempt is allowed.
         _ if payment.failure.is_some() => Ok(context.redirect(&next_attempt(&opened, &payment))),
         PaymentStatus::Failed => Ok(context.redirect(&next_attempt(&opened, &payment))),
-        PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded => Ok(context.redirect(&booking)),
+        PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded | PaymentStatus::Voided => {
+            Ok(context.redirect(&booking))
+        }
         PaymentStatus::Succeeded if opened.hosted_at.is_some() => Ok(context.redirect(&booking)),
         PaymentStatus::Succeeded => Ok(context.redirect(&confirm::next_step(&reservation))),
         PaymentStatus::Processing => wait(&mut context, &again, RELOAD_SECS, saves_card),

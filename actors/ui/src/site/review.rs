@@ -68,7 +68,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         return Ok(context.redirect(&href));
     }
     if !context.is_posted() {
-        form.fill("/author", booking.guest.name.split_whitespace().next().unwrap_or_default());
+        form.fill("/author", booking.booker.guest.name.split_whitespace().next().unwrap_or_default());
     }
     let title = text!(locale, "review-title", hotel = &hotel.profile.name);
     context.show_form(&title, &ReviewPage { href, form: form.view() })

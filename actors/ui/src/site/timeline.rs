@@ -60,6 +60,7 @@ fn event_text(what: TimelineEvent, reservation: &Reservation) -> &'static str {
         TimelineEvent::CheckInUndone => "event-check-in-undone",
         TimelineEvent::CheckOutUndone => "event-check-out-undone",
         TimelineEvent::NoShowUndone => "event-no-show-undone",
+        TimelineEvent::Reinstated => "event-reinstated",
         TimelineEvent::RoomsTakenAgain => "event-rooms-taken-again",
         TimelineEvent::LinkReplaced => "event-link-replaced",
         TimelineEvent::ChangeHeld => "event-change-held",

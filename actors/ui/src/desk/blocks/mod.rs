@@ -160,7 +160,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         };
         BookingRow {
             href: desk.href(&format!("/bookings/{}", one.id)),
-            name: guest_texts::guest_name(locale, &one.guest.name),
+            name: guest_texts::guest_name(locale, &one.booker.guest.name),
             rooms: words::rooms(one),
             doors: words::room_numbers(&one.stays, &doors),
             dates: dates(locale, one.dates()),
@@ -253,7 +253,7 @@ pub(super) async fn link(
     desk: &Desk,
     reservation: &Reservation,
 ) -> Result<Option<(String, String)>, PageError> {
-    let Some(block) = reservation.block else { return Ok(None) };
+    let Some(block) = reservation.origin.block else { return Ok(None) };
     let found = context.find(&desk.call, GetBlock { hotel: reservation.hotel, block }).await?;
     Ok(Some((found.details.name, href(desk, block))))
 }

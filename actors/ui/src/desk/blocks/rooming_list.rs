@@ -83,7 +83,7 @@ pub(in crate::desk) async fn send(mut context: PageContext, parts: Multipart) ->
     let rows = bookings.iter().map(|(line, BookForGuest { quote, guest, .. })| RoomingRow {
         line: *line,
         name: &guest.name,
-        email: &guest.email,
+        email: guest.email.as_deref().unwrap_or_default(),
         room: &quote.room_name,
         dates: super::dates(locale, quote.stay),
         guests: quote.guests,

@@ -2,20 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::payments::ListReservationPayments;
+use contracts::payments::{HotelMethod, ListReservationPayments};
 use contracts::reservations::{
-    Company, DiscountKind, FolioItem, FolioLine, GetCompany, Nights, Payer, Reservation, RoomStatus,
+    Company, FolioItem, FolioLine, GetCompany, Nights, Payer, Reservation, RoomStatus,
 };
+use contracts::scope;
 use input::{Input, List, Text};
 use poem::Response;
 use serde::Serialize;
 
 use super::history::{self, Names};
-use super::{Opened, StayNumber, invoice, money, postings};
+use super::{Opened, StayNumber, corrections, invoice, money, postings};
 use crate::desk::frame::Desk;
 use crate::desk::words;
 use crate::kit::form::{Choice, FormState};
-use crate::kit::{Form, PageContext, PageError, format, text};
+use crate::kit::{Form, FormView, PageContext, PageError, format, text};
 
 /// The [values](Row::value) of the rows that are ticked.
 pub(super) type Ticked = List<Text<1, 10_000>, 1, 4_000>;
@@ -93,6 +94,7 @@ pub(super) struct BillView {
     label: String,
     balance: String,
     forms: Option<postings::Forms>,
+    write_off: Option<corrections::WriteOffView>,
     /// A company's payments are on its account.
     money: Option<money::MoneyView>,
     invoices: invoice::Invoices,
@@ -116,6 +118,7 @@ pub(super) struct Row {
     dates: String,
     /// Of a discount: the charges that it reduces.
     reduces: Option<String>,
+    reason: Option<String>,
     by: Option<String>,
     amount: String,
     is_charge: bool,
@@ -123,7 +126,13 @@ pub(super) struct Row {
     is_discount: bool,
     is_invoiced: bool,
     is_moved: bool,
+    is_split: bool,
+    /// The payer from whom all its lines have moved here, and that payer's name.
+    moved_from: Option<(String, String)>,
+    /// A charge is reversed with one click.
     can_reverse: bool,
+    /// Of a discount, a waiver or a write-off: the form that reverses it, with a reason.
+    reversal: Option<FormView>,
     parts: Vec<Row>,
 }
 
@@ -171,6 +180,8 @@ pub(super) async fn view(
         0 => "desk-balance",
         _ => "desk-owed-to-guest",
     };
+    // The page is shown without payments while their service is unavailable.
+    let money = if payer.company().is_none() { Some(money::view(&bill, payments.ok()).await) } else { None };
     let reversals =
         (1..).zip(&folio.lines).filter(|(_, line)| line.payer == payer && line.reverses.is_some());
     Ok(BillView {
@@ -181,10 +192,10 @@ pub(super) async fn view(
         reversals: bill.rows(reversals.collect(), false),
         label: text!(context.locale, label),
         balance: bill.price(if payer.company().is_some() { balance } else { balance.abs() }),
-        forms: (reservation.was_confirmed() && reservation.erased_at.is_none())
+        forms: (reservation.was_confirmed() && reservation.booker.erased_at.is_none())
             .then(|| postings::forms(&bill)),
-        // The page is shown without payments while their service is unavailable.
-        money: payer.company().is_none().then(|| money::view(&bill, payments.ok())),
+        write_off: corrections::write_off_form(&bill),
+        money,
         invoices: invoice::list(&bill, &issued?),
     })
 }
@@ -199,7 +210,7 @@ impl<'a> Bill<'a> {
         let folio = &reservation.folio;
         let routed = [folio.routing.rooms, folio.routing.others].map(|paid_by| paid_by.company());
         let mut ids: BTreeSet<_> = folio.lines.iter().filter_map(|line| line.payer.company()).collect();
-        ids.extend(routed.into_iter().chain([reservation.company, tab.payer.company()]).flatten());
+        ids.extend(routed.into_iter().chain([reservation.billing.company, tab.payer.company()]).flatten());
         let mut companies = Vec::new();
         for company in ids {
             companies.push(context.find(&desk.call, GetCompany { hotel: reservation.hotel, company }).await?);
@@ -213,13 +224,22 @@ impl<'a> Bill<'a> {
         format::amount(self.context.locale, minor, self.reservation.currency)
     }
 
+    /// Whether the user may refund, void, discount and write off.
+    pub fn may_refund(&self) -> bool {
+        self.desk.role.may(scope::REFUNDS_WRITE)
+    }
+
+    pub fn takes(&self, method: HotelMethod) -> bool {
+        method != HotelMethod::Cash || self.desk.hotel.takes_cash()
+    }
+
     /// A guest is called by the door.
     pub fn name_of(&self, payer: Payer) -> String {
         let company = self.companies.iter().find(|company| Some(company.id) == payer.company());
         match (self.reservation.stay_of_payer(payer), company) {
             (Some(stay), _) => words::room_name(self.context.locale, self.reservation, stay, &self.doors),
             (_, Some(company)) => company.details.name.clone(),
-            (None, None) => guest_texts::guest_name(self.context.locale, &self.reservation.guest.name),
+            (None, None) => guest_texts::guest_name(self.context.locale, &self.reservation.booker.guest.name),
         }
     }
 
@@ -241,6 +261,11 @@ impl<'a> Bill<'a> {
         let lines = lines.filter_map(|(number, _)| Some((number, folio.line(number)?)));
         let lines: Vec<_> = lines.filter(|(_, line)| line.payer == self.tab.payer).collect();
         let collapses = lines.len() > CHOICES_MAX;
+        self.choices(lines, collapses)
+    }
+
+    /// [`Self::rows`] to choose from.
+    pub fn choices(&self, lines: Vec<(u32, &FolioLine)>, collapses: bool) -> Vec<Choice> {
         let choice = |Row { value, room, text, dates, amount, .. }: Row| {
             Choice::new(value, room.into_iter().chain([text, dates, amount]).collect::<Vec<_>>().join(", "))
         };
@@ -260,15 +285,26 @@ impl<'a> Bill<'a> {
         }
         let nights = (nights > 0).then(|| text!(locale, "nights", nights = nights));
         let charges = nights.into_iter().chain(others).collect::<Vec<_>>().join(", ");
-        match &discount.discount {
-            DiscountKind::Waiver { reason } => {
+        match discount.item {
+            FolioItem::TaxWaiver => {
                 let persons = discount.reduces.iter().map(|share| share.persons.unsigned_abs()).max();
                 let persons = persons.unwrap_or(0) as u32;
-                Some(text!(locale, "desk-bill-waived", charges = charges, persons = persons, reason = reason))
+                Some(text!(locale, "desk-bill-waived", charges = charges, persons = persons))
             }
             _ if charges.is_empty() => None,
             _ => Some(text!(locale, "desk-bill-reduces", charges = charges)),
         }
+    }
+
+    /// The payer from whom a charge has come last, by a move or as a part of a split.
+    fn former_payer(&self, number: u32, line: &FolioLine) -> Option<Payer> {
+        let is_origin = |other: &&FolioLine| match line.moved_from {
+            Some(_) => other.is_moved_away() && other.moved_from == line.moved_from,
+            None => other.is_split_away() && other.split_from == line.split_from,
+        };
+        line.moved_from.or(line.split_from)?;
+        let left = self.reservation.folio.lines[..number as usize].iter().rfind(is_origin)?;
+        Some(left.payer).filter(|payer| *payer != line.payer)
     }
 
     fn row(&self, lines: &[(u32, &FolioLine)]) -> Row {
@@ -279,7 +315,7 @@ impl<'a> Bill<'a> {
         let mut dates =
             Nights { from: dates().fold(first.date, Ord::min), to: dates().fold(first.date, Ord::max) };
         // A row of several lines ends like the stay, on the morning after its last night.
-        let is_stay = lines.len() > 1 && !reservation.is_day_use;
+        let is_stay = lines.len() > 1 && !reservation.terms.is_day_use;
         let mut nights = 0_u32;
         let mut others = BTreeSet::new();
         for (_, line) in lines {
@@ -300,11 +336,16 @@ impl<'a> Bill<'a> {
             ),
         };
         let has_rooms = reservation.all_stays().count() > 1;
+        let former = self.former_payer(number, first);
+        let former =
+            former.filter(|_| lines.iter().all(|(own, line)| self.former_payer(*own, line) == former));
+        let is_incidental = first.item.is_incidental();
         Row {
             value: lines.iter().map(|(number, _)| number.to_string()).collect::<Vec<_>>().join(","),
             room: first.stay.filter(|_| has_rooms).map(|stay| self.name_of(Payer::Guest(stay))),
             text,
             dates: words::nights(self.context, dates),
+            reason: first.reason.clone(),
             by: first.by.as_ref().and_then(|by| self.names.get(by)).cloned(),
             amount: self.price(lines.iter().map(|(_, line)| line.amount).sum()),
             is_charge: first.item.is_charge(),
@@ -312,7 +353,11 @@ impl<'a> Bill<'a> {
             reduces: self.reduced_by(first),
             is_invoiced: reservation.invoice_of_line(number).is_some(),
             is_moved: first.is_moved_away(),
-            can_reverse: first.by.is_some() && first.item.is_charge() && !first.item.is_of_stay(),
+            is_split: first.is_split_away(),
+            moved_from: former.map(|payer| (payer.to_string(), self.name_of(payer))),
+            can_reverse: first.is_reversible() && is_incidental && first.by.is_some(),
+            reversal: (first.is_reversible() && !is_incidental && self.may_refund())
+                .then(|| corrections::reversal_form(self.context, number)),
             parts,
         }
     }

@@ -70,7 +70,10 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
                 return Ok(context.redirect_with(&link.way_back, "failed", why));
             }
         };
-        let fee = reservation.as_quote().penalty_at(now) - change.quote.penalty_at(now);
+        let mut others = reservation.clone();
+        others.stays.retain(|other| other.number != stay);
+        let fee_of_all = reservation.discounted(reservation.as_quote()).penalty_at(now);
+        let fee = fee_of_all - others.discounted(change.quote.clone()).penalty_at(now);
         (Some(change.quote.total), change.refund, fee.clamp(0, reservation.fee_max().max(0)))
     } else {
         (None, reservation.refund_with(0), reservation.penalty_at(now))
@@ -87,7 +90,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         fee: (fee > 0).then(|| price(fee)),
         takes_fee: reservation.status() != Status::Held && (refund > 0 || reservation.fee_max() > 0),
         is_on_credit: reservation.owes_fees_in_full(),
-        has_card: reservation.card.is_some(),
+        has_card: reservation.dues.card.is_some(),
     };
     desk.show(&mut context, Section::Other, &title, &page)
 }

@@ -65,7 +65,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     let bank = card::form(&context, reservation.hotel).await;
     let page = CardPage {
         href,
-        guest: &reservation.guest.name,
+        guest: &reservation.booker.guest.name,
         amount: money(context.locale, due),
         expected: due.amount,
         saves_card: reservation.status() == Status::Held

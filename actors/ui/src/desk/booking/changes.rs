@@ -45,17 +45,17 @@ pub(in crate::desk) async fn change_guest(
     let opened = Opened::of(&mut context).await?;
     let Opened { desk, reservation } = &opened;
     let link = opened.link(&context, &fields)?;
-    let Guest { name, email, phone } = reservation.guest.clone();
-    let country = reservation.details.country.clone();
-    let requests = reservation.requests.clone();
-    let mut form = Form::showing(&context, Contact { name, phone, email: Some(email), country, requests });
+    let Guest { name, email, phone } = reservation.booker.guest.clone();
+    let country = reservation.booker.details.country.clone();
+    let requests = reservation.booker.requests.clone();
+    let mut form = Form::showing(&context, Contact { name, phone, email, country, requests });
     form.offer("/country", countries(context.locale).into_iter().map(|(code, name)| Choice::new(code, name)));
     // The version of the reservation would also change with each payment.
     let stored = form.snapshot();
     if let Some(Contact { name, phone, email, country, requests }) = form.submitted(&context, &fields)?
         && form.is_based_on(&stored)
     {
-        let email = email.as_deref().map(domain::email::readable).unwrap_or_default();
+        let email = email.as_deref().map(domain::email::readable);
         let command = UpdateReservation {
             guest: Some(Guest { name, email, phone }),
             requests: Some(requests),
@@ -100,7 +100,13 @@ pub(in crate::desk) async fn send_mail(
     let opened = Opened::of(&mut context).await?;
     let command = SendLink { reservation: opened.reservation.id, expect: None };
     let sent = context.client().call(&opened.desk.call, command).await;
-    let text = |sent: Reservation| text!(context.locale, "desk-confirmation-sent", email = &sent.guest.email);
+    let text = |sent: Reservation| {
+        text!(
+            context.locale,
+            "desk-confirmation-sent",
+            email = sent.booker.guest.email.as_deref().unwrap_or_default()
+        )
+    };
     let result = sent.map(text);
     opened.show_mailed(context, result)
 }

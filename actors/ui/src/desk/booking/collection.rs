@@ -96,7 +96,7 @@ pub(super) async fn view(
     let status = reservation.status();
     let price = |minor| amount(locale, minor, reservation.currency);
     let time = |at| format::deadline(locale, at, &reservation.time_zone, now);
-    let has_email = !reservation.guest.email.is_empty();
+    let has_email = reservation.booker.guest.email.is_some();
     let request = |request: PaymentRequest| Request {
         title: text!(locale, request_title(request.reason)),
         amount: price(request.amount),
@@ -115,12 +115,12 @@ pub(super) async fn view(
         amount: price(reservation.deposit_due()),
         field: format::amount_field(locale, reservation.deposit_due(), reservation.currency),
     };
-    let charging = match reservation.collection {
+    let charging = match reservation.dues.collection {
         Some(Collection::Charging { amount, .. }) => Some(price(amount)),
         Some(Collection::Requested(_)) | None => None,
     };
-    let is_idle = reservation.was_confirmed() && reservation.erased_at.is_none() && charging.is_none();
-    let has_card = is_idle && reservation.card.is_some();
+    let is_idle = reservation.was_confirmed() && reservation.booker.erased_at.is_none() && charging.is_none();
+    let has_card = is_idle && reservation.dues.card.is_some();
     let chargeable = reservation.chargeable(&desk.hotel);
     let overdue = reservation.overdue_at(now).min(chargeable);
     let fees = reservation.unpaid_fees();
@@ -131,7 +131,9 @@ pub(super) async fn view(
         && reservation.folio.sum_of_guests(FolioItem::is_in_room_price) == 0;
     let names: BTreeSet<String> = if is_billed {
         BTreeSet::from([text!(locale, "schedule-company")])
-    } else if let (Source::Channel { name, .. }, Some(portal)) = (&reservation.source, &reservation.portal) {
+    } else if let (Source::Channel { name, .. }, Some(portal)) =
+        (&reservation.origin.source, &reservation.origin.portal)
+    {
         let terms = match portal.payment {
             ChannelPayment::AtChannel => "desk-paid-at-portal",
             ChannelPayment::VirtualCard => "desk-paid-by-virtual-card",
@@ -141,7 +143,7 @@ pub(super) async fn view(
     } else {
         reservation.parts.iter().map(|part| words::payment_terms(locale, part.payment)).collect()
     };
-    let has_terms = matches!(status, Status::Held | Status::Confirmed) && !reservation.is_day_use;
+    let has_terms = matches!(status, Status::Held | Status::Confirmed) && !reservation.terms.is_day_use;
     let next = reservation.scheduled_charges(now).into_iter().next();
     Ok(TermsView {
         payment: names.into_iter().collect(),
@@ -150,7 +152,7 @@ pub(super) async fn view(
         deposit_day: reservation.deadline(Deadline::OfDeposit).map(last_day),
         deposit: reservation.deposit_due_on().map(deposit),
         request: reservation.payment_request().map(request),
-        card: reservation.card.as_ref().map(|card| card.label.clone()),
+        card: reservation.dues.card.as_ref().map(|card| card.label.clone()),
         charging,
         next: next.map(|charge| NextCharge { amount: price(charge.amount), at: time(charge.at) }),
         can_charge: is_idle && chargeable > 0,
@@ -196,8 +198,13 @@ pub(in crate::desk) async fn send_link(
     let amount = amount.map(|amount| Money::new(amount, opened.reservation.currency));
     let request = RequestPayment { reservation: opened.reservation.id, amount, expect: None };
     let sent = context.client().call(&opened.desk.call, request).await;
-    let result =
-        sent.map(|sent| text!(context.locale, "desk-payment-link-sent-to", email = &sent.guest.email));
+    let result = sent.map(|sent| {
+        text!(
+            context.locale,
+            "desk-payment-link-sent-to",
+            email = sent.booker.guest.email.as_deref().unwrap_or_default()
+        )
+    });
     opened.show_mailed(context, result)
 }
 
@@ -265,7 +272,7 @@ pub(in crate::desk) async fn change_deadline(
         let command =
             Confirm { reservation, code: None, has_verified_account: false, by_transfer: false, expect };
         let confirmed = context.client().call(&opened.desk.call, command).await;
-        confirmed.map(|booked| text!(locale, "desk-booking-made", name = &booked.guest.name))
+        confirmed.map(|booked| text!(locale, "desk-booking-made", name = &booked.booker.guest.name))
     } else {
         let date = format::day(locale, until);
         let (deadline, done) = if deposit {

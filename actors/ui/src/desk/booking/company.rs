@@ -36,14 +36,14 @@ pub(super) async fn view(
 ) -> Result<CompanyView, PageError> {
     let locale = context.locale;
     let mut linked = None;
-    if let Some(company) = reservation.company {
+    if let Some(company) = reservation.billing.company {
         let found = context.find(&desk.call, GetCompany { hotel: reservation.hotel, company }).await?;
         let href = companies::href(desk, company);
         let charges = pays(locale, reservation.folio.routing.company_pays());
         let mut terms = vec![text!(locale, "desk-company-pays", charges = charges)];
         terms.extend(
-            (reservation.commission.millionths() > 0)
-                .then(|| commission_rate(locale, reservation.commission)),
+            (reservation.billing.commission.millionths() > 0)
+                .then(|| commission_rate(locale, reservation.billing.commission)),
         );
         let open = reservation.lines_on_account().into_iter().filter(|(payer, ..)| *payer == company);
         let until = open.map(|(.., line)| line.date).max();
@@ -54,7 +54,7 @@ pub(super) async fn view(
     let invoices = reservation
         .valid_company_invoices()
         .map(|one| (one.invoice.number.clone(), one.invoice.id.to_string()));
-    let can_change = reservation.was_confirmed() && reservation.erased_at.is_none();
+    let can_change = reservation.was_confirmed() && reservation.booker.erased_at.is_none();
     Ok(CompanyView { linked, invoices: invoices.collect(), can_change })
 }
 
@@ -84,14 +84,14 @@ pub(in crate::desk) async fn choose(mut context: PageContext, fields: Fields) ->
     let Opened { desk, reservation } = &opened;
     let link = opened.link(&context, &fields)?;
     let locale = context.locale;
-    let own = reservation.company.map(|_| reservation.folio.routing.company_pays());
+    let own = reservation.billing.company.map(|_| reservation.folio.routing.company_pays());
     let shown = match fields.one::<CompanyId, CompanyId>("new") {
         Some(new) => Chosen { company_id: Some(new), pays: None },
-        None => Chosen { company_id: reservation.company, pays: own },
+        None => Chosen { company_id: reservation.billing.company, pays: own },
     };
     let mut form = Form::<Chosen>::showing(&context, shown);
     form.set_version(reservation.version);
-    form.offer("/company_id", companies::choices(&context, desk, reservation.company).await?);
+    form.offer("/company_id", companies::choices(&context, desk, reservation.billing.company).await?);
     let usual = Choice::new("", text!(locale, "desk-company-pays-as-usual"));
     form.offer(
         "/pays",

@@ -25,7 +25,7 @@ template!(DeparturePage, "desk/booking/departure.html");
 /// Whether a check-out now would give up nights: of one stay, or of any.
 pub(in crate::desk) fn is_early(context: &PageContext, reservation: &Reservation, stay: Option<u16>) -> bool {
     let date = format::today_in(context.hotel_now, &reservation.time_zone);
-    !reservation.is_day_use && leaving(reservation, stay).iter().any(|stay| date < stay.check_out())
+    !reservation.terms.is_day_use && leaving(reservation, stay).iter().any(|stay| date < stay.check_out())
 }
 
 fn leaving(reservation: &Reservation, named: Option<u16>) -> Vec<&Stay> {
@@ -45,10 +45,10 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     let locale = context.locale;
     let stays = leaving(reservation, link.stay);
     let price = |minor: i64| format::amount(locale, minor, reservation.currency);
-    let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee(_));
+    let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee { .. });
     let date = format::today_in(context.hotel_now, &reservation.time_zone);
     let numbers: Vec<_> = stays.iter().map(|stay| stay.number).collect();
-    let nights = reservation.folio.nights_of(&numbers);
+    let nights = reservation.folio.discounted_nights_of(&numbers);
     let whole = nights.nights_from(date);
     let given_up = nights.lines.iter().filter(|line| line.date >= date && line.item.is_in_room_price());
     let (companies, guests): (Vec<Payer>, Vec<Payer>) =

@@ -50,7 +50,8 @@ pub(super) async fn notes(context: &PageContext, opened: &Opened) -> Result<Invo
             addresses.push((warning, format!("{}/invoice{}", opened.href(), bill::query(payer))));
         }
     }
-    let open = reservation.lines_on_account().into_iter().filter(|one| Some(one.0) == reservation.company);
+    let open =
+        reservation.lines_on_account().into_iter().filter(|one| Some(one.0) == reservation.billing.company);
     let open: i64 = open.map(|(.., line)| line.amount).sum();
     let is_ending = !leaving.is_empty() || reservation.status() == Status::CheckedOut;
     Ok(InvoiceNotes {
@@ -62,7 +63,9 @@ pub(super) async fn notes(context: &PageContext, opened: &Opened) -> Result<Invo
 
 /// The guests who have charges without an invoice, and no room once these stays have left, with the sums of these charges.
 pub(super) fn payers(Opened { desk, reservation }: &Opened, leaving: &[&Stay]) -> BTreeMap<Payer, i64> {
-    if desk.hotel.invoicing.disabled || reservation.erased_at.is_some() || reservation.has_outdated_invoice()
+    if desk.hotel.invoicing.disabled
+        || reservation.booker.erased_at.is_some()
+        || reservation.has_outdated_invoice()
     {
         return BTreeMap::new();
     }

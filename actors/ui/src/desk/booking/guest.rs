@@ -14,7 +14,7 @@ const READ_MAX: u32 = 20;
 pub(super) struct GuestView {
     name: String,
     phone: Option<String>,
-    email: String,
+    email: Option<String>,
     record: Option<RecordView>,
     /// The address of the page and the name of each guest of a room who has a record of their own.
     in_rooms: Vec<(String, String)>,
@@ -38,16 +38,16 @@ pub(super) async fn view(
     reservation: &Reservation,
 ) -> Result<GuestView, PageError> {
     let mut in_rooms: Vec<(String, String)> = Vec::new();
-    for stay in reservation.stays.iter().filter(|stay| stay.guest_id != reservation.guest_id) {
+    for stay in reservation.stays.iter().filter(|stay| stay.guest_id != reservation.booker.guest_id) {
         let own = stay.guest_id.map(|id| guests::href(desk, id)).zip(stay.guest_name.clone());
         if let Some(own) = own.filter(|own| !in_rooms.contains(own)) {
             in_rooms.push(own);
         }
     }
     Ok(GuestView {
-        name: guest_texts::guest_name(context.locale, &reservation.guest.name),
-        phone: reservation.guest.phone.clone(),
-        email: reservation.guest.email.clone(),
+        name: guest_texts::guest_name(context.locale, &reservation.booker.guest.name),
+        phone: reservation.booker.guest.phone.clone(),
+        email: reservation.booker.guest.email.clone(),
         record: record(context, desk, reservation).await?,
         in_rooms,
     })
@@ -58,7 +58,7 @@ async fn record(
     desk: &Desk,
     reservation: &Reservation,
 ) -> Result<Option<RecordView>, PageError> {
-    let (hotel, Some(guest)) = (reservation.hotel, reservation.guest_id) else { return Ok(None) };
+    let (hotel, Some(guest)) = (reservation.hotel, reservation.booker.guest_id) else { return Ok(None) };
     let (record, stays) = futures::join!(
         context.attempt(&desk.call, GetGuest { hotel, guest }),
         context.attempt(&desk.call, ListGuestReservations { hotel, guest, after: None, limit: READ_MAX }),
@@ -73,7 +73,7 @@ async fn record(
     Ok(Some(RecordView {
         href: guests::href(desk, record.id),
         address: rows::address(context.locale, &record.details),
-        name: Some(record.details.name).filter(|name| *name != reservation.guest.name),
+        name: Some(record.details.name).filter(|name| *name != reservation.booker.guest.name),
         earlier: (earlier > 0).then(|| format!("{earlier}{more}")),
         notes: record.notes.into_iter().rev().map(|note| note.text).collect(),
     }))

@@ -25,7 +25,7 @@ pub(super) async fn names(
 ) -> Names {
     let authors = reservation.timeline.iter().filter_map(|entry| entry.by.as_ref());
     let authors = authors.chain(reservation.folio.lines.iter().filter_map(|line| line.by.as_ref()));
-    let authors = authors.chain(reservation.messages.iter().map(|message| &message.by));
+    let authors = authors.chain(reservation.correspondence.messages.iter().map(|message| &message.by));
     let subjects: Vec<_> = authors.chain(notes.iter().map(|note| &note.by)).cloned().collect();
     let users: Vec<UserId> = subjects.iter().filter_map(|subject| subject.parse().ok()).collect();
     let request = GetStaffNames { hotel: desk.hotel.id, users };
@@ -38,7 +38,7 @@ pub(super) async fn names(
             _ if subject == own => text!(context.locale, "desk-yourself"),
             _ if known.is_some() => known.map(|(_, name)| name.clone()).unwrap_or_default(),
             "gst_" | "lnk_" => text!(context.locale, "desk-the-guest"),
-            "usr_" if reservation.owner.is(subject) => text!(context.locale, "desk-the-guest"),
+            "usr_" if reservation.booker.owner.is(subject) => text!(context.locale, "desk-the-guest"),
             "usr_" => text!(context.locale, "desk-former-colleague"),
             _ => text!(context.locale, "desk-app-or-partner"),
         }
@@ -67,7 +67,8 @@ pub(super) async fn read(
     Opened { desk, reservation }: &Opened,
 ) -> (Names, Vec<Payment>) {
     let payments = context.client().call(&desk.call, ListReservationPayments { reservation: reservation.id });
-    let (names, payments) = futures::join!(names(context, desk, reservation, &reservation.notes), payments);
+    let (names, payments) =
+        futures::join!(names(context, desk, reservation, &reservation.correspondence.notes), payments);
     (names, payments.unwrap_or_default())
 }
 
@@ -94,8 +95,8 @@ pub(super) fn view(
         entry(text, event.at, event.by.as_ref())
     };
     History {
-        notes: reservation.notes.iter().rev().map(note).collect(),
-        takes_notes: reservation.erased_at.is_none(),
+        notes: reservation.correspondence.notes.iter().rev().map(note).collect(),
+        takes_notes: reservation.booker.erased_at.is_none(),
         timeline: reservation.timeline.iter().rev().map(event).collect(),
     }
 }
@@ -124,6 +125,7 @@ fn message(event: TimelineEvent, reservation: &Reservation) -> &'static str {
         TimelineEvent::CheckInUndone => "desk-check-in-undone",
         TimelineEvent::CheckOutUndone => "desk-check-out-undone",
         TimelineEvent::NoShowUndone => "desk-no-show-undone",
+        TimelineEvent::Reinstated => "desk-history-reinstated",
         TimelineEvent::RoomsTakenAgain => "desk-rooms-taken-again",
         TimelineEvent::LinkReplaced => "desk-new-link-to-booking",
         TimelineEvent::ChangeHeld => "desk-change-held",
@@ -132,7 +134,7 @@ fn message(event: TimelineEvent, reservation: &Reservation) -> &'static str {
         TimelineEvent::RoomAssigned => "desk-room-changed",
         TimelineEvent::RevisionNotApplied => "desk-revision-not-applied",
         TimelineEvent::Registered => "desk-registration-form-filled-in",
-        TimelineEvent::PayAtHotel if reservation.source.external_id().is_some() => {
+        TimelineEvent::PayAtHotel if reservation.origin.source.external_id().is_some() => {
             "desk-recorded-from-another-system"
         }
         TimelineEvent::PayAtHotel => "desk-due-at-hotel",

@@ -87,7 +87,7 @@ pub(super) async fn issued(
     desk: &Desk,
     reservation: &Reservation,
 ) -> Result<Vec<InvoiceStatus>, PageError> {
-    if reservation.invoices.is_empty() {
+    if reservation.billing.invoices.is_empty() {
         return Ok(Vec::new());
     }
     context.find(&desk.call, ListReservationInvoices { reservation: reservation.id }).await
@@ -101,7 +101,7 @@ pub(super) fn list(bill: &Bill<'_>, issued: &[InvoiceStatus]) -> Invoices {
     let own = issued.iter().filter(|status| status.payer == payer);
     Invoices {
         issued: own.map(|status| invoices::row(bill.context, bill.desk, status)).collect(),
-        can_issue: has_charges && !is_disabled && reservation.erased_at.is_none(),
+        can_issue: has_charges && !is_disabled && reservation.booker.erased_at.is_none(),
         is_outdated: reservation
             .outdated_invoices()
             .into_iter()
@@ -140,7 +140,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         };
     let PostalAddress { street, postcode, city, country } = address;
     let language =
-        Language::of_tag(&reservation.details.language).unwrap_or(locale.language).code().to_owned();
+        Language::of_tag(&reservation.booker.details.language).unwrap_or(locale.language).code().to_owned();
     let lines = Vec::new();
     let paid = None;
     let days = None;
@@ -188,7 +188,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
 fn sums(reservation: &Reservation, payer: Payer, numbers: &[u32]) -> (i64, i64) {
     // The simplified invoices that it replaces give their money back.
     let mut after = reservation.clone();
-    for one in &mut after.invoices {
+    for one in &mut after.billing.invoices {
         if numbers.iter().any(|number| one.lines.binary_search(number).is_ok()) {
             one.credit_note = Some(one.invoice.clone());
         }
@@ -204,9 +204,10 @@ pub(super) async fn usual_buyer(
     payer: Payer,
 ) -> Result<Buyer, PageError> {
     let is_booker = reservation.stay_of_payer(payer).is_none_or(|stay| stay.guest_name.is_none());
-    let of_booker = reservation.details.country.clone().filter(|_| is_booker && payer.company().is_none());
+    let of_booker =
+        reservation.booker.details.country.clone().filter(|_| is_booker && payer.company().is_none());
     let country = of_booker.unwrap_or_else(|| desk.hotel.country.clone());
-    if let (Payer::Booker, Some(company)) = (payer, &reservation.details.invoice) {
+    if let (Payer::Booker, Some(company)) = (payer, &reservation.booker.details.invoice) {
         return Ok(company.to_buyer(&country));
     }
     let unknown = PostalAddress { country, ..PostalAddress::default() };

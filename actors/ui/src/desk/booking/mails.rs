@@ -57,7 +57,7 @@ pub(super) fn view(
 ) -> Mails {
     let reservation = &opened.reservation;
     let locale = context.locale;
-    let written = reservation.messages.iter().cloned().map(|message| {
+    let written = reservation.correspondence.messages.iter().cloned().map(|message| {
         let GuestMessage { at, by, to, subject, text, invoice, status, .. } = message;
         let title = Some(subject).filter(|subject| !subject.is_empty()).or_else(|| invoice.clone());
         let written = Written { by: names.get(&by).cloned(), to, text, invoice, status: status.as_str() };
@@ -72,16 +72,16 @@ pub(super) fn view(
         at: format::deadline(locale, at, &reservation.time_zone, context.hotel_now),
         written,
     });
-    let language = guest_texts::locale(&reservation.details.language).language.code().to_owned();
+    let language = guest_texts::locale(&reservation.booker.details.language).language.code().to_owned();
     let mut form = Form::showing(context, GuestLanguage { language });
     form.offer("/language", Language::ALL.map(|one| Choice::new(one.code(), words::language(locale, one))));
-    let can_write = reservation.erased_at.is_none();
+    let can_write = reservation.booker.erased_at.is_none();
     let was_confirmed = reservation.was_confirmed();
     Mails {
         sent: sent.collect(),
         can_write,
         has_server: context.site.has_mail_server(),
-        has_email: !reservation.guest.email.is_empty(),
+        has_email: reservation.booker.guest.email.is_some(),
         confirmation: was_confirmed.then(|| format!("/bookings/{}/confirmation.pdf", reservation.id)),
         language: (can_write && (was_confirmed || opened.can_change())).then(|| form.view_for("mails")),
     }
@@ -91,7 +91,7 @@ pub(super) fn view(
 fn documents(context: &PageContext, reservation: &Reservation) -> Vec<(Timestamp, String)> {
     let locale = context.locale;
     let mut mails = Vec::new();
-    for one in &reservation.invoices {
+    for one in &reservation.billing.invoices {
         if let Some(at) = one.mailed_at {
             mails.push((at, text!(locale, "desk-company-entry-invoice", number = &one.invoice.number)));
         }
@@ -108,7 +108,7 @@ fn automatic(
     reservation: &Reservation,
     payments: &[Payment],
 ) -> Vec<(Timestamp, String)> {
-    if reservation.guest.email.is_empty() {
+    if reservation.booker.guest.email.is_none() {
         return Vec::new();
     }
     let mut mails: Vec<(Timestamp, String)> = Vec::new();
@@ -116,10 +116,12 @@ fn automatic(
         match event {
             // The other system has confirmed it.
             TimelineEvent::Confirmed | TimelineEvent::Cancelled
-                if reservation.source.external_id().is_some()
+                if reservation.origin.source.external_id().is_some()
                     && (*event == TimelineEvent::Confirmed
                         || reservation.cancelled_by() == Some(CancelledBy::Partner)) => {}
-            TimelineEvent::Confirmed => mails.push((*when, text!(context.locale, "desk-confirmation"))),
+            TimelineEvent::Confirmed | TimelineEvent::Reinstated => {
+                mails.push((*when, text!(context.locale, "desk-confirmation")));
+            }
             TimelineEvent::Cancelled if reservation.was_confirmed() => {
                 mails.push((*when, text!(context.locale, "desk-cancellation")));
             }
@@ -144,7 +146,10 @@ fn automatic(
         );
     }
     mails.extend(
-        reservation.link_sent_at.map(|when| (when, text!(context.locale, "desk-confirmation-with-new-link"))),
+        reservation
+            .correspondence
+            .link_sent_at
+            .map(|when| (when, text!(context.locale, "desk-confirmation-with-new-link"))),
     );
     mails
 }
@@ -202,7 +207,7 @@ pub(in crate::desk) async fn write_message(
     let opened = Opened::of(&mut context).await?;
     let Opened { desk, reservation } = &opened;
     let link = opened.link(&context, &fields)?;
-    let of_guest = guest_texts::locale(&reservation.details.language);
+    let of_guest = guest_texts::locale(&reservation.booker.details.language);
     let invoice = fields.one::<InvoiceId, InvoiceId>("invoice");
     let (attached, payer, subject) = match invoice {
         Some(invoice) => {
@@ -248,7 +253,7 @@ async fn address_of(
     let client = context.client();
     let hotel = reservation.hotel;
     match payer {
-        Payer::Booker => Some(reservation.guest.email.clone()),
+        Payer::Booker => reservation.booker.guest.email.clone(),
         Payer::Guest(_) => {
             let guest = reservation.stay_of_payer(payer)?.guest_id?;
             client.call(&desk.call, GetGuest { hotel, guest }).await.ok()?.details.email

@@ -1,21 +1,17 @@
-//! The payments of one payer: payments at the hotel, refunds, and refunds that staff pays out.
+//! The payments of one payer, and the form that records another.
 
-use contracts::payments::{
-    Dispute, HotelMethod, Payment, PaymentStatus, Refund, RefundReason, RefundStatus, RequestRefund,
-    SettleRefund,
-};
-use contracts::reservations::{Payer, RecordPayment};
-use domain::{InvoiceId, Money, PaymentId, RefundId};
+use contracts::payments::{Dispute, HotelMethod, Payment, PaymentStatus, Refund, RefundReason, RefundStatus};
+use contracts::reservations::{FolioItem, Payer, RecordPayment, Reservation};
+use domain::{Date, InvoiceId, Money};
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
-use use_cases::payments::{RefundFailure, StartFailure, pay_at_hotel};
+use use_cases::payments::{StartFailure, pay_at_hotel};
 
-use super::Opened;
-use super::bill::{Bill, MayBeTicked, Tab, numbers};
-use crate::desk::outcome::redirect;
-use crate::kit::form::FormState;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
+use super::bill::{Bill, Tab};
+use super::{MinorUnits, Opened, refunds, void};
+use crate::kit::form::{Choice, FormState};
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, text};
 use crate::parts::card;
 
 pub(super) type PositiveAmount = input::Money<1, 1_000_000_000_000>;
@@ -27,40 +23,26 @@ struct NewPayment {
     #[input(Text<1, 20>)]
     method: String,
     invoice: Option<InvoiceId>,
-}
-
-#[derive(Clone, Input)]
-struct NewRefund {
-    payment: PaymentId,
-    #[input(PositiveAmount)]
-    amount: i64,
-    #[input(Text<0, 200>, default)]
-    reason: String,
-    #[input(default)]
-    is_correction: bool,
-    #[input(MayBeTicked, default)]
-    lines: Vec<String>,
-}
-
-#[derive(Clone, Input)]
-struct Payout {
-    payment: PaymentId,
-    refund: RefundId,
-    #[input(Text<0, 20>, default)]
-    method: String,
-    #[input(Text<0, 200>, default)]
-    note: String,
+    value_date: Option<Date>,
+    /// The part beyond the balance that staff was asked about.
+    #[input(MinorUnits, default)]
+    excess: i64,
 }
 
 #[derive(Serialize)]
 pub(super) struct MoneyView {
     is_missing: bool,
     due: Option<String>,
+    credit: Option<String>,
     on_account: Option<String>,
     /// The guest's part and the invoices that can be paid separately: the id, the label and the typed amount of each.
     subjects: Vec<(String, String, String)>,
     form: FormView,
+    /// Asked before a payment that exceeds the balance is recorded.
+    question: Option<String>,
     takes_card: bool,
+    payout: Option<refunds::Task>,
+    counts: Vec<void::Count>,
     payments: Vec<PaymentRow>,
 }
 
@@ -70,6 +52,9 @@ struct PaymentRow {
     amount: String,
     method: String,
     at: String,
+    received_on: Option<String>,
+    is_voided: bool,
+    void_reason: Option<String>,
     status: (String, &'static str),
     /// The address of the booking's files.
     files: String,
@@ -77,12 +62,12 @@ struct PaymentRow {
     credit_notes: Vec<String>,
     refunds: Vec<RefundRow>,
     disputes: Vec<DisputeRow>,
-    /// The method that a payout has by default.
-    payout_method: &'static str,
     is_at_hotel: bool,
-    /// The amount that can be refunded, and the form for it.
+    /// The amount that can be refunded.
     left: String,
-    refund: Option<FormView>,
+    refund: Option<refunds::RefundView>,
+    void: Option<void::VoidForms>,
+    unexplained: Option<refunds::Task>,
 }
 
 #[derive(Serialize)]
@@ -103,11 +88,12 @@ struct DisputeRow {
     is_open: bool,
 }
 
-pub(super) fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> MoneyView {
+pub(super) async fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> MoneyView {
     let reservation = bill.reservation;
     let payer = bill.tab.payer;
     let locale = bill.context.locale;
-    let due = reservation.totals_of(payer).due;
+    let totals = reservation.totals_of(payer);
+    let due = totals.due;
     let own = reservation.due_from(payer);
     let typed = |minor| format::amount_field(locale, minor, reservation.currency);
     let whole = if due > own { "desk-guest-part" } else { "desk-whole-balance" };
@@ -126,6 +112,10 @@ pub(super) fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> MoneyView
     let mut form = Form::<NewPayment>::new(bill.context);
     form.fill("/amount", subjects.first().map_or("", |first| first.2.as_str()));
     bill.tab.restore(bill.context, "payment", &mut form);
+    let excess = form.typed("/excess").parse::<i64>().ok().filter(|excess| *excess > 0 && form.is_valid());
+    let question = excess.map(|excess| text!(locale, "desk-excess-question", excess = bill.price(excess)));
+    let form = form.view_for("payment");
+    let counts = void::counts(bill, payments.as_deref().unwrap_or_default()).await;
     // A payment of 0 only saves a card.
     let is_shown = |payment: &&Payment| {
         payment.payer.unwrap_or_default() == payer && payment.amount.is_some_and(|amount| amount.amount > 0)
@@ -133,9 +123,13 @@ pub(super) fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> MoneyView
     MoneyView {
         is_missing: payments.is_none(),
         due: (due > 0).then(|| bill.price(due)),
+        credit: (totals.credit > 0).then(|| bill.price(totals.credit)),
         on_account: (due > own).then(|| bill.price(due - own)),
         subjects,
-        form: form.view_for("payment"),
+        form,
+        question,
+        payout: refunds::payout(bill).filter(|_| bill.may_refund()),
+        counts,
         takes_card: payer == Payer::Booker && super::card::payable(reservation).is_some(),
         payments: payments
             .iter()
@@ -157,16 +151,16 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
         PaymentStatus::Failed => ("desk-failed", ""),
         PaymentStatus::PartiallyRefunded => ("desk-partly-refunded", ""),
         PaymentStatus::Refunded => ("desk-refunded", ""),
+        PaymentStatus::Voided => ("desk-voided", ""),
     };
-    let method_name = |method: HotelMethod| text!(locale, &format!("desk-method-{}", method.as_str()));
-    let received = reservation.payments.iter().find(|received| received.id == payment.id);
+    let name = |method: HotelMethod| method_name(locale, method);
+    let received = reservation.billing.payments.iter().find(|received| received.id == payment.id);
     let disputes = received.map(|received| received.refunds.disputes).unwrap_or_default();
-    let id = payment.id.to_string();
     let amount = payment.amount.map_or(0, |amount| amount.amount);
-    let refunds = payment.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
-    let left = amount - refunds.map(|refund| refund.amount.amount).sum::<i64>() - disputes.lost;
+    let sent = payment.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
+    let left = amount - sent.map(|refund| refund.amount.amount).sum::<i64>() - disputes.lost;
     let refund_row = |refund: &Refund| {
-        let is_unpaid = refund.status == RefundStatus::Failed && refund.retried_as.is_none();
+        let is_unpaid = refund.is_unresolved();
         let is_to_pay_out = is_unpaid && !disputes.blocks_refunds && (left > 0 || disputes.lost == 0);
         let word = match refund.status {
             RefundStatus::Succeeded if refund.reason == RefundReason::AtBank => "desk-refund-done-at-bank",
@@ -174,10 +168,10 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
             RefundStatus::Succeeded => "desk-refund-done",
             RefundStatus::Failed if is_to_pay_out => "desk-payout-due",
             RefundStatus::Failed if is_unpaid => "desk-refund-disputed",
+            RefundStatus::Failed if refund.is_withdrawn => "desk-refund-withdrawn",
             RefundStatus::Failed => "desk-replaced-by-another-refund",
         };
-        let how =
-            refund.settled_otherwise.clone().map(|how| HotelMethod::named(&how).map_or(how, method_name));
+        let how = refund.settled_otherwise.clone().map(|how| HotelMethod::named(&how).map_or(how, name));
         let id = refund.id.to_string();
         let amount = format::money(locale, refund.amount);
         RefundRow { id, amount, status: text!(locale, word), how, is_to_pay_out }
@@ -189,32 +183,26 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
         is_open: dispute.state.status.is_open(),
     };
     let is_paid = matches!(payment.status, PaymentStatus::Succeeded | PaymentStatus::PartiallyRefunded);
-    let owed = Some(reservation.totals_of(bill.tab.payer).overpaid).filter(|owed| (1..left).contains(owed));
-    let new = NewRefund {
-        payment: payment.id,
-        amount: owed.unwrap_or(left),
-        reason: String::new(),
-        is_correction: false,
-        lines: Vec::new(),
-    };
-    let mut form = Form::<NewRefund>::showing(context, new);
-    form.offer("/lines", bill.reducible());
-    bill.tab.restore(context, &id, &mut form);
-    let method = payment.hotel_method.map(method_name).or_else(|| payment.method.clone());
+    let method = payment.hotel_method.map(name).or_else(|| payment.method.clone());
     let at = payment.succeeded_at.unwrap_or(payment.created_at);
     PaymentRow {
-        refund: (is_paid && left > 0 && !disputes.blocks_refunds).then(|| form.view_for(&id)),
-        id,
+        refund: (is_paid && left > 0 && !disputes.blocks_refunds && bill.may_refund())
+            .then(|| refunds::RefundView { form: refunds::form(bill, payment, left) }),
+        void: void::forms(bill, payment).filter(|_| bill.may_refund()),
+        unexplained: received.and_then(|own| refunds::unexplained(bill, own)).filter(|_| bill.may_refund()),
+        id: payment.id.to_string(),
         amount: bill.price(amount),
         method: method.unwrap_or_else(|| text!(locale, "desk-card")),
         at: format::deadline(locale, at, &reservation.time_zone, context.hotel_now),
+        received_on: payment.value_date.map(|date| format::day(locale, date)),
+        is_voided: payment.status == PaymentStatus::Voided,
+        void_reason: payment.void_reason.clone(),
         status: (text!(locale, word), pill),
         files: format!("/bookings/{}", reservation.id),
         receipt: payment.receipt_number.clone(),
         credit_notes: payment.credit_notes.iter().map(|note| note.number.clone()).collect(),
         refunds: payment.refunds.iter().map(refund_row).collect(),
         disputes: payment.disputes.iter().map(dispute_row).collect(),
-        payout_method: payment.hotel_method.unwrap_or(HotelMethod::BankTransfer).as_str(),
         is_at_hotel: payment.hotel_method.is_some(),
         left: bill.price(left),
     }
@@ -237,12 +225,12 @@ pub(in crate::desk) async fn take_payment(
     Ok(tab.again(&mut context, &opened, "payment", &form))
 }
 
-/// Waits until the payment has a receipt, and returns the notice. Otherwise the form has the reason.
+/// Waits until the payment has a receipt, and returns the notice. Otherwise the form has the reason, or the excess to ask about.
 async fn record(
     context: &PageContext,
     Opened { desk, reservation: found }: &Opened,
     payer: Payer,
-    NewPayment { amount, method, invoice }: NewPayment,
+    NewPayment { amount, method, invoice, value_date, excess }: NewPayment,
     form: &mut FormState,
 ) -> Result<Option<String>, PageError> {
     let locale = context.locale;
@@ -250,6 +238,7 @@ async fn record(
     let call = form.keyed(context, &desk.call);
     let reservation = found.id;
     let paid = Money::new(amount, found.currency);
+    form.fill("/excess", "");
     let step = found.currency.rounding_increment();
     if amount % step != 0 && amount != found.totals_of(payer).due {
         form.reject(
@@ -262,12 +251,17 @@ async fn record(
         form.reject("/amount", text!(locale, "refused-cash-turned-off"));
         return Ok(None);
     }
+    let beyond = amount - owed_by(found, payer);
+    if beyond > excess {
+        form.fill("/excess", beyond.to_string());
+        return Ok(None);
+    }
     // The booker can pay for the other guests too.
     let amount = Some(paid);
     let payer = Some(payer).filter(|payer| *payer != Payer::Booker || invoice.is_some());
     let method = HotelMethod::named(&method).ok_or(PageError::BadRequest)?;
     let mode = context.site.dependencies.bank.mode;
-    let request = RecordPayment { reservation, method, amount, mode, invoice, payer };
+    let request = RecordPayment { reservation, method, amount, value_date, mode, invoice, payer };
     let payment = match pay_at_hotel(client, &call, request).await {
         Ok(payment) => payment,
         Err(StartFailure::Reservations(failure)) => return form.outcome(Err(failure)),
@@ -275,7 +269,7 @@ async fn record(
     };
     Ok(match card::outcome(context, &desk.call, payment).await.map(|payment| payment.status) {
         Some(PaymentStatus::Failed) => {
-            form.reject("/amount", text!(locale, "desk-amount-not-due"));
+            form.reject("/amount", text!(locale, "desk-payment-not-recorded"));
             None
         }
         None => Some(text!(locale, "desk-slow-answer")),
@@ -283,55 +277,22 @@ async fn record(
     })
 }
 
-/// Refunds a part or all of a payment.
-#[handler]
-pub(in crate::desk) async fn give_refund(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let tab = Tab::of(&context)?;
-    let locale = context.locale;
-    let mut form = Form::<NewRefund>::new(&context);
-    if let Some(NewRefund { payment, amount, reason, is_correction, lines }) =
-        form.submitted(&context, &fields)?
-    {
-        // A correction is no discount.
-        let lines = if is_correction { Vec::new() } else { numbers(&lines) };
-        let request =
-            RequestRefund { payment, amount: Some(amount), reason, is_correction, lines, expect: None };
-        let call = form.keyed(&context, &opened.desk.call);
-        let started = match use_cases::payments::refund(context.client(), &call, request).await {
-            Ok(refund) => Some(refund),
-            Err(RefundFailure::Reservations(failure)) => super::outcome(&context, &mut form, Err(failure))?,
-            Err(RefundFailure::Payments(failure)) => form.outcome(Err(failure))?,
-        };
-        if started.is_some() {
-            let amount = format::amount(locale, amount, opened.reservation.currency);
-            let done = text!(locale, "desk-amount-refunded", amount = amount);
-            return Ok(context.redirect_with(&opened.tab_href(tab.payer), "", done));
-        }
-    }
-    Ok(tab.again(&mut context, &opened, &form.value.payment.to_string(), &form))
+/// The most that a payment settles. The booker can pay for the other guests too, and money that arrives takes a write-off back.
+fn owed_by(reservation: &Reservation, payer: Payer) -> i64 {
+    let folio = &reservation.folio;
+    let (due, written_off) = if payer == Payer::Booker {
+        (reservation.totals().due, folio.sum_of_guests(FolioItem::is_write_off))
+    } else {
+        (reservation.totals_of(payer).due, folio.sum_of(payer, FolioItem::is_write_off))
+    };
+    due - written_off.min(0)
 }
 
-/// Staff has paid out a refund that the bank could not make, or that was never the bank's.
-#[handler]
-pub(in crate::desk) async fn settle(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Payout { payment, refund, method, mut note } = Form::of_button(&context, &fields)?;
-    let tab = Tab::of(&context)?;
-    let method = HotelMethod::named(&method);
-    if let Some(method) = method.filter(|_| note.trim().is_empty()) {
-        note = text!(context.locale, &format!("desk-method-{}", method.as_str()));
-    }
-    let checked =
-        use_cases::payments::check_payout(context.client(), &opened.desk.call, payment, method).await;
-    if let Err(failure) = checked {
-        return redirect(&mut context, Err(failure), &opened.tab_href(tab.payer));
-    }
-    let request = SettleRefund { payment, refund, note, method, expect: None };
-    let settled = context.client().call(&opened.desk.call, request).await;
-    let done = settled.map(|()| text!(context.locale, "desk-payout-recorded"));
-    redirect(&mut context, done, &opened.tab_href(tab.payer))
+pub(super) fn method_name(locale: Locale, method: HotelMethod) -> String {
+    text!(locale, &format!("desk-method-{}", method.as_str()))
+}
+
+pub(super) fn methods(bill: &Bill<'_>, is_offered: impl Fn(HotelMethod) -> bool) -> Vec<Choice> {
+    let offered = HotelMethod::ALL.into_iter().filter(|method| is_offered(*method));
+    offered.map(|method| Choice::new(method.as_str(), method_name(bill.context.locale, method))).collect()
 }

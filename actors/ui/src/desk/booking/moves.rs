@@ -140,7 +140,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     let title = format!(
         "{} · {}",
         text!(locale, "desk-move"),
-        stay.guest_name.as_ref().unwrap_or(&reservation.guest.name)
+        stay.guest_name.as_ref().unwrap_or(&reservation.booker.guest.name)
     );
     let page = MovePage {
         link,
@@ -193,12 +193,13 @@ async fn crowded(
         let why = too_small(context.locale, &desk.hotel, stay, door.room.room_type)?;
         Some((stay.guest_name.as_ref().unwrap_or(booker).clone(), why))
     };
-    let mut warnings: Vec<_> = warning(&reservation.guest.name, stay, room).into_iter().collect();
+    let mut warnings: Vec<_> = warning(&reservation.booker.guest.name, stay, room).into_iter().collect();
     if let Some(swap) = swap {
         let side = &swap.command.other;
         let other = context.find(&desk.call, GetReservation { reservation: side.reservation }).await?;
-        warnings
-            .extend(other.stay(side.stay).and_then(|stay| warning(&other.guest.name, stay, Some(side.room))));
+        warnings.extend(
+            other.stay(side.stay).and_then(|stay| warning(&other.booker.guest.name, stay, Some(side.room))),
+        );
     }
     Ok(warnings)
 }
@@ -291,7 +292,7 @@ async fn send(
         return Ok(None);
     }
     let Some(moved) = outcome(context, form, result)? else { return Ok(None) };
-    let name = moved.stay(stay).and_then(|stay| stay.guest_name.as_ref()).unwrap_or(&moved.guest.name);
+    let name = moved.stay(stay).and_then(|stay| stay.guest_name.as_ref()).unwrap_or(&moved.booker.guest.name);
     let nights = moved.stay(stay).map_or(&[][..], |stay| &stay.nights[..]);
     if let Some([_, night]) = nights.windows(2).rfind(|pair| pair[0].room != pair[1].room)
         && let Some(door) = doors.iter().find(|door| Some(door.room.id) == night.room)

@@ -168,7 +168,7 @@ impl Actions<'_> {
             stay.or(entry.stay).map_or(Some(reservation.lead_stay()), |number| reservation.stay(number))?;
         let key = match entry.event {
             TimelineEvent::CheckedIn => "desk-check-in-done",
-            TimelineEvent::CheckedOut if one.is_shortened() && !reservation.is_day_use => {
+            TimelineEvent::CheckedOut if one.is_shortened() && !reservation.terms.is_day_use => {
                 "desk-early-check-out-done"
             }
             TimelineEvent::CheckedOut => "desk-check-out-done",
@@ -198,7 +198,7 @@ impl Actions<'_> {
             let label = text!(locale, "desk-overstay-keep-price");
             Overstay {
                 text: format!("{}: {late}", self.name(stay)),
-                extend: (!reservation.is_day_use).then(|| format!("check_out={}{own}", desk.today)),
+                extend: (!reservation.terms.is_day_use).then(|| format!("check_out={}{own}", desk.today)),
                 check_out: Button {
                     href,
                     label,

@@ -1,10 +1,10 @@
-//! Staff changes a bill: posts and reverses lines, moves them, and sets the payers of new ones.
+//! Staff changes a bill: posts lines, moves them, and sets the payers of new ones.
 
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    DESCRIPTION_CHARS_MAX, MoveLines, NewLine, PaidBy, Payer, PostLine, Reservation, ReverseLine, Routing,
-    SetRouting, StayStatus, WAIVER_REASON_CHARS_MAX,
+    DESCRIPTION_CHARS_MAX, DiscountSize, MoveLines, NewLine, PaidBy, Payer, PostLine, REASON_CHARS_MAX,
+    Reservation, Routing, SetRouting, StayStatus,
 };
 use domain::input::Amount;
 use domain::{ExtraId, Percent};
@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use super::bill::{self, Bill, MayBeTicked, Tab, Ticked};
 use super::money::PositiveAmount;
-use super::{Opened, StayNumber};
+use super::{Opened, StayNumber, corrections};
 use crate::desk::outcome::redirect;
 use crate::kit::form::{Choice, FormState};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
@@ -46,8 +46,11 @@ struct NewExtra {
 struct NewDiscount {
     #[input(Option<StayNumber>)]
     stay: Option<u16>,
-    #[input(PositiveAmount)]
-    amount: i64,
+    #[input(Option<PositiveAmount>)]
+    amount: Option<i64>,
+    percent: Option<Percent>,
+    #[input(Option<Text<0, REASON_CHARS_MAX>>)]
+    reason: Option<String>,
     #[input(MayBeTicked, default)]
     lines: Vec<String>,
 }
@@ -58,7 +61,7 @@ struct NewWaiver {
     stay: Option<u16>,
     #[input(Int<1, 1_000>, default = 1)]
     persons: u32,
-    #[input(Text<1, WAIVER_REASON_CHARS_MAX>)]
+    #[input(Text<1, REASON_CHARS_MAX>)]
     reason: String,
 }
 
@@ -66,12 +69,6 @@ struct NewWaiver {
 struct NewFee {
     #[input(Amount)]
     amount: i64,
-}
-
-#[derive(Clone, Input)]
-struct LineToReverse {
-    #[input(Int<1, 1_000_000>)]
-    line: u32,
 }
 
 #[derive(Clone, Input)]
@@ -98,6 +95,7 @@ pub(super) struct Forms {
     discount: Option<FormView>,
     waiver: Option<FormView>,
     fee: Option<FormView>,
+    split: Option<corrections::SplitView>,
     has_rooms: bool,
     /// The payers to whom lines can move.
     targets: Vec<Choice>,
@@ -138,13 +136,17 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
     }
     let booker = Choice::new(
         Payer::Booker,
-        text!(locale, "desk-bill-booker", name = guest_texts::guest_name(locale, &reservation.guest.name)),
+        text!(
+            locale,
+            "desk-bill-booker",
+            name = guest_texts::guest_name(locale, &reservation.booker.guest.name)
+        ),
     );
     let companies = bill.companies.iter().map(|company| Choice::new(company.id, &company.details.name));
     let guest =
         |payer: Payer| Choice::new(payer, text!(locale, "desk-bill-guest", room = bill.name_of(payer)));
     let guests = reservation.stays.iter().map(|stay| guest(Payer::Guest(stay.number)));
-    let targets = std::iter::once(booker.clone()).chain(guests).chain(companies.clone());
+    let payers: Vec<_> = std::iter::once(booker.clone()).chain(guests).chain(companies.clone()).collect();
     let Routing { rooms, others } = folio.routing;
     let mut routing = Form::showing(context, NewRouting { rooms, others, moves_lines: true });
     let paid_by = [booker, Choice::new(PaidBy::Guests, text!(locale, "desk-bill-each-guest"))];
@@ -152,17 +154,18 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
         routing.offer(path, paid_by.iter().cloned().chain(companies.clone()));
     }
     let charges = bill.reducible();
-    let can_discount = !charges.is_empty();
+    let can_discount = !charges.is_empty() && bill.may_refund();
     discount.offer("/lines", charges);
     Forms {
         charge: is_open.then(|| charge.view_for("charge")),
         extra: (is_open && !items.is_empty()).then(|| extra.view_for("extra")),
         articles: buttons.map(|one| (one.id.to_string(), one.name.clone(), price(one.amount))).collect(),
         discount: can_discount.then(|| discount.view_for("discount")),
-        waiver: waiver(bill),
-        fee: portal_fee(bill),
+        waiver: waiver(bill).filter(|_| bill.may_refund()),
+        fee: portal_fee(bill).filter(|_| bill.may_refund()),
+        split: corrections::split_form(bill, payers.clone()),
         has_rooms: reservation.stays.len() > 1,
-        targets: targets.filter(|choice| choice.value != tab.payer.to_string()).collect(),
+        targets: payers.into_iter().filter(|choice| choice.value != tab.payer.to_string()).collect(),
         routing: routing.view_for("routing"),
     }
 }
@@ -204,10 +207,29 @@ fn waiver(bill: &Bill<'_>) -> Option<FormView> {
 /// The form that corrects the fee of a portal's cancelled rooms, if there are any.
 fn portal_fee(bill: &Bill<'_>) -> Option<FormView> {
     let reservation = bill.reservation;
-    reservation.portal.as_ref().and_then(|_| reservation.cancelled_portal_stays().next())?;
+    reservation.origin.portal.as_ref().and_then(|_| reservation.cancelled_portal_stays().next())?;
     let mut form = Form::showing(bill.context, NewFee { amount: reservation.portal_fee() });
     bill.tab.restore(bill.context, "fee", &mut form);
     Some(form.view_for("fee"))
+}
+
+/// The stay and the line. `None` unless there is either an amount or a percentage, which the form then says.
+fn discount_line(
+    context: &PageContext,
+    new: NewDiscount,
+    form: &mut FormState,
+) -> Option<(Option<u16>, NewLine)> {
+    let size = match (new.amount, new.percent) {
+        (Some(amount), None) => DiscountSize::Amount { amount },
+        (None, Some(percent)) => DiscountSize::Percent { percent },
+        _ => {
+            form.reject("/amount", text!(context.locale, "desk-bill-amount-or-percent"));
+            return None;
+        }
+    };
+    // Ticked charges go before the room.
+    let stay = new.stay.filter(|_| new.lines.is_empty());
+    Some((stay, NewLine::Discount { size, lines: bill::numbers(&new.lines), reason: new.reason }))
 }
 
 /// A line from the booker's tab follows the routing. On another tab it is that payer's.
@@ -241,13 +263,7 @@ pub(in crate::desk) async fn post_line(
         }
         "discount" => {
             let new = discount.submitted(&context, &fields)?;
-            // Ticked charges go before the room.
-            let new = new.map(|NewDiscount { stay, amount, lines }| {
-                (
-                    stay.filter(|_| lines.is_empty()),
-                    NewLine::Discount { amount, lines: bill::numbers(&lines) },
-                )
-            });
+            let new = new.and_then(|new| discount_line(&context, new, &mut discount));
             (new, &mut *discount)
         }
         "waiver" => {
@@ -279,20 +295,6 @@ pub(in crate::desk) async fn post_line(
         }
     }
     Ok(tab.again(&mut context, &opened, &kind, form))
-}
-
-#[handler]
-pub(in crate::desk) async fn reverse(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let LineToReverse { line } = Form::of_button(&context, &fields)?;
-    let back = opened.tab_href(Tab::of(&context)?.payer);
-    let request = ReverseLine { reservation: opened.reservation.id, line, expect: None };
-    let reversed = context.client().call(&opened.desk.call, request).await;
-    let done = reversed.map(|_| text!(context.locale, "desk-line-reversed"));
-    redirect(&mut context, done, &back)
 }
 
 #[handler]
@@ -333,7 +335,7 @@ pub(in crate::desk) async fn set_routing(
 }
 
 /// The message `done`, and the amount that was paid for lines that have moved.
-fn with_credit(context: &PageContext, before: &Opened, after: &Reservation, done: &str) -> String {
+pub(super) fn with_credit(context: &PageContext, before: &Opened, after: &Reservation, done: &str) -> String {
     let locale = context.locale;
     let credit = after.owed_to_guest() - before.reservation.owed_to_guest();
     let amount = format::amount(locale, credit, after.currency);

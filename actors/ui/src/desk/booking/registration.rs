@@ -51,7 +51,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         None => reservation.stays.iter().filter(comes).collect(),
     };
     let entries = context.find(&desk.call, GetRegistrations { reservation: reservation.id }).await?;
-    let can_edit = reservation.state == State::Confirmed && reservation.erased_at.is_none();
+    let can_edit = reservation.state == State::Confirmed && reservation.booker.erased_at.is_none();
     let mut registration = None;
     if let [stay] = stays[..]
         && can_edit
@@ -82,7 +82,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     let papers = stays.iter().map(paper).collect();
     let page = RegistrationPage {
         href: opened.href(),
-        guest: &reservation.guest.name,
+        guest: &reservation.booker.guest.name,
         hotel_address: [desk.hotel.address.clone(), desk.hotel.with_postcode(&desk.hotel.city)],
         number: BookingNumber::from(reservation.id).to_string(),
         headings,

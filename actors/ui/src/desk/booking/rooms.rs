@@ -58,7 +58,7 @@ fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
     let last = if status == StayStatus::Departed { stay.departure() } else { stay.check_out() };
     let [from, to, booked] =
         [stay.check_in(), last, stay.check_out()].map(|day| format::day_month(locale, day));
-    let (dates, length) = if reservation.is_day_use {
+    let (dates, length) = if reservation.terms.is_day_use {
         (text!(locale, "desk-day-use-date", arrive = from), String::new())
     } else {
         let length = if last < stay.check_out() {
@@ -70,7 +70,7 @@ fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
     };
     let meals = stay.meal_plan.map(|meals| format!(" · {}", guest_texts::meals(locale, meals)));
     let upgrade = stay.nights.iter().find_map(|night| night.upgrade);
-    let has_price = is_open && !reservation.is_day_use && stay.check_out() > desk.today;
+    let has_price = is_open && !reservation.terms.is_day_use && stay.check_out() > desk.today;
     let open_nights = || stay.nights.iter().filter(|night| has_price && night.date >= desk.today);
     RoomRow {
         stay: stay.number,
@@ -91,7 +91,10 @@ fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
         too_small: open_nights()
             .find_map(|night| moves::too_small(locale, &desk.hotel, stay, night.upgrade?)),
         free_nights: price::free_nights(locale, open_nights()),
-        guest: guest_texts::guest_name(locale, stay.guest_name.as_ref().unwrap_or(&reservation.guest.name)),
+        guest: guest_texts::guest_name(
+            locale,
+            stay.guest_name.as_ref().unwrap_or(&reservation.booker.guest.name),
+        ),
         party: party::of_room(locale, &stay.party()),
         dates,
         length,
@@ -108,7 +111,7 @@ fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
         ),
         can_move,
         can_name: opened.can_change() && status != StayStatus::Cancelled,
-        can_change: is_open && has_others && !reservation.is_day_use,
+        can_change: is_open && has_others && !reservation.terms.is_day_use,
         can_change_price: has_price && has_others,
         can_cancel: is_open && has_others && status == StayStatus::Expected,
         can_leave_early: has_others && departure::is_early(context, reservation, Some(stay.number)),
@@ -153,6 +156,6 @@ pub(in crate::desk) async fn name_guest(
         }
     }
     let title = opened.title(&context, "desk-guest", link.stay).await?;
-    let page = RoomGuestPage { link, form: form.view(), booker: &reservation.guest.name };
+    let page = RoomGuestPage { link, form: form.view(), booker: &reservation.booker.guest.name };
     desk.show(&mut context, Section::Other, &title, &page)
 }

@@ -216,7 +216,7 @@ fn new_room(Opened { desk, reservation }: &Opened) -> Result<GetOffers, PageErro
     let first = reservation.dates().check_in().max(desk.today);
     let dates = StayDates::new(first, reservation.departure().max(first.plus_days(1)));
     let request = GetOffers::new(desk.hotel.id, dates.map_err(|_| PageError::BadRequest)?, 2, 1);
-    Ok(GetOffers { company: reservation.company, ..request })
+    Ok(GetOffers { company: reservation.billing.company, ..request })
 }
 
 /// A room for a pick-up is offered at the rates of its block first, in place of the usual prices of these rate plans.
@@ -234,11 +234,12 @@ async fn find_offers(
         usual = context.client().call(&desk.call, request.clone()).await;
     }
     let Some(usual) = outcome(context, form, usual)? else { return Ok(Vec::new()) };
-    if request.change_of.is_some() || reservation.block.is_none() {
+    if request.change_of.is_some() || reservation.origin.block.is_none() {
         return Ok(usual.offers);
     }
     // Refused if the block has none of these nights.
-    let of_block = context.attempt(&desk.call, GetOffers { block: reservation.block, ..request }).await?;
+    let of_block =
+        context.attempt(&desk.call, GetOffers { block: reservation.origin.block, ..request }).await?;
     let mut offers = of_block.map(|found| found.offers).unwrap_or_default();
     let plans: Vec<_> = offers.iter().map(|offer| offer.quote.rate_plan).collect();
     let is_other =

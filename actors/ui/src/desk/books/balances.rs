@@ -157,7 +157,8 @@ async fn of_bookings(
     let mut rows = Vec::new();
     for ((id, balances), booking) in found.ledger.iter().zip(bookings) {
         // A restored journal can have bookings that were not imported.
-        let guest = booking?.ok().map(|booking| guest_texts::guest_name(context.locale, &booking.guest.name));
+        let guest =
+            booking?.ok().map(|booking| guest_texts::guest_name(context.locale, &booking.booker.guest.name));
         let href = guest.is_some().then(|| desk.href(&format!("/bookings/{id}")));
         let name = format!("{} {}", BookingNumber::from(*id), guest.unwrap_or_default());
         rows.push(words.named(name, href, sum(balances.iter())));

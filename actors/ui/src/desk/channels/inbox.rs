@@ -294,7 +294,7 @@ fn with_problems(
             Problem::Invalid(why) => faults.push(wording::for_staff(locale, why)),
         }
     }
-    let contacts = [Some(&guest.email), guest.phone.as_ref(), message.booking.requests.as_ref()];
+    let contacts = [guest.email.as_ref(), guest.phone.as_ref(), message.booking.requests.as_ref()];
     WaitingMessage {
         message: summary(locale, desk, message),
         name: guest.name.clone(),

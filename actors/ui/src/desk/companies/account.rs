@@ -2,14 +2,15 @@
 
 use contracts::reservations::{
     AccountEntry, AccountItem, AllocateCompanyPayment, EntryKind, GetAccount, IssueCreditNote,
-    ReverseCompanyPayment, STATEMENT_ROWS_MAX,
+    REASON_CHARS_MAX, ReverseCompanyPayment, STATEMENT_ROWS_MAX,
 };
 use contracts::scope;
 use domain::{Date, InvoiceId};
-use input::{Input, Int};
+use input::{Input, Int, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
+use super::write_off::kind_name;
 use super::{age_headings, ages, href, kind, open};
 use crate::desk::frame::{Desk, Section};
 use crate::kit::{Fields, Form, Locale, PageContext, PageError, format, template, text};
@@ -39,7 +40,7 @@ template!(AccountPage, "desk/companies/account.html");
 pub(super) struct EntryRow {
     number: u32,
     date: String,
-    text: String,
+    pub text: String,
     /// The invoices that a payment settles, or the day by which an invoice is due.
     detail: String,
     amount: String,
@@ -59,6 +60,10 @@ impl EntryRow {
             let invoices = entry.allocations.iter().filter_map(|one| one.invoice.as_ref());
             invoices.map(|invoice| invoice.number.as_str()).collect::<Vec<_>>().join(", ")
         };
+        let joined = |parts: &[Option<String>]| {
+            let parts = parts.iter().chain([&entry.reason]).flatten().filter(|part| !part.is_empty());
+            parts.map(String::as_str).collect::<Vec<_>>().join(" · ")
+        };
         let (text, detail) = match (&entry.item, entry.kind()) {
             (AccountItem::Document { due_on, .. }, EntryKind::Invoice) => (
                 text!(locale, "desk-company-entry-invoice", number = number),
@@ -74,18 +79,25 @@ impl EntryRow {
                     .map(|one| text!(locale, "desk-cancels-number", number = &one.number))
                     .collect(),
             ),
-            (AccountItem::Payment { method, reference }, kind) => {
+            (AccountItem::Payment { method, reference, value_date }, kind) => {
                 let key = format!("desk-method-{}", method.as_str());
-                let parts = [Some(text!(locale, &key)), reference.clone(), Some(settled())];
-                let detail: Vec<String> =
-                    parts.into_iter().flatten().filter(|part| !part.is_empty()).collect();
+                let paid_on = value_date.map(|date| format::day(locale, date));
+                let parts = [Some(text!(locale, &key)), paid_on, reference.clone(), Some(settled())];
                 let name = match kind {
                     EntryKind::Payment => "desk-payment",
                     EntryKind::Refund => "desk-refund",
                     EntryKind::RefundReversal => "desk-company-entry-refund-reversal",
                     _ => "desk-company-entry-reversal",
                 };
-                (text!(locale, name), detail.join(" · "))
+                (text!(locale, name), joined(&parts))
+            }
+            (AccountItem::WriteOff { kind, .. }, entry_kind) => {
+                let name = if entry_kind == EntryKind::WriteOff {
+                    text!(locale, "desk-company-entry-write-off")
+                } else {
+                    text!(locale, "desk-company-entry-write-off-reversal")
+                };
+                (name, joined(&[Some(kind_name(locale, *kind)), Some(settled())]))
             }
         };
         let open = entry.open();
@@ -161,13 +173,16 @@ struct EntryButton {
     /// Settles invoices with the payment, in place of reversing it.
     #[input(default)]
     allocate: bool,
+    /// Of a reversal.
+    #[input(Text<0, REASON_CHARS_MAX>, default)]
+    reason: String,
 }
 
 /// Each of these commands can be repeated without harm.
 #[handler]
 pub(in crate::desk) async fn act(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let (desk, found) = open(&mut context, scope::BILLING_WRITE).await?;
-    let EntryButton { entry, invoice, allocate } = Form::<EntryButton>::of_button(&context, &fields)?;
+    let EntryButton { entry, invoice, allocate, reason } = Form::<EntryButton>::of_button(&context, &fields)?;
     let hotel = found.hotel;
     let company = found.id;
     let locale = context.locale;
@@ -178,13 +193,11 @@ pub(in crate::desk) async fn act(mut context: PageContext, fields: Fields) -> Re
         let command = AllocateCompanyPayment { hotel, company, entry, invoices: Vec::new() };
         context.attempt(&desk.call, command).await?.map(|_| text!(locale, "desk-company-credit-used"))
     } else {
-        let reversal = context.attempt(&desk.call, ReverseCompanyPayment { hotel, company, entry }).await?;
-        reversal.map(|entry| {
-            if entry.kind() == EntryKind::RefundReversal {
-                text!(locale, "desk-company-refund-reversed")
-            } else {
-                text!(locale, "desk-company-payment-reversed")
-            }
+        let command = ReverseCompanyPayment { hotel, company, entry, reason };
+        context.attempt(&desk.call, command).await?.map(|entry| match entry.kind() {
+            EntryKind::RefundReversal => text!(locale, "desk-company-refund-reversed"),
+            EntryKind::WriteOffReversal => text!(locale, "desk-company-write-off-reversed"),
+            _ => text!(locale, "desk-company-payment-reversed"),
         })
     };
     let (tone, message) = match result {

@@ -2,7 +2,7 @@
 
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    ALLOCATIONS_MAX, BookingNumber, GetAccount, INVOICED_BOOKINGS_MAX, InvoiceCompany,
+    ALLOCATIONS_MAX, Account, AccountEntry, BookingNumber, GetAccount, INVOICED_BOOKINGS_MAX, InvoiceCompany,
     PAYMENT_REFERENCE_CHARS_MAX, RecordCompanyPayment, Uninvoiced,
 };
 use contracts::scope;
@@ -81,12 +81,12 @@ pub(in crate::desk) async fn invoice(
     let booked = crate::desk::named_bookings::read(&context, &desk, &ids).await;
     // A night ends on the next morning.
     let end = |one: &Uninvoiced| {
-        let booking = booked.get(&one.reservation).filter(|booking| !booking.is_day_use)?;
+        let booking = booked.get(&one.reservation).filter(|booking| !booking.terms.is_day_use)?;
         let own = booking.lines_on_account().into_iter().filter(|(payer, ..)| *payer == company);
         own.map(|(.., line)| line.date.plus_days(i32::from(line.item.is_of_night()))).max()
     };
     let row = |one: &Uninvoiced| UninvoicedRow {
-        guest: booked.get(&one.reservation).map(|booking| booking.guest.name.clone()),
+        guest: booked.get(&one.reservation).map(|booking| booking.booker.guest.name.clone()),
         href: desk.href(&format!("/bookings/{}", one.reservation)),
         number: BookingNumber::from(one.reservation).to_string(),
         from: format::day(locale, one.dates.0),
@@ -117,8 +117,11 @@ struct NewPayment {
     method: String,
     #[input(Option<Text<0, PAYMENT_REFERENCE_CHARS_MAX>>)]
     reference: Option<String>,
+    value_date: Option<Date>,
     #[input(List<InvoiceId, 0, ALLOCATIONS_MAX>, default)]
     invoice_ids: Vec<InvoiceId>,
+    #[input(default)]
+    keep_excess: bool,
 }
 
 #[derive(Serialize)]
@@ -171,9 +174,16 @@ async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Re
             amount: if is_refund { -new.amount } else { new.amount },
             method: HotelMethod::named(&new.method).ok_or(PageError::BadRequest)?,
             reference: new.reference,
+            value_date: new.value_date,
             invoices: new.invoice_ids,
+            refuses_excess: !new.keep_excess,
         };
         if let Some(entry) = form.send(&context, &desk.call, command).await? {
+            if let Some((number, rest)) = shortfall(&account, &entry) {
+                let path = format!("{}/write-off?entry_number={number}", href(&desk, company));
+                let message = text!(locale, "desk-company-payment-short", amount = amount(rest));
+                return Ok(context.redirect_with(&path, "heed", message));
+            }
             let is_full = entry.allocations.len() == ALLOCATIONS_MAX;
             let message = match -entry.open() {
                 _ if is_refund => text!(locale, "desk-company-refund-recorded"),
@@ -189,4 +199,11 @@ async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Re
     let credit = is_refund.then(|| amount(account.ages.credit));
     let page = PaymentPage { href: href(&desk, company), form: form.view(), credit };
     desk.show(&mut context, Section::Companies, &title, &page)
+}
+
+/// The number of the invoice's entry that a payment has settled in part, and its rest. `before` is the account without the payment.
+fn shortfall(before: &Account, paid: &AccountEntry) -> Option<(u32, i64)> {
+    let last = paid.allocations.last()?;
+    let rest = before.open_items.iter().find(|item| item.number == last.entry)?.open() - last.amount;
+    (rest > 0).then_some((last.entry, rest))
 }

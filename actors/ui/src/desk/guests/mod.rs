@@ -179,7 +179,7 @@ async fn duplicates(
     record: &GuestRecord,
 ) -> Result<Vec<GuestRecord>, PageError> {
     let Guest { name, email, phone } = record.details.guest();
-    let texts = [email.as_str(), phone.as_deref().unwrap_or_default(), name.as_str()];
+    let texts = [email.as_deref().unwrap_or_default(), phone.as_deref().unwrap_or_default(), name.as_str()];
     let mut found = search(context, desk, &texts, ALIKE_MAX).await?;
     let is_alike = |other: Guest| {
         record.has_name(&other.name)
@@ -198,6 +198,10 @@ fn details_form(context: &PageContext, details: ContactDetails) -> Form<ContactD
 }
 
 fn in_one_line(guest: &Guest) -> String {
-    let parts = [guest.name.as_str(), guest.phone.as_deref().unwrap_or_default(), guest.email.as_str()];
+    let parts = [
+        guest.name.as_str(),
+        guest.phone.as_deref().unwrap_or_default(),
+        guest.email.as_deref().unwrap_or_default(),
+    ];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
 }

@@ -53,11 +53,11 @@ impl BookingRow {
         Self {
             href: desk.href(&format!("/bookings/{}", found.id)),
             number: BookingNumber::from(found.id).to_string(),
-            name: guest_texts::guest_name(locale, &found.guest.name),
+            name: guest_texts::guest_name(locale, &found.booker.guest.name),
             room: words::rooms(found),
             arrival: format::day(locale, check_in),
             nights: found.last_day().0 - check_in.0,
-            source: source(locale, &found.source),
+            source: source(locale, &found.origin.source),
             total: format::money(locale, found.total()),
             due: words::due(context, found),
             status: words::status_of(locale, found),

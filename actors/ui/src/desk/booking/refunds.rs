@@ -1,0 +1,195 @@
+//! Money that goes back to a guest: payouts of credit, refunds, and refunds that have failed or were made at the bank.
+
+use contracts::payments::{HotelMethod, Payment, RequestRefund, SettleRefund};
+use contracts::reservations::{BeyondCredit, ExplainRefund, REASON_CHARS_MAX, ReceivedPayment};
+use domain::{PaymentId, RefundId};
+use input::{Input, Text};
+use poem::{Response, handler};
+use serde::Serialize;
+use use_cases::payments::{RefundChoice, RefundFailure};
+
+use super::Opened;
+use super::bill::{Bill, MayBeTicked, Tab, numbers};
+use super::money::{PositiveAmount, method_name, methods};
+use crate::desk::outcome::redirect;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
+
+#[derive(Clone, Input)]
+struct NewRefund {
+    payment: PaymentId,
+    #[input(PositiveAmount)]
+    amount: i64,
+    #[input(Text<0, REASON_CHARS_MAX>, default)]
+    reason: String,
+    beyond_credit: Option<BeyondCredit>,
+    #[input(Text<0, 20>, default)]
+    method: String,
+    #[input(MayBeTicked, default)]
+    lines: Vec<String>,
+}
+
+#[derive(Clone, Input)]
+struct Explanation {
+    payment: PaymentId,
+    beyond_credit: BeyondCredit,
+    #[input(Option<Text<0, REASON_CHARS_MAX>>)]
+    reason: Option<String>,
+}
+
+#[derive(Clone, Input)]
+struct Settlement {
+    payment: PaymentId,
+    refund: RefundId,
+    #[input(Text<0, 20>, default)]
+    method: String,
+    #[input(Text<0, 200>, default)]
+    note: String,
+}
+
+/// An amount that waits for staff, and the form that deals with it.
+#[derive(Serialize)]
+pub(super) struct Task {
+    amount: String,
+    form: FormView,
+}
+
+#[derive(Serialize)]
+pub(super) struct RefundView {
+    pub form: FormView,
+}
+
+/// The form that refunds a payment, of which `left` can still be refunded. It proposes the payer's credit, and no more.
+pub(super) fn form(bill: &Bill<'_>, payment: &Payment, left: i64) -> FormView {
+    let credit = bill.reservation.totals_of(bill.tab.payer).credit;
+    let mut form = refund_of(bill, payment.id, credit.min(left), payment.hotel_method);
+    form.offer("/lines", bill.reducible());
+    let id = payment.id.to_string();
+    bill.tab.restore(bill.context, &id, &mut form);
+    form.view_for(id)
+}
+
+/// The payer's credit that only staff can return. It goes against the latest payment, as far as that reaches.
+pub(super) fn payout(bill: &Bill<'_>) -> Option<Task> {
+    let (payer, credit) = bill.reservation.payouts().find(|(payer, _)| *payer == bill.tab.payer)?;
+    let mut payments = bill.reservation.accepted_payments();
+    let payment = payments.rfind(|one| one.payer == payer && !one.is_at_bank() && one.left() > 0)?;
+    let amount = credit.min(payment.left());
+    let method = payment.method.unwrap_or(HotelMethod::BankTransfer);
+    let form = refund_of(bill, payment.id, amount, Some(method)).view_for("payout");
+    Some(Task { amount: bill.price(amount), form })
+}
+
+fn refund_of(
+    bill: &Bill<'_>,
+    payment: PaymentId,
+    amount: i64,
+    method: Option<HotelMethod>,
+) -> Form<NewRefund> {
+    let mut form = Form::<NewRefund>::new(bill.context);
+    form.fill("/payment", payment.to_string());
+    if amount > 0 {
+        form.fill("/amount", format::amount_field(bill.context.locale, amount, bill.reservation.currency));
+    }
+    if let Some(method) = method {
+        form.fill("/method", method.as_str());
+        form.offer("/method", methods(bill, |one| bill.takes(one) || one == method));
+    }
+    form
+}
+
+/// The choice for a refund in the bank's dashboard that has exceeded the payer's credit.
+pub(super) fn unexplained(bill: &Bill<'_>, payment: &ReceivedPayment) -> Option<Task> {
+    (payment.unexplained > 0).then(|| {
+        let name = format!("explain-{}", payment.id);
+        let mut form = Form::<Explanation>::new(bill.context);
+        form.fill("/payment", payment.id.to_string());
+        bill.tab.restore(bill.context, &name, &mut form);
+        Task { amount: bill.price(payment.unexplained), form: form.view_for(name) }
+    })
+}
+
+/// Refunds a part or all of a payment.
+#[handler]
+pub(in crate::desk) async fn give_refund(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let tab = Tab::of(&context)?;
+    let locale = context.locale;
+    let mut form = Form::<NewRefund>::new(&context);
+    if let Some(NewRefund { payment, amount, reason, beyond_credit, method, lines }) =
+        form.submitted(&context, &fields)?
+    {
+        let method = HotelMethod::named(&method);
+        let request = RequestRefund { payment, amount: Some(amount), reason, method, expect: None };
+        let choice = RefundChoice { beyond_credit, lines: numbers(&lines) };
+        let call = form.keyed(&context, &opened.desk.call);
+        let started = match use_cases::payments::refund(context.client(), &call, request, choice).await {
+            Ok(refund) => Some(refund),
+            Err(RefundFailure::Reservations(failure)) => super::outcome(&context, &mut form, Err(failure))?,
+            Err(RefundFailure::Payments(failure)) => form.outcome(Err(failure))?,
+        };
+        if started.is_some() {
+            let amount = format::amount(locale, amount, opened.reservation.currency);
+            let done = text!(locale, "desk-amount-refunded", amount = amount);
+            return Ok(context.redirect_with(&opened.tab_href(tab.payer), "", done));
+        }
+    }
+    Ok(tab.again(&mut context, &opened, &form.value.payment.to_string(), &form))
+}
+
+#[handler]
+pub(in crate::desk) async fn explain(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let tab = Tab::of(&context)?;
+    let mut form = Form::<Explanation>::new(&context);
+    if let Some(Explanation { payment, beyond_credit, reason }) = form.submitted(&context, &fields)? {
+        let request = ExplainRefund {
+            reservation: opened.reservation.id,
+            payment,
+            beyond_credit,
+            reason,
+            expect: None,
+        };
+        let explained = context.client().call(&opened.desk.call, request).await;
+        let done = explained.map(|_| text!(context.locale, "desk-saved"));
+        return redirect(&mut context, done, &opened.tab_href(tab.payer));
+    }
+    Ok(tab.again(&mut context, &opened, &format!("explain-{}", form.value.payment), &form))
+}
+
+/// Staff has paid out a refund that the bank could not make.
+#[handler]
+pub(in crate::desk) async fn settle(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let Settlement { payment, refund, method, mut note } = Form::of_button(&context, &fields)?;
+    let tab = Tab::of(&context)?;
+    let method = HotelMethod::named(&method);
+    if let Some(method) = method.filter(|_| note.trim().is_empty()) {
+        note = method_name(context.locale, method);
+    }
+    let request = SettleRefund { payment, refund, note, method, expect: None };
+    let settled = use_cases::payments::settle_refund(context.client(), &opened.desk.call, request).await;
+    finish(&mut context, settled, "desk-payout-recorded", &opened.tab_href(tab.payer))
+}
+
+/// Redirects to `back`, which shows the message `done` or the words of a refusal.
+pub(super) fn finish(
+    context: &mut PageContext,
+    result: Result<(), RefundFailure>,
+    done: &str,
+    back: &str,
+) -> Result<Response, PageError> {
+    match result {
+        Ok(()) => {
+            let done = text!(context.locale, done);
+            Ok(context.redirect_with(back, "", done))
+        }
+        Err(RefundFailure::Reservations(failure)) => redirect(context, Err(failure), back),
+        Err(RefundFailure::Payments(failure)) => redirect(context, Err(failure), back),
+    }
+}

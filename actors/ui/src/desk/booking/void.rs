@@ -1,0 +1,131 @@
+//! A payment that staff has entered by mistake is voided, or replaced by one with the right method.
+
+use contracts::payments::{HotelMethod, Payment, PaymentStatus, VoidPayment};
+use contracts::reservations::{CASH_PAGE_MAX, CashEntry, CashKind, FolioItem, GetCashDay, REASON_CHARS_MAX};
+use domain::PaymentId;
+use input::{Input, Text};
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::Opened;
+use super::bill::{Bill, Tab};
+use super::money::methods;
+use super::refunds::finish;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
+
+/// The number of business days, from that of a payment on, in which the next cash count is looked for.
+const COUNT_DAYS_MAX: i32 = 7;
+
+#[derive(Clone, Input)]
+struct Void {
+    payment: PaymentId,
+    #[input(Text<1, REASON_CHARS_MAX>)]
+    reason: String,
+    /// The method of the payment that replaces it, if one does.
+    #[input(Text<0, 20>, default)]
+    method: String,
+}
+
+#[derive(Serialize)]
+pub(super) struct VoidForms {
+    method: FormView,
+    void: FormView,
+}
+
+/// A cash count whose difference a voided payment explains.
+#[derive(Serialize)]
+pub(super) struct Count {
+    entry: u32,
+    date: String,
+    text: String,
+}
+
+/// `None` unless staff has entered the payment, and nothing of it has gone back.
+pub(super) fn forms(bill: &Bill<'_>, payment: &Payment) -> Option<VoidForms> {
+    let entered = payment.hotel_method.filter(|_| payment.status == PaymentStatus::Succeeded)?;
+    let context = bill.context;
+    let mut method = Form::<Void>::new(context);
+    let mut void = Form::<Void>::new(context);
+    method.fill("/payment", payment.id.to_string());
+    void.fill("/payment", payment.id.to_string());
+    let others = methods(bill, |one| one != entered && bill.takes(one));
+    method.fill("/method", others.first()?.value.clone());
+    method.offer("/method", others);
+    method.fill("/reason", text!(context.locale, "desk-wrong-method"));
+    let name = format!("void-{}", payment.id);
+    bill.tab.restore(context, &name, &mut void);
+    Some(VoidForms { method: method.view_for(format!("method-{}", payment.id)), void: void.view_for(name) })
+}
+
+/// The counts that have absorbed the errors of voided payments, and are not reversed.
+///
+/// For example, 645 was entered as cash but paid by card, and the evening's count was 645 short. The void takes the 645 out of the
+/// cash book a second time, until that difference is reversed.
+pub(super) async fn counts(bill: &Bill<'_>, payments: &[Payment]) -> Vec<Count> {
+    let is_cash = |payment: &Payment| payment.hotel_method == Some(HotelMethod::Cash);
+    let mut counts: Vec<Count> = Vec::new();
+    for voided in payments {
+        if voided.status != PaymentStatus::Voided {
+            continue;
+        }
+        let amount = voided.amount.map_or(0, |amount| amount.amount);
+        let replaces = |new: &Payment| {
+            is_cash(new) && new.amount == voided.amount && new.created_at >= voided.created_at
+        };
+        let error = if is_cash(voided) {
+            -amount
+        } else if payments.iter().any(replaces) {
+            amount
+        } else {
+            continue;
+        };
+        // The count may have had a small difference of its own.
+        let explains = |count: &CashEntry| count.amount.abs_diff(error) < count.amount.unsigned_abs();
+        let Some(count) = next_count(bill, voided).await.filter(explains) else { continue };
+        let locale = bill.context.locale;
+        let day = format::day(locale, count.date);
+        let difference = format::amount(locale, count.amount, count.currency);
+        if counts.iter().all(|known| known.entry != count.number) {
+            let text = text!(locale, "desk-count-absorbed", day = day, difference = difference);
+            counts.push(Count { entry: count.number, date: count.date.to_string(), text });
+        }
+    }
+    counts
+}
+
+/// The first count between a payment and its void, unless it is reversed.
+async fn next_count(bill: &Bill<'_>, voided: &Payment) -> Option<CashEntry> {
+    let hotel = &bill.desk.hotel;
+    let own = FolioItem::Payment { payment: voided.id };
+    let lines = &bill.reservation.folio.lines;
+    let from = lines.iter().find(|line| line.item == own)?.posted_at;
+    let until = lines.iter().rfind(|line| line.item == own)?.posted_at;
+    let first = format::business_date(hotel, from);
+    let last = format::business_date(hotel, until);
+    for days in 0..COUNT_DAYS_MAX.min(last.0 - first.0 + 1) {
+        let date = Some(first.plus_days(days));
+        let request = GetCashDay { hotel: hotel.id, date, after: 0, limit: CASH_PAGE_MAX as u32 };
+        let day = bill.context.client().call(&bill.desk.call, request).await.ok()?;
+        let is_between =
+            |entry: &CashEntry| entry.kind == CashKind::Count && (from..=until).contains(&entry.at);
+        if let Some(count) = day.entries.into_iter().find(is_between) {
+            return count.is_reversible().then_some(count);
+        }
+    }
+    None
+}
+
+#[handler]
+pub(in crate::desk) async fn send(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let tab = Tab::of(&context)?;
+    let mut form = Form::<Void>::new(&context);
+    let Some(Void { payment, reason, method }) = form.submitted(&context, &fields)? else {
+        return Ok(tab.again(&mut context, &opened, &format!("void-{}", form.value.payment), &form));
+    };
+    let request = VoidPayment { payment, reason, replace_with: HotelMethod::named(&method), expect: None };
+    let done = if request.replace_with.is_some() { "desk-payment-replaced" } else { "desk-payment-voided" };
+    let call = form.keyed(&context, &opened.desk.call);
+    let voided = use_cases::payments::void(context.client(), &call, request).await;
+    finish(&mut context, voided, done, &opened.tab_href(tab.payer))
+}
