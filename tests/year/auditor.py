@@ -41,6 +41,8 @@ class Auditor:
         self._reported: set[tuple[str, str]] = set()
         self.unproven = {comparison.name for comparison in self._comparisons}
         """The comparisons that have not yet found their planted mistake."""
+        self.tried: set[str] = set()
+        """The comparisons for whose mistake the play has had a case."""
 
     def compare(self, ledger: Ledger) -> list[str]:
         """Returns the differences, except about subjects that the same comparison has reported before."""
@@ -61,8 +63,10 @@ class Auditor:
                 self._reported.add((comparison.name, key[0]))
                 values = f"expected {expected.get(key, 'nothing')}, found {observed.get(key, 'nothing')}"
                 found.append(f"{key[0]}: {comparison.name}, {key[1]}: {values}")
-            if has_guests and comparison.name in self.unproven and _finds_mistake(comparison, ledger, observed):
-                self.unproven.remove(comparison.name)
+            if has_guests and comparison.name in self.unproven and (cases := _cases(comparison, ledger)):
+                self.tried.add(comparison.name)
+                if _finds_mistake(comparison, ledger, observed, cases):
+                    self.unproven.remove(comparison.name)
         return found
 
 
@@ -72,15 +76,20 @@ def _differing(expected: Facts, observed: Facts) -> list[tuple[str, str]]:
     )
 
 
-def _finds_mistake(comparison: Comparison, ledger: Ledger, observed: Facts) -> bool:
-    """Plants the mistake in a copy of the ledger, for one booking after the other."""
-    known = set(_differing(comparison.expected(ledger), observed))
-    played = [reference for reference in sorted(ledger.changed) if ledger.accounts[reference].revision > 1]
+def _cases(comparison: Comparison, ledger: Ledger) -> list[str]:
+    """A sample of today's bookings in which the comparison can find its mistake."""
+    changed = (ledger.accounts[reference] for reference in sorted(ledger.changed))
+    played = (one for one in changed if one.revision > 1 or one.booking.group)
+    cases = [one.booking.reference for one in played if comparison.can_show_mistake(one, ledger.today)]
     # Each try reads all accounts.
     tries = max(TRIED_ACCOUNTS_MAX // max(len(ledger.accounts), 1), 5)
-    # Members of groups are too few for a sample of all bookings to meet one.
-    members = [reference for reference in sorted(ledger.changed) if ledger.accounts[reference].booking.group]
-    for reference in (one for some in (played, members) for one in some[:: max(len(some) // tries, 1)]):
+    return cases[:: max(len(cases) // tries, 1)]
+
+
+def _finds_mistake(comparison: Comparison, ledger: Ledger, observed: Facts, cases: list[str]) -> bool:
+    """Plants the mistake in a copy of the ledger, for one booking after the other."""
+    known = set(_differing(comparison.expected(ledger), observed))
+    for reference in cases:
         wrong = replace(ledger, accounts=ledger.accounts | {reference: comparison.mistake(ledger.accounts[reference])})
         if set(_differing(comparison.expected(wrong), observed)) - known:
             return True

@@ -13,7 +13,7 @@ from ledger import Account, Ledger
 from rows import DAY
 from waiting import Failure
 
-# The ledger does not know the VAT of each charge, so revenue counts with its VAT here. The final audit has each account.
+# Revenue counts with its VAT here, so that it is exact. The final audit has each account.
 NIGHTS = "nights and fees, with VAT"
 OTHERS = "parking and incidentals, with VAT"
 TOURIST_TAX = "tourist tax"
@@ -42,6 +42,8 @@ class Books(Comparison):
         self._balances: dict[date, Counter[str]] = {}
         """The expected ones at the end of each day."""
         self._sums: Counter[str] = Counter()
+        self.accounts: Counter[str] = Counter()
+        """The sums of the closed days, without the entries that round VAT to that of invoices."""
         self._unbalanced: list[str] = []
 
     def forget(self, day: date) -> None:
@@ -55,10 +57,11 @@ class Books(Comparison):
             own = _balances(account, ledger)
             sums.update(own)
             facts |= {(reference, name): own[name] for name in LEDGERS if own.get(name)}
-        transfers = sum(amount for one in ledger.receivables.values() for _, amount in one.transfers)
-        sums.update(
-            bank=transfers, companies=-transfers, cash=-ledger.cash_missing, cash_differences=ledger.cash_missing
-        )
+        for one in ledger.receivables.values():
+            sums.update(bank=one.transferred, companies=-one.transferred - one.written_off)
+            for _, kind, amount in one.write_offs:
+                sums[f"write_offs:{kind}"] += amount
+        sums.update(cash=-ledger.cash_missing, cash_differences=ledger.cash_missing)
         # Later calls of a night have a planted mistake.
         self._balances.setdefault(ledger.today, sums)
         facts["the hotel", "card clearing tonight"] = facts["the bank", "balance"] = sums["card_clearing"]
@@ -91,8 +94,15 @@ class Books(Comparison):
                     name = posting["account"]
                     group = TOURIST_TAX if name.startswith("tax:tourist:") else GROUPS.get(name, name)
                     self._sums[group] += posting["amount"]
+                    self.accounts[name] += posting["amount"]
             day += DAY
         return date.fromisoformat(books["open_day"])
+
+    def differences_at_end(self, last_day: date) -> list[str]:
+        """Once that day is closed and read. No night follows that would compare it."""
+        expected = self._balances[last_day]
+        names = sorted(name for name in {*expected, *self._sums} if expected[name] != self._sums[name])
+        return [f"{name}: expected {expected[name]}, the journal has {self._sums[name]}" for name in names]
 
     def _closed(self, ledger: Ledger, sums: Counter[str]) -> Facts:
         if ledger.today - DAY not in self._balances:
@@ -122,7 +132,7 @@ def _balances(account: Account, ledger: Ledger) -> dict[str, int]:
         OTHERS: -sum(room.extras + room.incidentals for room in due.each_room),
         TOURIST_TAX: -sum(room.tourist_tax for room in due.each_room),
         "deposits": -deposit,
-        "guests": due.charges - of_company - account.paid + deposit,
+        "guests": due.charges - of_company - account.paid - account.written_off + deposit,
         "companies": of_company,
         "card_clearing": account.paid_by_card - account.disputed - account.charged_back,
         "disputes": account.disputed,
@@ -130,6 +140,8 @@ def _balances(account: Account, ledger: Ledger) -> dict[str, int]:
     }
     for method, amount in account.desk_payments:
         sums[OF_METHOD[method]] = sums.get(OF_METHOD[method], 0) + amount
+    for kind, amount in account.write_offs:
+        sums[f"write_offs:{kind}"] = sums.get(f"write_offs:{kind}", 0) + amount
     if is_imported:
         # These nights are the revenue of the old system.
         before = account.until(ledger.first_day - DAY)

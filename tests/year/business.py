@@ -74,6 +74,9 @@ class CompanyAccounts(Comparison):
     def mistake(self, account: Account) -> Account:
         return replace(account, fees=account.fees + 1)
 
+    def can_show_mistake(self, account: Account, today: date) -> bool:
+        return account.booking.company_pays != "nothing"
+
     def _chosen(self, ledger: Ledger) -> set[Company]:
         return _busy_companies(ledger) | ledger.billed
 
@@ -115,6 +118,10 @@ class Commission(Comparison):
     def mistake(self, account: Account) -> Account:
         return replace(account, vat={night: tax + 1 for night, tax in account.vat.items()})
 
+    def can_show_mistake(self, account: Account, today: date) -> bool:
+        company, has_arrived = account.booking.company, account.status in ("checked_in", "checked_out")
+        return bool(company and company.commission_percent and has_arrived and today - DAY in account.prices)
+
     def _month(self, ledger: Ledger) -> tuple[date, date]:
         first = (ledger.today - DAY).replace(day=1)
         return first, (first + 31 * DAY).replace(day=1) - DAY
@@ -152,6 +159,9 @@ class Blocks(Comparison):
 
     def mistake(self, account: Account) -> Account:
         return replace(account, prices={})
+
+    def can_show_mistake(self, account: Account, today: date) -> bool:
+        return bool(account.booking.group and account.prices)
 
     def _chosen(self, ledger: Ledger) -> list[Group]:
         changed = {ledger.accounts[reference].booking.group for reference in ledger.changed}

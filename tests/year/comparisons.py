@@ -3,7 +3,7 @@
 from abc import ABC, abstractmethod
 from collections import Counter
 from collections.abc import Callable, Iterable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 
 from auberge.models import HotelStay, Invoice
@@ -15,6 +15,21 @@ from rows import DAY
 
 Facts = dict[tuple[str, str], object]
 """By subject, which is usually a booking's reference, and aspect. A fact that is left out equals 0 and `False`."""
+
+
+@dataclass(frozen=True, eq=False)
+class About:
+    """An expected amount that may differ by so many cents, because the documentation leaves open where a tax is rounded."""
+
+    amount: int
+    cents: int
+
+    def __eq__(self, other: object) -> bool:
+        own = other.amount if isinstance(other, About) else other
+        return isinstance(own, int) and abs(own - self.amount) <= self.cents
+
+    def __repr__(self) -> str:
+        return f"{self.amount} ± {self.cents}"
 
 
 class Comparison(ABC):
@@ -30,6 +45,10 @@ class Comparison(ABC):
     @abstractmethod
     def mistake(self, account: Account) -> Account:
         """A wrong entry in the ledger that this comparison has to find."""
+
+    def can_show_mistake(self, account: Account, today: date) -> bool:
+        """Whether an account that has changed today is a case for `mistake`."""
+        return True
 
 
 def is_live(account: Account) -> bool:
@@ -195,12 +214,16 @@ class Folios(Comparison):
                 "of the company": one.company_charges(),
                 "payment": -one.paid_by_card - one.paid_at_desk,
                 "discount": -one.discounts,
+                "write_off": -one.written_off,
                 "chargeback": one.charged_back,
                 "paid_elsewhere": -one.paid_elsewhere,
                 "balance": one.balance,
                 "due on account": one.on_account,
             }
             facts |= {(one.booking.reference, aspect): amount for aspect, amount in sums.items()}
+            for kind, (gross, percent) in one.taxed.items():
+                vat = About(hotel.included_vat(gross, percent), one.roundings)
+                facts[one.booking.reference, f"VAT at {percent} % in {kind}"] = vat
         return facts
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
@@ -212,6 +235,8 @@ class Folios(Comparison):
                 aspect = {"room_night": f"room_night {line.date}", "refund": "payment"}.get(line.kind, line.kind)
                 sums[reference, aspect] += line.amount
                 sums[reference, "of the company"] += line.amount * (line.payer.kind == "company")
+                for tax in (tax for tax in line.taxes if tax.percent):
+                    sums[reference, f"VAT at {tax.percent:g} % in {line.kind}"] += tax.amount
             sums[reference, "balance"] = folio.balance.amount
             sums[reference, "due on account"] = folio.due_on_account.amount
         return dict(sums)
@@ -246,6 +271,9 @@ class Invoices(Comparison):
     def mistake(self, account: Account) -> Account:
         return replace(account, invoices=tuple((total + 1, days) for total, days in account.invoices))
 
+    def can_show_mistake(self, account: Account, today: date) -> bool:
+        return bool(account.invoices)
+
     def _chosen(self, ledger: Ledger) -> list[Account]:
         return [ledger.accounts[reference] for reference in ledger.changed if ledger.accounts[reference].invoices]
 
@@ -275,3 +303,6 @@ class BankStatement(Comparison):
 
     def mistake(self, account: Account) -> Account:
         return replace(account, card_charges=account.card_charges + 1, card_refunds=account.card_refunds + 1)
+
+    def can_show_mistake(self, account: Account, today: date) -> bool:
+        return account.booking.card is not None

@@ -20,6 +20,7 @@ class EventFeed(Comparison):
         self._last_id = ""
         self._latest: Facts = {}
         self._sums: Counter[tuple[str, str]] = Counter()
+        self._voided: set[str | None] = set()
 
     def expected(self, ledger: Ledger) -> Facts:
         facts: Facts = {}
@@ -51,3 +52,6 @@ class EventFeed(Comparison):
         elif event.type in ("payment.succeeded", "refund.succeeded") and about.amount:
             sign = 1 if about.object == "payment" else -1
             self._sums[site.reference(about.reservation_id), "payments less refunds"] += sign * about.amount.amount
+        elif about.object == "payment" and about.status == "voided" and about.amount and about.id not in self._voided:
+            self._voided.add(about.id)
+            self._sums[site.reference(about.reservation_id), "payments less refunds"] -= about.amount.amount

@@ -1,6 +1,7 @@
 """Compares the records of returning and of erased guests, and the guest register."""
 
 from dataclasses import replace
+from datetime import date
 
 from comparisons import Comparison, Facts, is_written
 from installation import Installation
@@ -38,6 +39,9 @@ class ReturningGuests(Comparison):
     def mistake(self, account: Account) -> Account:
         return replace(account, booking=replace(account.booking, reference="another"))
 
+    def can_show_mistake(self, account: Account, today: date) -> bool:
+        return account.booking.name in REGULARS
+
     def _chosen(self, ledger: Ledger) -> set[str]:
         return {ledger.accounts[reference].booking.name for reference in ledger.changed} & REGULARS.keys()
 
@@ -73,6 +77,9 @@ class ErasedGuests(Comparison):
 
     def mistake(self, account: Account) -> Account:
         return replace(account, is_erased=False)
+
+    def can_show_mistake(self, account: Account, today: date) -> bool:
+        return account.is_erased
 
     def _chosen(self, ledger: Ledger) -> list[Account]:
         return [ledger.accounts[reference] for reference in ledger.changed if ledger.accounts[reference].is_erased]

@@ -25,6 +25,8 @@ TOURIST_TAX = 200
 TOURIST_TAX_NIGHTS_MAX = 7
 CARD_CHARGE_MIN = 50
 VAT_PERCENT = 6
+# Of parking and incidentals.
+OTHER_VAT_PERCENT = 23
 # The payment terms that the desk chooses for a deposit by transfer. The rest is paid at the hotel.
 TRANSFER = "Transfer"
 TRANSFER_PERCENT = 30
@@ -84,13 +86,17 @@ def share(amount: int, percent: int) -> int:
 
 def vat(prices: Mapping[date, int], kept: Mapping[date, int]) -> dict[date, int]:
     """The tax in each night. It is rounded once, and spread by largest remainder over the nights that have not `kept` theirs."""
-    whole = 100 + VAT_PERCENT
-    rest = (2 * sum(prices.values()) * VAT_PERCENT + whole) // (2 * whole) - sum(kept.values())
+    rest = included_vat(sum(prices.values()), VAT_PERCENT) - sum(kept.values())
     new = {night: price for night, price in prices.items() if night not in kept}
     parts = {night: divmod(rest * price, sum(new.values()) or 1) for night, price in new.items()}
     missing = rest - sum(part for part, _ in parts.values())
     raised = sorted(parts, key=lambda night: -parts[night][1])[:missing]
     return {**kept, **{night: part + (night in raised) for night, (part, _) in parts.items()}}
+
+
+def included_vat(amount: int, percent: int) -> int:
+    """Rounded half up."""
+    return (2 * amount * percent + 100 + percent) // (2 * (100 + percent))
 
 
 def base_price(room_type: str) -> int:
@@ -125,7 +131,10 @@ def settings(rooms: Mapping[str, int]) -> PropertyCreate:
             "vat_id": "PT501964843",
             "check_in_time": f"{CHECK_IN:%H:%M}",
             "day_end_time": f"{DAY_END:%H:%M}",
-            "taxes": [{"name": "VAT", "percent": VAT_PERCENT, "included": True}],
+            "taxes": [
+                {"name": "VAT", "percent": VAT_PERCENT, "included": True},
+                {"name": "VAT", "percent": OTHER_VAT_PERCENT, "included": True, "applies_to": "other"},
+            ],
             "tourist_taxes": [
                 {
                     "name": "City tax",
@@ -140,7 +149,7 @@ def settings(rooms: Mapping[str, int]) -> PropertyCreate:
                     "name": "Parking",
                     "amount": PARKING_PRICE,
                     "per": "night",
-                    "tax": {"name": "VAT", "percent": 23, "included": True},
+                    "tax": {"name": "VAT", "percent": OTHER_VAT_PERCENT, "included": True},
                 }
             ],
             "seasons": [{"name": "Weekend", "weekdays": ["friday", "saturday"]}],

@@ -25,6 +25,7 @@ class Account:
     """The nights that are charged and take a room."""
     vat: dict[date, int] = field(default_factory=dict)
     """The tax in the price of each night."""
+    cancelled_prices: dict[date, int] = field(default_factory=dict)
     fees: int = 0
     incidentals: int = 0
     moved_to_company: int = 0
@@ -38,7 +39,9 @@ class Account:
     """The bank keeps it until its decision."""
     charged_back: int = 0
     desk_payments: tuple[tuple[str, int], ...] = ()
-    """The method and the amount of each."""
+    """The method and the amount of each. A refund is negative, and a voided payment is gone."""
+    write_offs: tuple[tuple[str, int], ...] = ()
+    """The kind and the amount of each."""
     paid_elsewhere: int = 0
     is_payment_requested: bool = False
     invoices: tuple[tuple[int, int], ...] = ()
@@ -81,6 +84,22 @@ class Account:
         each = (one.rooms + one.extras + one.tourist_tax + one.fees + one.incidentals for one in self.each_room)
         return sum(each) - self.discounts
 
+    @property
+    def taxed(self) -> dict[str, tuple[int, int]]:
+        """By the kind of line: the charges with their VAT, and its rate."""
+        return {
+            "room_night": (sum(one.rooms for one in self.each_room), hotel.VAT_PERCENT),
+            "discount": (-self.discounts, hotel.VAT_PERCENT),
+            "fee": (sum(one.fees for one in self.each_room), hotel.VAT_PERCENT),
+            "extra": (sum(one.extras for one in self.each_room), hotel.OTHER_VAT_PERCENT),
+            "incidental": (sum(one.incidentals for one in self.each_room), hotel.OTHER_VAT_PERCENT),
+        }
+
+    @property
+    def roundings(self) -> int:
+        """The most cents by which the VAT of one kind of line can be off: one for each night, and a few for fees and checks."""
+        return len(self.stay.nights) + 3
+
     def until(self, day: date) -> "Account":
         """Without the later nights, and so without their extras and taxes."""
         prices = {night: price for night, price in self.prices.items() if night <= day}
@@ -108,11 +127,15 @@ class Account:
         return self.paid_by_card + self.paid_at_desk + self.paid_elsewhere - self.charged_back
 
     @property
+    def written_off(self) -> int:
+        return sum(amount for _, amount in self.write_offs)
+
+    @property
     def balance(self) -> int:
         """An option has no folio yet, and so no tourist tax."""
         if self.status == "held":
             return self.rooms + self.extras
-        return self.charges - self.company_charges() - self.paid
+        return self.charges - self.company_charges() - self.paid - self.written_off
 
     def after(self, step: Step, now: datetime) -> "Account":
         """The account after a step."""
@@ -128,7 +151,7 @@ class Account:
         assert self.timer
         account = replace(self, revision=self.revision + 1, timer=None)
         if self.status == "held":
-            account._void("expired", 0)
+            account._end("expired", 0)
             return account
         account._settle_card(self.timer)
         if not self.booking.card:
@@ -156,14 +179,16 @@ class Account:
             case steps.Cancel() if self.booking.channel == "portal":
                 # The portal states no fee, so that of the terms is kept from the money that it has collected.
                 self.paid_elsewhere = min(self._fee(self.rooms, now), self.paid_elsewhere)
-                self._void("cancelled", self.paid_elsewhere)
+                self._end("cancelled", self.paid_elsewhere)
             case steps.Cancel():
                 # The hotel charges nothing when it cancels.
-                self._void("cancelled", self._fee(self.rooms, now) if self.booking.card else 0)
+                self._end("cancelled", self._fee(self.rooms, now) if self.booking.card else 0)
                 self._settle_card(now)
+            case steps.Reinstate():
+                self.status, self.prices = "confirmed", self.cancelled_prices
             case steps.NoShow():
                 fee = self._fee(self.rooms, now)
-                self._void(
+                self._end(
                     "no_show", fee if self.booking.card or self.booking.channel == "desk" else min(fee, self.paid)
                 )
                 self._settle_at_day_end(now)
@@ -191,8 +216,19 @@ class Account:
                 self._invoice(payment_days or 0)
             case steps.Pay("saved_card"):
                 self.card_charges += max(self.balance, 0)
-            case steps.Pay(method):
-                self.desk_payments += ((method, max(self.balance, 0)),)
+            case steps.Pay(method, deducted):
+                self.desk_payments += ((method, max(self.balance - deducted, 0)),)
+                self.on_account = min(self.on_account, max(self.balance, 0))
+            case steps.PayAgain():
+                self.desk_payments += self.desk_payments[-1:]
+            case steps.Void(right_method):
+                *earlier, (_, amount) = self.desk_payments
+                self.desk_payments = (*earlier, (right_method, amount)) if right_method else tuple(earlier)
+            case steps.PayBack() if self.balance < 0:
+                last_method = next(method for method, amount in reversed(self.desk_payments) if amount > 0)
+                self.desk_payments += ((last_method, self.balance),)
+            case steps.WriteOff(kind):
+                self.write_offs += ((kind, max(self.balance, 0)),)
                 self.on_account = 0
             case steps.Refund(amount):
                 self.discounts += amount
@@ -243,8 +279,8 @@ class Account:
             return 0
         return self.prices[self.stay.check_in] if terms.fee_percent is None else share(given_up, terms.fee_percent)
 
-    def _void(self, status: str, fee: int) -> None:
-        self.status, self.prices = status, {}
+    def _end(self, status: str, fee: int) -> None:
+        self.status, self.prices, self.cancelled_prices = status, {}, self.prices
         self.fees += fee
 
     def _check_out(self, waives_fee: bool, now: datetime) -> None:
@@ -331,13 +367,13 @@ class Ledger:
         due = [account for account in self.accounts.values() if account.timer and account.timer <= now]
         return [self._record(Entry(None, account, account.after_timer())) for account in due]
 
-    def close(self) -> list[Bill]:
+    def close(self, is_last: bool) -> list[Bill]:
         """Each company gets an invoice for its charges until tonight, and pays as is its habit."""
         bills = []
         for company, charges in self.charges_of_companies(self.today).items():
             before = self.receivables.get(company, Receivable(company))
-            self.receivables[company], bill = before.after_closing(self.today, charges)
-            if bill.invoice or bill.transfer:
+            self.receivables[company], bill = before.after_closing(self.today, charges, is_last)
+            if bill.invoice or bill.transfer or bill.write_offs:
                 bills.append(bill)
         self.billed = {bill.company for bill in bills}
         return bills

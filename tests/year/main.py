@@ -159,15 +159,17 @@ def run(play: Play, selection: Selection, written: list[stories.Story], options:
     print(f"{play.counts.total()} steps: {listing(play.counts)}")
     if options.join:
         play.site.cluster.wait_until_filled()
-    for difference in final_audit.differences(play.site, play.ledger, play.auditor.books):
+    for difference in final_audit.differences(play.site, play.ledger, play.auditor.books, written):
         print(f"the final audit: {difference}")
         count += 1
     check = play.site.cluster.command("check")
     print(f"auberge check: {(check.stdout + check.stderr).strip()}")
+    missed = play.auditor.unproven & play.auditor.tried
     for name in sorted(play.auditor.unproven):
-        print(f"{name}: the comparison has not found its planted mistake; is the play too short?")
+        outcome = "was not found" if name in missed else "was not tried, because the play has no case for it"
+        print(f"{name}: the planted mistake {outcome}")
     print(f"{count} differences, {time.monotonic() - began:.0f} s")
-    return count == 0 and check.returncode == 0 and not play.auditor.unproven
+    return count == 0 and check.returncode == 0 and not missed
 
 
 def listing(counts: Counter[str]) -> str:

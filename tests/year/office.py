@@ -78,6 +78,11 @@ def send_bill(site: Installation, bill: Bill) -> None:
         invoices = [site.invoices[bill.company, day] for day in bill.settles]
         transfer = models.CompanyPaymentCreate(amount=hotel.euros(bill.transfer), invoice_ids=invoices)
         api.create_company_payment(site.id, company, transfer)
+    for day, kind, amount in bill.write_offs:
+        items, invoice_id = api.get_company_account(site.id, company).open_items, site.invoices[bill.company, day]
+        number = next(one.number for one in items if one.invoice_id == invoice_id)
+        write_off = {"entry_number": number, "kind": kind, "amount": hotel.euros(amount)}
+        api.create_company_write_off(site.id, company, models.CompanyWriteOffCreate.model_validate(write_off))
 
 
 def count_cash(site: Installation, counted: int) -> None:

@@ -8,7 +8,7 @@ from auberge import ProblemCode, ProblemError, models
 import steps
 from channels import CHANNELS, Desk
 from comparisons import is_written
-from hotel import euros
+from hotel import OTHER_VAT_PERCENT, euros
 from installation import Installation
 from ledger import Account, Entry
 from waiting import Failure, attempts, wait_for
@@ -35,6 +35,8 @@ def send(site: Installation, entry: Entry) -> None:
             channel.change(site, after, id_)
         case steps.Cancel():
             channel.cancel(site, after, id_)
+        case steps.Reinstate():
+            desk.reinstate(id_, models.ReservationReinstate(reason="Cancelled the wrong booking"))
         case steps.NoShow():
             with _repeatable(site, id_, after):
                 desk.no_show(id_)
@@ -93,6 +95,23 @@ def send(site: Installation, entry: Entry) -> None:
             wait_for("the end of the reconciliation", lambda: _charge(site, id_, payment))
         case steps.Pay(method) if payment.amount:
             site.desk.payments.create(models.PaymentCreate(reservation_id=id_, payment_method=method, amount=payment))
+        case steps.PayAgain() if payment.amount:
+            transfer = models.PaymentCreate(reservation_id=id_, payment_method="bank_transfer", amount=payment)
+            site.desk.payments.create(transfer)
+        case steps.Void(right_method) if before.desk_payments[-1][1]:
+            void = {"reason": "The wrong button"} | ({"payment_method": right_method} if right_method else {})
+            site.desk.payments.void_payment(_last_payment(site, id_), models.PaymentVoid.model_validate(void))
+        case steps.PayBack() if payment.amount:
+            pay_back = models.RefundCreate(amount=euros(-payment.amount), reason="Paid too much")
+            site.desk.payments.create_refund(_last_payment(site, id_), pay_back)
+        case steps.WriteOff(kind) if after.written_off != before.written_off:
+            write_off = {"amount": euros(after.written_off - before.written_off), "kind": kind}
+            desk.create_write_off(id_, models.WriteOffCreate.model_validate(write_off))
+
+
+def _last_payment(site: Installation, id_: str) -> str:
+    lines = site.desk.reservations.get_folio(id_).lines
+    return next(str(line.payment_id) for line in reversed(lines) if line.kind == "payment")
 
 
 def _in_second_room(site: Installation, id_: str, step: steps.Step, room: Account) -> None:
@@ -116,7 +135,10 @@ def _in_second_room(site: Installation, id_: str, step: steps.Step, room: Accoun
 def _post(site: Installation, id_: str, check: steps.Post, room: Account, stay: models.ReservationStay | None) -> None:
     """With a `stay`, the till is told the number of its door. It sends each check twice, as after a lost connection."""
     line = models.FolioLineCreate(
-        description=check.description, amount=check.amount, tax_percent=23, reference=_reference(check, room)
+        description=check.description,
+        amount=check.amount,
+        tax_percent=OTHER_VAT_PERCENT,
+        reference=_reference(check, room),
     )
     if stay:
         door = site.doors.get(stay.nights[0].room_id or "")
@@ -151,14 +173,20 @@ def _refund(site: Installation, id_: str, refund: steps.Refund) -> None:
     desk = site.desk.reservations
     if refund.at_bank:
         site.bank.refund(charge, refund.amount)
+        wait_for("the refund on the folio", lambda: desk.get_folio(id_).balance.amount == refund.amount)
+        choice = {"payment_id": payment_id, "beyond_credit": "discount", "reason": "The noise"}
+        desk.explain_refund(id_, models.RefundExplain.model_validate(choice))
     else:
-        lines = desk.get_folio(id_).lines
-        reversed_ = {line.reverses for line in lines}
-        nights = (one for one in lines if one.kind == "room_night" and not one.reverses and one.number not in reversed_)
-        night = min(nights, key=lambda line: line.date)
-        request = {"amount": euros(refund.amount), "reason": "The noise", "lines": [night.number]}
+        request = {"amount": euros(refund.amount), "reason": "The noise", "lines": [first_night(site, id_)]}
         site.desk.payments.create_refund(payment_id, models.RefundCreate.model_validate(request))
-    wait_for("the refund on the folio", lambda: any(one.kind == "discount" for one in desk.get_folio(id_).lines))
+
+
+def first_night(site: Installation, id_: str) -> int:
+    """The number of its line."""
+    lines = site.desk.reservations.get_folio(id_).lines
+    reversed_ = {line.reverses for line in lines}
+    nights = (one for one in lines if one.kind == "room_night" and not one.reverses and one.number not in reversed_)
+    return min(nights, key=lambda line: line.date).number
 
 
 def _wait_for_dispute(site: Installation, payment_id: str, status: str) -> None:

@@ -87,7 +87,7 @@ class Script:
         if now.time() == MORNING:
             return Shift(now, timers, entries, [group for group in self.groups if group.booked_on == day], [], [])
         releases = [group for group in self.groups if group.is_released and group.last_day == day]
-        bills = ledger.close() if day in self._closings else []
+        bills = ledger.close(is_last=day == self.days[-1]) if day in self._closings else []
         return Shift(now, timers, entries, [], releases, bills, ledger.count_cash())
 
     def card_entries(self) -> dict[date, list[Entry]]:
@@ -140,6 +140,7 @@ class Play:
         self.counts.update(type(entry.step).__name__ for entry in morning.steps + evening.steps)
         self.counts.update("CompanyInvoice" for bill in evening.bills if bill.invoice)
         self.counts.update("CompanyTransfer" for bill in evening.bills if bill.transfer)
+        self.counts.update("CompanyWriteOff" for bill in evening.bills for _ in bill.write_offs)
         return differences
 
     def _begin(self, shift: Shift) -> None:

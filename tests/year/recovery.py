@@ -42,8 +42,10 @@ def repeat(site: Installation, entries: list[Entry], patience: float) -> None:
         match entry.step:
             case None | steps.Pay("saved_card") | steps.Overcharge():
                 continue
-            case steps.Refund() | steps.Dispute() | steps.DecideDispute():
+            case steps.Dispute() | steps.DecideDispute():
                 continue
+            case steps.Refund(amount):
+                _repeat_discount(site, site.ids[booking.reference], amount, patience)
             case steps.Cancel() if booking.card and not is_lost:
                 _wait_for_cancellation(site, entry.after, patience)
             case steps.Change() if booking.card and not is_lost:
@@ -85,6 +87,13 @@ def _repeat_change(site: Installation, entry: Entry) -> None:
         channels.Desk().change(site, after, site.ids[reference])
     else:
         operations.send(site, entry)
+
+
+def _repeat_discount(site: Installation, id_: str, amount: int, patience: float) -> None:
+    """The bank has the refund, but not the discount that went with it."""
+    desk = site.desk.reservations
+    wait_for("the refund to be recovered", lambda: desk.get_folio(id_).balance.amount == amount, patience)
+    desk.create_folio_line(id_, models.FolioLineCreate(discount=amount, lines=[operations.first_night(site, id_)]))
 
 
 def _wait_for_cancellation(site: Installation, account: Account, patience: float) -> None:

@@ -8,6 +8,8 @@ from hotel import Stay, Terms
 from parties import Company, Group, Pays
 
 Channel = Literal["website", "partner", "portal", "desk", "import"]
+DeskMethod = Literal["cash", "card_terminal", "bank_transfer"]
+WriteOffKind = Literal["bad_debt", "bank_fee", "rounding"]
 
 
 @dataclass(frozen=True)
@@ -77,6 +79,11 @@ class Cancel:
 
 
 @dataclass(frozen=True)
+class Reinstate:
+    """The desk has cancelled the wrong booking."""
+
+
+@dataclass(frozen=True)
 class NoShow:
     pass
 
@@ -136,9 +143,34 @@ class Invoice:
 
 @dataclass(frozen=True)
 class Pay:
+    """The whole balance, less the amount that the guest's bank has `deducted`."""
+
+    method: DeskMethod | Literal["saved_card"]
+    deducted: int = 0
+
+
+@dataclass(frozen=True)
+class PayAgain:
+    """The last transfer arrives a second time."""
+
+
+@dataclass(frozen=True)
+class Void:
+    """The last payment at the desk was entered by mistake, or only its method was wrong."""
+
+    right_method: DeskMethod | None
+
+
+@dataclass(frozen=True)
+class PayBack:
+    """The desk refunds any credit, from the last payment that it has taken."""
+
+
+@dataclass(frozen=True)
+class WriteOff:
     """The whole balance."""
 
-    method: Literal["cash", "card_terminal", "bank_transfer", "saved_card"]
+    kind: WriteOffKind
 
 
 @dataclass(frozen=True)
@@ -153,7 +185,7 @@ class Erase:
 
 @dataclass(frozen=True)
 class Refund:
-    """Goodwill, to the card. The desk names the line of the first night; a refund in the bank's dashboard names none."""
+    """Goodwill, to the card. The desk names the line of the first night; a refund in the bank's dashboard is explained afterwards."""
 
     amount: int
     at_bank: bool
@@ -190,6 +222,7 @@ Step = (
     | PayDeposit
     | Change
     | Cancel
+    | Reinstate
     | NoShow
     | WaiveFees
     | CheckIn
@@ -201,6 +234,10 @@ Step = (
     | CheckOut
     | Invoice
     | Pay
+    | PayAgain
+    | Void
+    | PayBack
+    | WriteOff
     | Overcharge
     | Erase
     | Refund

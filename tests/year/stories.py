@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from datetime import date, datetime, time
+from datetime import date, datetime, time, timedelta
 from random import Random
 
 import parties
@@ -20,6 +20,7 @@ BANQUET_PRICE = 150_000
 COMPANY_PAYMENT_DAYS = 14
 GOODWILL = 750
 DISPUTED = 1100
+BANK_FEE = 150
 
 Timed = tuple[datetime, Step]
 
@@ -86,6 +87,12 @@ def _story(row: Row, group: Group | None, seed: int, opening: date) -> Story:
         story.sort(key=lambda timed: timed[0])
         story += _erasure(booking, stay, story, random)
         story = _with_aftermath(booking, stay, story, random)
+        story = _with_mistake_in_payment(booking, story, random)
+        if wish == "deposit":
+            # After an early departure, the deposit can exceed the bill.
+            story = _with_pay_back(story)
+        elif wish != "option" and booking.channel == "desk" and not group and random.random() < 0.15:
+            story = _with_wrong_cancellation(story)
     owes_fee = booking.channel == "desk" and row.status == "No-Show" and booking.company_pays == "nothing"
     if booking.card == steps.DECLINED_LATER or owes_fee:
         story.append((story[-1][0] + 3 * DAY, steps.WaiveFees()))
@@ -204,6 +211,38 @@ def _with_aftermath(booking: Booking, stay: Stay, story: list[Timed], random: Ra
     decided_at = later + random.choice([1, 1, 25]) * DAY
     story = [*story, (later, steps.Dispute(DISPUTED)), (decided_at, steps.DecideDispute(is_won=kind == "won"))]
     return story if kind == "won" else [*story, (decided_at + 2 * DAY, steps.Pay("bank_transfer"))]
+
+
+def _with_mistake_in_payment(booking: Booking, story: list[Timed], random: Random) -> list[Timed]:
+    """The last payment goes wrong, and the desk puts that right."""
+    *before, (now, last) = story
+    if booking.card or not isinstance(last, steps.Pay) or random.random() >= 0.25:
+        return story
+    endings: list[list[Timed]] = [
+        [(now, steps.Pay("bank_transfer", deducted=BANK_FEE)), (now, steps.WriteOff("bank_fee"))],
+        [(now + DAY, steps.WriteOff("bad_debt"))],
+    ]
+    if last.method != "bank_transfer":
+        endings += [
+            [(now, steps.Pay("cash")), (now, steps.Void(right_method="card_terminal"))],
+            [(now, steps.Pay("card_terminal")), (now, steps.Void(right_method=None)), (now, last)],
+        ]
+    # Money that was paid elsewhere cannot be paid back here.
+    if not booking.is_paid_elsewhere:
+        endings.append([(now, steps.Pay("bank_transfer")), (now, steps.PayAgain()), (now + DAY, steps.PayBack())])
+    return before + random.choice(endings)
+
+
+def _with_pay_back(story: list[Timed]) -> list[Timed]:
+    index = next(index for index, (_, step) in enumerate(story) if isinstance(step, steps.CheckOut))
+    return [*story[: index + 1], (story[index][0], steps.PayBack()), *story[index + 1 :]]
+
+
+def _with_wrong_cancellation(story: list[Timed]) -> list[Timed]:
+    """The desk cancels the new booking, and notices it in the next shift or at the booking's next step."""
+    booked, following, *rest = story
+    noticed_at = min(booked[0] + timedelta(hours=12), following[0])
+    return [booked, (booked[0], steps.Cancel()), (noticed_at, steps.Reinstate()), following, *rest]
 
 
 def _status_before(opening: date, row: Row, stay: Stay, cancelled_on: date | None) -> str:

@@ -9,8 +9,8 @@ use contracts::payments::{
     ListReservationPayments, Payment, PaymentStatus, Refund, RefundReason, RefundStatus,
 };
 use contracts::reservations::{
-    FolioItem, GetOffers, Offer, RefundStatus as ReservationRefundStatus, Refusal, Reservation, Status,
-    TimelineEvent,
+    FolioItem, GetOffers, Offer, PaymentOutcome, RefundStatus as ReservationRefundStatus, Refusal,
+    Reservation, Status, TimelineEvent,
 };
 use contracts::search::{self as finding, CityName, FindHotels, Sort};
 use domain::{EventId, Money, ReservationId, StayDates, UserId};
@@ -208,7 +208,7 @@ pub fn refunds_fit_the_folio(
         if world.exists(payment.reservation)? { Some(world.reservation(payment.reservation)?) } else { None };
     let posted =
         |item: FolioItem| reservation.as_ref().map_or(0, |found| found.folio.sum(|own| *own == item));
-    let posted = (-posted(FolioItem::Payment(id)), posted(FolioItem::Refund(id)));
+    let posted = (-posted(FolioItem::Payment { payment: id }), posted(FolioItem::Refund { payment: id }));
     if posted == (captured, made) || (posted == (0, 0) && promised == captured) {
         return Ok(());
     }
@@ -223,14 +223,15 @@ fn promised(payment: &Payment) -> i64 {
     payment
         .refunds
         .iter()
-        .filter(|refund| refund.retried_as.is_none())
+        .filter(|refund| refund.retried_as.is_none() && !refund.is_withdrawn)
         .map(|refund| refund.amount.amount)
         .sum()
 }
 
-/// By the records of payments, the hotel keeps no more than the charges on the folio. It has all of them, unless something has made
-/// a part due again, and its discounts are refunds by staff. Of a folio with several payers it keeps beyond their charges only the
-/// money that a move has left to staff. The [posted discounts](posted_discounts) of a folio are left to staff as well.
+/// By the records of payments, the hotel keeps no more than the charges on the folio, apart from the credit that is left to staff: that of
+/// [posted discounts](posted_discounts), of failed refunds, and of payments that it has taken itself. It has all the charges, unless
+/// something has made a part due again, and only staff gives discounts. Of a folio with several payers it also keeps the money that a move
+/// has left to staff.
 ///
 /// # Errors
 /// The first reservation for which this does not hold.
@@ -243,12 +244,20 @@ pub fn the_hotel_keeps_the_charges(world: &mut World) -> Result<(), Violation> {
         if is_lost || reservation.refund_due_at().is_some() || reservation.status() == Status::Held {
             continue;
         }
-        let left =
-            |payment: &Payment| (payment.amount.map_or(0, |amount| amount.amount) - promised(payment)).max(0);
-        let (kept, totals) = (payments.iter().map(left).sum::<i64>(), reservation.totals());
+        let kept = payments.iter().map(kept_of).sum::<i64>();
+        let totals = reservation.totals();
         let refunds = || payments.iter().flat_map(|payment| &payment.refunds);
-        let goodwill = refunds().filter(|refund| matches!(refund.reason, RefundReason::Requested(_)));
-        let goodwill: i64 = goodwill.map(|refund| refund.amount.amount).sum();
+        let by_hand = payments.iter().filter(|payment| payment.hotel_method.is_some()).map(kept_of);
+        let failed =
+            refunds().filter(|refund| refund.status == RefundStatus::Failed && refund.retried_as.is_none());
+        let posted = posted_discounts(&reservation);
+        let for_staff =
+            posted + by_hand.sum::<i64>() + failed.map(|refund| refund.amount.amount).sum::<i64>();
+        let is_by_staff = |refund: &Refund| {
+            matches!(refund.reason, RefundReason::Requested(_))
+                || refund.retried_as.is_some()
+                || refund.settled_otherwise.is_some()
+        };
         let was_undone = [TimelineEvent::NoShowUndone, TimelineEvent::CheckOutUndone]
             .map(|event| reservation.has_event(event));
         let may_be_due = world.recovered
@@ -256,25 +265,38 @@ pub fn the_hotel_keeps_the_charges(world: &mut World) -> Result<(), Violation> {
             || reservation.is_on_credit()
             || was_changed(&reservation)
             || was_undone.contains(&true)
-            || refunds().any(|refund| refund.reason == RefundReason::Correction);
-        let posted = posted_discounts(&reservation);
-        let is_settled =
-            totals.due_for_stay == 0 && -reservation.folio.sum(FolioItem::is_discount) <= goodwill + posted;
+            || reservation.reinstatements() > 0
+            || was_confirmed_by_staff_payment(&reservation)
+            || (refunds().any(is_by_staff) && totals.due_for_stay <= reservation.folio.left_to_staff);
+        let is_settled = totals.due_for_stay == 0 && reservation.folio.discount() <= posted;
         let is_right = if has_other_payers(&reservation) {
             // An undo can take a charge from a payer who has paid it.
-            totals.refundable <= posted || was_undone.contains(&true) || world.recovered
+            totals.refundable <= for_staff || was_undone.contains(&true) || world.recovered
         } else {
-            kept <= totals.charges + posted && (is_settled || may_be_due)
+            kept <= totals.charges + for_staff && (is_settled || may_be_due)
         };
         if kept != totals.paid || !is_right {
             return Err(format!(
                 "{id} is {}, and payments keeps {kept}: {totals:?}, {:?}",
                 reservation.status().as_str(),
-                reservation.payments
+                reservation.billing.payments
             ));
         }
     }
     Ok(())
+}
+
+/// A payment less its refunds. One that has failed is credit again.
+fn kept_of(payment: &Payment) -> i64 {
+    let made = payment.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
+    let made: i64 = made.map(|refund| refund.amount.amount).sum();
+    (payment.amount.map_or(0, |amount| amount.amount) - made).max(0)
+}
+
+/// Money that staff enters confirms a hold, however little it is.
+fn was_confirmed_by_staff_payment(reservation: &Reservation) -> bool {
+    let mut payments = reservation.billing.payments.iter().filter(|paid| !paid.is_rejected());
+    !agreed_at_hotel(reservation) && payments.next().is_some_and(|first| !first.is_at_bank())
 }
 
 const fn over(status: Status) -> bool {
@@ -284,7 +306,8 @@ const fn over(status: Status) -> bool {
     }
 }
 
-/// A reservation was confirmed by a payment, unless nothing was due. One that was not confirmed has none.
+/// A reservation was confirmed by a payment, which may have been voided since, unless nothing was due. One that was not confirmed has
+/// accepted no card payment.
 ///
 /// # Errors
 /// The first reservation for which this does not hold.
@@ -294,16 +317,22 @@ pub fn sold_means_paid(world: &mut World) -> Result<(), Violation> {
         let sold = is_sold(reservation.status()) || happened(&reservation, TimelineEvent::Confirmed);
         let may_be_unpaid = reservation.as_quote().due_now() == 0
             || agreed_at_hotel(&reservation)
-            || reservation.deposit.is_some()
+            || reservation.terms.deposit.is_some()
             || was_changed(&reservation);
-        if reservation.was_paid() != sold && !(sold && may_be_unpaid) {
+        let is_right = if sold {
+            may_be_unpaid
+                || reservation.billing.payments.iter().any(|paid| paid.outcome != PaymentOutcome::Rejected)
+        } else {
+            reservation.accepted_payments().all(|paid| !paid.is_at_bank())
+        };
+        if !is_right {
             return Err(format!(
                 "{id} is {} and has {:?}",
                 reservation.status().as_str(),
-                reservation.payments
+                reservation.billing.payments
             ));
         }
-        if let Some(payment) = reservation.open_payment.filter(|_| over(reservation.status())) {
+        if let Some(payment) = reservation.dues.open_payment.filter(|_| over(reservation.status())) {
             let found = world.payment(payment)?;
             if succeeded(found.status) && found.failure.is_none() {
                 return Err(format!("{id} is over and knows nothing of the money of {payment}"));
@@ -313,7 +342,7 @@ pub fn sold_means_paid(world: &mut World) -> Result<(), Violation> {
     Ok(())
 }
 
-/// The rest of a deposit and the fee of a cancellation are paid when they are due, or the guest was asked to pay. Refunds and
+/// The rest of a deposit and the fee of a cancellation are paid when they are due, or the guest was asked to pay. Refunds, voids,
 /// changes and moves by staff can make an amount due again, which the desk then collects.
 ///
 /// # Errors
@@ -321,17 +350,21 @@ pub fn sold_means_paid(world: &mut World) -> Result<(), Violation> {
 pub fn overdue_amounts_are_requested(world: &mut World) -> Result<(), Violation> {
     for (id, _) in world.known.reservations.clone() {
         let found = world.reservation(id)?;
-        let overdue = found.overdue_at(world.hotel_time(found.hotel)?);
+        let overdue = found.automatic_at(world.hotel_time(found.hotel)?).collectable;
         let is_collected = found.is_on_credit()
             && found.deposit_due() == 0
             && matches!(found.status(), Status::Confirmed | Status::Cancelled)
             && found.currency.charge_limits().contains(&overdue)
-            && found.payments.iter().all(|payment| payment.given_back() == 0)
+            && found.billing.payments.iter().all(|payment| payment.given_back() == 0)
             && !was_changed(&found)
             && !has_other_payers(&found)
+            && !was_confirmed_by_staff_payment(&found)
             && !found.has_event(TimelineEvent::PaymentRequested);
         if is_collected {
-            return Err(format!("{id} owes {overdue}, and has {:?}: {:?}", found.collection, found.timeline));
+            return Err(format!(
+                "{id} owes {overdue}, and has {:?}: {:?}",
+                found.dues.collection, found.timeline
+            ));
         }
     }
     Ok(())
@@ -382,6 +415,10 @@ pub fn receipts_run_without_a_gap(world: &mut World) -> Result<(), Violation> {
     let mut payments: BTreeSet<_> = world.known.payments.iter().map(|(payment, ..)| *payment).collect();
     // Nobody has started the charges of saved cards.
     payments.extend(world.bank.intents().iter().map(|intent| intent.payment));
+    // Nor the payments that have replaced voided ones.
+    for (id, _) in world.known.reservations.clone() {
+        payments.extend(world.reservation(id)?.billing.payments.iter().map(|payment| payment.id));
+    }
     for payment in payments {
         let payment = world.payment(payment)?;
         if let (Some(hotel), Some(number)) = (payment.hotel, payment.receipt_number) {
@@ -500,7 +537,8 @@ pub fn no_payment_is_open(world: &mut World) -> Result<(), Violation> {
             PaymentStatus::Succeeded
             | PaymentStatus::Failed
             | PaymentStatus::PartiallyRefunded
-            | PaymentStatus::Refunded => {}
+            | PaymentStatus::Refunded
+            | PaymentStatus::Voided => {}
         }
     }
     Ok(())

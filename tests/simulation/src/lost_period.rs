@@ -75,7 +75,7 @@ impl World {
         let address = VisitorAddress { address: 77, network: None };
         let request = Hold {
             quote: offer.quote,
-            guest: Guest { name: "Ann".into(), email: "ann@example.org".into(), phone: None },
+            guest: Guest { name: "Ann".into(), email: Some("ann@example.org".into()), phone: None },
             requests: None,
             reference: None,
             address: Some(address),

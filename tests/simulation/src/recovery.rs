@@ -59,14 +59,8 @@ impl World {
                 _ => continue,
             }
             trace::note(format_args!("staff refunds {payment}, whose booking was lost"));
-            let request = RequestRefund {
-                payment,
-                amount: None,
-                reason: String::new(),
-                is_correction: false,
-                expect: None,
-                lines: Vec::new(),
-            };
+            let request =
+                RequestRefund { payment, amount: None, reason: String::new(), method: None, expect: None };
             let refunded = self.call::<Payments, _>(&administrator(), request)?;
             refunded.map_err(|refused| {
                 format!("{payment} is listed for staff, who cannot refund it: {refused}")
@@ -90,9 +84,8 @@ impl World {
                     payment: paid.id,
                     amount: Some(amount),
                     reason: String::new(),
-                    is_correction: false,
+                    method: None,
                     expect: None,
-                    lines: Vec::new(),
                 };
                 self.call::<Payments, _>(&administrator(), request)?
                     .map_err(|refused| refused.to_string())?;

@@ -56,7 +56,7 @@ impl World {
             if matches!(hold.status(), Status::Held | Status::Expired)
                 && is_in_backup(TimelineEvent::CardSaved)
                 && !is_in_backup(TimelineEvent::Expired)
-                && hold.payments.is_empty()
+                && hold.billing.payments.is_empty()
                 && findings.iter().all(|finding| finding.reservation != hold.id)
             {
                 return Err(format!("staff is not told that {} may have been confirmed", hold.id));

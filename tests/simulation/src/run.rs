@@ -125,7 +125,8 @@ impl World {
             72..78 => self.manage_rooms(),
             78..80 => self.keep_guest_record(),
             80 => self.turn_test_clock(),
-            81..88 => self.goodwill(),
+            81..85 => self.goodwill(),
+            85..88 => self.put_right(),
             88..90 => self.add_stays(),
             90..92 => self.returned(),
             92..100 => {

@@ -156,7 +156,7 @@ fn search_offers_changes_and_documents_agree_to_the_cent() {
                 match booked.as_ref().filter(|booked| booked.parts.len() == 1 && new.combined.is_empty()) {
                     None => {
                         let guest =
-                            Guest { name: "Ann".into(), email: "ann@example.org".into(), phone: None };
+                            Guest { name: "Ann".into(), email: Some("ann@example.org".into()), phone: None };
                         let (payment, details) = (DeskPayment::AtHotel, Default::default());
                         bench
                             .call(

@@ -161,7 +161,7 @@ impl World {
             return Err(format!("{reservation}: its mail cannot be written: {refused}"));
         }
         if let (Occasion::LinkReplaced { number }, Ok(found)) = (occasion, &found)
-            && number != found.link
+            && number != found.correspondence.link
         {
             return Ok(Outcome::Done);
         }
@@ -171,6 +171,7 @@ impl World {
             (Occasion::Dispute { version, .. }, _) => format!("dispute-{version}"),
             (Occasion::RefundAtBank { refund, .. }, _) => format!("bank-refund-{refund}"),
             (Occasion::Offered { version }, _) => format!("offer-{version}"),
+            (Occasion::Reinstated { number }, _) => format!("reinstated-{number}"),
             (Occasion::LinkReplaced { number }, _) => format!("link-{number}"),
             (Occasion::StayChanged { number }, Recipient::Guest) => format!("changed-{number}"),
             (Occasion::StayChanged { number }, Recipient::Hotel) => format!("changed-booking-{number}"),
@@ -233,6 +234,9 @@ fn read<E: protocol::Message>(id: &str, effect: &[u8]) -> Result<E, Violation> {
 pub const fn succeeded(status: PaymentStatus) -> bool {
     match status {
         PaymentStatus::Succeeded | PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded => true,
-        PaymentStatus::Processing | PaymentStatus::RequiresAction | PaymentStatus::Failed => false,
+        PaymentStatus::Processing
+        | PaymentStatus::RequiresAction
+        | PaymentStatus::Failed
+        | PaymentStatus::Voided => false,
     }
 }

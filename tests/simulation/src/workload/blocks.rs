@@ -79,7 +79,7 @@ impl World {
         let (hotel, block, staff) = (of.hotel, of.id, receptionist(of.hotel));
         let (count, first) = (self.rng.below(2) + 1, self.known.reservations.len());
         let line = |number: usize| RoomingLine {
-            guest: Guest { name: format!("Guest {number}"), email: String::new(), phone: None },
+            guest: Guest { name: format!("Guest {number}"), email: None, phone: None },
             check_in: None,
             check_out: None,
             room_type: None,
@@ -118,7 +118,7 @@ pub fn blocks_and_options_end_in_time(world: &mut World) -> Result<(), Violation
     }
     for (id, _) in world.known.reservations.clone() {
         let found = world.reservation(id)?;
-        if let Some(end) = found.hold_expires_at().filter(|_| found.option_until.is_some())
+        if let Some(end) = found.hold_expires_at().filter(|_| found.terms.option_until.is_some())
             && end.plus_secs(LATE_SECS) < world.hotel_time(found.hotel)?
         {
             return Err(format!("the option {id} is past its last day"));

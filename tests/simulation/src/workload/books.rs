@@ -1,10 +1,9 @@
 //! Random steps with the cash book, discounts, waivers of tourist tax, and refunds that name lines.
 
-use contracts::payments::RequestRefund;
 use contracts::reservations::{
-    CashKind, FolioItem, NewLine, PostLine, RecordCash, Reservation, ReverseCashEntry,
+    CashKind, DiscountSize, FolioItem, NewLine, PostLine, RecordCash, Reservation, ReverseCashEntry,
 };
-use payments::Payments;
+use domain::Percent;
 use reservations::Reservations;
 
 use crate::Violation;
@@ -34,7 +33,12 @@ impl World {
             1 => (NewLine::TaxWaiver { persons: 1, reason: "On business".to_owned() }, Some(stay)),
             _ => {
                 let lines = found.folio.remainders().into_keys().filter(|_| self.rng.chance(30)).collect();
-                (NewLine::Discount { amount, lines }, None)
+                let size = if self.rng.chance(30) {
+                    DiscountSize::Percent { percent: Percent::from_basis_points(1_250) }
+                } else {
+                    DiscountSize::Amount { amount }
+                };
+                (NewLine::Discount { size, lines, reason: Some("The noise".to_owned()) }, None)
             }
         };
         let request = PostLine { stay, ..PostLine::new(found.id, line) };
@@ -47,16 +51,7 @@ impl World {
             found.folio.standing().filter(|(_, line)| matches!(line.item, FolioItem::RoomNight { .. }));
         let nights: Vec<u32> = nights.map(|(number, _)| number).collect();
         let lines = Vec::from_iter(self.rng.pick(&nights).copied());
-        let Ok(amount) = found.refund_for(paid.payer, &lines, Some(amount)) else { return Ok(()) };
-        let request = RequestRefund {
-            payment: paid.id,
-            amount: Some(amount),
-            reason: "the noise".into(),
-            is_correction: false,
-            expect: None,
-            lines,
-        };
-        self.call::<Payments, _>(&administrator(), request).map(|_| ())
+        self.refund(paid.id, Some(amount), lines)
     }
 }
 

@@ -73,7 +73,7 @@ impl World {
             return Ok(());
         };
         let request = GetOffers {
-            block: found.block.filter(|_| self.rng.chance(70)),
+            block: found.origin.block.filter(|_| self.rng.chance(70)),
             ..GetOffers::new(found.hotel, stay, 1, 1)
         };
         let Ok(offers) = self.call::<Reservations, _>(&staff, request)? else { return Ok(()) };

@@ -71,7 +71,16 @@ impl World {
             // A negative amount pays out credit.
             let (amount, method) = ((self.rng.between(1, 460) - 60) * 100, HotelMethod::BankTransfer);
             let invoices = Vec::from_iter(invoice.filter(|_| self.rng.chance(50) && amount > 0));
-            let request = RecordCompanyPayment { hotel, company, amount, method, reference: None, invoices };
+            let request = RecordCompanyPayment {
+                hotel,
+                company,
+                amount,
+                method,
+                reference: None,
+                value_date: None,
+                refuses_excess: false,
+                invoices,
+            };
             if let Ok(entry) = self.call::<Reservations, _>(&manager, request)? {
                 self.known.company_payments.insert((company, entry.number), amount);
             }
@@ -83,7 +92,7 @@ impl World {
         let paid: Vec<u32> = paid.map(|(_, entry)| *entry).collect();
         match (self.rng.pick(&paid).copied(), self.rng.below(4)) {
             (Some(entry), 0) => {
-                let request = ReverseCompanyPayment { hotel, company, entry };
+                let request = ReverseCompanyPayment { hotel, company, entry, reason: "Entered twice".into() };
                 if self.call::<Reservations, _>(&manager, request)?.is_ok() {
                     self.known.company_payments.remove(&(company, entry));
                 }

@@ -60,7 +60,7 @@ impl World {
         let mut of_hotels: BTreeMap<HotelId, Vec<Intent>> = BTreeMap::new();
         for intent in self.bank.succeeded() {
             let found = self.reservation(intent.reservation)?;
-            if found.payments.iter().any(|payment| payment.id == intent.payment) {
+            if found.billing.payments.iter().any(|payment| payment.id == intent.payment) {
                 of_hotels.entry(found.hotel).or_default().push(intent);
             }
         }

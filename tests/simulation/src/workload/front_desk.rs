@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use contracts::payments::{BankMode, HotelMethod, Refund, RefundStatus, SettleRefund};
+use contracts::payments::{BankMode, HotelMethod, PaymentStatus, RefundStatus, SettleRefund};
 use contracts::reservations::{
     BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, DeskTerms, GetOffers, Guest, NoShow, Payer,
     PaymentOpening, RecordPayment, Reply, Reservation, Stay, StayState, StayStatus, TimelineEvent, Undo,
@@ -15,6 +15,7 @@ use reservations::Reservations;
 use crate::Violation;
 use crate::invariants::refunds_fit_the_folio;
 use crate::outside::effects::succeeded;
+use crate::workload::corrections::money_left;
 use crate::workload::fixtures::{hotel_id, receptionist};
 use crate::world::World;
 
@@ -75,7 +76,7 @@ impl World {
         let email = format!("walk-in{}@example.org", self.rng.below(3));
         let request = BookForGuest {
             quote: offer.quote.clone(),
-            guest: Guest { name: "A walk-in".into(), email, phone: None },
+            guest: Guest { name: "A walk-in".into(), email: Some(email), phone: None },
             requests: None,
             reference: None,
             payment,
@@ -98,7 +99,7 @@ impl World {
         if walks_in { self.act(booked.id, DeskAction::CheckIn, first) } else { Ok(()) }
     }
 
-    /// A guest pays what is due in cash or with the hotel's card terminal, or a part of it.
+    /// A guest pays what is due in cash or with the hotel's card terminal, a part of it, or too much.
     fn take_payment(&mut self) -> Result<(), Violation> {
         let Some((reservation, _)) = self.some_reservation() else { return Ok(()) };
         self.record_payment(reservation)
@@ -114,21 +115,29 @@ impl World {
         let method = self.rng.pick(&HotelMethod::ALL).copied().unwrap_or(HotelMethod::Cash);
         let payer = self.some_paying_guest(&reservation);
         let due = payer.map_or_else(|| reservation.totals(), |payer| reservation.totals_of(payer)).due;
-        let amount = self.some_amount(Money::new(due, reservation.currency), 80);
-        let request =
-            RecordPayment { reservation: id, method, amount, mode: BankMode::Sandbox, invoice: None, payer };
+        let excess = if self.rng.chance(15) { 600 } else { 0 };
+        let amount = self.some_amount(Money::new(due + excess, reservation.currency), 80);
+        let request = RecordPayment {
+            reservation: id,
+            method,
+            amount,
+            value_date: None,
+            mode: BankMode::Sandbox,
+            invoice: None,
+            payer,
+        };
         if let Ok(PaymentOpening::Opened(payment)) = self.call::<Reservations, _>(&staff, request)? {
             self.known.payments.push((payment, id, staff));
         }
         Ok(())
     }
 
-    /// Staff pays out a refund that the bank could not make, or that was never the bank's.
+    /// Staff pays out a refund that the bank could not make.
     fn pay_refund_out(&mut self) -> Result<(), Violation> {
         let Some((payment, ..)) = self.rng.pick(&self.known.payments).cloned() else { return Ok(()) };
         let Some(found) = self.begun_payment(payment)? else { return Ok(()) };
         let Some(hotel) = found.hotel else { return Ok(()) };
-        let open = found.refunds.iter().find(|refund| is_unpaid(refund));
+        let open = found.refunds.iter().find(|refund| refund.is_unresolved());
         let Some(refund) = open.map(|refund| refund.id) else { return Ok(()) };
         let request =
             SettleRefund { payment, refund, note: "in cash".to_owned(), method: None, expect: None };
@@ -241,7 +250,7 @@ impl Acted {
     /// `done` was the reservation before the undo, and `now` after it. Terms and payments stay. Unless stays or charges have changed
     /// since the action, the states, the fee and the charges of each payer are those from before it.
     fn is_as_before(&self, done: &Reservation, now: &Reservation) -> Result<(), Violation> {
-        let others = |found: &Reservation| (found.as_quote(), found.open_payment, found.payments.clone());
+        let others = |found: &Reservation| (found.as_quote(), found.dues.open_payment, money_left(found));
         if others(done) != others(now) {
             return Err(format!("{}: an undo has changed {:?} to {:?}", now.id, others(done), others(now)));
         }
@@ -266,17 +275,12 @@ fn of_action(found: &Reservation) -> (Vec<StayState>, i64, BTreeMap<Payer, i64>)
     (found.stays.iter().map(|stay| stay.state).collect(), found.penalty(), charges)
 }
 
-/// Whether staff still has to pay out this refund.
-fn is_unpaid(refund: &Refund) -> bool {
-    refund.status == RefundStatus::Failed && refund.retried_as.is_none()
-}
-
 /// Whether the booking was confirmed without a payment, because the guest pays at the hotel.
 pub fn agreed_at_hotel(reservation: &Reservation) -> bool {
     reservation.has_event(TimelineEvent::PayAtHotel)
 }
 
-/// What a hotel took itself is the folio, what it has refunded, and what staff has to pay out.
+/// What a hotel took itself is on the folio with its refunds, unless it was voided.
 ///
 /// # Errors
 /// The first payment for which this does not hold.
@@ -285,10 +289,12 @@ pub fn payments_at_hotels_are_folio_and_refunds(world: &mut World) -> Result<(),
         let payment = world.payment(id)?;
         let is_at_hotel =
             HotelMethod::ALL.iter().any(|method| payment.method.as_deref() == Some(method.label()));
-        if !is_at_hotel || !succeeded(payment.status) {
+        let is_voided = payment.status == PaymentStatus::Voided;
+        if !is_at_hotel || !(is_voided || succeeded(payment.status)) {
             continue;
         }
-        let captured = payment.amount.ok_or_else(|| format!("{id} succeeded without an amount"))?.amount;
+        let entered = payment.amount.ok_or_else(|| format!("{id} succeeded without an amount"))?.amount;
+        let captured = if is_voided { 0 } else { entered };
         let made = payment.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
         let made = made.map(|refund| refund.amount.amount).sum();
         refunds_fit_the_folio(world, &payment, captured, made)?;

@@ -16,7 +16,7 @@ impl World {
     pub fn keep_guest_record(&mut self) -> Result<(), Violation> {
         let Some(found) = self.some_confirmed()? else { return Ok(()) };
         self.register(&found)?;
-        let (hotel, Some(guest)) = (found.hotel, found.guest_id) else { return Ok(()) };
+        let (hotel, Some(guest)) = (found.hotel, found.booker.guest_id) else { return Ok(()) };
         let details = ContactDetails {
             name: "Łukasz Żółć".into(),
             email: Some(format!("guest{}@example.org", self.rng.below(3))),
@@ -41,7 +41,7 @@ impl World {
         let (guest, duplicate) = if self.rng.chance(70) { (new.id, own) } else { (own, new.id) };
         let request = MergeGuests { hotel, guest, duplicate, expect: None };
         let is_merged = self.call::<Reservations, _>(&staff, request)?.is_ok();
-        if is_merged && self.reservation(found.id)?.guest_id != Some(guest) {
+        if is_merged && self.reservation(found.id)?.booker.guest_id != Some(guest) {
             return Err(format!("{} does not have {guest}, into which {duplicate} was merged", found.id));
         }
         Ok(())

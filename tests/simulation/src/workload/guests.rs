@@ -2,9 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use contracts::payments::{
-    CancelPayment, GuestReturned, ListReservationPayments, RefundStatus, RequestRefund, RetryRefund,
-};
+use contracts::payments::{CancelPayment, GuestReturned, ListReservationPayments, RefundStatus, RetryRefund};
 use contracts::reservations::{
     BookingLink, CalendarChange, Cancel, GetOffers, GetPayable, GetReservation, Guest, Hold, ImportHotels,
     Nights, Owner, PaymentOpening, Quote, Refusal, Reservation, RevokeLinks, SendLink, SetCalendar,
@@ -130,7 +128,8 @@ impl World {
     /// Some guest holds this offer.
     pub fn hold_quote(&mut self, quote: Quote) -> Result<(), Violation> {
         let who = guest(self.rng.below(GUESTS));
-        let named = Guest { name: "Łukasz Żółć".into(), email: "guest@example.org".into(), phone: None };
+        let named =
+            Guest { name: "Łukasz Żółć".into(), email: Some("guest@example.org".into()), phone: None };
         let reference = self.rng.chance(20).then(|| "trip".to_owned());
         let place = u128::from(self.rng.below(3) as u64);
         let address = VisitorAddress { address: place, network: (place > 0).then_some(9 << 122) };
@@ -218,7 +217,7 @@ impl World {
             1 => self.call::<Reservations, _>(&who, RevokeLinks { reservation, expect: None }).map(|_| ()),
             _ => {
                 let email = format!("guest{}@example.org", self.rng.below(3));
-                let guest = Some(Guest { name: "A guest".to_owned(), email, phone: None });
+                let guest = Some(Guest { name: "A guest".to_owned(), email: Some(email), phone: None });
                 let request = UpdateReservation { guest, ..UpdateReservation::new(reservation) };
                 self.call::<Reservations, _>(&who, request).map(|_| ())
             }
@@ -233,7 +232,7 @@ impl World {
         self.call::<Reservations, _>(&who, request).map(|_| ())
     }
 
-    /// Staff refunds a payment as goodwill, or retries a refund that failed.
+    /// Staff refunds a payment, or retries a refund that failed.
     pub fn goodwill(&mut self) -> Result<(), Violation> {
         let Some((payment, ..)) = self.rng.pick(&self.known.payments).cloned() else { return Ok(()) };
         if self.rng.chance(30) {
@@ -247,15 +246,7 @@ impl World {
                 .map(|_| ());
         }
         let amount = self.rng.chance(80).then(|| self.rng.between(1, 3_000));
-        let request = RequestRefund {
-            payment,
-            amount,
-            reason: "the noise".into(),
-            is_correction: self.rng.chance(15),
-            expect: None,
-            lines: Vec::new(),
-        };
-        self.call::<Payments, _>(&administrator(), request).map(|_| ())
+        self.refund(payment, amount, Vec::new())
     }
 
     /// A guest returns from the bank's page, or abandons the payment.
@@ -318,7 +309,8 @@ impl World {
         let link = match self.call::<Reservations, _>(&who, GetReservation { reservation })? {
             // A booking that staff made belongs to the hotel.
             Ok(found)
-                if found.owner.is(who.effective_subject()) || found.owner == Owner::Hotel(found.hotel) =>
+                if found.booker.owner.is(who.effective_subject())
+                    || found.booker.owner == Owner::Hotel(found.hotel) =>
             {
                 found.link()
             }

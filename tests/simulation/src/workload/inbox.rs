@@ -46,7 +46,7 @@ impl World {
             id: self.rng.below(2).to_string(),
             revision: self.rng.below(9) as u64,
             is_cancelled: self.rng.chance(40),
-            guest: found.guest.clone(),
+            guest: found.booker.guest.clone(),
             country: None,
             requests: None,
             stays: vec![stay],

@@ -5,6 +5,7 @@ pub mod blocks;
 pub mod books;
 pub mod changes;
 pub mod companies;
+mod corrections;
 pub mod counting;
 mod disputes;
 pub mod fixtures;

@@ -7,6 +7,7 @@ use contracts::reservations::{
 use reservations::Reservations;
 
 use crate::Violation;
+use crate::workload::corrections::money_left;
 use crate::workload::fixtures::receptionist;
 use crate::world::World;
 
@@ -29,7 +30,7 @@ impl World {
         self.rng.pick(&payers).copied().filter(|_| self.rng.chance(50))
     }
 
-    /// Staff gives charges other payers. That changes no sum of the folio, and refunds nothing.
+    /// Staff gives charges other payers. That changes neither the charges nor the money, and refunds nothing.
     pub fn split_bill(&mut self) -> Result<(), Violation> {
         let Some(found) = self.some_confirmed()? else { return Ok(()) };
         let (reservation, expect) = (found.id, Some(found.version));
@@ -48,7 +49,7 @@ impl World {
                 SetRouting { reservation, routing, moves_lines: self.rng.chance(70), expect }.into()
             }
             _ => {
-                let company = company.filter(|_| found.company.is_none() || self.rng.chance(50));
+                let company = company.filter(|_| found.billing.company.is_none() || self.rng.chance(50));
                 let pays = CompanyPays::ALL.get(self.rng.below(4)).copied();
                 SetCompany { reservation, company, pays, expect }.into()
             }
@@ -56,7 +57,7 @@ impl World {
         let reply = self.send::<Reservations>(&receptionist(found.hotel), command)?;
         let Ok(Reply::Reservation(moved)) = reply else { return Ok(()) };
         let sums = |of: &Reservation| {
-            (of.folio.sum(FolioItem::is_charge), of.folio.sum(|_| true), of.payments.clone())
+            (of.folio.sum(FolioItem::is_charge), of.folio.sum(FolioItem::is_money), money_left(of))
         };
         if sums(&found) != sums(&moved) {
             return Err(format!(

@@ -123,7 +123,10 @@ impl World {
                         price: stay.nights.iter().map(|night| night.price).sum(),
                     }
                 });
-            found.push((reservation.source.external_id().unwrap_or_default().1.to_owned(), stays.collect()));
+            found.push((
+                reservation.origin.source.external_id().unwrap_or_default().1.to_owned(),
+                stays.collect(),
+            ));
         }
         let ari = self
             .call::<Reservations, _>(&staff, GetAri { hotel, room_type, nights: NIGHTS })?

@@ -131,7 +131,8 @@ async fn attempt(node: Arc<Node>, call: Call, intent: Intent, quote: Quote) -> A
     let client = node.client();
     let result = match intent {
         Intent::Hold => {
-            let guest = Guest { name: "A racer".into(), email: "racer@example.org".into(), phone: None };
+            let guest =
+                Guest { name: "A racer".into(), email: Some("racer@example.org".into()), phone: None };
             let (requests, reference, address, details, guest_names) = Default::default();
             let hold = Hold {
                 quote,

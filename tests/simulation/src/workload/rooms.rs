@@ -55,7 +55,7 @@ impl World {
                 let line = NewLine::Charge {
                     description: "Minibar".into(),
                     amount: 500,
-                    tax: Percent::from_basis_points(1_900),
+                    tax: Percent::from_basis_points(700),
                 };
                 PostLine { stay: self.rng.chance(70).then_some(stay), ..PostLine::new(reservation, line) }
                     .into()
@@ -153,7 +153,7 @@ impl World {
                 payer: self.some_paying_guest(found),
             }
             .into(),
-            1 => IssueCreditNote { invoice: found.invoices.last()?.invoice.id, expect: None }.into(),
+            1 => IssueCreditNote { invoice: found.billing.invoices.last()?.invoice.id, expect: None }.into(),
             _ => return None,
         })
     }

@@ -43,7 +43,7 @@ impl World {
         if found.status() == Status::Held {
             let request = Confirm {
                 reservation,
-                code: found.email_check.code,
+                code: found.booker.email_check.code,
                 has_verified_account: self.rng.chance(60),
                 by_transfer: found.transfer_terms().is_some() && self.rng.chance(40),
                 expect: None,
