@@ -20,6 +20,7 @@ NAMES = {
     "endSessions": "endAll",
     "getPropertyCalendar": "getCalendars",
     "importProperties": "importAll",
+    "voidPayment": "voidPayment",
     "listSecurityEntries": "list",
     "listWebhookDeliveries": "listDeliveries",
     "registerUser": "register",

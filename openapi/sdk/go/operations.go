@@ -1833,8 +1833,11 @@ func (group *PaymentsAPI) Cancel(ctx context.Context, paymentID string, options 
 //
 // Once a payment is `succeeded`, every read of its reservation shows it.
 //
-// A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel
-// can record payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
+// A confirmed reservation can have any number of payments, each by card up to the amount that is due.
+//
+// Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal` or
+// `bank_transfer`: any amount, also after a cancellation. It confirms a held reservation, and an excess is
+// credit.
 //
 // Scope: `payments:write` or `billing:write` or `hotel:manage`.
 func (group *PaymentsAPI) Create(ctx context.Context, body *PaymentCreate, options ...Option) (*Payment, error) {
@@ -1848,9 +1851,10 @@ func (group *PaymentsAPI) Create(ctx context.Context, body *PaymentCreate, optio
 
 // CreateRefund: Refund a payment.
 //
-// For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a
-// `correction`. With `lines` it reduces these charges, and nothing is refunded if one is not a standing charge
-// or the amount exceeds them. Cancellations and changes are refunded automatically.
+// For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit
+// needs `beyond_credit` or `lines`, and is refused with 422 without them. A payment that the hotel has taken
+// itself, or has imported, counts as paid out at once. Card payments are refunded automatically after
+// cancellations and changes.
 //
 // Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
 func (group *PaymentsAPI) CreateRefund(ctx context.Context, paymentID string, body *RefundCreate, options ...Option) (*Refund, error) {
@@ -1908,7 +1912,7 @@ func (group *PaymentsAPI) GetCreditNote(ctx context.Context, paymentID string, n
 // GetReceipt: Get the receipt as PDF.
 //
 // A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts
-// state no tax: invoices do.
+// state no tax: invoices do. The receipt of a voided payment is marked void.
 //
 // Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
 // `books:read` or `hotel:manage`.
@@ -2038,7 +2042,8 @@ func (group *PaymentsAPI) ListCreditNotesAll(ctx context.Context, paymentID stri
 // RetryRefund: Retry a refund that failed.
 //
 // For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-// `retry_id` of the one that failed. Retrying that one again returns the same new refund.
+// `retry_id` of the one that failed. Retrying that one again returns the same new refund. It is refused with 422
+// if it exceeds the payer's present credit: make a new refund of the credit then.
 //
 // Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
 func (group *PaymentsAPI) RetryRefund(ctx context.Context, paymentID string, refundID string, options ...Option) (*Refund, error) {
@@ -2052,13 +2057,31 @@ func (group *PaymentsAPI) RetryRefund(ctx context.Context, paymentID string, ref
 // SettleRefund: Settle a refund that failed.
 //
 // For staff of the hotel and administrators, who have paid the guest in another way, for example by bank
-// transfer. The refund counts as succeeded from then on.
+// transfer. The refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's
+// present credit.
 //
 // Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
 func (group *PaymentsAPI) SettleRefund(ctx context.Context, paymentID string, refundID string, body *RefundSettle, options ...Option) (*Payment, error) {
 	return send[Payment](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/payments/{payment_id}/refunds/{refund_id}/settle", paymentID, refundID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// VoidPayment: Void a payment.
+//
+// For staff of the hotel and administrators. Takes back a payment that was entered by mistake with the method
+// `cash`, `card_terminal` or `bank_transfer`, and that has no refund. No money moves: the amount is due again,
+// the receipt is marked void, and no refund receipt is made. A payment that is voided already is returned as it
+// is.
+//
+// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+func (group *PaymentsAPI) VoidPayment(ctx context.Context, paymentID string, body *PaymentVoid, options ...Option) (*Payment, error) {
+	return send[Payment](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/payments/{payment_id}/void", paymentID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -2258,15 +2281,32 @@ func (group *PropertiesAPI) CreateCompanyInvoice(ctx context.Context, hotelID st
 
 // CreateCompanyPayment: Record a payment of a company.
 //
-// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The
-// rest stays as credit. With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and
-// people need a recent sign-in.
+// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An
+// excess first reverses the write-offs of the invoices that it names, or else the company's bad debts. The rest
+// stays as credit. With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people
+// need a recent sign-in.
 //
 // Scope: `billing:write` or `hotel:manage`.
 func (group *PropertiesAPI) CreateCompanyPayment(ctx context.Context, hotelID string, companyID string, body *CompanyPaymentCreate, options ...Option) (*CompanyEntry, error) {
 	return send[CompanyEntry](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/payments", hotelID, companyID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateCompanyWriteOff: Write off an open item of a company.
+//
+// A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the
+// journal has the expense by the invoice's VAT rates. A credit note reverses it, and so does a later payment as
+// far as it covers it. People need a recent sign-in.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateCompanyWriteOff(ctx context.Context, hotelID string, companyID string, body *CompanyWriteOffCreate, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/write-offs", hotelID, companyID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -3011,7 +3051,8 @@ func (group *PropertiesAPI) GetCompanyCommission(ctx context.Context, hotelID st
 
 // GetCompanyEntry: Get an entry of an account.
 //
-// An invoice, a credit note, a payment, a refund or a reversal, with its open amount and its allocations.
+// An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its
+// allocations.
 //
 // Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) GetCompanyEntry(ctx context.Context, hotelID string, companyID string, entryNumber int64, options ...Option) (*CompanyEntry, error) {
@@ -3042,8 +3083,7 @@ func (params *GetCompanyStatementParams) query() url.Values {
 
 // GetCompanyStatement: Get the statement of a company.
 //
-// The opening balance, the invoices, credit notes and payments of a period, and the closing balance; 422 for
-// more than 5,000 entries.
+// The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
 //
 // Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) GetCompanyStatement(ctx context.Context, hotelID string, companyID string, params *GetCompanyStatementParams, options ...Option) (*CompanyStatement, error) {
@@ -3427,7 +3467,8 @@ func (group *PropertiesAPI) ImportInvoiceRecords(ctx context.Context, hotelID st
 // body can have 16 MiB.
 //
 // A property that has postings refuses the records of the kind `books`. Without them, the past of each record is
-// an opening entry.
+// an opening entry. Records from a release with another archive version are refused: upgrade the older server
+// first.
 //
 // Scope: `imports:write` or `hotel:manage`.
 func (group *PropertiesAPI) ImportRecords(ctx context.Context, hotelID string, body *OriginalRecords, options ...Option) (*OriginalRecordsResult, error) {
@@ -5389,16 +5430,18 @@ func (group *PropertiesAPI) ReverseCashEntry(ctx context.Context, hotelID string
 	}, options)
 }
 
-// ReverseCompanyPayment: Reverse a payment of a company.
+// ReverseCompanyPayment: Reverse a payment or a write-off of a company.
 //
-// For a payment or a refund that was recorded by mistake: no money moves, and the entries that it has settled
-// are open again. Returns the reversal. Repeating it changes nothing.
+// For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it
+// has settled are open again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in,
+// except for a write-off.
 //
-// Scope: `billing:write` or `hotel:manage`.
-func (group *PropertiesAPI) ReverseCompanyPayment(ctx context.Context, hotelID string, companyID string, entryNumber int64, options ...Option) (*CompanyEntry, error) {
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *PropertiesAPI) ReverseCompanyPayment(ctx context.Context, hotelID string, companyID string, entryNumber int64, body *CompanyEntryReverse, options ...Option) (*CompanyEntry, error) {
 	return send[CompanyEntry](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}/reverse", hotelID, companyID, entryNumber),
+		body:   optional(body),
 		keyed:  true,
 	}, options)
 }
@@ -5994,6 +6037,38 @@ func (group *ReservationsAPI) CreateNote(ctx context.Context, reservationID stri
 	}, options)
 }
 
+// CreateWriteOff: Write off a balance.
+//
+// Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they
+// are. A payment that comes after all reverses it first, and `reverseFolioLine` takes it back. A company's debts
+// are written off on its account. People need a recent sign-in. `If-Match` and `ETag` have the version of the
+// reservation.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *ReservationsAPI) CreateWriteOff(ctx context.Context, reservationID string, body *WriteOffCreate, options ...Option) (*FolioLine, error) {
+	return send[FolioLine](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/write-offs", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ExplainRefund: Explain a refund.
+//
+// A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected
+// automatically. This makes it a discount, or confirms that it is due again. Repeating it changes nothing.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *ReservationsAPI) ExplainRefund(ctx context.Context, reservationID string, body *RefundExplain, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/explain-refund", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // ExtendDeadline: Extend an option or the time to pay a deposit.
 //
 // Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves
@@ -6318,6 +6393,24 @@ func (group *ReservationsAPI) NoShowStay(ctx context.Context, reservationID stri
 	}, options)
 }
 
+// Reinstate: Reinstate a cancelled reservation.
+//
+// It is confirmed again on its former terms and prices, until its check-out time and if its rooms are free.
+// Restrictions do not apply. Its fee is reversed, its charges and discounts return, credit notes stay, and the
+// guest is mailed. Money that has gone back is due again, and is never collected automatically. If the guest or
+// a partner has cancelled, the saved card is not charged for the rest either: they get a payment link. A hold,
+// and a booking that its portal has cancelled, get 409 `not-reinstatable`. Repeating it changes nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) Reinstate(ctx context.Context, reservationID string, body *ReservationReinstate, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/reinstate", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // RemoveCompany: Remove the company of a reservation.
 //
 // The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the
@@ -6333,15 +6426,17 @@ func (group *ReservationsAPI) RemoveCompany(ctx context.Context, reservationID s
 
 // ReverseFolioLine: Reverse a line of a folio.
 //
-// Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409
-// `not-reversible`. Without `desk:write`, only your own lines can be reversed. Repeating it changes nothing.
-// `If-Match` and `ETag` have the version of the reservation.
+// Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other
+// lines get 409 `not-reversible`. Without `desk:write`, only your own lines can be reversed, and a write-off
+// needs `refunds:write`. Repeating it changes nothing. `If-Match` and `ETag` have the version of the
+// reservation.
 //
 // Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
-func (group *ReservationsAPI) ReverseFolioLine(ctx context.Context, reservationID string, lineNumber int64, options ...Option) (*FolioLine, error) {
+func (group *ReservationsAPI) ReverseFolioLine(ctx context.Context, reservationID string, lineNumber int64, body *FolioLineReverse, options ...Option) (*FolioLine, error) {
 	return send[FolioLine](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/folio/lines/{line_number}/reverse", reservationID, lineNumber),
+		body:   optional(body),
 		keyed:  true,
 	}, options)
 }
@@ -6442,6 +6537,22 @@ func (group *ReservationsAPI) SetRegistration(ctx context.Context, reservationID
 		method: http.MethodPut,
 		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/registration", reservationID, stayID),
 		body:   optional(body),
+	}, options)
+}
+
+// SplitFolioLine: Split a charge.
+//
+// An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its
+// discounts. Other lines, and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with
+// `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *ReservationsAPI) SplitFolioLine(ctx context.Context, reservationID string, lineNumber int64, body *FolioLineSplit, options ...Option) (*Folio, error) {
+	return send[Folio](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/folio/lines/{line_number}/split", reservationID, lineNumber),
+		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 

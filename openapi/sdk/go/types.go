@@ -246,6 +246,14 @@ const (
 	BedSofa   Bed = "sofa"
 )
 
+// The meaning of the part of a refund that exceeds the payer's credit.
+type BeyondCredit string
+
+const (
+	BeyondCreditDiscount BeyondCredit = "discount"
+	BeyondCreditDueAgain BeyondCredit = "due_again"
+)
+
 // Rooms that are set aside for a group.
 type Block struct {
 	// The hotel's page with the block's dates and rooms, for its guests.
@@ -903,6 +911,9 @@ type ChannelDelivery struct {
 	Payment *ReservationPayment `json:"payment,omitempty"`
 	// The open payment, or the first that succeeded.
 	PaymentID string `json:"payment_id,omitempty"`
+	// The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for
+	// staff, and omitted if there is none.
+	PayoutDue *Money `json:"payout_due,omitempty"`
 	// The fee of a cancellation, a no-show or an early departure.
 	Penalty *Money `json:"penalty,omitempty"`
 	// The promotion code whose discount the prices have.
@@ -942,6 +953,9 @@ type ChannelDelivery struct {
 	Timeline []TimelineEntry `json:"timeline,omitempty"`
 	// The total price.
 	Total *Money `json:"total,omitempty"`
+	// The refunds in the bank's dashboard that exceeded the payer's credit, until staff calls `explainRefund`. Only
+	// for staff, and omitted if there are none.
+	UnexplainedRefunds []UnexplainedRefund `json:"unexplained_refunds,omitempty"`
 	// When it was last changed.
 	UpdatedAt *time.Time `json:"updated_at,omitempty"`
 	// Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
@@ -1883,13 +1897,13 @@ type CompanyAccount struct {
 	UninvoicedTotal Balance `json:"uninvoiced_total"`
 }
 
-// The part of a payment that settles an invoice, or that was refunded.
+// The part of a payment or a write-off that settles another entry.
 type CompanyAllocation struct {
 	// The part.
 	Amount Money `json:"amount"`
 	// The `number` of the other entry.
 	EntryNumber int64 `json:"entry_number"`
-	// The invoice; absent for a refund.
+	// The invoice; absent if neither entry is one.
 	InvoiceID string `json:"invoice_id,omitempty"`
 }
 
@@ -1950,7 +1964,7 @@ type CompanyCreate struct {
 
 // An entry of a company's account.
 type CompanyEntry struct {
-	// Of a payment its invoices and refunds, and of an invoice or a refund its payments.
+	// The entries that it settles, or that settle it.
 	Allocations []CompanyAllocation `json:"allocations"`
 	// Positive if it raises the company's debt.
 	Amount Balance `json:"amount"`
@@ -1976,22 +1990,36 @@ type CompanyEntry struct {
 	Number int64 `json:"number"`
 	// The part that is not settled: positive for an invoice, and negative for the credit of a payment.
 	Open Balance `json:"open"`
+	// Why it was written off or reversed.
+	Reason string `json:"reason,omitempty"`
 	// The text of a transfer.
 	Reference string `json:"reference,omitempty"`
+	// The day on which the money moved, if one was entered.
+	ValueDate string `json:"value_date,omitempty"`
+	// The expense of a write-off.
+	WriteOffKind WriteOffKind `json:"write_off_kind,omitempty"`
 }
 
 // The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment,
-// and a `refund_reversal` a refund.
+// a `refund_reversal` a refund, and a `write_off_reversal` a write-off.
 type CompanyEntryKind string
 
 const (
-	CompanyEntryKindInvoice        CompanyEntryKind = "invoice"
-	CompanyEntryKindCreditNote     CompanyEntryKind = "credit_note"
-	CompanyEntryKindPayment        CompanyEntryKind = "payment"
-	CompanyEntryKindReversal       CompanyEntryKind = "reversal"
-	CompanyEntryKindRefund         CompanyEntryKind = "refund"
-	CompanyEntryKindRefundReversal CompanyEntryKind = "refund_reversal"
+	CompanyEntryKindInvoice          CompanyEntryKind = "invoice"
+	CompanyEntryKindCreditNote       CompanyEntryKind = "credit_note"
+	CompanyEntryKindPayment          CompanyEntryKind = "payment"
+	CompanyEntryKindReversal         CompanyEntryKind = "reversal"
+	CompanyEntryKindRefund           CompanyEntryKind = "refund"
+	CompanyEntryKindRefundReversal   CompanyEntryKind = "refund_reversal"
+	CompanyEntryKindWriteOff         CompanyEntryKind = "write_off"
+	CompanyEntryKindWriteOffReversal CompanyEntryKind = "write_off_reversal"
 )
+
+// Why an entry is reversed.
+type CompanyEntryReverse struct {
+	// An erasure keeps it, so it must not name a guest.
+	Reason string `json:"reason"`
+}
 
 // The charges to invoice.
 type CompanyInvoiceCreate struct {
@@ -2031,7 +2059,8 @@ type CompanyPaymentAllocate struct {
 type CompanyPaymentCreate struct {
 	// In the currency of the property.
 	Amount Money `json:"amount"`
-	// The open invoices that it settles, in this order; by default all, the oldest first.
+	// The open or written-off invoices that it settles, in this order; by default all that are open, the oldest
+	// first.
 	InvoiceIds []string `json:"invoice_ids,omitempty"`
 	// By default `bank_transfer`; not `card`.
 	Method PaymentMethodCode `json:"method,omitempty"`
@@ -2039,6 +2068,8 @@ type CompanyPaymentCreate struct {
 	PayOut *bool `json:"pay_out,omitempty"`
 	// The text of the transfer.
 	Reference string `json:"reference,omitempty"`
+	// The day on which the money moved, today at the latest. The entry is posted today all the same.
+	ValueDate string `json:"value_date,omitempty"`
 }
 
 // The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its
@@ -2112,6 +2143,18 @@ type CompanyUpdate struct {
 	RatePlanIds *[]string `json:"rate_plan_ids,omitempty"`
 	// The VAT id with its country prefix, or another tax number.
 	VatID *Nullable[string] `json:"vat_id,omitempty"`
+}
+
+// An amount that the property gives up.
+type CompanyWriteOffCreate struct {
+	// At most its open amount, in the currency of the property.
+	Amount Money `json:"amount"`
+	// The `number` of one of the account's `open_items`: an invoice, or a payment with credit.
+	EntryNumber int64 `json:"entry_number"`
+	// The expense. Credit can only be written off as `rounding`.
+	Kind WriteOffKind `json:"kind"`
+	// An erasure keeps it, so it must not name a guest.
+	Reason string `json:"reason,omitempty"`
 }
 
 // The name of a guest, and the ways to reach them.
@@ -2491,8 +2534,8 @@ type EventObject struct {
 	InvoiceIds []string `json:"invoice_ids,omitempty"`
 	// The date of an invoice.
 	IssuedOn string `json:"issued_on,omitempty"`
-	// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund` or
-	// `refund_reversal`.
+	// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`,
+	// `refund_reversal`, `write_off` or `write_off_reversal`.
 	Kind string `json:"kind,omitempty"`
 	// The new lines of a folio, in the currency of its `balance`.
 	Lines []EventFolioLine `json:"lines,omitempty"`
@@ -2980,6 +3023,7 @@ type FolioLine struct {
 	InvoiceID string `json:"invoice_id,omitempty"`
 	// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A
 	// portal or a former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
+	// A `write_off` changes the balance, but no revenue or tax.
 	Kind FolioLineKind `json:"kind"`
 	// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
 	// line.
@@ -2996,59 +3040,66 @@ type FolioLine struct {
 	PaymentID string `json:"payment_id,omitempty"`
 	// When it was posted.
 	PostedAt time.Time `json:"posted_at"`
-	// Of a waiver of tourist tax: why the guests are exempt. Only for staff, and not in the list of a property's
-	// lines.
+	// Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a
+	// property's lines.
 	Reason string `json:"reason,omitempty"`
 	// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
 	Reduces []FolioReduction `json:"reduces,omitempty"`
 	// The reference with which it was posted.
 	Reference string `json:"reference,omitempty"`
-	// Of the reversal and the new line by which a discount has followed a change of its charges: the number of its
-	// first line.
+	// Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has
+	// shrunk: the number of its first line.
 	Replaces *int32 `json:"replaces,omitempty"`
 	// The reservation. Only in the list of a property's lines.
 	ReservationID string `json:"reservation_id,omitempty"`
 	// The number of the line that this one reverses.
 	Reverses *int32 `json:"reverses,omitempty"`
+	// Of the reversal and the two parts by which a charge was split: the number of the charge's first line.
+	SplitFrom *int32 `json:"split_from,omitempty"`
 	// The stay that it is for; absent if it is for the whole booking.
 	StayID string `json:"stay_id,omitempty"`
 	// The taxes in `amount`.
 	Taxes []FolioTax `json:"taxes"`
+	// The expense of a write-off. Only for staff.
+	WriteOffKind WriteOffKind `json:"write_off_kind,omitempty"`
 }
 
 // A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a
-// `discount`; or a waiver of tourist tax with `exempt_persons` and `reason`.
+// `discount` or a `discount_percent`; or a waiver of tourist tax with `exempt_persons` and `reason`.
 type FolioLineCreate struct {
 	// With its tax, in minor units.
 	Amount *int64 `json:"amount,omitempty"`
 	// The text on the folio and on receipts.
 	Description string `json:"description,omitempty"`
-	// An amount to take off the stay, in minor units. It is spread over the nights with their taxes and percentage
-	// tourist taxes, and over other charges only if these do not suffice. If it was paid, the balance becomes
-	// negative until staff refunds it.
+	// An amount to take off `lines`, in minor units and at most their rest. It lowers them and their taxes in
+	// proportion, follows them to another payer, and lapses with them. If it was paid, the balance becomes negative
+	// until staff refunds it.
 	Discount *int64 `json:"discount,omitempty"`
+	// Instead of `discount`: a percentage of `lines` after earlier discounts.
+	DiscountPercent *float64 `json:"discount_percent,omitempty"`
 	// So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the
 	// stay has now: post it again after an extension. Each payer of the taxes gets a `discount` line, and the
 	// response is the first.
 	ExemptPersons *int32 `json:"exempt_persons,omitempty"`
 	// One of the property's extras or articles, at its present price and with its tax.
 	ExtraID string `json:"extra_id,omitempty"`
-	// With `discount`: the numbers of standing charges of one payer. It is then at most their rest, lowers only
-	// these lines, goes to their payer, and lapses only with them.
+	// For a discount: the numbers of standing charges of one payer. By default one payer's nights with their
+	// percentage tourist taxes, or their fees if they have no nights. Among several payers that is the booker,
+	// unless `payer` names another.
 	Lines []int64 `json:"lines,omitempty"`
 	// By default that of the folio's `routing`. Naming one needs `billing:write`.
 	Payer *Payer `json:"payer,omitempty"`
 	// How many of the extra; 1 by default.
 	Quantity *int32 `json:"quantity,omitempty"`
-	// With `exempt_persons`: why they are exempt. Only staff reads it, and it is erased with the guest.
+	// Why a discount is given, or the guests are exempt. Only staff reads it, and it is erased with the guest.
 	Reason string `json:"reason,omitempty"`
 	// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
 	// is posted, and the response is the first line: also after its reversal, and after the guest has left.
 	Reference string `json:"reference,omitempty"`
 	// The stay that it is for. By default the only one, or else the whole booking.
 	StayID string `json:"stay_id,omitempty"`
-	// The rate of the tax in `amount`; 0 for none. It is the property's VAT or sales tax with this rate. Any other
-	// rate is a VAT, or a sales tax if the property has sales taxes and no VAT.
+	// The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the property's
+	// `taxes`; one that is due on no night has `"applies_to": "other"`.
 	TaxPercent *float64 `json:"tax_percent,omitempty"`
 }
 
@@ -3066,6 +3117,7 @@ const (
 	FolioLineKindIncidental    FolioLineKind = "incidental"
 	FolioLineKindPaidElsewhere FolioLineKind = "paid_elsewhere"
 	FolioLineKindChargeback    FolioLineKind = "chargeback"
+	FolioLineKindWriteOff      FolioLineKind = "write_off"
 )
 
 // One page of a list.
@@ -3077,6 +3129,20 @@ type FolioLinePage struct {
 	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
 	// again later, from the first page.
 	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Why a line is reversed.
+type FolioLineReverse struct {
+	// Only staff reads it, and it is erased with the guest.
+	Reason string `json:"reason,omitempty"`
+}
+
+// The part to split off a charge.
+type FolioLineSplit struct {
+	// In minor units, with its taxes and before discounts. It must be less than the line's `amount`.
+	Amount int64 `json:"amount"`
+	// The payer of this part; by default that of the line. The rest keeps its payer.
+	Payer *Payer `json:"payer,omitempty"`
 }
 
 // Charges to move to another payer.
@@ -3344,7 +3410,7 @@ type HistoryEntry struct {
 	// The text of a note, the reason for an override, or the description of a line.
 	Text string `json:"text,omitempty"`
 	// The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
-	// `restrictions_overridden`, `line_posted` and `line_moved`.
+	// `restrictions_overridden`, `line_posted`, `line_moved` and `line_split`.
 	What string `json:"what"`
 }
 
@@ -3759,6 +3825,8 @@ type Invoice struct {
 	UpdatedAt time.Time `json:"updated_at"`
 	// One for each rate.
 	Vat []InvoiceVat `json:"vat"`
+	// The part that was written off when it was issued.
+	WrittenOff Money `json:"written_off"`
 }
 
 // Who receives the invoice. Receipts show it too.
@@ -3846,7 +3914,7 @@ type InvoicePayment struct {
 type InvoiceRecord struct {
 	// Its number.
 	Number string `json:"number"`
-	// The bytes from which its hash, PDF and XML are made, in Base64.
+	// Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
 	Original string `json:"original"`
 }
 
@@ -4127,6 +4195,7 @@ const (
 	NightAuditTaskKindOverdueDeposit    NightAuditTaskKind = "overdue_deposit"
 	NightAuditTaskKindDispute           NightAuditTaskKind = "dispute"
 	NightAuditTaskKindOutdatedInvoice   NightAuditTaskKind = "outdated_invoice"
+	NightAuditTaskKindUnexplainedRefund NightAuditTaskKind = "unexplained_refund"
 )
 
 // A price of a rate plan.
@@ -4486,7 +4555,7 @@ type OpenAmounts struct {
 type OriginalRecord struct {
 	// The kind of a record in an export. A `reservation` can be an open option.
 	Kind OriginalRecordKind `json:"kind"`
-	// Its stored form, in Base64.
+	// Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
 	Original string `json:"original"`
 }
 
@@ -4710,6 +4779,10 @@ type Payment struct {
 	Test *bool `json:"test,omitempty"`
 	// The history.
 	Timeline []TimelineEntry `json:"timeline"`
+	// The day on which the money arrived, if staff has entered one.
+	ValueDate string `json:"value_date,omitempty"`
+	// Why it was voided, for staff. Absent after an erasure.
+	VoidReason string `json:"void_reason,omitempty"`
 }
 
 // Why staff has to act on a payment.
@@ -4724,8 +4797,8 @@ const (
 // A payment to start.
 type PaymentCreate struct {
 	// A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel
-	// are part of that only for the methods of staff. A hold, and a change that waits for its payment, are paid in
-	// full.
+	// are part of that only for the methods of staff. By card, a hold and a change that waits for its payment are
+	// paid in full. Staff can enter any amount above 0.
 	Amount *Money `json:"amount,omitempty"`
 	// For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that
 	// document. Without it, a payment settles the invoices without days to pay and then the rest of the guest's
@@ -4742,6 +4815,9 @@ type PaymentCreate struct {
 	ReservationID string `json:"reservation_id"`
 	// Where the guest returns to after 3-D Secure.
 	ReturnURL string `json:"return_url,omitempty"`
+	// For the methods of staff: the day on which the money arrived, today at the latest. The journal has it on the
+	// open day all the same.
+	ValueDate string `json:"value_date,omitempty"`
 }
 
 // The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
@@ -4850,7 +4926,17 @@ const (
 	PaymentStatusFailed            PaymentStatus = "failed"
 	PaymentStatusPartiallyRefunded PaymentStatus = "partially_refunded"
 	PaymentStatusRefunded          PaymentStatus = "refunded"
+	PaymentStatusVoided            PaymentStatus = "voided"
 )
+
+// Why a payment is voided.
+type PaymentVoid struct {
+	// The right method, if only that was wrong: not `card`. A new payment with the same amount, payer, invoice and
+	// value date then takes this one's place, and gets a receipt of its own.
+	PaymentMethod PaymentMethodCode `json:"payment_method,omitempty"`
+	// The reason, for staff.
+	Reason string `json:"reason"`
+}
 
 // The figures of a date. Revenue is without taxes, and after discounts.
 type PerformanceDay struct {
@@ -5094,7 +5180,10 @@ const (
 	ProblemCodeNotLost                 ProblemCode = "not-lost"
 	ProblemCodeNotPayable              ProblemCode = "not-payable"
 	ProblemCodeNotRefundable           ProblemCode = "not-refundable"
+	ProblemCodeNotReinstatable         ProblemCode = "not-reinstatable"
 	ProblemCodeNotReversible           ProblemCode = "not-reversible"
+	ProblemCodeNotSplittable           ProblemCode = "not-splittable"
+	ProblemCodeNotVoidable             ProblemCode = "not-voidable"
 	ProblemCodeOfferExpired            ProblemCode = "offer-expired"
 	ProblemCodeOneNode                 ProblemCode = "one-node"
 	ProblemCodeOneNodeAtATime          ProblemCode = "one-node-at-a-time"
@@ -5934,6 +6023,8 @@ type RecordCharge struct {
 	Kind RecordChargeKind `json:"kind"`
 	// The number of items.
 	Quantity int32 `json:"quantity"`
+	// Why staff has posted a discount, a waiver or a write-off.
+	Reason string `json:"reason,omitempty"`
 	// The `reference` with which it was posted.
 	Reference string `json:"reference,omitempty"`
 	// The taxes in `amount`.
@@ -5951,6 +6042,8 @@ const (
 	RecordChargeKindCancellationFee   RecordChargeKind = "cancellation_fee"
 	RecordChargeKindNoShowFee         RecordChargeKind = "no_show_fee"
 	RecordChargeKindEarlyDepartureFee RecordChargeKind = "early_departure_fee"
+	RecordChargeKindTaxWaiver         RecordChargeKind = "tax_waiver"
+	RecordChargeKindWriteOff          RecordChargeKind = "write_off"
 )
 
 // A booked extra in an export.
@@ -6105,19 +6198,34 @@ type Refund struct {
 	SettledWith PaymentMethodCode `json:"settled_with,omitempty"`
 	// The status of a refund.
 	Status RefundStatus `json:"status"`
+	// Whether it failed and is not owed any more, because the payer's credit is used up.
+	Withdrawn bool `json:"withdrawn"`
 }
 
 // A refund to create.
 type RefundCreate struct {
 	// The amount; by default all that is left.
 	Amount *Money `json:"amount,omitempty"`
-	// If true, the amount is due again, and `reason` is not used: the payment was recorded by mistake, or the guest
-	// pays in another way. Otherwise the folio gets a discount of this amount.
-	Correction *bool `json:"correction,omitempty"`
-	// The numbers of the folio's charges that it is for. The discount then takes back exactly their taxes, and
-	// `amount` is by default all that is left of them. Without them, the discount is spread over the nights.
+	// The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there
+	// are `lines`.
+	BeyondCredit BeyondCredit `json:"beyond_credit,omitempty"`
+	// The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and
+	// `amount` is by default all that is left of them. Without them, it lowers the payer's nights first.
 	Lines []int64 `json:"lines,omitempty"`
+	// How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the
+	// payment's own method.
+	PaymentMethod PaymentMethodCode `json:"payment_method,omitempty"`
 	// The reason, which the guest reads.
+	Reason string `json:"reason,omitempty"`
+}
+
+// The meaning of a refund that was made in the bank's dashboard.
+type RefundExplain struct {
+	// `discount` lowers the charges by the refund. With `due_again`, the payer owes it.
+	BeyondCredit BeyondCredit `json:"beyond_credit"`
+	// One of the reservation's `unexplained_refunds`.
+	PaymentID string `json:"payment_id"`
+	// The reason of the discount.
 	Reason string `json:"reason,omitempty"`
 }
 
@@ -6552,6 +6660,9 @@ type Reservation struct {
 	Payment ReservationPayment `json:"payment"`
 	// The open payment, or the first that succeeded.
 	PaymentID string `json:"payment_id,omitempty"`
+	// The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for
+	// staff, and omitted if there is none.
+	PayoutDue *Money `json:"payout_due,omitempty"`
 	// The fee of a cancellation, a no-show or an early departure.
 	Penalty *Money `json:"penalty,omitempty"`
 	// The promotion code whose discount the prices have.
@@ -6591,6 +6702,9 @@ type Reservation struct {
 	Timeline []TimelineEntry `json:"timeline"`
 	// The total price.
 	Total Money `json:"total"`
+	// The refunds in the bank's dashboard that exceeded the payer's credit, until staff calls `explainRefund`. Only
+	// for staff, and omitted if there are none.
+	UnexplainedRefunds []UnexplainedRefund `json:"unexplained_refunds,omitempty"`
 	// When it was last changed.
 	UpdatedAt time.Time `json:"updated_at"`
 	// Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
@@ -6860,7 +6974,7 @@ type ReservationPayment struct {
 type ReservationRecord struct {
 	// The planned time of arrival.
 	ArrivalTime string `json:"arrival_time,omitempty"`
-	// The charges besides the nights.
+	// The charges besides the nights, with discounts and write-offs.
 	Charges []RecordCharge `json:"charges"`
 	// The portal's commission.
 	Commission *Money `json:"commission,omitempty"`
@@ -6911,12 +7025,18 @@ type ReservationRecordPage struct {
 type ReservationRefund struct {
 	// The sum of the refunds with this `status`.
 	Amount Money `json:"amount"`
-	// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. The hotel pays out refunds
-	// of payments that it has taken itself. For these and after a failure, staff has to act: see `attention` of the
+	// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. `due_at_hotel` is credit
+	// from payments that the hotel has taken itself, until staff refunds it. After a failure, see `attention` of the
 	// payment.
 	Status string `json:"status"`
 	// The sum of all refunds, whatever their status is.
 	Total Money `json:"total"`
+}
+
+// Why a cancellation is taken back.
+type ReservationReinstate struct {
+	// It is kept as a note for staff.
+	Reason string `json:"reason,omitempty"`
 }
 
 // The status of a reservation in requests and responses.
@@ -7516,7 +7636,7 @@ type StayChange struct {
 	CheckIn string `json:"check_in"`
 	// The check-out date of the new stay.
 	CheckOut string `json:"check_out"`
-	// The part of earlier refunds by staff that is deducted from the refund.
+	// The discounts that lapse with the nights that are given up. They are deducted from the refund.
 	DiscountUsed *Money `json:"discount_used,omitempty"`
 	// The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
 	DueAtHotel *Money `json:"due_at_hotel,omitempty"`
@@ -7903,6 +8023,14 @@ type TrialBalance struct {
 	Preview bool `json:"preview"`
 }
 
+// The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
+type UnexplainedRefund struct {
+	// The part.
+	Amount Money `json:"amount"`
+	// The payment.
+	PaymentID string `json:"payment_id"`
+}
+
 // The charges of a reservation that are on no invoice.
 type UninvoicedReservation struct {
 	// The date of the first charge.
@@ -8146,4 +8274,25 @@ const (
 	WeekdayFriday    Weekday = "friday"
 	WeekdaySaturday  Weekday = "saturday"
 	WeekdaySunday    Weekday = "sunday"
+)
+
+// A part of a guest's balance that the property gives up.
+type WriteOffCreate struct {
+	// At most the amount that the payer owes. For `rounding` it can be a part of their credit instead.
+	Amount Money `json:"amount"`
+	// The expense.
+	Kind WriteOffKind `json:"kind"`
+	// The booker or a guest. By default the only one with a balance, or else the booker.
+	Payer *Payer `json:"payer,omitempty"`
+	// Only staff reads it, and it is erased with the guest.
+	Reason string `json:"reason,omitempty"`
+}
+
+// The expense of a write-off. Stored: variants are only appended.
+type WriteOffKind string
+
+const (
+	WriteOffKindBadDebt  WriteOffKind = "bad_debt"
+	WriteOffKindBankFee  WriteOffKind = "bank_fee"
+	WriteOffKindRounding WriteOffKind = "rounding"
 )

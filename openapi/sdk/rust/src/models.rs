@@ -340,6 +340,14 @@ pub struct BeginUpgradeParams {
     pub dry_run: Option<bool>,
 }
 
+crate::values::open_enum! {
+    /// The meaning of the part of a refund that exceeds the payer's credit.
+    BeyondCredit {
+        Discount = "discount",
+        DueAgain = "due_again",
+    }
+}
+
 /// Rooms that are set aside for a group.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Block {
@@ -1260,6 +1268,10 @@ pub struct ChannelDelivery {
     /// The open payment, or the first that succeeded.
     #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
     pub payment_id: Option<String>,
+    /// The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for
+    /// staff, and omitted if there is none.
+    #[serde(rename = "payout_due", skip_serializing_if = "Option::is_none")]
+    pub payout_due: Option<models::Money>,
     /// The fee of a cancellation, a no-show or an early departure.
     #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
     pub penalty: Option<models::Money>,
@@ -1318,6 +1330,10 @@ pub struct ChannelDelivery {
     /// The total price.
     #[serde(rename = "total", skip_serializing_if = "Option::is_none")]
     pub total: Option<models::Money>,
+    /// The refunds in the bank's dashboard that exceeded the payer's credit, until staff calls `explainRefund`. Only
+    /// for staff, and omitted if there are none.
+    #[serde(rename = "unexplained_refunds", skip_serializing_if = "Option::is_none")]
+    pub unexplained_refunds: Option<Vec<models::UnexplainedRefund>>,
     /// When it was last changed.
     #[serde(rename = "updated_at", skip_serializing_if = "Option::is_none")]
     pub updated_at: Option<String>,
@@ -2632,7 +2648,7 @@ pub struct CompanyAccount {
     pub uninvoiced_total: models::Balance,
 }
 
-/// The part of a payment that settles an invoice, or that was refunded.
+/// The part of a payment or a write-off that settles another entry.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CompanyAllocation {
     /// The part.
@@ -2641,7 +2657,7 @@ pub struct CompanyAllocation {
     /// The `number` of the other entry.
     #[serde(rename = "entry_number")]
     pub entry_number: i64,
-    /// The invoice; absent for a refund.
+    /// The invoice; absent if neither entry is one.
     #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
     pub invoice_id: Option<String>,
 }
@@ -2729,7 +2745,7 @@ pub struct CompanyCreate {
 /// An entry of a company's account.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CompanyEntry {
-    /// Of a payment its invoices and refunds, and of an invoice or a refund its payments.
+    /// The entries that it settles, or that settle it.
     #[serde(rename = "allocations")]
     pub allocations: Vec<models::CompanyAllocation>,
     /// Positive if it raises the company's debt.
@@ -2768,14 +2784,23 @@ pub struct CompanyEntry {
     /// The part that is not settled: positive for an invoice, and negative for the credit of a payment.
     #[serde(rename = "open")]
     pub open: models::Balance,
+    /// Why it was written off or reversed.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
     /// The text of a transfer.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
+    /// The day on which the money moved, if one was entered.
+    #[serde(rename = "value_date", skip_serializing_if = "Option::is_none")]
+    pub value_date: Option<String>,
+    /// The expense of a write-off.
+    #[serde(rename = "write_off_kind", skip_serializing_if = "Option::is_none")]
+    pub write_off_kind: Option<models::WriteOffKind>,
 }
 
 crate::values::open_enum! {
     /// The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment,
-    /// and a `refund_reversal` a refund.
+    /// a `refund_reversal` a refund, and a `write_off_reversal` a write-off.
     CompanyEntryKind {
         Invoice = "invoice",
         CreditNote = "credit_note",
@@ -2783,7 +2808,17 @@ crate::values::open_enum! {
         Reversal = "reversal",
         Refund = "refund",
         RefundReversal = "refund_reversal",
+        WriteOff = "write_off",
+        WriteOffReversal = "write_off_reversal",
     }
+}
+
+/// Why an entry is reversed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyEntryReverse {
+    /// An erasure keeps it, so it must not name a guest.
+    #[serde(rename = "reason")]
+    pub reason: String,
 }
 
 /// The charges to invoice.
@@ -2835,7 +2870,8 @@ pub struct CompanyPaymentCreate {
     /// In the currency of the property.
     #[serde(rename = "amount")]
     pub amount: models::Money,
-    /// The open invoices that it settles, in this order; by default all, the oldest first.
+    /// The open or written-off invoices that it settles, in this order; by default all that are open, the oldest
+    /// first.
     #[serde(rename = "invoice_ids", skip_serializing_if = "Option::is_none")]
     pub invoice_ids: Option<Vec<String>>,
     /// By default `bank_transfer`; not `card`.
@@ -2847,6 +2883,9 @@ pub struct CompanyPaymentCreate {
     /// The text of the transfer.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
+    /// The day on which the money moved, today at the latest. The entry is posted today all the same.
+    #[serde(rename = "value_date", skip_serializing_if = "Option::is_none")]
+    pub value_date: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -2948,6 +2987,23 @@ pub struct CompanyUpdate {
     /// The VAT id with its country prefix, or another tax number.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<Option<String>>,
+}
+
+/// An amount that the property gives up.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyWriteOffCreate {
+    /// At most its open amount, in the currency of the property.
+    #[serde(rename = "amount")]
+    pub amount: models::Money,
+    /// The `number` of one of the account's `open_items`: an invoice, or a payment with credit.
+    #[serde(rename = "entry_number")]
+    pub entry_number: i64,
+    /// The expense. Credit can only be written off as `rounding`.
+    #[serde(rename = "kind")]
+    pub kind: models::WriteOffKind,
+    /// An erasure keeps it, so it must not name a guest.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
 }
 
 /// Query parameters.
@@ -3494,8 +3550,8 @@ pub struct EventObject {
     /// The date of an invoice.
     #[serde(rename = "issued_on", skip_serializing_if = "Option::is_none")]
     pub issued_on: Option<String>,
-    /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund` or
-    /// `refund_reversal`.
+    /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`,
+    /// `refund_reversal`, `write_off` or `write_off_reversal`.
     #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
     /// The new lines of a folio, in the currency of its `balance`.
@@ -4213,6 +4269,7 @@ pub struct FolioLine {
     pub invoice_id: Option<String>,
     /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A
     /// portal or a former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
+    /// A `write_off` changes the balance, but no revenue or tax.
     #[serde(rename = "kind")]
     pub kind: models::FolioLineKind,
     /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
@@ -4237,8 +4294,8 @@ pub struct FolioLine {
     /// When it was posted.
     #[serde(rename = "posted_at")]
     pub posted_at: String,
-    /// Of a waiver of tourist tax: why the guests are exempt. Only for staff, and not in the list of a property's
-    /// lines.
+    /// Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a
+    /// property's lines.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
     /// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
@@ -4247,8 +4304,8 @@ pub struct FolioLine {
     /// The reference with which it was posted.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
-    /// Of the reversal and the new line by which a discount has followed a change of its charges: the number of its
-    /// first line.
+    /// Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has
+    /// shrunk: the number of its first line.
     #[serde(rename = "replaces", skip_serializing_if = "Option::is_none")]
     pub replaces: Option<i32>,
     /// The reservation. Only in the list of a property's lines.
@@ -4257,16 +4314,22 @@ pub struct FolioLine {
     /// The number of the line that this one reverses.
     #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
     pub reverses: Option<i32>,
+    /// Of the reversal and the two parts by which a charge was split: the number of the charge's first line.
+    #[serde(rename = "split_from", skip_serializing_if = "Option::is_none")]
+    pub split_from: Option<i32>,
     /// The stay that it is for; absent if it is for the whole booking.
     #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
     pub stay_id: Option<String>,
     /// The taxes in `amount`.
     #[serde(rename = "taxes")]
     pub taxes: Vec<models::FolioTax>,
+    /// The expense of a write-off. Only for staff.
+    #[serde(rename = "write_off_kind", skip_serializing_if = "Option::is_none")]
+    pub write_off_kind: Option<models::WriteOffKind>,
 }
 
 /// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a
-/// `discount`; or a waiver of tourist tax with `exempt_persons` and `reason`.
+/// `discount` or a `discount_percent`; or a waiver of tourist tax with `exempt_persons` and `reason`.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FolioLineCreate {
     /// With its tax, in minor units.
@@ -4275,11 +4338,14 @@ pub struct FolioLineCreate {
     /// The text on the folio and on receipts.
     #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    /// An amount to take off the stay, in minor units. It is spread over the nights with their taxes and percentage
-    /// tourist taxes, and over other charges only if these do not suffice. If it was paid, the balance becomes
-    /// negative until staff refunds it.
+    /// An amount to take off `lines`, in minor units and at most their rest. It lowers them and their taxes in
+    /// proportion, follows them to another payer, and lapses with them. If it was paid, the balance becomes negative
+    /// until staff refunds it.
     #[serde(rename = "discount", skip_serializing_if = "Option::is_none")]
     pub discount: Option<i64>,
+    /// Instead of `discount`: a percentage of `lines` after earlier discounts.
+    #[serde(rename = "discount_percent", skip_serializing_if = "Option::is_none")]
+    pub discount_percent: Option<f64>,
     /// So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the
     /// stay has now: post it again after an extension. Each payer of the taxes gets a `discount` line, and the
     /// response is the first.
@@ -4288,8 +4354,9 @@ pub struct FolioLineCreate {
     /// One of the property's extras or articles, at its present price and with its tax.
     #[serde(rename = "extra_id", skip_serializing_if = "Option::is_none")]
     pub extra_id: Option<String>,
-    /// With `discount`: the numbers of standing charges of one payer. It is then at most their rest, lowers only
-    /// these lines, goes to their payer, and lapses only with them.
+    /// For a discount: the numbers of standing charges of one payer. By default one payer's nights with their
+    /// percentage tourist taxes, or their fees if they have no nights. Among several payers that is the booker,
+    /// unless `payer` names another.
     #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
     pub lines: Option<Vec<i64>>,
     /// By default that of the folio's `routing`. Naming one needs `billing:write`.
@@ -4298,7 +4365,7 @@ pub struct FolioLineCreate {
     /// How many of the extra; 1 by default.
     #[serde(rename = "quantity", skip_serializing_if = "Option::is_none")]
     pub quantity: Option<i32>,
-    /// With `exempt_persons`: why they are exempt. Only staff reads it, and it is erased with the guest.
+    /// Why a discount is given, or the guests are exempt. Only staff reads it, and it is erased with the guest.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
     /// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
@@ -4308,8 +4375,8 @@ pub struct FolioLineCreate {
     /// The stay that it is for. By default the only one, or else the whole booking.
     #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
     pub stay_id: Option<String>,
-    /// The rate of the tax in `amount`; 0 for none. It is the property's VAT or sales tax with this rate. Any other
-    /// rate is a VAT, or a sales tax if the property has sales taxes and no VAT.
+    /// The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the property's
+    /// `taxes`; one that is due on no night has `"applies_to": "other"`.
     #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
     pub tax_percent: Option<f64>,
 }
@@ -4327,6 +4394,7 @@ crate::values::open_enum! {
         Incidental = "incidental",
         PaidElsewhere = "paid_elsewhere",
         Chargeback = "chargeback",
+        WriteOff = "write_off",
     }
 }
 
@@ -4343,6 +4411,25 @@ pub struct FolioLinePage {
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
     pub unreachable: Option<Vec<String>>,
+}
+
+/// Why a line is reversed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioLineReverse {
+    /// Only staff reads it, and it is erased with the guest.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+}
+
+/// The part to split off a charge.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioLineSplit {
+    /// In minor units, with its taxes and before discounts. It must be less than the line's `amount`.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The payer of this part; by default that of the line. The rest keeps its payer.
+    #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
+    pub payer: Option<models::Payer>,
 }
 
 /// Charges to move to another payer.
@@ -4881,7 +4968,7 @@ pub struct HistoryEntry {
     #[serde(rename = "text", skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
     /// The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
-    /// `restrictions_overridden`, `line_posted` and `line_moved`.
+    /// `restrictions_overridden`, `line_posted`, `line_moved` and `line_split`.
     #[serde(rename = "what")]
     pub what: String,
 }
@@ -5469,6 +5556,9 @@ pub struct Invoice {
     /// One for each rate.
     #[serde(rename = "vat")]
     pub vat: Vec<models::InvoiceVat>,
+    /// The part that was written off when it was issued.
+    #[serde(rename = "written_off")]
+    pub written_off: models::Money,
 }
 
 /// Who receives the invoice. Receipts show it too.
@@ -5588,7 +5678,7 @@ pub struct InvoiceRecord {
     /// Its number.
     #[serde(rename = "number")]
     pub number: String,
-    /// The bytes from which its hash, PDF and XML are made, in Base64.
+    /// Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
     #[serde(rename = "original")]
     pub original: String,
 }
@@ -6969,6 +7059,7 @@ crate::values::open_enum! {
         OverdueDeposit = "overdue_deposit",
         Dispute = "dispute",
         OutdatedInvoice = "outdated_invoice",
+        UnexplainedRefund = "unexplained_refund",
     }
 }
 
@@ -7468,7 +7559,7 @@ pub struct OriginalRecord {
     /// The kind of a record in an export. A `reservation` can be an open option.
     #[serde(rename = "kind")]
     pub kind: models::OriginalRecordKind,
-    /// Its stored form, in Base64.
+    /// Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
     #[serde(rename = "original")]
     pub original: String,
 }
@@ -7767,6 +7858,12 @@ pub struct Payment {
     /// The history.
     #[serde(rename = "timeline")]
     pub timeline: Vec<models::TimelineEntry>,
+    /// The day on which the money arrived, if staff has entered one.
+    #[serde(rename = "value_date", skip_serializing_if = "Option::is_none")]
+    pub value_date: Option<String>,
+    /// Why it was voided, for staff. Absent after an erasure.
+    #[serde(rename = "void_reason", skip_serializing_if = "Option::is_none")]
+    pub void_reason: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -7782,8 +7879,8 @@ crate::values::open_enum! {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PaymentCreate {
     /// A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel
-    /// are part of that only for the methods of staff. A hold, and a change that waits for its payment, are paid in
-    /// full.
+    /// are part of that only for the methods of staff. By card, a hold and a change that waits for its payment are
+    /// paid in full. Staff can enter any amount above 0.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<models::Money>,
     /// For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that
@@ -7806,6 +7903,10 @@ pub struct PaymentCreate {
     /// Where the guest returns to after 3-D Secure.
     #[serde(rename = "return_url", skip_serializing_if = "Option::is_none")]
     pub return_url: Option<String>,
+    /// For the methods of staff: the day on which the money arrived, today at the latest. The journal has it on the
+    /// open day all the same.
+    #[serde(rename = "value_date", skip_serializing_if = "Option::is_none")]
+    pub value_date: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -7932,7 +8033,20 @@ crate::values::open_enum! {
         Failed = "failed",
         PartiallyRefunded = "partially_refunded",
         Refunded = "refunded",
+        Voided = "voided",
     }
+}
+
+/// Why a payment is voided.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentVoid {
+    /// The right method, if only that was wrong: not `card`. A new payment with the same amount, payer, invoice and
+    /// value date then takes this one's place, and gets a receipt of its own.
+    #[serde(rename = "payment_method", skip_serializing_if = "Option::is_none")]
+    pub payment_method: Option<models::PaymentMethodCode>,
+    /// The reason, for staff.
+    #[serde(rename = "reason")]
+    pub reason: String,
 }
 
 /// The figures of a date. Revenue is without taxes, and after discounts.
@@ -8251,7 +8365,10 @@ crate::values::open_enum! {
         NotLost = "not-lost",
         NotPayable = "not-payable",
         NotRefundable = "not-refundable",
+        NotReinstatable = "not-reinstatable",
         NotReversible = "not-reversible",
+        NotSplittable = "not-splittable",
+        NotVoidable = "not-voidable",
         OfferExpired = "offer-expired",
         OneNode = "one-node",
         OneNodeAtATime = "one-node-at-a-time",
@@ -9433,6 +9550,9 @@ pub struct RecordCharge {
     /// The number of items.
     #[serde(rename = "quantity")]
     pub quantity: i32,
+    /// Why staff has posted a discount, a waiver or a write-off.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
     /// The `reference` with which it was posted.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
@@ -9451,6 +9571,8 @@ crate::values::open_enum! {
         CancellationFee = "cancellation_fee",
         NoShowFee = "no_show_fee",
         EarlyDepartureFee = "early_departure_fee",
+        TaxWaiver = "tax_waiver",
+        WriteOff = "write_off",
     }
 }
 
@@ -9673,6 +9795,9 @@ pub struct Refund {
     /// The status of a refund.
     #[serde(rename = "status")]
     pub status: models::RefundStatus,
+    /// Whether it failed and is not owed any more, because the payer's credit is used up.
+    #[serde(rename = "withdrawn")]
+    pub withdrawn: bool,
 }
 
 /// A refund to create.
@@ -9681,15 +9806,33 @@ pub struct RefundCreate {
     /// The amount; by default all that is left.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<models::Money>,
-    /// If true, the amount is due again, and `reason` is not used: the payment was recorded by mistake, or the guest
-    /// pays in another way. Otherwise the folio gets a discount of this amount.
-    #[serde(rename = "correction", skip_serializing_if = "Option::is_none")]
-    pub correction: Option<bool>,
-    /// The numbers of the folio's charges that it is for. The discount then takes back exactly their taxes, and
-    /// `amount` is by default all that is left of them. Without them, the discount is spread over the nights.
+    /// The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there
+    /// are `lines`.
+    #[serde(rename = "beyond_credit", skip_serializing_if = "Option::is_none")]
+    pub beyond_credit: Option<models::BeyondCredit>,
+    /// The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and
+    /// `amount` is by default all that is left of them. Without them, it lowers the payer's nights first.
     #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
     pub lines: Option<Vec<i64>>,
+    /// How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the
+    /// payment's own method.
+    #[serde(rename = "payment_method", skip_serializing_if = "Option::is_none")]
+    pub payment_method: Option<models::PaymentMethodCode>,
     /// The reason, which the guest reads.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+}
+
+/// The meaning of a refund that was made in the bank's dashboard.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RefundExplain {
+    /// `discount` lowers the charges by the refund. With `due_again`, the payer owes it.
+    #[serde(rename = "beyond_credit")]
+    pub beyond_credit: models::BeyondCredit,
+    /// One of the reservation's `unexplained_refunds`.
+    #[serde(rename = "payment_id")]
+    pub payment_id: String,
+    /// The reason of the discount.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
 }
@@ -10294,6 +10437,10 @@ pub struct Reservation {
     /// The open payment, or the first that succeeded.
     #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
     pub payment_id: Option<String>,
+    /// The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for
+    /// staff, and omitted if there is none.
+    #[serde(rename = "payout_due", skip_serializing_if = "Option::is_none")]
+    pub payout_due: Option<models::Money>,
     /// The fee of a cancellation, a no-show or an early departure.
     #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
     pub penalty: Option<models::Money>,
@@ -10352,6 +10499,10 @@ pub struct Reservation {
     /// The total price.
     #[serde(rename = "total")]
     pub total: models::Money,
+    /// The refunds in the bank's dashboard that exceeded the payer's credit, until staff calls `explainRefund`. Only
+    /// for staff, and omitted if there are none.
+    #[serde(rename = "unexplained_refunds", skip_serializing_if = "Option::is_none")]
+    pub unexplained_refunds: Option<Vec<models::UnexplainedRefund>>,
     /// When it was last changed.
     #[serde(rename = "updated_at")]
     pub updated_at: String,
@@ -10723,7 +10874,7 @@ pub struct ReservationRecord {
     /// The planned time of arrival.
     #[serde(rename = "arrival_time", skip_serializing_if = "Option::is_none")]
     pub arrival_time: Option<String>,
-    /// The charges besides the nights.
+    /// The charges besides the nights, with discounts and write-offs.
     #[serde(rename = "charges")]
     pub charges: Vec<models::RecordCharge>,
     /// The portal's commission.
@@ -10797,14 +10948,22 @@ pub struct ReservationRefund {
     /// The sum of the refunds with this `status`.
     #[serde(rename = "amount")]
     pub amount: models::Money,
-    /// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. The hotel pays out refunds
-    /// of payments that it has taken itself. For these and after a failure, staff has to act: see `attention` of the
+    /// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. `due_at_hotel` is credit
+    /// from payments that the hotel has taken itself, until staff refunds it. After a failure, see `attention` of the
     /// payment.
     #[serde(rename = "status")]
     pub status: String,
     /// The sum of all refunds, whatever their status is.
     #[serde(rename = "total")]
     pub total: models::Money,
+}
+
+/// Why a cancellation is taken back.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationReinstate {
+    /// It is kept as a note for staff.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -11622,7 +11781,7 @@ pub struct StayChange {
     /// The check-out date of the new stay.
     #[serde(rename = "check_out")]
     pub check_out: String,
-    /// The part of earlier refunds by staff that is deducted from the refund.
+    /// The discounts that lapse with the nights that are given up. They are deducted from the refund.
     #[serde(rename = "discount_used", skip_serializing_if = "Option::is_none")]
     pub discount_used: Option<models::Money>,
     /// The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
@@ -12147,6 +12306,17 @@ pub struct TrialBalance {
     pub preview: bool,
 }
 
+/// The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UnexplainedRefund {
+    /// The part.
+    #[serde(rename = "amount")]
+    pub amount: models::Money,
+    /// The payment.
+    #[serde(rename = "payment_id")]
+    pub payment_id: String,
+}
+
 /// The charges of a reservation that are on no invoice.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct UninvoicedReservation {
@@ -12478,5 +12648,31 @@ crate::values::open_enum! {
         Friday = "friday",
         Saturday = "saturday",
         Sunday = "sunday",
+    }
+}
+
+/// A part of a guest's balance that the property gives up.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct WriteOffCreate {
+    /// At most the amount that the payer owes. For `rounding` it can be a part of their credit instead.
+    #[serde(rename = "amount")]
+    pub amount: models::Money,
+    /// The expense.
+    #[serde(rename = "kind")]
+    pub kind: models::WriteOffKind,
+    /// The booker or a guest. By default the only one with a balance, or else the booker.
+    #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
+    pub payer: Option<models::Payer>,
+    /// Only staff reads it, and it is erased with the guest.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// The expense of a write-off. Stored: variants are only appended.
+    WriteOffKind {
+        BadDebt = "bad_debt",
+        BankFee = "bank_fee",
+        Rounding = "rounding",
     }
 }

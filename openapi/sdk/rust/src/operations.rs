@@ -1028,8 +1028,11 @@ impl Payments<'_> {
     ///
     /// Once a payment is `succeeded`, every read of its reservation shows it.
     ///
-    /// A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel
-    /// can record payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
+    /// A confirmed reservation can have any number of payments, each by card up to the amount that is due.
+    ///
+    /// Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal` or
+    /// `bank_transfer`: any amount, also after a cancellation. It confirms a held reservation, and an excess is
+    /// credit.
     ///
     /// Scope: `payments:write` or `billing:write` or `hotel:manage`.
     pub fn create(&self, body: &PaymentCreate) -> Request<models::Payment> {
@@ -1038,9 +1041,10 @@ impl Payments<'_> {
 
     /// Refund a payment.
     ///
-    /// For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a
-    /// `correction`. With `lines` it reduces these charges, and nothing is refunded if one is not a standing charge
-    /// or the amount exceeds them. Cancellations and changes are refunded automatically.
+    /// For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit
+    /// needs `beyond_credit` or `lines`, and is refused with 422 without them. A payment that the hotel has taken
+    /// itself, or has imported, counts as paid out at once. Card payments are refunded automatically after
+    /// cancellations and changes.
     ///
     /// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
     pub fn create_refund(&self, payment_id: &str, body: &RefundCreate) -> Request<models::Refund> {
@@ -1092,7 +1096,7 @@ impl Payments<'_> {
     /// Get the receipt as PDF.
     ///
     /// A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts
-    /// state no tax: invoices do.
+    /// state no tax: invoices do. The receipt of a voided payment is marked void.
     ///
     /// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
     /// `books:read` or `hotel:manage`.
@@ -1146,7 +1150,8 @@ impl Payments<'_> {
     /// Retry a refund that failed.
     ///
     /// For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-    /// `retry_id` of the one that failed. Retrying that one again returns the same new refund.
+    /// `retry_id` of the one that failed. Retrying that one again returns the same new refund. It is refused with 422
+    /// if it exceeds the payer's present credit: make a new refund of the credit then.
     ///
     /// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
     pub fn retry_refund(&self, payment_id: &str, refund_id: &str) -> Request<models::Refund> {
@@ -1163,7 +1168,8 @@ impl Payments<'_> {
     /// Settle a refund that failed.
     ///
     /// For staff of the hotel and administrators, who have paid the guest in another way, for example by bank
-    /// transfer. The refund counts as succeeded from then on.
+    /// transfer. The refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's
+    /// present credit.
     ///
     /// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
     pub fn settle_refund(
@@ -1181,6 +1187,20 @@ impl Payments<'_> {
         )
         .keyed()
         .body(body)
+    }
+
+    /// Void a payment.
+    ///
+    /// For staff of the hotel and administrators. Takes back a payment that was entered by mistake with the method
+    /// `cash`, `card_terminal` or `bank_transfer`, and that has no refund. No money moves: the amount is due again,
+    /// the receipt is marked void, and no refund receipt is made. A payment that is voided already is returned as it
+    /// is.
+    ///
+    /// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+    pub fn void_payment(&self, payment_id: &str, body: &PaymentVoid) -> Request<models::Payment> {
+        Request::new(self.0, Method::POST, "/v1/payments/{payment_id}/void", &[&payment_id], json)
+            .keyed()
+            .body(body)
     }
 }
 
@@ -1389,9 +1409,10 @@ impl Properties<'_> {
 
     /// Record a payment of a company.
     ///
-    /// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The
-    /// rest stays as credit. With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and
-    /// people need a recent sign-in.
+    /// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An
+    /// excess first reverses the write-offs of the invoices that it names, or else the company's bad debts. The rest
+    /// stays as credit. With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people
+    /// need a recent sign-in.
     ///
     /// Scope: `billing:write` or `hotel:manage`.
     pub fn create_company_payment(
@@ -1404,6 +1425,30 @@ impl Properties<'_> {
             self.0,
             Method::POST,
             "/v1/properties/{hotel_id}/companies/{company_id}/payments",
+            &[&hotel_id, &company_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
+    /// Write off an open item of a company.
+    ///
+    /// A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the
+    /// journal has the expense by the invoice's VAT rates. A credit note reverses it, and so does a later payment as
+    /// far as it covers it. People need a recent sign-in.
+    ///
+    /// Scope: `refunds:write` or `hotel:manage`.
+    pub fn create_company_write_off(
+        &self,
+        hotel_id: &str,
+        company_id: &str,
+        body: &CompanyWriteOffCreate,
+    ) -> Request<models::CompanyEntry> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/companies/{company_id}/write-offs",
             &[&hotel_id, &company_id],
             json,
         )
@@ -2029,7 +2074,8 @@ impl Properties<'_> {
 
     /// Get an entry of an account.
     ///
-    /// An invoice, a credit note, a payment, a refund or a reversal, with its open amount and its allocations.
+    /// An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its
+    /// allocations.
     ///
     /// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
     pub fn get_company_entry(
@@ -2049,8 +2095,7 @@ impl Properties<'_> {
 
     /// Get the statement of a company.
     ///
-    /// The opening balance, the invoices, credit notes and payments of a period, and the closing balance; 422 for
-    /// more than 5,000 entries.
+    /// The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
     ///
     /// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
     pub fn get_company_statement(
@@ -2363,7 +2408,8 @@ impl Properties<'_> {
     /// body can have 16 MiB.
     ///
     /// A property that has postings refuses the records of the kind `books`. Without them, the past of each record is
-    /// an opening entry.
+    /// an opening entry. Records from a release with another archive version are refused: upgrade the older server
+    /// first.
     ///
     /// Scope: `imports:write` or `hotel:manage`.
     pub fn import_records(
@@ -3595,17 +3641,19 @@ impl Properties<'_> {
         .keyed()
     }
 
-    /// Reverse a payment of a company.
+    /// Reverse a payment or a write-off of a company.
     ///
-    /// For a payment or a refund that was recorded by mistake: no money moves, and the entries that it has settled
-    /// are open again. Returns the reversal. Repeating it changes nothing.
+    /// For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it
+    /// has settled are open again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in,
+    /// except for a write-off.
     ///
-    /// Scope: `billing:write` or `hotel:manage`.
+    /// Scope: `refunds:write` or `hotel:manage`.
     pub fn reverse_company_payment(
         &self,
         hotel_id: &str,
         company_id: &str,
         entry_number: i64,
+        body: &CompanyEntryReverse,
     ) -> Request<models::CompanyEntry> {
         Request::new(
             self.0,
@@ -3615,6 +3663,7 @@ impl Properties<'_> {
             json,
         )
         .keyed()
+        .body(body)
     }
 
     /// Take back an invitation.
@@ -4331,6 +4380,48 @@ impl Reservations<'_> {
         .body(body)
     }
 
+    /// Write off a balance.
+    ///
+    /// Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they
+    /// are. A payment that comes after all reverses it first, and `reverseFolioLine` takes it back. A company's debts
+    /// are written off on its account. People need a recent sign-in. `If-Match` and `ETag` have the version of the
+    /// reservation.
+    ///
+    /// Scope: `refunds:write` or `hotel:manage`.
+    pub fn create_write_off(
+        &self,
+        reservation_id: &str,
+        body: &WriteOffCreate,
+    ) -> Request<models::FolioLine> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/write-offs",
+            &[&reservation_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
+    /// Explain a refund.
+    ///
+    /// A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected
+    /// automatically. This makes it a discount, or confirms that it is due again. Repeating it changes nothing.
+    ///
+    /// Scope: `refunds:write` or `hotel:manage`.
+    pub fn explain_refund(&self, reservation_id: &str, body: &RefundExplain) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/explain-refund",
+            &[&reservation_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
     /// Extend an option or the time to pay a deposit.
     ///
     /// Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves
@@ -4600,6 +4691,31 @@ impl Reservations<'_> {
         .keyed()
     }
 
+    /// Reinstate a cancelled reservation.
+    ///
+    /// It is confirmed again on its former terms and prices, until its check-out time and if its rooms are free.
+    /// Restrictions do not apply. Its fee is reversed, its charges and discounts return, credit notes stay, and the
+    /// guest is mailed. Money that has gone back is due again, and is never collected automatically. If the guest or
+    /// a partner has cancelled, the saved card is not charged for the rest either: they get a payment link. A hold,
+    /// and a booking that its portal has cancelled, get 409 `not-reinstatable`. Repeating it changes nothing.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn reinstate(
+        &self,
+        reservation_id: &str,
+        body: Option<&ReservationReinstate>,
+    ) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/reinstate",
+            &[&reservation_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
     /// Remove the company of a reservation.
     ///
     /// The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the
@@ -4618,12 +4734,18 @@ impl Reservations<'_> {
 
     /// Reverse a line of a folio.
     ///
-    /// Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409
-    /// `not-reversible`. Without `desk:write`, only your own lines can be reversed. Repeating it changes nothing.
-    /// `If-Match` and `ETag` have the version of the reservation.
+    /// Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other
+    /// lines get 409 `not-reversible`. Without `desk:write`, only your own lines can be reversed, and a write-off
+    /// needs `refunds:write`. Repeating it changes nothing. `If-Match` and `ETag` have the version of the
+    /// reservation.
     ///
     /// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
-    pub fn reverse_folio_line(&self, reservation_id: &str, line_number: i64) -> Request<models::FolioLine> {
+    pub fn reverse_folio_line(
+        &self,
+        reservation_id: &str,
+        line_number: i64,
+        body: Option<&FolioLineReverse>,
+    ) -> Request<models::FolioLine> {
         Request::new(
             self.0,
             Method::POST,
@@ -4632,6 +4754,7 @@ impl Reservations<'_> {
             json,
         )
         .keyed()
+        .body(body)
     }
 
     /// Review a stay.
@@ -4768,6 +4891,30 @@ impl Reservations<'_> {
             &[&reservation_id, &stay_id],
             json,
         )
+        .body(body)
+    }
+
+    /// Split a charge.
+    ///
+    /// An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its
+    /// discounts. Other lines, and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with
+    /// `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn split_folio_line(
+        &self,
+        reservation_id: &str,
+        line_number: i64,
+        body: &FolioLineSplit,
+    ) -> Request<models::Folio> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/folio/lines/{line_number}/split",
+            &[&reservation_id, &line_number],
+            json,
+        )
+        .keyed()
         .body(body)
     }
 

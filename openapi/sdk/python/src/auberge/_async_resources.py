@@ -1144,7 +1144,9 @@ class AsyncPayments(_Resource):
         *,
         reservation_id: str | None = None,
         hotel_id: str | None = None,
-        status: Literal["processing", "requires_action", "succeeded", "failed", "partially_refunded", "refunded"]
+        status: Literal[
+            "processing", "requires_action", "succeeded", "failed", "partially_refunded", "refunded", "voided"
+        ]
         | str
         | None = None,
         needs_attention: bool | None = None,
@@ -1193,8 +1195,10 @@ class AsyncPayments(_Resource):
 
         Once a payment is `succeeded`, every read of its reservation shows it.
 
-        A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel can record
-        payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
+        A confirmed reservation can have any number of payments, each by card up to the amount that is due.
+
+        Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal` or `bank_transfer`: any
+        amount, also after a cancellation. It confirms a held reservation, and an excess is credit.
 
         Scope: `payments:write` or `billing:write` or `hotel:manage`.
         """
@@ -1293,6 +1297,7 @@ class AsyncPayments(_Resource):
         """Get the receipt as PDF.
 
         A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts state no tax: invoices do.
+        The receipt of a voided payment is marked void.
 
         Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
         """
@@ -1309,9 +1314,9 @@ class AsyncPayments(_Resource):
     ) -> models.Refund:
         """Refund a payment.
 
-        For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a `correction`.
-        With `lines` it reduces these charges, and nothing is refunded if one is not a standing charge or the amount exceeds them.
-        Cancellations and changes are refunded automatically.
+        For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit needs
+        `beyond_credit` or `lines`, and is refused with 422 without them. A payment that the hotel has taken itself, or has imported,
+        counts as paid out at once. Card payments are refunded automatically after cancellations and changes.
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
@@ -1332,7 +1337,8 @@ class AsyncPayments(_Resource):
         """Retry a refund that failed.
 
         For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-        `retry_id` of the one that failed. Retrying that one again returns the same new refund.
+        `retry_id` of the one that failed. Retrying that one again returns the same new refund. It is refused with 422 if it exceeds the
+        payer's present credit: make a new refund of the credit then.
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
@@ -1358,7 +1364,7 @@ class AsyncPayments(_Resource):
         """Settle a refund that failed.
 
         For staff of the hotel and administrators, who have paid the guest in another way, for example by bank transfer. The
-        refund counts as succeeded from then on.
+        refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's present credit.
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
@@ -1366,6 +1372,33 @@ class AsyncPayments(_Resource):
             Call(
                 "POST",
                 path("/v1/payments/{}/refunds/{}/settle", payment_id, refund_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Payment)
+
+    async def void_payment(
+        self,
+        payment_id: str,
+        body: models.PaymentVoid,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
+        """Void a payment.
+
+        For staff of the hotel and administrators. Takes back a payment that was entered by mistake with the method `cash`,
+        `card_terminal` or `bank_transfer`, and that has no refund. No money moves: the amount is due again, the receipt is marked void,
+        and no refund receipt is made. A payment that is voided already is returned as it is.
+
+        Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/void", payment_id),
                 body=body,
                 if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
@@ -2095,7 +2128,7 @@ class AsyncProperties(_Resource):
     async def get_company_entry(self, hotel_id: str, company_id: str, entry_number: int) -> models.CompanyEntry:
         """Get an entry of an account.
 
-        An invoice, a credit note, a payment, a refund or a reversal, with its open amount and its allocations.
+        An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its allocations.
 
         Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
         """
@@ -2130,19 +2163,26 @@ class AsyncProperties(_Resource):
         return response.model(models.CompanyEntry)
 
     async def reverse_company_payment(
-        self, hotel_id: str, company_id: str, entry_number: int, *, idempotency_key: str | None = None
+        self,
+        hotel_id: str,
+        company_id: str,
+        entry_number: int,
+        body: models.CompanyEntryReverse,
+        *,
+        idempotency_key: str | None = None,
     ) -> models.CompanyEntry:
-        """Reverse a payment of a company.
+        """Reverse a payment or a write-off of a company.
 
-        For a payment or a refund that was recorded by mistake: no money moves, and the entries that it has settled are open again.
-        Returns the reversal. Repeating it changes nothing.
+        For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it has settled are open
+        again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in, except for a write-off.
 
-        Scope: `billing:write` or `hotel:manage`.
+        Scope: `refunds:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "POST",
                 path("/v1/properties/{}/companies/{}/entries/{}/reverse", hotel_id, company_id, entry_number),
+                body=body,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
@@ -2174,7 +2214,8 @@ class AsyncProperties(_Resource):
     ) -> models.CompanyEntry:
         """Record a payment of a company.
 
-        It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The rest stays as credit.
+        It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An excess first reverses
+        the write-offs of the invoices that it names, or else the company's bad debts. The rest stays as credit.
         With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people need a recent sign-in.
 
         Scope: `billing:write` or `hotel:manage`.
@@ -2194,7 +2235,7 @@ class AsyncProperties(_Resource):
     ) -> models.CompanyStatement:
         """Get the statement of a company.
 
-        The opening balance, the invoices, credit notes and payments of a period, and the closing balance; 422 for more than 5,000 entries.
+        The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
 
         Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
 
@@ -2209,6 +2250,27 @@ class AsyncProperties(_Resource):
             )
         )
         return response.model(models.CompanyStatement)
+
+    async def create_company_write_off(
+        self, hotel_id: str, company_id: str, body: models.CompanyWriteOffCreate, *, idempotency_key: str | None = None
+    ) -> models.CompanyEntry:
+        """Write off an open item of a company.
+
+        A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the journal has the expense
+        by the invoice's VAT rates. A credit note reverses it, and so does a later payment as far as it covers it. People need a recent
+        sign-in.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/companies/{}/write-offs", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CompanyEntry)
 
     def list_departures(
         self, hotel_id: str, *, date: date, limit: int | None = None
@@ -2310,6 +2372,7 @@ class AsyncProperties(_Resource):
         keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
 
         A property that has postings refuses the records of the kind `books`. Without them, the past of each record is an opening entry.
+        Records from a release with another archive version are refused: upgrade the older server first.
 
         Scope: `imports:write` or `hotel:manage`.
         """
@@ -4063,6 +4126,32 @@ class AsyncReservations(_Resource):
         )
         return response.content
 
+    async def explain_refund(
+        self,
+        reservation_id: str,
+        body: models.RefundExplain,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Explain a refund.
+
+        A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected automatically. This
+        makes it a discount, or confirms that it is due again. Repeating it changes nothing.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/explain-refund", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
     async def extend_deadline(
         self,
         reservation_id: str,
@@ -4134,12 +4223,19 @@ class AsyncReservations(_Resource):
         return response.model(models.FolioLine)
 
     async def reverse_folio_line(
-        self, reservation_id: str, line_number: int, *, if_match: str | None = None, idempotency_key: str | None = None
+        self,
+        reservation_id: str,
+        line_number: int,
+        body: models.FolioLineReverse | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
     ) -> models.FolioLine:
         """Reverse a line of a folio.
 
-        Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409 `not-reversible`.
-        Without `desk:write`, only your own lines can be reversed. Repeating it changes nothing. `If-Match` and `ETag` have the version
+        Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other lines get 409
+        `not-reversible`. Without `desk:write`, only your own lines can be reversed, and a write-off needs `refunds:write`.
+        Repeating it changes nothing. `If-Match` and `ETag` have the version
         of the reservation.
 
         Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
@@ -4148,11 +4244,40 @@ class AsyncReservations(_Resource):
             Call(
                 "POST",
                 path("/v1/reservations/{}/folio/lines/{}/reverse", reservation_id, line_number),
+                body=body,
                 if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
         return response.model(models.FolioLine)
+
+    async def split_folio_line(
+        self,
+        reservation_id: str,
+        line_number: int,
+        body: models.FolioLineSplit,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Folio:
+        """Split a charge.
+
+        An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its discounts. Other lines,
+        and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have
+        the version of the reservation.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/lines/{}/split", reservation_id, line_number),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Folio)
 
     async def move_folio_lines(
         self,
@@ -4385,6 +4510,35 @@ class AsyncReservations(_Resource):
             Call(
                 "POST",
                 path("/v1/reservations/{}/payment-link", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    async def reinstate(
+        self,
+        reservation_id: str,
+        body: models.ReservationReinstate | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Reinstate a cancelled reservation.
+
+        It is confirmed again on its former terms and prices, until its check-out time and if its rooms are free. Restrictions do not
+        apply. Its fee is reversed, its charges and discounts return, credit notes stay, and the guest is mailed. Money that has gone back
+        is due again, and is never collected automatically. If the guest or a partner has cancelled, the saved card is not charged for
+        the rest either: they get a payment link. A hold, and a booking that its portal has cancelled, get 409 `not-reinstatable`.
+        Repeating it changes nothing.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/reinstate", reservation_id),
                 body=body,
                 if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
@@ -4669,6 +4823,33 @@ class AsyncReservations(_Resource):
             )
         )
         return response.model(models.Reservation)
+
+    async def create_write_off(
+        self,
+        reservation_id: str,
+        body: models.WriteOffCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
+        """Write off a balance.
+
+        Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they are. A payment that
+        comes after all reverses it first, and `reverseFolioLine` takes it back. A company's debts are written off on its account.
+        People need a recent sign-in. `If-Match` and `ETag` have the version of the reservation.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/write-offs", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.FolioLine)
 
 
 class AsyncReviews(_Resource):

@@ -1135,6 +1135,20 @@ class ClusterVacuum(Model):
     """
 
 
+class CompanyEntryReverse(Model):
+    """
+    Why an entry is reversed.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    reason: str
+    """
+    An erasure keeps it, so it must not name a guest.
+    """
+
+
 class CompanyInvoiceCreate(Model):
     """
     The charges to invoice.
@@ -1613,6 +1627,20 @@ class FindingResolve(Model):
     note: str
     """
     For example `Second charge refunded at the bank on 24 November`.
+    """
+
+
+class FolioLineReverse(Model):
+    """
+    Why a line is reversed.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    reason: str | None = None
+    """
+    Only staff reads it, and it is erased with the guest.
     """
 
 
@@ -2132,7 +2160,7 @@ class InvoiceRecord(Model):
     """
     original: str
     """
-    The bytes from which its hash, PDF and XML are made, in Base64.
+    Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
     """
 
 
@@ -2932,6 +2960,27 @@ class PaymentSettings(Model):
     """
 
 
+class PaymentVoid(Model):
+    """
+    Why a payment is voided.
+
+    - `payment_method`: The right method, if only that was wrong: not `card`. A new payment with the same amount, payer, invoice and value date then
+    takes this one's place, and gets a receipt of its own.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    payment_method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    """
+    How a payment is made: by `card` through the bank, or to the hotel directly.
+    """
+    reason: str
+    """
+    The reason, for staff.
+    """
+
+
 class PerformanceDay(Model):
     """
     The figures of a date. Revenue is without taxes, and after discounts.
@@ -3480,25 +3529,54 @@ class RefundCreate(Model):
     A refund to create.
 
     - `amount`: The amount; by default all that is left.
+    - `beyond_credit`: The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there are `lines`.
+    - `payment_method`: How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the payment's own method.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
     amount: Money | None = None
-    correction: bool = False
+    beyond_credit: Literal["discount", "due_again"] | str | None = None
     """
-    If true, the amount is due again, and `reason` is not used: the payment was recorded by mistake, or the guest pays in another
-    way. Otherwise the folio gets a discount of this amount.
+    The meaning of the part of a refund that exceeds the payer's credit.
     """
     lines: list[int] | None = None
     """
-    The numbers of the folio's charges that it is for. The discount then takes back exactly their taxes, and `amount` is by default all
-    that is left of them. Without them, the discount is spread over the nights.
+    The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by default all
+    that is left of them. Without them, it lowers the payer's nights first.
+    """
+    payment_method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    """
+    How a payment is made: by `card` through the bank, or to the hotel directly.
     """
     reason: str | None = None
     """
     The reason, which the guest reads.
+    """
+
+
+class RefundExplain(Model):
+    """
+    The meaning of a refund that was made in the bank's dashboard.
+
+    - `beyond_credit`: `discount` lowers the charges by the refund. With `due_again`, the payer owes it.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    beyond_credit: Literal["discount", "due_again"] | str
+    """
+    The meaning of the part of a refund that exceeds the payer's credit.
+    """
+    payment_id: str
+    """
+    One of the reservation's `unexplained_refunds`.
+    """
+    reason: str | None = None
+    """
+    The reason of the discount.
     """
 
 
@@ -4263,10 +4341,24 @@ class ReservationRefund(Model):
     amount: Money
     status: str
     """
-    The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. The hotel pays out refunds of payments
-    that it has taken itself. For these and after a failure, staff has to act: see `attention` of the payment.
+    The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. `due_at_hotel` is credit from
+    payments that the hotel has taken itself, until staff refunds it. After a failure, see `attention` of the payment.
     """
     total: Money
+
+
+class ReservationReinstate(Model):
+    """
+    Why a cancellation is taken back.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    reason: str | None = None
+    """
+    It is kept as a note for staff.
+    """
 
 
 class ReviewAnswer(Model):
@@ -5293,6 +5385,20 @@ class TrialBalance(Model):
     preview: bool
     """
     Whether that day is still open. Its balances can then change.
+    """
+
+
+class UnexplainedRefund(Model):
+    """
+    The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
+
+    - `amount`: The part.
+    """
+
+    amount: Money
+    payment_id: str
+    """
+    The payment.
     """
 
 
@@ -6942,7 +7048,7 @@ class Company(Model):
 
 class CompanyAllocation(Model):
     """
-    The part of a payment that settles an invoice, or that was refunded.
+    The part of a payment or a write-off that settles another entry.
 
     - `amount`: The part.
     """
@@ -6954,7 +7060,7 @@ class CompanyAllocation(Model):
     """
     invoice_id: str | None = None
     """
-    The invoice; absent for a refund.
+    The invoice; absent if neither entry is one.
     """
 
 
@@ -7075,11 +7181,12 @@ class CompanyEntry(Model):
     - `kind`: The kind of the entry.
     - `method`: How a payment was made.
     - `open`: The part that is not settled: positive for an invoice, and negative for the credit of a payment.
+    - `write_off_kind`: The expense of a write-off.
     """
 
     allocations: list[CompanyAllocation]
     """
-    Of a payment its invoices and refunds, and of an invoice or a refund its payments.
+    The entries that it settles, or that settle it.
     """
     amount: Balance
     by: str
@@ -7110,10 +7217,22 @@ class CompanyEntry(Model):
     """
     The number of that document.
     """
-    kind: Literal["invoice", "credit_note", "payment", "reversal", "refund", "refund_reversal"] | str
+    kind: (
+        Literal[
+            "invoice",
+            "credit_note",
+            "payment",
+            "reversal",
+            "refund",
+            "refund_reversal",
+            "write_off",
+            "write_off_reversal",
+        ]
+        | str
+    )
     """
-    The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, and a `refund_reversal`
-    a refund.
+    The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, a `refund_reversal`
+    a refund, and a `write_off_reversal` a write-off.
     """
     method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
     """
@@ -7124,9 +7243,21 @@ class CompanyEntry(Model):
     Counts the entries of the account, from 1.
     """
     open: Balance
+    reason: str | None = None
+    """
+    Why it was written off or reversed.
+    """
     reference: str | None = None
     """
     The text of a transfer.
+    """
+    value_date: date_aliased | None = None
+    """
+    The day on which the money moved, if one was entered.
+    """
+    write_off_kind: Literal["bad_debt", "bank_fee", "rounding"] | str | None = None
+    """
+    The expense of a write-off. Stored: variants are only appended.
     """
 
 
@@ -7163,7 +7294,7 @@ class CompanyPaymentCreate(Model):
     amount: Money
     invoice_ids: list[str] | None = None
     """
-    The open invoices that it settles, in this order; by default all, the oldest first.
+    The open or written-off invoices that it settles, in this order; by default all that are open, the oldest first.
     """
     method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
     """
@@ -7176,6 +7307,10 @@ class CompanyPaymentCreate(Model):
     reference: str | None = None
     """
     The text of the transfer.
+    """
+    value_date: date_aliased | None = None
+    """
+    The day on which the money moved, today at the latest. The entry is posted today all the same.
     """
 
 
@@ -7218,6 +7353,32 @@ class CompanyStatement(Model):
     to: date_aliased
     """
     The last date, included.
+    """
+
+
+class CompanyWriteOffCreate(Model):
+    """
+    An amount that the property gives up.
+
+    - `amount`: At most its open amount, in the currency of the property.
+    - `kind`: The expense. Credit can only be written off as `rounding`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: Money
+    entry_number: int
+    """
+    The `number` of one of the account's `open_items`: an invoice, or a payment with credit.
+    """
+    kind: Literal["bad_debt", "bank_fee", "rounding"] | str
+    """
+    The expense of a write-off. Stored: variants are only appended.
+    """
+    reason: str | None = None
+    """
+    An erasure keeps it, so it must not name a guest.
     """
 
 
@@ -8256,6 +8417,7 @@ class NightAuditTask(Model):
             "overdue_deposit",
             "dispute",
             "outdated_invoice",
+            "unexplained_refund",
         ]
         | str
     )
@@ -8527,7 +8689,7 @@ class OriginalRecord(Model):
     """
     original: str
     """
-    Its stored form, in Base64.
+    Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
     """
 
 
@@ -8672,7 +8834,8 @@ class PaymentCreate(Model):
     A payment to start.
 
     - `amount`: A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
-    that only for the methods of staff. A hold, and a change that waits for its payment, are paid in full.
+    that only for the methods of staff. By card, a hold and a change that waits for its payment are paid in full. Staff can enter
+    any amount above 0.
     - `payer`: The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without it and without
     `invoice_id`, it is the booker's, and pays for the other guests as far as it exceeds the booker's balance.
     """
@@ -8700,6 +8863,10 @@ class PaymentCreate(Model):
     return_url: str | None = None
     """
     Where the guest returns to after 3-D Secure.
+    """
+    value_date: date_aliased | None = None
+    """
+    For the methods of staff: the day on which the money arrived, today at the latest. The journal has it on the open day all the same.
     """
 
 
@@ -8928,7 +9095,17 @@ class RecordCharge(Model):
     The name of an item or an extra; otherwise a text in English.
     """
     kind: (
-        Literal["item", "extra", "discount", "change_fee", "cancellation_fee", "no_show_fee", "early_departure_fee"]
+        Literal[
+            "item",
+            "extra",
+            "discount",
+            "change_fee",
+            "cancellation_fee",
+            "no_show_fee",
+            "early_departure_fee",
+            "tax_waiver",
+            "write_off",
+        ]
         | str
     )
     """
@@ -8937,6 +9114,10 @@ class RecordCharge(Model):
     quantity: int
     """
     The number of items.
+    """
+    reason: str | None = None
+    """
+    Why staff has posted a discount, a waiver or a write-off.
     """
     reference: str | None = None
     """
@@ -8991,6 +9172,10 @@ class Refund(Model):
     status: Literal["pending", "succeeded", "failed"] | str
     """
     The status of a refund.
+    """
+    withdrawn: bool
+    """
+    Whether it failed and is not owed any more, because the payer's credit is used up.
     """
 
 
@@ -9769,7 +9954,7 @@ class StayChange(Model):
     """
     A change of the stay, and its cost.
 
-    - `discount_used`: The part of earlier refunds by staff that is deducted from the refund.
+    - `discount_used`: The discounts that lapse with the nights that are given up. They are deducted from the refund.
     - `due_at_hotel`: The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
     - `payable`: The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
     total has to be paid.
@@ -10066,6 +10251,30 @@ class WebhookEndpointPage(Model):
     unreachable: list[str] | None = None
     """
     Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class WriteOffCreate(Model):
+    """
+    A part of a guest's balance that the property gives up.
+
+    - `amount`: At most the amount that the payer owes. For `rounding` it can be a part of their credit instead.
+    - `kind`: The expense.
+    - `payer`: The booker or a guest. By default the only one with a balance, or else the booker.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: Money
+    kind: Literal["bad_debt", "bank_fee", "rounding"] | str
+    """
+    The expense of a write-off. Stored: variants are only appended.
+    """
+    payer: Payer | None = None
+    reason: str | None = None
+    """
+    Only staff reads it, and it is erased with the guest.
     """
 
 
@@ -10641,7 +10850,8 @@ class EventObject(Model):
     """
     kind: str | None = None
     """
-    Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund` or `refund_reversal`.
+    Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`, `refund_reversal`,
+    `write_off` or `write_off_reversal`.
     """
     lines: list[EventFolioLine] | None = None
     """
@@ -10971,8 +11181,10 @@ class FolioLine(Model):
     A line of a folio.
 
     - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
-    former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
+    former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost. A `write_off`
+    changes the balance, but no revenue or tax.
     - `payer`: Who pays the charge, or for whom the payment or refund is.
+    - `write_off_kind`: The expense of a write-off. Only for staff.
     """
 
     amount: int
@@ -11007,6 +11219,7 @@ class FolioLine(Model):
             "incidental",
             "paid_elsewhere",
             "chargeback",
+            "write_off",
         ]
         | str
     )
@@ -11040,7 +11253,7 @@ class FolioLine(Model):
     """
     reason: str | None = None
     """
-    Of a waiver of tourist tax: why the guests are exempt. Only for staff, and not in the list of a property's lines.
+    Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a property's lines.
     """
     reduces: list[FolioReduction] | None = None
     """
@@ -11052,7 +11265,8 @@ class FolioLine(Model):
     """
     replaces: int | None = None
     """
-    Of the reversal and the new line by which a discount has followed a change of its charges: the number of its first line.
+    Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has shrunk: the number
+    of its first line.
     """
     reservation_id: str | None = None
     """
@@ -11062,6 +11276,10 @@ class FolioLine(Model):
     """
     The number of the line that this one reverses.
     """
+    split_from: int | None = None
+    """
+    Of the reversal and the two parts by which a charge was split: the number of the charge's first line.
+    """
     stay_id: str | None = None
     """
     The stay that it is for; absent if it is for the whole booking.
@@ -11070,12 +11288,16 @@ class FolioLine(Model):
     """
     The taxes in `amount`.
     """
+    write_off_kind: Literal["bad_debt", "bank_fee", "rounding"] | str | None = None
+    """
+    The expense of a write-off. Stored: variants are only appended.
+    """
 
 
 class FolioLineCreate(Model):
     """
-    A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a `discount`; or a waiver of
-    tourist tax with `exempt_persons` and `reason`.
+    A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a `discount` or a
+    `discount_percent`; or a waiver of tourist tax with `exempt_persons` and `reason`.
 
     - `payer`: By default that of the folio's `routing`. Naming one needs `billing:write`.
     """
@@ -11093,8 +11315,12 @@ class FolioLineCreate(Model):
     """
     discount: int | None = None
     """
-    An amount to take off the stay, in minor units. It is spread over the nights with their taxes and percentage tourist taxes, and
-    over other charges only if these do not suffice. If it was paid, the balance becomes negative until staff refunds it.
+    An amount to take off `lines`, in minor units and at most their rest. It lowers them and their taxes in proportion, follows them
+    to another payer, and lapses with them. If it was paid, the balance becomes negative until staff refunds it.
+    """
+    discount_percent: float | None = None
+    """
+    Instead of `discount`: a percentage of `lines` after earlier discounts.
     """
     exempt_persons: int | None = None
     """
@@ -11107,8 +11333,8 @@ class FolioLineCreate(Model):
     """
     lines: list[int] | None = None
     """
-    With `discount`: the numbers of standing charges of one payer. It is then at most their rest, lowers only these lines, goes
-    to their payer, and lapses only with them.
+    For a discount: the numbers of standing charges of one payer. By default one payer's nights with their percentage tourist taxes,
+    or their fees if they have no nights. Among several payers that is the booker, unless `payer` names another.
     """
     payer: Payer | None = None
     quantity: int | None = None
@@ -11117,7 +11343,7 @@ class FolioLineCreate(Model):
     """
     reason: str | None = None
     """
-    With `exempt_persons`: why they are exempt. Only staff reads it, and it is erased with the guest.
+    Why a discount is given, or the guests are exempt. Only staff reads it, and it is erased with the guest.
     """
     reference: str | None = None
     """
@@ -11130,8 +11356,8 @@ class FolioLineCreate(Model):
     """
     tax_percent: float | None = None
     """
-    The rate of the tax in `amount`; 0 for none. It is the property's VAT or sales tax with this rate. Any other rate is a VAT, or
-    a sales tax if the property has sales taxes and no VAT.
+    The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the property's `taxes`; one
+    that is due on no night has `"applies_to": "other"`.
     """
 
 
@@ -11152,6 +11378,23 @@ class FolioLinePage(Model):
     """
     Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
+
+
+class FolioLineSplit(Model):
+    """
+    The part to split off a charge.
+
+    - `payer`: The payer of this part; by default that of the line. The rest keeps its payer.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int
+    """
+    In minor units, with its taxes and before discounts. It must be less than the line's `amount`.
+    """
+    payer: Payer | None = None
 
 
 class FolioLinesMove(Model):
@@ -11240,7 +11483,7 @@ class HistoryEntry(Model):
     what: str
     """
     The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
-    `restrictions_overridden`, `line_posted` and `line_moved`.
+    `restrictions_overridden`, `line_posted`, `line_moved` and `line_split`.
     """
 
 
@@ -11409,6 +11652,7 @@ class Invoice(Model):
     - `payer`: The payer of its charges.
     - `rounding`: The part of `total` that is too small to be charged, such as 5 fils. Otherwise the net amounts and the VAT add up to `total`.
     - `total`: The sum of its charges on the folio.
+    - `written_off`: The part that was written off when it was issued.
     """
 
     buyer: Buyer | None = None
@@ -11498,6 +11742,7 @@ class Invoice(Model):
     """
     One for each rate.
     """
+    written_off: Money
 
 
 class InvoiceCreate(Model):
@@ -11774,7 +12019,10 @@ class Payment(Model):
     """
     The reservation.
     """
-    status: Literal["processing", "requires_action", "succeeded", "failed", "partially_refunded", "refunded"] | str
+    status: (
+        Literal["processing", "requires_action", "succeeded", "failed", "partially_refunded", "refunded", "voided"]
+        | str
+    )
     """
     The status of a payment.
     """
@@ -11793,6 +12041,14 @@ class Payment(Model):
     timeline: list[TimelineEntry]
     """
     The history.
+    """
+    value_date: date_aliased | None = None
+    """
+    The day on which the money arrived, if staff has entered one.
+    """
+    void_reason: str | None = None
+    """
+    Why it was voided, for staff. Absent after an erasure.
     """
 
 
@@ -12643,6 +12899,8 @@ class Reservation(Model):
     - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
     - `paid`: All payments, less the refunds that were made or ordered.
     - `payment`: When it is paid, and what a hold waits for.
+    - `payout_due`: The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for staff, and omitted if
+    there is none.
     - `penalty`: The fee of a cancellation, a no-show or an early departure.
     - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
     the hotel's day, because until then these can be undone.
@@ -12744,6 +13002,7 @@ class Reservation(Model):
     """
     The open payment, or the first that succeeded.
     """
+    payout_due: Money | None = None
     penalty: Money | None = None
     promo_code: str | None = None
     """
@@ -12808,6 +13067,11 @@ class Reservation(Model):
     The history.
     """
     total: Money
+    unexplained_refunds: list[UnexplainedRefund] | None = None
+    """
+    The refunds in the bank's dashboard that exceeded the payer's credit, until staff calls `explainRefund`. Only for staff, and
+    omitted if there are none.
+    """
     updated_at: datetime
     """
     When it was last changed.
@@ -12860,7 +13124,7 @@ class ReservationRecord(Model):
     """
     charges: list[RecordCharge]
     """
-    The charges besides the nights.
+    The charges besides the nights, with discounts and write-offs.
     """
     commission: Money | None = None
     company_name: str | None = None
@@ -13585,6 +13849,8 @@ class ChannelDelivery(Model):
     - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
     - `paid`: All payments, less the refunds that were made or ordered.
     - `payment`: When it is paid, and what a hold waits for.
+    - `payout_due`: The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for staff, and omitted if
+    there is none.
     - `penalty`: The fee of a cancellation, a no-show or an early departure.
     - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
     the hotel's day, because until then these can be undone.
@@ -13687,6 +13953,7 @@ class ChannelDelivery(Model):
     """
     The open payment, or the first that succeeded.
     """
+    payout_due: Money | None = None
     penalty: Money | None = None
     promo_code: str | None = None
     """
@@ -13753,6 +14020,11 @@ class ChannelDelivery(Model):
     The history.
     """
     total: Money | None = None
+    unexplained_refunds: list[UnexplainedRefund] | None = None
+    """
+    The refunds in the bank's dashboard that exceeded the payer's credit, until staff calls `explainRefund`. Only for staff, and
+    omitted if there are none.
+    """
     updated_at: datetime | None = None
     """
     When it was last changed.

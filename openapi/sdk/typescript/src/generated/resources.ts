@@ -67,7 +67,10 @@ export type ProblemCode =
   | "not-lost"
   | "not-payable"
   | "not-refundable"
+  | "not-reinstatable"
   | "not-reversible"
+  | "not-splittable"
+  | "not-voidable"
   | "offer-expired"
   | "one-node"
   | "one-node-at-a-time"
@@ -950,8 +953,10 @@ export class PaymentsResource extends Resource {
    *
    * Once a payment is `succeeded`, every read of its reservation shows it.
    *
-   * A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel can record
-   * payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
+   * A confirmed reservation can have any number of payments, each by card up to the amount that is due.
+   *
+   * Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal` or `bank_transfer`: any
+   * amount, also after a cancellation. It confirms a held reservation, and an excess is credit.
    *
    * Scope: `payments:write` or `billing:write` or `hotel:manage`.
    */
@@ -1024,6 +1029,7 @@ export class PaymentsResource extends Resource {
    * Get the receipt as PDF.
    *
    * A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts state no tax: invoices do.
+   * The receipt of a voided payment is marked void.
    *
    * Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
    */
@@ -1034,9 +1040,9 @@ export class PaymentsResource extends Resource {
   /**
    * Refund a payment.
    *
-   * For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a `correction`.
-   * With `lines` it reduces these charges, and nothing is refunded if one is not a standing charge or the amount exceeds them.
-   * Cancellations and changes are refunded automatically.
+   * For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit needs
+   * `beyond_credit` or `lines`, and is refused with 422 without them. A payment that the hotel has taken itself, or has imported,
+   * counts as paid out at once. Card payments are refunded automatically after cancellations and changes.
    *
    * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
    */
@@ -1048,7 +1054,8 @@ export class PaymentsResource extends Resource {
    * Retry a refund that failed.
    *
    * For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-   * `retry_id` of the one that failed. Retrying that one again returns the same new refund.
+   * `retry_id` of the one that failed. Retrying that one again returns the same new refund. It is refused with 422 if it exceeds the
+   * payer's present credit: make a new refund of the credit then.
    *
    * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
    */
@@ -1060,12 +1067,25 @@ export class PaymentsResource extends Resource {
    * Settle a refund that failed.
    *
    * For staff of the hotel and administrators, who have paid the guest in another way, for example by bank transfer. The
-   * refund counts as succeeded from then on.
+   * refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's present credit.
    *
    * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
    */
   settleRefund(paymentId: string, refundId: string, body: types.RefundSettle, options?: CallOptions & KeyOption & MatchOption): Promise<types.Payment> {
     return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds/${refundId}/settle`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Void a payment.
+   *
+   * For staff of the hotel and administrators. Takes back a payment that was entered by mistake with the method `cash`,
+   * `card_terminal` or `bank_transfer`, and that has no refund. No money moves: the amount is due again, the receipt is marked void,
+   * and no refund receipt is made. A payment that is voided already is returned as it is.
+   *
+   * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+   */
+  voidPayment(paymentId: string, body: types.PaymentVoid, options?: CallOptions & KeyOption & MatchOption): Promise<types.Payment> {
+    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/void`, body, takesKey: true }, options);
   }
 }
 
@@ -1602,7 +1622,7 @@ export class PropertiesResource extends Resource {
   /**
    * Get an entry of an account.
    *
-   * An invoice, a credit note, a payment, a refund or a reversal, with its open amount and its allocations.
+   * An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its allocations.
    *
    * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
    */
@@ -1622,15 +1642,15 @@ export class PropertiesResource extends Resource {
   }
 
   /**
-   * Reverse a payment of a company.
+   * Reverse a payment or a write-off of a company.
    *
-   * For a payment or a refund that was recorded by mistake: no money moves, and the entries that it has settled are open again.
-   * Returns the reversal. Repeating it changes nothing.
+   * For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it has settled are open
+   * again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in, except for a write-off.
    *
-   * Scope: `billing:write` or `hotel:manage`.
+   * Scope: `refunds:write` or `hotel:manage`.
    */
-  reverseCompanyPayment(hotelId: string, companyId: string, entryNumber: number, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/entries/${entryNumber}/reverse`, takesKey: true }, options);
+  reverseCompanyPayment(hotelId: string, companyId: string, entryNumber: number, body: types.CompanyEntryReverse, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/entries/${entryNumber}/reverse`, body, takesKey: true }, options);
   }
 
   /**
@@ -1649,7 +1669,8 @@ export class PropertiesResource extends Resource {
   /**
    * Record a payment of a company.
    *
-   * It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The rest stays as credit.
+   * It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An excess first reverses
+   * the write-offs of the invoices that it names, or else the company's bad debts. The rest stays as credit.
    * With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people need a recent sign-in.
    *
    * Scope: `billing:write` or `hotel:manage`.
@@ -1661,12 +1682,25 @@ export class PropertiesResource extends Resource {
   /**
    * Get the statement of a company.
    *
-   * The opening balance, the invoices, credit notes and payments of a period, and the closing balance; 422 for more than 5,000 entries.
+   * The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
    *
    * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
    */
   getCompanyStatement(hotelId: string, companyId: string, query: types.GetCompanyStatementQuery, options?: CallOptions): Promise<types.CompanyStatement> {
     return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/companies/${companyId}/statement`, query }, options);
+  }
+
+  /**
+   * Write off an open item of a company.
+   *
+   * A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the journal has the expense
+   * by the invoice's VAT rates. A credit note reverses it, and so does a later payment as far as it covers it. People need a recent
+   * sign-in.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  createCompanyWriteOff(hotelId: string, companyId: string, body: types.CompanyWriteOffCreate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/write-offs`, body, takesKey: true }, options);
   }
 
   /**
@@ -1747,6 +1781,7 @@ export class PropertiesResource extends Resource {
    * keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
    *
    * A property that has postings refuses the records of the kind `books`. Without them, the past of each record is an opening entry.
+   * Records from a release with another archive version are refused: upgrade the older server first.
    *
    * Scope: `imports:write` or `hotel:manage`.
    */
@@ -2915,6 +2950,18 @@ export class ReservationsResource extends Resource {
   }
 
   /**
+   * Explain a refund.
+   *
+   * A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected automatically. This
+   * makes it a discount, or confirms that it is due again. Repeating it changes nothing.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  explainRefund(reservationId: string, body: types.RefundExplain, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/explain-refund`, body, takesKey: true }, options);
+  }
+
+  /**
    * Extend an option or the time to pay a deposit.
    *
    * Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
@@ -2956,14 +3003,28 @@ export class ReservationsResource extends Resource {
   /**
    * Reverse a line of a folio.
    *
-   * Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409 `not-reversible`.
-   * Without `desk:write`, only your own lines can be reversed. Repeating it changes nothing. `If-Match` and `ETag` have the version
+   * Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other lines get 409
+   * `not-reversible`. Without `desk:write`, only your own lines can be reversed, and a write-off needs `refunds:write`.
+   * Repeating it changes nothing. `If-Match` and `ETag` have the version
    * of the reservation.
    *
    * Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
    */
-  reverseFolioLine(reservationId: string, lineNumber: number, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines/${lineNumber}/reverse`, takesKey: true }, options);
+  reverseFolioLine(reservationId: string, lineNumber: number, body?: types.FolioLineReverse, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines/${lineNumber}/reverse`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Split a charge.
+   *
+   * An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its discounts. Other lines,
+   * and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have
+   * the version of the reservation.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  splitFolioLine(reservationId: string, lineNumber: number, body: types.FolioLineSplit, options?: CallOptions & KeyOption & MatchOption): Promise<types.Folio> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines/${lineNumber}/split`, body, takesKey: true }, options);
   }
 
   /**
@@ -3108,6 +3169,21 @@ export class ReservationsResource extends Resource {
    */
   sendPaymentLink(reservationId: string, body?: types.PaymentLinkCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/payment-link`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Reinstate a cancelled reservation.
+   *
+   * It is confirmed again on its former terms and prices, until its check-out time and if its rooms are free. Restrictions do not
+   * apply. Its fee is reversed, its charges and discounts return, credit notes stay, and the guest is mailed. Money that has gone back
+   * is due again, and is never collected automatically. If the guest or a partner has cancelled, the saved card is not charged for
+   * the rest either: they get a payment link. A hold, and a booking that its portal has cancelled, get 409 `not-reinstatable`.
+   * Repeating it changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  reinstate(reservationId: string, body?: types.ReservationReinstate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/reinstate`, body, takesKey: true }, options);
   }
 
   /**
@@ -3285,6 +3361,19 @@ export class ReservationsResource extends Resource {
    */
   waiveFees(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/waive-fees`, takesKey: true }, options);
+  }
+
+  /**
+   * Write off a balance.
+   *
+   * Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they are. A payment that
+   * comes after all reverses it first, and `reverseFolioLine` takes it back. A company's debts are written off on its account.
+   * People need a recent sign-in. `If-Match` and `ETag` have the version of the reservation.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  createWriteOff(reservationId: string, body: types.WriteOffCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/write-offs`, body, takesKey: true }, options);
   }
 }
 

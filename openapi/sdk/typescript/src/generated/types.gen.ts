@@ -421,6 +421,11 @@ export type BalancingState = 'on' | 'paused' | 'off' | (string & {});
 export type Bed = 'king' | 'queen' | 'double' | 'single' | 'bunk' | 'sofa' | (string & {});
 
 /**
+ * The meaning of the part of a refund that exceeds the payer's credit.
+ */
+export type BeyondCredit = 'discount' | 'due_again';
+
+/**
  * Rooms that are set aside for a group.
  *
  * - `company_pays`: The charges that go to the organiser; by default as for its other bookings. A change applies to later pick-ups.
@@ -1387,6 +1392,8 @@ export type ChannelConnectionUpdate = {
  * - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
  * - `paid`: All payments, less the refunds that were made or ordered.
  * - `payment`: When it is paid, and what a hold waits for.
+ * - `payout_due`: The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for staff, and omitted if
+ * there is none.
  * - `penalty`: The fee of a cancellation, a no-show or an early departure.
  * - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
  * the hotel's day, because until then these can be undone.
@@ -1483,6 +1490,7 @@ export type ChannelDelivery = {
      * The open payment, or the first that succeeded.
      */
     payment_id?: string;
+    payout_due?: Money;
     penalty?: Money;
     /**
      * The promotion code whose discount the prices have.
@@ -1544,6 +1552,11 @@ export type ChannelDelivery = {
      */
     timeline?: Array<TimelineEntry>;
     total?: Money;
+    /**
+     * The refunds in the bank's dashboard that exceeded the payer's credit, until staff calls `explainRefund`. Only for staff, and
+     * omitted if there are none.
+     */
+    unexplained_refunds?: Array<UnexplainedRefund>;
     /**
      * When it was last changed.
      */
@@ -3054,7 +3067,7 @@ export type CompanyAccount = {
 };
 
 /**
- * The part of a payment that settles an invoice, or that was refunded.
+ * The part of a payment or a write-off that settles another entry.
  *
  * - `amount`: The part.
  */
@@ -3065,7 +3078,7 @@ export type CompanyAllocation = {
      */
     entry_number: number;
     /**
-     * The invoice; absent for a refund.
+     * The invoice; absent if neither entry is one.
      */
     invoice_id?: string;
 };
@@ -3175,10 +3188,11 @@ export type CompanyCreate = {
  * - `kind`: The kind of the entry.
  * - `method`: How a payment was made.
  * - `open`: The part that is not settled: positive for an invoice, and negative for the credit of a payment.
+ * - `write_off_kind`: The expense of a write-off.
  */
 export type CompanyEntry = {
     /**
-     * Of a payment its invoices and refunds, and of an invoice or a refund its payments.
+     * The entries that it settles, or that settle it.
      */
     allocations: Array<CompanyAllocation>;
     amount: Balance;
@@ -3218,16 +3232,35 @@ export type CompanyEntry = {
     number: number;
     open: Balance;
     /**
+     * Why it was written off or reversed.
+     */
+    reason?: string;
+    /**
      * The text of a transfer.
      */
     reference?: string;
+    /**
+     * The day on which the money moved, if one was entered.
+     */
+    value_date?: string;
+    write_off_kind?: WriteOffKind;
 };
 
 /**
- * The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, and a `refund_reversal`
- * a refund.
+ * The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, a `refund_reversal`
+ * a refund, and a `write_off_reversal` a write-off.
  */
-export type CompanyEntryKind = 'invoice' | 'credit_note' | 'payment' | 'reversal' | 'refund' | 'refund_reversal' | (string & {});
+export type CompanyEntryKind = 'invoice' | 'credit_note' | 'payment' | 'reversal' | 'refund' | 'refund_reversal' | 'write_off' | 'write_off_reversal' | (string & {});
+
+/**
+ * Why an entry is reversed.
+ */
+export type CompanyEntryReverse = {
+    /**
+     * An erasure keeps it, so it must not name a guest.
+     */
+    reason: string;
+};
 
 /**
  * The charges to invoice.
@@ -3285,7 +3318,7 @@ export type CompanyPaymentAllocate = {
 export type CompanyPaymentCreate = {
     amount: Money;
     /**
-     * The open invoices that it settles, in this order; by default all, the oldest first.
+     * The open or written-off invoices that it settles, in this order; by default all that are open, the oldest first.
      */
     invoice_ids?: Array<string>;
     method?: PaymentMethodCode;
@@ -3297,6 +3330,10 @@ export type CompanyPaymentCreate = {
      * The text of the transfer.
      */
     reference?: string;
+    /**
+     * The day on which the money moved, today at the latest. The entry is posted today all the same.
+     */
+    value_date?: string;
 };
 
 /**
@@ -3418,6 +3455,25 @@ export type CompanyUpdate = {
      * The VAT id with its country prefix, or another tax number.
      */
     vat_id?: string | null;
+};
+
+/**
+ * An amount that the property gives up.
+ *
+ * - `amount`: At most its open amount, in the currency of the property.
+ * - `kind`: The expense. Credit can only be written off as `rounding`.
+ */
+export type CompanyWriteOffCreate = {
+    amount: Money;
+    /**
+     * The `number` of one of the account's `open_items`: an invoice, or a payment with credit.
+     */
+    entry_number: number;
+    kind: WriteOffKind;
+    /**
+     * An erasure keeps it, so it must not name a guest.
+     */
+    reason?: string;
 };
 
 /**
@@ -4042,7 +4098,8 @@ export type EventObject = {
      */
     issued_on?: string;
     /**
-     * Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund` or `refund_reversal`.
+     * Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`, `refund_reversal`,
+     * `write_off` or `write_off_reversal`.
      */
     kind?: string;
     /**
@@ -4847,8 +4904,10 @@ export type Folio = {
  * A line of a folio.
  *
  * - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
- * former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
+ * former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost. A `write_off`
+ * changes the balance, but no revenue or tax.
  * - `payer`: Who pays the charge, or for whom the payment or refund is.
+ * - `write_off_kind`: The expense of a write-off. Only for staff.
  */
 export type FolioLine = {
     /**
@@ -4898,7 +4957,7 @@ export type FolioLine = {
      */
     posted_at: string;
     /**
-     * Of a waiver of tourist tax: why the guests are exempt. Only for staff, and not in the list of a property's lines.
+     * Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a property's lines.
      */
     reason?: string;
     /**
@@ -4910,7 +4969,8 @@ export type FolioLine = {
      */
     reference?: string;
     /**
-     * Of the reversal and the new line by which a discount has followed a change of its charges: the number of its first line.
+     * Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has shrunk: the number
+     * of its first line.
      */
     replaces?: number;
     /**
@@ -4922,6 +4982,10 @@ export type FolioLine = {
      */
     reverses?: number;
     /**
+     * Of the reversal and the two parts by which a charge was split: the number of the charge's first line.
+     */
+    split_from?: number;
+    /**
      * The stay that it is for; absent if it is for the whole booking.
      */
     stay_id?: string;
@@ -4929,11 +4993,12 @@ export type FolioLine = {
      * The taxes in `amount`.
      */
     taxes: Array<FolioTax>;
+    write_off_kind?: WriteOffKind;
 };
 
 /**
- * A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a `discount`; or a waiver of
- * tourist tax with `exempt_persons` and `reason`.
+ * A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a `discount` or a
+ * `discount_percent`; or a waiver of tourist tax with `exempt_persons` and `reason`.
  *
  * - `payer`: By default that of the folio's `routing`. Naming one needs `billing:write`.
  */
@@ -4947,10 +5012,14 @@ export type FolioLineCreate = {
      */
     description?: string;
     /**
-     * An amount to take off the stay, in minor units. It is spread over the nights with their taxes and percentage tourist taxes, and
-     * over other charges only if these do not suffice. If it was paid, the balance becomes negative until staff refunds it.
+     * An amount to take off `lines`, in minor units and at most their rest. It lowers them and their taxes in proportion, follows them
+     * to another payer, and lapses with them. If it was paid, the balance becomes negative until staff refunds it.
      */
     discount?: number;
+    /**
+     * Instead of `discount`: a percentage of `lines` after earlier discounts.
+     */
+    discount_percent?: number;
     /**
      * So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the stay has now: post it
      * again after an extension. Each payer of the taxes gets a `discount` line, and the response is the first.
@@ -4961,8 +5030,8 @@ export type FolioLineCreate = {
      */
     extra_id?: string;
     /**
-     * With `discount`: the numbers of standing charges of one payer. It is then at most their rest, lowers only these lines, goes
-     * to their payer, and lapses only with them.
+     * For a discount: the numbers of standing charges of one payer. By default one payer's nights with their percentage tourist taxes,
+     * or their fees if they have no nights. Among several payers that is the booker, unless `payer` names another.
      */
     lines?: Array<number>;
     payer?: Payer;
@@ -4971,7 +5040,7 @@ export type FolioLineCreate = {
      */
     quantity?: number;
     /**
-     * With `exempt_persons`: why they are exempt. Only staff reads it, and it is erased with the guest.
+     * Why a discount is given, or the guests are exempt. Only staff reads it, and it is erased with the guest.
      */
     reason?: string;
     /**
@@ -4984,8 +5053,8 @@ export type FolioLineCreate = {
      */
     stay_id?: string;
     /**
-     * The rate of the tax in `amount`; 0 for none. It is the property's VAT or sales tax with this rate. Any other rate is a VAT, or
-     * a sales tax if the property has sales taxes and no VAT.
+     * The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the property's `taxes`; one
+     * that is due on no night has `"applies_to": "other"`.
      */
     tax_percent?: number;
 };
@@ -4993,7 +5062,7 @@ export type FolioLineCreate = {
 /**
  * The subject of a line.
  */
-export type FolioLineKind = 'room_night' | 'extra' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund' | 'incidental' | 'paid_elsewhere' | 'chargeback' | (string & {});
+export type FolioLineKind = 'room_night' | 'extra' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund' | 'incidental' | 'paid_elsewhere' | 'chargeback' | 'write_off' | (string & {});
 
 /**
  * One page of a list.
@@ -5011,6 +5080,29 @@ export type FolioLinePage = {
      * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
      */
     unreachable?: Array<string>;
+};
+
+/**
+ * Why a line is reversed.
+ */
+export type FolioLineReverse = {
+    /**
+     * Only staff reads it, and it is erased with the guest.
+     */
+    reason?: string;
+};
+
+/**
+ * The part to split off a charge.
+ *
+ * - `payer`: The payer of this part; by default that of the line. The rest keeps its payer.
+ */
+export type FolioLineSplit = {
+    /**
+     * In minor units, with its taxes and before discounts. It must be less than the line's `amount`.
+     */
+    amount: number;
+    payer?: Payer;
 };
 
 /**
@@ -5449,7 +5541,7 @@ export type HistoryEntry = {
     text?: string;
     /**
      * The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
-     * `restrictions_overridden`, `line_posted` and `line_moved`.
+     * `restrictions_overridden`, `line_posted`, `line_moved` and `line_split`.
      */
     what: string;
 };
@@ -6018,6 +6110,7 @@ export type InvitationCreate = {
  * - `payer`: The payer of its charges.
  * - `rounding`: The part of `total` that is too small to be charged, such as 5 fils. Otherwise the net amounts and the VAT add up to `total`.
  * - `total`: The sum of its charges on the folio.
+ * - `written_off`: The part that was written off when it was issued.
  */
 export type Invoice = {
     buyer?: Buyer;
@@ -6104,6 +6197,7 @@ export type Invoice = {
      * One for each rate.
      */
     vat: Array<InvoiceVat>;
+    written_off: Money;
 };
 
 /**
@@ -6265,7 +6359,7 @@ export type InvoiceRecord = {
      */
     number: string;
     /**
-     * The bytes from which its hash, PDF and XML are made, in Base64.
+     * Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
      */
     original: string;
 };
@@ -6722,7 +6816,7 @@ export type NightAuditTask = {
 /**
  * Why a reservation needs a decision.
  */
-export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest' | 'overdue_deposit' | 'dispute' | 'outdated_invoice' | (string & {});
+export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest' | 'overdue_deposit' | 'dispute' | 'outdated_invoice' | 'unexplained_refund' | (string & {});
 
 /**
  * A price of a rate plan.
@@ -7306,7 +7400,7 @@ export type OpenAmounts = {
 export type OriginalRecord = {
     kind: OriginalRecordKind;
     /**
-     * Its stored form, in Base64.
+     * Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
      */
     original: string;
 };
@@ -7632,6 +7726,14 @@ export type Payment = {
      * The history.
      */
     timeline: Array<TimelineEntry>;
+    /**
+     * The day on which the money arrived, if staff has entered one.
+     */
+    value_date?: string;
+    /**
+     * Why it was voided, for staff. Absent after an erasure.
+     */
+    void_reason?: string;
 };
 
 /**
@@ -7643,7 +7745,8 @@ export type PaymentAttention = 'refund_failed' | 'bank_mismatch' | 'disputed' | 
  * A payment to start.
  *
  * - `amount`: A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
- * that only for the methods of staff. A hold, and a change that waits for its payment, are paid in full.
+ * that only for the methods of staff. By card, a hold and a change that waits for its payment are paid in full. Staff can enter
+ * any amount above 0.
  * - `payer`: The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without it and without
  * `invoice_id`, it is the booker's, and pays for the other guests as far as it exceeds the booker's balance.
  */
@@ -7669,6 +7772,10 @@ export type PaymentCreate = {
      * Where the guest returns to after 3-D Secure.
      */
     return_url?: string;
+    /**
+     * For the methods of staff: the day on which the money arrived, today at the latest. The journal has it on the open day all the same.
+     */
+    value_date?: string;
 };
 
 /**
@@ -7796,7 +7903,21 @@ export type PaymentSettings = {
 /**
  * The status of a payment.
  */
-export type PaymentStatus = 'processing' | 'requires_action' | 'succeeded' | 'failed' | 'partially_refunded' | 'refunded' | (string & {});
+export type PaymentStatus = 'processing' | 'requires_action' | 'succeeded' | 'failed' | 'partially_refunded' | 'refunded' | 'voided' | (string & {});
+
+/**
+ * Why a payment is voided.
+ *
+ * - `payment_method`: The right method, if only that was wrong: not `card`. A new payment with the same amount, payer, invoice and value date then
+ * takes this one's place, and gets a receipt of its own.
+ */
+export type PaymentVoid = {
+    payment_method?: PaymentMethodCode;
+    /**
+     * The reason, for staff.
+     */
+    reason: string;
+};
 
 /**
  * The figures of a date. Revenue is without taxes, and after discounts.
@@ -9459,6 +9580,10 @@ export type RecordCharge = {
      */
     quantity: number;
     /**
+     * Why staff has posted a discount, a waiver or a write-off.
+     */
+    reason?: string;
+    /**
      * The `reference` with which it was posted.
      */
     reference?: string;
@@ -9471,7 +9596,7 @@ export type RecordCharge = {
 /**
  * The subject of a charge in an export.
  */
-export type RecordChargeKind = 'item' | 'extra' | 'discount' | 'change_fee' | 'cancellation_fee' | 'no_show_fee' | 'early_departure_fee' | (string & {});
+export type RecordChargeKind = 'item' | 'extra' | 'discount' | 'change_fee' | 'cancellation_fee' | 'no_show_fee' | 'early_departure_fee' | 'tax_waiver' | 'write_off' | (string & {});
 
 /**
  * A booked extra in an export.
@@ -9744,27 +9869,47 @@ export type Refund = {
     settled_otherwise?: string;
     settled_with?: PaymentMethodCode;
     status: RefundStatus;
+    /**
+     * Whether it failed and is not owed any more, because the payer's credit is used up.
+     */
+    withdrawn: boolean;
 };
 
 /**
  * A refund to create.
  *
  * - `amount`: The amount; by default all that is left.
+ * - `beyond_credit`: The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there are `lines`.
+ * - `payment_method`: How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the payment's own method.
  */
 export type RefundCreate = {
     amount?: Money;
+    beyond_credit?: BeyondCredit;
     /**
-     * If true, the amount is due again, and `reason` is not used: the payment was recorded by mistake, or the guest pays in another
-     * way. Otherwise the folio gets a discount of this amount.
-     */
-    correction?: boolean;
-    /**
-     * The numbers of the folio's charges that it is for. The discount then takes back exactly their taxes, and `amount` is by default all
-     * that is left of them. Without them, the discount is spread over the nights.
+     * The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by default all
+     * that is left of them. Without them, it lowers the payer's nights first.
      */
     lines?: Array<number>;
+    payment_method?: PaymentMethodCode;
     /**
      * The reason, which the guest reads.
+     */
+    reason?: string;
+};
+
+/**
+ * The meaning of a refund that was made in the bank's dashboard.
+ *
+ * - `beyond_credit`: `discount` lowers the charges by the refund. With `due_again`, the payer owes it.
+ */
+export type RefundExplain = {
+    beyond_credit: BeyondCredit;
+    /**
+     * One of the reservation's `unexplained_refunds`.
+     */
+    payment_id: string;
+    /**
+     * The reason of the discount.
      */
     reason?: string;
 };
@@ -10390,6 +10535,8 @@ export type ReportTouristTax = {
  * - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
  * - `paid`: All payments, less the refunds that were made or ordered.
  * - `payment`: When it is paid, and what a hold waits for.
+ * - `payout_due`: The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for staff, and omitted if
+ * there is none.
  * - `penalty`: The fee of a cancellation, a no-show or an early departure.
  * - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
  * the hotel's day, because until then these can be undone.
@@ -10485,6 +10632,7 @@ export type Reservation = {
      * The open payment, or the first that succeeded.
      */
     payment_id?: string;
+    payout_due?: Money;
     penalty?: Money;
     /**
      * The promotion code whose discount the prices have.
@@ -10546,6 +10694,11 @@ export type Reservation = {
      */
     timeline: Array<TimelineEntry>;
     total: Money;
+    /**
+     * The refunds in the bank's dashboard that exceeded the payer's credit, until staff calls `explainRefund`. Only for staff, and
+     * omitted if there are none.
+     */
+    unexplained_refunds?: Array<UnexplainedRefund>;
     /**
      * When it was last changed.
      */
@@ -10994,7 +11147,7 @@ export type ReservationRecord = {
      */
     arrival_time?: string;
     /**
-     * The charges besides the nights.
+     * The charges besides the nights, with discounts and write-offs.
      */
     charges: Array<RecordCharge>;
     commission?: Money;
@@ -11078,11 +11231,21 @@ export type ReservationRecordPage = {
 export type ReservationRefund = {
     amount: Money;
     /**
-     * The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. The hotel pays out refunds of payments
-     * that it has taken itself. For these and after a failure, staff has to act: see `attention` of the payment.
+     * The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. `due_at_hotel` is credit from
+     * payments that the hotel has taken itself, until staff refunds it. After a failure, see `attention` of the payment.
      */
     status: string;
     total: Money;
+};
+
+/**
+ * Why a cancellation is taken back.
+ */
+export type ReservationReinstate = {
+    /**
+     * It is kept as a note for staff.
+     */
+    reason?: string;
 };
 
 /**
@@ -12058,7 +12221,7 @@ export type StayCancel = {
 /**
  * A change of the stay, and its cost.
  *
- * - `discount_used`: The part of earlier refunds by staff that is deducted from the refund.
+ * - `discount_used`: The discounts that lapse with the nights that are given up. They are deducted from the refund.
  * - `due_at_hotel`: The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
  * - `payable`: The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
  * total has to be paid.
@@ -12677,6 +12840,19 @@ export type TrialBalance = {
 };
 
 /**
+ * The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
+ *
+ * - `amount`: The part.
+ */
+export type UnexplainedRefund = {
+    amount: Money;
+    /**
+     * The payment.
+     */
+    payment_id: string;
+};
+
+/**
  * The charges of a reservation that are on no invoice.
  *
  * - `total`: Their sum.
@@ -13068,6 +13244,28 @@ export type WebhookEndpointUpdate = {
  * A day of the week.
  */
 export type Weekday = 'monday' | 'tuesday' | 'wednesday' | 'thursday' | 'friday' | 'saturday' | 'sunday';
+
+/**
+ * A part of a guest's balance that the property gives up.
+ *
+ * - `amount`: At most the amount that the payer owes. For `rounding` it can be a part of their credit instead.
+ * - `kind`: The expense.
+ * - `payer`: The booker or a guest. By default the only one with a balance, or else the booker.
+ */
+export type WriteOffCreate = {
+    amount: Money;
+    kind: WriteOffKind;
+    payer?: Payer;
+    /**
+     * Only staff reads it, and it is erased with the guest.
+     */
+    reason?: string;
+};
+
+/**
+ * The expense of a write-off. Stored: variants are only appended.
+ */
+export type WriteOffKind = 'bad_debt' | 'bank_fee' | 'rounding' | (string & {});
 
 /**
  * Query parameters of `authorizedApps.list`.

@@ -75,8 +75,11 @@ public final class PaymentsApi {
      *
      * Once a payment is {@code succeeded}, every read of its reservation shows it.
      *
-     * A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel
-     * can record payments made at the hotel, with the payment method {@code cash}, {@code card_terminal} or {@code bank_transfer}.
+     * A confirmed reservation can have any number of payments, each by card up to the amount that is due.
+     *
+     * Staff of the hotel records money that it has received with the payment method {@code cash}, {@code card_terminal} or
+     * {@code bank_transfer}: any amount, also after a cancellation. It confirms a held reservation, and an excess is
+     * credit.
      *
      * Scope: {@code payments:write} or {@code billing:write} or {@code hotel:manage}.
      */
@@ -92,9 +95,10 @@ public final class PaymentsApi {
     /**
      * Refund a payment.
      *
-     * For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a
-     * {@code correction}. With {@code lines} it reduces these charges, and nothing is refunded if one is not a standing charge
-     * or the amount exceeds them. Cancellations and changes are refunded automatically.
+     * For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit
+     * needs {@code beyond_credit} or {@code lines}, and is refused with 422 without them. A payment that the hotel has taken
+     * itself, or has imported, counts as paid out at once. Card payments are refunded automatically after
+     * cancellations and changes.
      *
      * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
@@ -168,7 +172,7 @@ public final class PaymentsApi {
      * Get the receipt as PDF.
      *
      * A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts
-     * state no tax: invoices do.
+     * state no tax: invoices do. The receipt of a voided payment is marked void.
      *
      * Scope: {@code payments:read} or {@code payments:write} or {@code cluster:manage} or {@code billing:write} or {@code refunds:write} or
      * {@code books:read} or {@code hotel:manage}.
@@ -217,7 +221,8 @@ public final class PaymentsApi {
      * Retry a refund that failed.
      *
      * For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-     * {@code retry_id} of the one that failed. Retrying that one again returns the same new refund.
+     * {@code retry_id} of the one that failed. Retrying that one again returns the same new refund. It is refused with 422
+     * if it exceeds the payer's present credit: make a new refund of the credit then.
      *
      * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
@@ -236,7 +241,8 @@ public final class PaymentsApi {
      * Settle a refund that failed.
      *
      * For staff of the hotel and administrators, who have paid the guest in another way, for example by bank
-     * transfer. The refund counts as succeeded from then on.
+     * transfer. The refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's
+     * present credit.
      *
      * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
@@ -249,5 +255,25 @@ public final class PaymentsApi {
         return transport.send(
                 new Call("POST", "/v1/payments/{payment_id}/refunds/{refund_id}/settle", List.of(paymentId, refundId), null, body, true),
                 options, Payment.class);
+    }
+
+    /**
+     * Void a payment.
+     *
+     * For staff of the hotel and administrators. Takes back a payment that was entered by mistake with the method
+     * {@code cash}, {@code card_terminal} or {@code bank_transfer}, and that has no refund. No money moves: the amount is due again,
+     * the receipt is marked void, and no refund receipt is made. A payment that is voided already is returned as it
+     * is.
+     *
+     * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
+     */
+    public Payment voidPayment(String paymentId, PaymentVoid body) {
+        return voidPayment(paymentId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Payment voidPayment(String paymentId, PaymentVoid body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/payments/{payment_id}/void", List.of(paymentId), null, body, true), options, Payment.class);
     }
 }

@@ -230,9 +230,10 @@ public final class PropertiesApi {
     /**
      * Record a payment of a company.
      *
-     * It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The
-     * rest stays as credit. With {@code pay_out}, it records a refund of credit. That also needs {@code refunds:write}, and
-     * people need a recent sign-in.
+     * It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An
+     * excess first reverses the write-offs of the invoices that it names, or else the company's bad debts. The rest
+     * stays as credit. With {@code pay_out}, it records a refund of credit. That also needs {@code refunds:write}, and people
+     * need a recent sign-in.
      *
      * Scope: {@code billing:write} or {@code hotel:manage}.
      */
@@ -243,6 +244,26 @@ public final class PropertiesApi {
     /** The same with options for this request. */
     public CompanyEntry createCompanyPayment(String hotelId, String companyId, CompanyPaymentCreate body, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/properties/{hotel_id}/companies/{company_id}/payments", List.of(hotelId, companyId),
+                                      null, body, true),
+                options, CompanyEntry.class);
+    }
+
+    /**
+     * Write off an open item of a company.
+     *
+     * A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the
+     * journal has the expense by the invoice's VAT rates. A credit note reverses it, and so does a later payment as
+     * far as it covers it. People need a recent sign-in.
+     *
+     * Scope: {@code refunds:write} or {@code hotel:manage}.
+     */
+    public CompanyEntry createCompanyWriteOff(String hotelId, String companyId, CompanyWriteOffCreate body) {
+        return createCompanyWriteOff(hotelId, companyId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CompanyEntry createCompanyWriteOff(String hotelId, String companyId, CompanyWriteOffCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/companies/{company_id}/write-offs", List.of(hotelId, companyId),
                                       null, body, true),
                 options, CompanyEntry.class);
     }
@@ -964,7 +985,8 @@ public final class PropertiesApi {
     /**
      * Get an entry of an account.
      *
-     * An invoice, a credit note, a payment, a refund or a reversal, with its open amount and its allocations.
+     * An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its
+     * allocations.
      *
      * Scope: {@code invoices:read} or {@code billing:write} or {@code books:read} or {@code exports:read} or {@code hotel:manage}.
      */
@@ -982,8 +1004,7 @@ public final class PropertiesApi {
     /**
      * Get the statement of a company.
      *
-     * The opening balance, the invoices, credit notes and payments of a period, and the closing balance; 422 for
-     * more than 5,000 entries.
+     * The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
      *
      * Scope: {@code invoices:read} or {@code billing:write} or {@code books:read} or {@code exports:read} or {@code hotel:manage}.
      */
@@ -1370,7 +1391,8 @@ public final class PropertiesApi {
      * body can have 16 MiB.
      *
      * A property that has postings refuses the records of the kind {@code books}. Without them, the past of each record is
-     * an opening entry.
+     * an opening entry. Records from a release with another archive version are refused: upgrade the older server
+     * first.
      *
      * Scope: {@code imports:write} or {@code hotel:manage}.
      */
@@ -2556,21 +2578,23 @@ public final class PropertiesApi {
     }
 
     /**
-     * Reverse a payment of a company.
+     * Reverse a payment or a write-off of a company.
      *
-     * For a payment or a refund that was recorded by mistake: no money moves, and the entries that it has settled
-     * are open again. Returns the reversal. Repeating it changes nothing.
+     * For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it
+     * has settled are open again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in,
+     * except for a write-off.
      *
-     * Scope: {@code billing:write} or {@code hotel:manage}.
+     * Scope: {@code refunds:write} or {@code hotel:manage}.
      */
-    public CompanyEntry reverseCompanyPayment(String hotelId, String companyId, Long entryNumber) {
-        return reverseCompanyPayment(hotelId, companyId, entryNumber, RequestOptions.NONE);
+    public CompanyEntry reverseCompanyPayment(String hotelId, String companyId, Long entryNumber, CompanyEntryReverse body) {
+        return reverseCompanyPayment(hotelId, companyId, entryNumber, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public CompanyEntry reverseCompanyPayment(String hotelId, String companyId, Long entryNumber, RequestOptions options) {
+    public CompanyEntry reverseCompanyPayment(
+            String hotelId, String companyId, Long entryNumber, CompanyEntryReverse body, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}/reverse",
-                                      List.of(hotelId, companyId, entryNumber), null, null, true),
+                                      List.of(hotelId, companyId, entryNumber), null, body, true),
                 options, CompanyEntry.class);
     }
 

@@ -419,6 +419,45 @@ public final class ReservationsApi {
     }
 
     /**
+     * Write off a balance.
+     *
+     * Posts a {@code write_off} line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they
+     * are. A payment that comes after all reverses it first, and {@code reverseFolioLine} takes it back. A company's debts
+     * are written off on its account. People need a recent sign-in. {@code If-Match} and {@code ETag} have the version of the
+     * reservation.
+     *
+     * Scope: {@code refunds:write} or {@code hotel:manage}.
+     */
+    public FolioLine createWriteOff(String reservationId, WriteOffCreate body) {
+        return createWriteOff(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public FolioLine createWriteOff(String reservationId, WriteOffCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/write-offs", List.of(reservationId), null, body, true),
+                options, FolioLine.class);
+    }
+
+    /**
+     * Explain a refund.
+     *
+     * A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected
+     * automatically. This makes it a discount, or confirms that it is due again. Repeating it changes nothing.
+     *
+     * Scope: {@code refunds:write} or {@code hotel:manage}.
+     */
+    public Reservation explainRefund(String reservationId, RefundExplain body) {
+        return explainRefund(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation explainRefund(String reservationId, RefundExplain body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/reservations/{reservation_id}/explain-refund", List.of(reservationId), null, body, true), options,
+                Reservation.class);
+    }
+
+    /**
      * Extend an option or the time to pay a deposit.
      *
      * Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves
@@ -686,6 +725,32 @@ public final class ReservationsApi {
     }
 
     /**
+     * Reinstate a cancelled reservation.
+     *
+     * It is confirmed again on its former terms and prices, until its check-out time and if its rooms are free.
+     * Restrictions do not apply. Its fee is reversed, its charges and discounts return, credit notes stay, and the
+     * guest is mailed. Money that has gone back is due again, and is never collected automatically. If the guest or
+     * a partner has cancelled, the saved card is not charged for the rest either: they get a payment link. A hold,
+     * and a booking that its portal has cancelled, get 409 {@code not-reinstatable}. Repeating it changes nothing.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Reservation reinstate(String reservationId) {
+        return reinstate(reservationId, null, RequestOptions.NONE);
+    }
+
+    /** The same with a body. */
+    public Reservation reinstate(String reservationId, ReservationReinstate body) {
+        return reinstate(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation reinstate(String reservationId, ReservationReinstate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/reinstate", List.of(reservationId), null, body, true),
+                options, Reservation.class);
+    }
+
+    /**
      * Remove the company of a reservation.
      *
      * The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the
@@ -706,20 +771,26 @@ public final class ReservationsApi {
     /**
      * Reverse a line of a folio.
      *
-     * Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409
-     * {@code not-reversible}. Without {@code desk:write}, only your own lines can be reversed. Repeating it changes nothing.
-     * {@code If-Match} and {@code ETag} have the version of the reservation.
+     * Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other
+     * lines get 409 {@code not-reversible}. Without {@code desk:write}, only your own lines can be reversed, and a write-off
+     * needs {@code refunds:write}. Repeating it changes nothing. {@code If-Match} and {@code ETag} have the version of the
+     * reservation.
      *
      * Scope: {@code folio:write} or {@code desk:write} or {@code refunds:write} or {@code hotel:manage}.
      */
     public FolioLine reverseFolioLine(String reservationId, Long lineNumber) {
-        return reverseFolioLine(reservationId, lineNumber, RequestOptions.NONE);
+        return reverseFolioLine(reservationId, lineNumber, null, RequestOptions.NONE);
+    }
+
+    /** The same with a body. */
+    public FolioLine reverseFolioLine(String reservationId, Long lineNumber, FolioLineReverse body) {
+        return reverseFolioLine(reservationId, lineNumber, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public FolioLine reverseFolioLine(String reservationId, Long lineNumber, RequestOptions options) {
+    public FolioLine reverseFolioLine(String reservationId, Long lineNumber, FolioLineReverse body, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/folio/lines/{line_number}/reverse",
-                                      List.of(reservationId, lineNumber), null, null, true),
+                                      List.of(reservationId, lineNumber), null, body, true),
                 options, FolioLine.class);
     }
 
@@ -854,6 +925,26 @@ public final class ReservationsApi {
         return transport.send(new Call("PUT", "/v1/reservations/{reservation_id}/stays/{stay_id}/registration",
                                       List.of(reservationId, stayId), null, body, false),
                 options, RegistrationForm.class);
+    }
+
+    /**
+     * Split a charge.
+     *
+     * An incidental or a fee is reversed, and two lines with {@code split_from} share its amount, its taxes and its
+     * discounts. Other lines, and those on a valid invoice, get 409 {@code not-splittable}. Nothing is refunded, as with
+     * {@code moveFolioLines}. {@code If-Match} and {@code ETag} have the version of the reservation.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public Folio splitFolioLine(String reservationId, Long lineNumber, FolioLineSplit body) {
+        return splitFolioLine(reservationId, lineNumber, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Folio splitFolioLine(String reservationId, Long lineNumber, FolioLineSplit body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/folio/lines/{line_number}/split",
+                                      List.of(reservationId, lineNumber), null, body, true),
+                options, Folio.class);
     }
 
     /**

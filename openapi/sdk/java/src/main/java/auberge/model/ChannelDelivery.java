@@ -72,6 +72,8 @@ public final class ChannelDelivery {
 
     @JsonProperty("payment_id") private String paymentId;
 
+    @JsonProperty("payout_due") private Money payoutDue;
+
     @JsonProperty("penalty") private Money penalty;
 
     @JsonProperty("promo_code") private String promoCode;
@@ -109,6 +111,8 @@ public final class ChannelDelivery {
     @JsonProperty("timeline") private List<TimelineEntry> timeline;
 
     @JsonProperty("total") private Money total;
+
+    @JsonProperty("unexplained_refunds") private List<UnexplainedRefund> unexplainedRefunds;
 
     @JsonProperty("updated_at") private Instant updatedAt;
 
@@ -524,6 +528,20 @@ public final class ChannelDelivery {
     }
 
     /**
+     * The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for
+     * staff, and omitted if there is none.
+     */
+    public Money payoutDue() {
+        return payoutDue;
+    }
+
+    /** Sets {@link #payoutDue()}. */
+    public ChannelDelivery payoutDue(Money payoutDue) {
+        this.payoutDue = payoutDue;
+        return this;
+    }
+
+    /**
      * The fee of a cancellation, a no-show or an early departure.
      */
     public Money penalty() {
@@ -768,6 +786,20 @@ public final class ChannelDelivery {
     /** Sets {@link #total()}. */
     public ChannelDelivery total(Money total) {
         this.total = total;
+        return this;
+    }
+
+    /**
+     * The refunds in the bank's dashboard that exceeded the payer's credit, until staff calls {@code explainRefund}. Only
+     * for staff, and omitted if there are none.
+     */
+    public List<UnexplainedRefund> unexplainedRefunds() {
+        return unexplainedRefunds;
+    }
+
+    /** Sets {@link #unexplainedRefunds()}. */
+    public ChannelDelivery unexplainedRefunds(List<UnexplainedRefund> unexplainedRefunds) {
+        this.unexplainedRefunds = unexplainedRefunds;
         return this;
     }
 

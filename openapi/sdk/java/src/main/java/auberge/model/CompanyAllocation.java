@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The part of a payment that settles an invoice, or that was refunded.
+ * The part of a payment or a write-off that settles another entry.
  */
 public final class CompanyAllocation {
     @JsonProperty("amount") private Money amount;
@@ -40,7 +40,7 @@ public final class CompanyAllocation {
     }
 
     /**
-     * The invoice; absent for a refund.
+     * The invoice; absent if neither entry is one.
      */
     public String invoiceId() {
         return invoiceId;

@@ -35,10 +35,16 @@ public final class CompanyEntry {
 
     @JsonProperty("open") private Balance open;
 
+    @JsonProperty("reason") private String reason;
+
     @JsonProperty("reference") private String reference;
 
+    @JsonProperty("value_date") private LocalDate valueDate;
+
+    @JsonProperty("write_off_kind") private WriteOffKind writeOffKind;
+
     /**
-     * Of a payment its invoices and refunds, and of an invoice or a refund its payments.
+     * The entries that it settles, or that settle it.
      */
     public List<CompanyAllocation> allocations() {
         return allocations;
@@ -207,6 +213,19 @@ public final class CompanyEntry {
     }
 
     /**
+     * Why it was written off or reversed.
+     */
+    public String reason() {
+        return reason;
+    }
+
+    /** Sets {@link #reason()}. */
+    public CompanyEntry reason(String reason) {
+        this.reason = reason;
+        return this;
+    }
+
+    /**
      * The text of a transfer.
      */
     public String reference() {
@@ -216,6 +235,32 @@ public final class CompanyEntry {
     /** Sets {@link #reference()}. */
     public CompanyEntry reference(String reference) {
         this.reference = reference;
+        return this;
+    }
+
+    /**
+     * The day on which the money moved, if one was entered.
+     */
+    public LocalDate valueDate() {
+        return valueDate;
+    }
+
+    /** Sets {@link #valueDate()}. */
+    public CompanyEntry valueDate(LocalDate valueDate) {
+        this.valueDate = valueDate;
+        return this;
+    }
+
+    /**
+     * The expense of a write-off.
+     */
+    public WriteOffKind writeOffKind() {
+        return writeOffKind;
+    }
+
+    /** Sets {@link #writeOffKind()}. */
+    public CompanyEntry writeOffKind(WriteOffKind writeOffKind) {
+        this.writeOffKind = writeOffKind;
         return this;
     }
 }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
  * The kind of an entry. A {@code refund} pays out credit. A {@code credit_note} cancels an invoice, a {@code reversal} a payment,
- * and a {@code refund_reversal} a refund.
+ * a {@code refund_reversal} a refund, and a {@code write_off_reversal} a write-off.
  */
 public enum CompanyEntryKind {
     INVOICE("invoice"),
@@ -15,6 +15,8 @@ public enum CompanyEntryKind {
     REVERSAL("reversal"),
     REFUND("refund"),
     REFUND_REVERSAL("refund_reversal"),
+    WRITE_OFF("write_off"),
+    WRITE_OFF_REVERSAL("write_off_reversal"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

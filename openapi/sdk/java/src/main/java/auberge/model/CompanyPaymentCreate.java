@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
 import java.util.List;
 
 /**
@@ -18,6 +19,8 @@ public final class CompanyPaymentCreate {
 
     @JsonProperty("reference") private String reference;
 
+    @JsonProperty("value_date") private LocalDate valueDate;
+
     /**
      * In the currency of the property.
      */
@@ -32,7 +35,8 @@ public final class CompanyPaymentCreate {
     }
 
     /**
-     * The open invoices that it settles, in this order; by default all, the oldest first.
+     * The open or written-off invoices that it settles, in this order; by default all that are open, the oldest
+     * first.
      */
     public List<String> invoiceIds() {
         return invoiceIds;
@@ -80,6 +84,19 @@ public final class CompanyPaymentCreate {
     /** Sets {@link #reference()}. */
     public CompanyPaymentCreate reference(String reference) {
         this.reference = reference;
+        return this;
+    }
+
+    /**
+     * The day on which the money moved, today at the latest. The entry is posted today all the same.
+     */
+    public LocalDate valueDate() {
+        return valueDate;
+    }
+
+    /** Sets {@link #valueDate()}. */
+    public CompanyPaymentCreate valueDate(LocalDate valueDate) {
+        this.valueDate = valueDate;
         return this;
     }
 }

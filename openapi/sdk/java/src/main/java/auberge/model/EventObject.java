@@ -489,8 +489,8 @@ public final class EventObject {
 
     /**
      * Of an invoice: {@code invoice} or {@code credit_note}. Of a {@code company_payment}: {@code payment}, {@code reversal}, {@code
-     * refund} or
-     * {@code refund_reversal}.
+     * refund},
+     * {@code refund_reversal}, {@code write_off} or {@code write_off_reversal}.
      */
     public String kind() {
         return kind;

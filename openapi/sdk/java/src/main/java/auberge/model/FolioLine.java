@@ -48,9 +48,13 @@ public final class FolioLine {
 
     @JsonProperty("reverses") private Integer reverses;
 
+    @JsonProperty("split_from") private Integer splitFrom;
+
     @JsonProperty("stay_id") private String stayId;
 
     @JsonProperty("taxes") private List<FolioTax> taxes;
+
+    @JsonProperty("write_off_kind") private WriteOffKind writeOffKind;
 
     /**
      * In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
@@ -120,6 +124,7 @@ public final class FolioLine {
     /**
      * A {@code room_night} has its taxes; tourist taxes have lines of the kind {@code tax}. Staff posts an {@code incidental}. A
      * portal or a former system has collected {@code paid_elsewhere}. A {@code chargeback} is a dispute that the hotel has lost.
+     * A {@code write_off} changes the balance, but no revenue or tax.
      */
     public FolioLineKind kind() {
         return kind;
@@ -224,8 +229,8 @@ public final class FolioLine {
     }
 
     /**
-     * Of a waiver of tourist tax: why the guests are exempt. Only for staff, and not in the list of a property's
-     * lines.
+     * Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a
+     * property's lines.
      */
     public String reason() {
         return reason;
@@ -264,8 +269,8 @@ public final class FolioLine {
     }
 
     /**
-     * Of the reversal and the new line by which a discount has followed a change of its charges: the number of its
-     * first line.
+     * Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has
+     * shrunk: the number of its first line.
      */
     public Integer replaces() {
         return replaces;
@@ -304,6 +309,19 @@ public final class FolioLine {
     }
 
     /**
+     * Of the reversal and the two parts by which a charge was split: the number of the charge's first line.
+     */
+    public Integer splitFrom() {
+        return splitFrom;
+    }
+
+    /** Sets {@link #splitFrom()}. */
+    public FolioLine splitFrom(int splitFrom) {
+        this.splitFrom = splitFrom;
+        return this;
+    }
+
+    /**
      * The stay that it is for; absent if it is for the whole booking.
      */
     public String stayId() {
@@ -326,6 +344,19 @@ public final class FolioLine {
     /** Sets {@link #taxes()}. */
     public FolioLine taxes(List<FolioTax> taxes) {
         this.taxes = taxes;
+        return this;
+    }
+
+    /**
+     * The expense of a write-off. Only for staff.
+     */
+    public WriteOffKind writeOffKind() {
+        return writeOffKind;
+    }
+
+    /** Sets {@link #writeOffKind()}. */
+    public FolioLine writeOffKind(WriteOffKind writeOffKind) {
+        this.writeOffKind = writeOffKind;
         return this;
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * A line to post: a charge with {@code description}, {@code amount} and {@code tax_percent}; an extra with {@code extra_id}; a
- * {@code discount}; or a waiver of tourist tax with {@code exempt_persons} and {@code reason}.
+ * {@code discount} or a {@code discount_percent}; or a waiver of tourist tax with {@code exempt_persons} and {@code reason}.
  */
 public final class FolioLineCreate {
     @JsonProperty("amount") private Long amount;
@@ -14,6 +14,8 @@ public final class FolioLineCreate {
     @JsonProperty("description") private String description;
 
     @JsonProperty("discount") private Long discount;
+
+    @JsonProperty("discount_percent") private Double discountPercent;
 
     @JsonProperty("exempt_persons") private Integer exemptPersons;
 
@@ -60,9 +62,9 @@ public final class FolioLineCreate {
     }
 
     /**
-     * An amount to take off the stay, in minor units. It is spread over the nights with their taxes and percentage
-     * tourist taxes, and over other charges only if these do not suffice. If it was paid, the balance becomes
-     * negative until staff refunds it.
+     * An amount to take off {@code lines}, in minor units and at most their rest. It lowers them and their taxes in
+     * proportion, follows them to another payer, and lapses with them. If it was paid, the balance becomes negative
+     * until staff refunds it.
      */
     public Long discount() {
         return discount;
@@ -71,6 +73,19 @@ public final class FolioLineCreate {
     /** Sets {@link #discount()}. */
     public FolioLineCreate discount(long discount) {
         this.discount = discount;
+        return this;
+    }
+
+    /**
+     * Instead of {@code discount}: a percentage of {@code lines} after earlier discounts.
+     */
+    public Double discountPercent() {
+        return discountPercent;
+    }
+
+    /** Sets {@link #discountPercent()}. */
+    public FolioLineCreate discountPercent(double discountPercent) {
+        this.discountPercent = discountPercent;
         return this;
     }
 
@@ -103,8 +118,9 @@ public final class FolioLineCreate {
     }
 
     /**
-     * With {@code discount}: the numbers of standing charges of one payer. It is then at most their rest, lowers only
-     * these lines, goes to their payer, and lapses only with them.
+     * For a discount: the numbers of standing charges of one payer. By default one payer's nights with their
+     * percentage tourist taxes, or their fees if they have no nights. Among several payers that is the booker,
+     * unless {@code payer} names another.
      */
     public List<Long> lines() {
         return lines;
@@ -143,7 +159,7 @@ public final class FolioLineCreate {
     }
 
     /**
-     * With {@code exempt_persons}: why they are exempt. Only staff reads it, and it is erased with the guest.
+     * Why a discount is given, or the guests are exempt. Only staff reads it, and it is erased with the guest.
      */
     public String reason() {
         return reason;
@@ -183,8 +199,8 @@ public final class FolioLineCreate {
     }
 
     /**
-     * The rate of the tax in {@code amount}; 0 for none. It is the property's VAT or sales tax with this rate. Any other
-     * rate is a VAT, or a sales tax if the property has sales taxes and no VAT.
+     * The rate of the tax in {@code amount}; 0 for none. Otherwise it must be that of a VAT or sales tax in the property's
+     * {@code taxes}; one that is due on no night has {@code "applies_to": "other"}.
      */
     public Double taxPercent() {
         return taxPercent;

@@ -18,6 +18,7 @@ public enum FolioLineKind {
     INCIDENTAL("incidental"),
     PAID_ELSEWHERE("paid_elsewhere"),
     CHARGEBACK("chargeback"),
+    WRITE_OFF("write_off"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

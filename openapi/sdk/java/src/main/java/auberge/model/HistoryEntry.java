@@ -88,7 +88,7 @@ public final class HistoryEntry {
 
     /**
      * The event, as in {@code timeline} of the reservation; {@code note} for a note; {@code message} for an email of staff;
-     * {@code restrictions_overridden}, {@code line_posted} and {@code line_moved}.
+     * {@code restrictions_overridden}, {@code line_posted}, {@code line_moved} and {@code line_split}.
      */
     public String what() {
         return what;

@@ -62,6 +62,8 @@ public final class Invoice {
 
     @JsonProperty("vat") private List<InvoiceVat> vat;
 
+    @JsonProperty("written_off") private Money writtenOff;
+
     /**
      * Absent if it is {@code simplified}, and once its retention period is over.
      */
@@ -400,6 +402,19 @@ public final class Invoice {
     /** Sets {@link #vat()}. */
     public Invoice vat(List<InvoiceVat> vat) {
         this.vat = vat;
+        return this;
+    }
+
+    /**
+     * The part that was written off when it was issued.
+     */
+    public Money writtenOff() {
+        return writtenOff;
+    }
+
+    /** Sets {@link #writtenOff()}. */
+    public Invoice writtenOff(Money writtenOff) {
+        this.writtenOff = writtenOff;
         return this;
     }
 }

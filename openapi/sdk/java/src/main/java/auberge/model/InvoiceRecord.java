@@ -25,7 +25,7 @@ public final class InvoiceRecord {
     }
 
     /**
-     * The bytes from which its hash, PDF and XML are made, in Base64.
+     * Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
      */
     public String original() {
         return original;

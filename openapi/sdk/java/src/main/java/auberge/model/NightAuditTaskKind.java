@@ -18,6 +18,7 @@ public enum NightAuditTaskKind {
     OVERDUE_DEPOSIT("overdue_deposit"),
     DISPUTE("dispute"),
     OUTDATED_INVOICE("outdated_invoice"),
+    UNEXPLAINED_REFUND("unexplained_refund"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -3,6 +3,7 @@ package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 
 /**
@@ -54,6 +55,10 @@ public final class Payment {
     @JsonProperty("test") private Boolean test;
 
     @JsonProperty("timeline") private List<TimelineEntry> timeline;
+
+    @JsonProperty("value_date") private LocalDate valueDate;
+
+    @JsonProperty("void_reason") private String voidReason;
 
     /**
      * The amount; 0 for a payment that only saves a card. Absent until it is known.
@@ -354,6 +359,32 @@ public final class Payment {
     /** Sets {@link #timeline()}. */
     public Payment timeline(List<TimelineEntry> timeline) {
         this.timeline = timeline;
+        return this;
+    }
+
+    /**
+     * The day on which the money arrived, if staff has entered one.
+     */
+    public LocalDate valueDate() {
+        return valueDate;
+    }
+
+    /** Sets {@link #valueDate()}. */
+    public Payment valueDate(LocalDate valueDate) {
+        this.valueDate = valueDate;
+        return this;
+    }
+
+    /**
+     * Why it was voided, for staff. Absent after an erasure.
+     */
+    public String voidReason() {
+        return voidReason;
+    }
+
+    /** Sets {@link #voidReason()}. */
+    public Payment voidReason(String voidReason) {
+        this.voidReason = voidReason;
         return this;
     }
 }

@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
 
 /**
  * A payment to start.
@@ -19,10 +20,12 @@ public final class PaymentCreate {
 
     @JsonProperty("return_url") private String returnUrl;
 
+    @JsonProperty("value_date") private LocalDate valueDate;
+
     /**
      * A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel
-     * are part of that only for the methods of staff. A hold, and a change that waits for its payment, are paid in
-     * full.
+     * are part of that only for the methods of staff. By card, a hold and a change that waits for its payment are
+     * paid in full. Staff can enter any amount above 0.
      */
     public Money amount() {
         return amount;
@@ -101,6 +104,20 @@ public final class PaymentCreate {
     /** Sets {@link #returnUrl()}. */
     public PaymentCreate returnUrl(String returnUrl) {
         this.returnUrl = returnUrl;
+        return this;
+    }
+
+    /**
+     * For the methods of staff: the day on which the money arrived, today at the latest. The journal has it on the
+     * open day all the same.
+     */
+    public LocalDate valueDate() {
+        return valueDate;
+    }
+
+    /** Sets {@link #valueDate()}. */
+    public PaymentCreate valueDate(LocalDate valueDate) {
+        this.valueDate = valueDate;
         return this;
     }
 }

@@ -14,6 +14,7 @@ public enum PaymentStatus {
     FAILED("failed"),
     PARTIALLY_REFUNDED("partially_refunded"),
     REFUNDED("refunded"),
+    VOIDED("voided"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

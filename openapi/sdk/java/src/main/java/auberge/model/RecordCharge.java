@@ -19,6 +19,8 @@ public final class RecordCharge {
 
     @JsonProperty("quantity") private int quantity;
 
+    @JsonProperty("reason") private String reason;
+
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("taxes") private List<RecordTax> taxes;
@@ -85,6 +87,19 @@ public final class RecordCharge {
     /** Sets {@link #quantity()}. */
     public RecordCharge quantity(int quantity) {
         this.quantity = quantity;
+        return this;
+    }
+
+    /**
+     * Why staff has posted a discount, a waiver or a write-off.
+     */
+    public String reason() {
+        return reason;
+    }
+
+    /** Sets {@link #reason()}. */
+    public RecordCharge reason(String reason) {
+        this.reason = reason;
         return this;
     }
 

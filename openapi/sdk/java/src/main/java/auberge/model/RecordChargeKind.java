@@ -15,6 +15,8 @@ public enum RecordChargeKind {
     CANCELLATION_FEE("cancellation_fee"),
     NO_SHOW_FEE("no_show_fee"),
     EARLY_DEPARTURE_FEE("early_departure_fee"),
+    TAX_WAIVER("tax_waiver"),
+    WRITE_OFF("write_off"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -28,6 +28,8 @@ public final class Refund {
 
     @JsonProperty("status") private RefundStatus status;
 
+    @JsonProperty("withdrawn") private boolean withdrawn;
+
     /**
      * An amount of money.
      */
@@ -156,6 +158,19 @@ public final class Refund {
     /** Sets {@link #status()}. */
     public Refund status(RefundStatus status) {
         this.status = status;
+        return this;
+    }
+
+    /**
+     * Whether it failed and is not owed any more, because the payer's credit is used up.
+     */
+    public boolean withdrawn() {
+        return withdrawn;
+    }
+
+    /** Sets {@link #withdrawn()}. */
+    public Refund withdrawn(boolean withdrawn) {
+        this.withdrawn = withdrawn;
         return this;
     }
 }

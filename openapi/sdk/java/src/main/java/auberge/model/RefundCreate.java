@@ -10,9 +10,11 @@ import java.util.List;
 public final class RefundCreate {
     @JsonProperty("amount") private Money amount;
 
-    @JsonProperty("correction") private Boolean correction;
+    @JsonProperty("beyond_credit") private BeyondCredit beyondCredit;
 
     @JsonProperty("lines") private List<Long> lines;
+
+    @JsonProperty("payment_method") private PaymentMethodCode paymentMethod;
 
     @JsonProperty("reason") private String reason;
 
@@ -30,22 +32,22 @@ public final class RefundCreate {
     }
 
     /**
-     * If true, the amount is due again, and {@code reason} is not used: the payment was recorded by mistake, or the guest
-     * pays in another way. Otherwise the folio gets a discount of this amount.
+     * The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there
+     * are {@code lines}.
      */
-    public Boolean correction() {
-        return correction;
+    public BeyondCredit beyondCredit() {
+        return beyondCredit;
     }
 
-    /** Sets {@link #correction()}. */
-    public RefundCreate correction(boolean correction) {
-        this.correction = correction;
+    /** Sets {@link #beyondCredit()}. */
+    public RefundCreate beyondCredit(BeyondCredit beyondCredit) {
+        this.beyondCredit = beyondCredit;
         return this;
     }
 
     /**
-     * The numbers of the folio's charges that it is for. The discount then takes back exactly their taxes, and
-     * {@code amount} is by default all that is left of them. Without them, the discount is spread over the nights.
+     * The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and
+     * {@code amount} is by default all that is left of them. Without them, it lowers the payer's nights first.
      */
     public List<Long> lines() {
         return lines;
@@ -54,6 +56,20 @@ public final class RefundCreate {
     /** Sets {@link #lines()}. */
     public RefundCreate lines(List<Long> lines) {
         this.lines = lines;
+        return this;
+    }
+
+    /**
+     * How staff pays out a payment that the hotel has taken itself or has imported: not {@code card}. By default the
+     * payment's own method.
+     */
+    public PaymentMethodCode paymentMethod() {
+        return paymentMethod;
+    }
+
+    /** Sets {@link #paymentMethod()}. */
+    public RefundCreate paymentMethod(PaymentMethodCode paymentMethod) {
+        this.paymentMethod = paymentMethod;
         return this;
     }
 

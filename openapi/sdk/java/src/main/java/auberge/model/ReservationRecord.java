@@ -60,7 +60,7 @@ public final class ReservationRecord {
     }
 
     /**
-     * The charges besides the nights.
+     * The charges besides the nights, with discounts and write-offs.
      */
     public List<RecordCharge> charges() {
         return charges;

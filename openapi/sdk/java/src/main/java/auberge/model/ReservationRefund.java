@@ -27,8 +27,8 @@ public final class ReservationRefund {
     }
 
     /**
-     * The first of {@code failed}, {@code due_at_hotel}, {@code pending} and {@code succeeded} that a refund has. The hotel pays out
-     * refunds of payments that it has taken itself. For these and after a failure, staff has to act: see {@code attention} of the payment.
+     * The first of {@code failed}, {@code due_at_hotel}, {@code pending} and {@code succeeded} that a refund has. {@code due_at_hotel} is
+     * credit from payments that the hotel has taken itself, until staff refunds it. After a failure, see {@code attention} of the payment.
      */
     public String status() {
         return status;

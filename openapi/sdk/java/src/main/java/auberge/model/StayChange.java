@@ -66,7 +66,7 @@ public final class StayChange {
     }
 
     /**
-     * The part of earlier refunds by staff that is deducted from the refund.
+     * The discounts that lapse with the nights that are given up. They are deducted from the refund.
      */
     public Money discountUsed() {
         return discountUsed;

@@ -1,0 +1,39 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
+ */
+public final class UnexplainedRefund {
+    @JsonProperty("amount") private Money amount;
+
+    @JsonProperty("payment_id") private String paymentId;
+
+    /**
+     * The part.
+     */
+    public Money amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public UnexplainedRefund amount(Money amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The payment.
+     */
+    public String paymentId() {
+        return paymentId;
+    }
+
+    /** Sets {@link #paymentId()}. */
+    public UnexplainedRefund paymentId(String paymentId) {
+        this.paymentId = paymentId;
+        return this;
+    }
+}
