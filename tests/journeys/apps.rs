@@ -15,7 +15,7 @@ async fn a_till_posts_and_reverses_its_charges_and_sees_nothing_else() {
     inn.partner.post(&path(&booked, "confirm"), &json!({})).await.expect(200);
     let (till, lines) = (inn.server.sign_in_at("folio:write", &inn.id).await, path(&booked, "folio/lines"));
     let check =
-        |amount| json!({"description": "Dinner", "amount": amount, "tax_percent": 8, "reference": "7"});
+        |amount| json!({"description": "Dinner", "amount": amount, "tax_percent": 0, "reference": "7"});
     assert_eq!(
         till.post(&lines, &check(4_200)).await.problem(409, "wrong-status")["reservation_status"],
         "confirmed"
@@ -28,7 +28,10 @@ async fn a_till_posts_and_reverses_its_charges_and_sees_nothing_else() {
     let line = posted.json();
     assert_eq!(json!([line["kind"], line["amount"], line["reference"]]), json!(["incidental", 4_200, "7"]));
     till.post(&lines, &check(4_300)).await.problem(409, "line-reference-taken");
-    let drink = json!({"description": "Beer", "amount": 500, "tax_percent": 23});
+    let unlisted = json!({"description": "Wine", "amount": 900, "tax_percent": 0.19});
+    let refused = till.post(&lines, &unlisted).await.expect(422);
+    assert!(refused.text().contains("tax_percent"), "{}", refused.text());
+    let drink = json!({"description": "Beer", "amount": 500, "tax_percent": 0});
     till.post(&lines, &drink).if_match(stale).await.expect(412);
     till.post(&lines, &json!({"discount": 100})).await.problem(403, "insufficient-scope");
     till.get(&path(&booked, "folio")).await.problem(403, "insufficient-scope");

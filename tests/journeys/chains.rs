@@ -66,7 +66,7 @@ async fn issue(admin: &Caller, partner: &Caller, hotel: &str) -> [Value; 4] {
     let (written, _) = book(partner, hotel, 2, json!({})).await;
     let (simplified, _) = book(partner, hotel, 3, json!({})).await;
     for stay in [&written, &simplified] {
-        let line = json!({"description": "Flowers for Quaxley", "amount": 1200, "tax_percent": 19});
+        let line = json!({"description": "Flowers for Quaxley", "amount": 1200, "tax_percent": 8});
         admin.post(&path(stay, "/folio/lines"), &line).await.expect(201);
         admin.settled(admin.pay(stay, "cash").await).await;
     }

@@ -6,7 +6,7 @@ use test_support::{Caller, Stay, TestServer};
 use crate::journeys::text;
 
 /// The offer of the flexible rate for another stay of a reservation.
-async fn offer(partner: &Caller, reservation: &Value, stay: &Stay) -> Value {
+pub(super) async fn offer(partner: &Caller, reservation: &Value, stay: &Stay) -> Value {
     let (hotel, id) = (text(&reservation["hotel_id"]), text(&reservation["id"]));
     let path = format!("/v1/hotels/{hotel}/offers?{}&reservation_id={id}", stay.query());
     let offers = partner.get(&path).await.expect(200).json();
@@ -80,45 +80,6 @@ async fn a_stay_gets_longer_for_a_payment_and_shorter_with_a_refund() {
     let cancel = format!("/v1/reservations/{}/cancel", text(&held["id"]));
     partner.post(&cancel, &json!({})).await.expect(200);
     server.wait_until_outboxes_empty().await;
-    server.assert_invariants().await;
-}
-
-#[tokio::test]
-async fn a_booking_is_paid_in_parts_and_its_folio_adds_up() {
-    let server = TestServer::open().await;
-    let (desk, river) = (server.admin().await, server.hotel_id("river").await);
-    let offer = desk.offer(&river, &Stay::from_day(30, 2), "Flexible").await;
-    let booking = json!({"offer": offer, "guest": {"name": "Ola"}, "payment": "at_hotel"});
-    let booked =
-        desk.post(&format!("/v1/properties/{river}/reservations"), &booking).await.expect(201).json();
-    assert_eq!(
-        (&booked["balance"]["amount"], &booked["stays"][0]["nights"][1]["amount"]),
-        (&json!(21_600), &json!(10_000))
-    );
-    let pay = |method, amount: i64| json!({"reservation_id": booked["id"], "payment_method": method, "amount": amount});
-
-    let deposit = desk.post("/v1/payments", &pay("pm_card_visa", 5_000)).await.expect(201).json();
-    assert_eq!(desk.reservation(&booked).await["balance"]["amount"], 16_600);
-    let refused = desk.post("/v1/payments", &pay("cash", 16_601)).await.problem(422, "unprocessable");
-    assert_eq!(refused["errors"][0]["pointer"], "/amount");
-    let cash = desk.post("/v1/payments", &pay("cash", 16_600)).await.expect(201).json();
-    desk.post("/v1/payments", &pay("cash", 1)).await.problem(409, "already-paid");
-    let receipt = desk.get(&format!("/v1/payments/{}/receipt.pdf", text(&deposit["id"]))).await.expect(200);
-    assert!(test_support::pdf_text(&receipt.bytes).is_none_or(|text| text.contains("50.00")));
-
-    // The cash was recorded by mistake.
-    let correction = json!({"correction": true});
-    desk.post(&format!("/v1/payments/{}/refunds", text(&cash["id"])), &correction).await.expect(201);
-    server.wait_until_outboxes_empty().await;
-    let folio = desk.get(&format!("/v1/reservations/{}/folio", text(&booked["id"]))).await.expect(200).json();
-    let lines = folio["lines"].as_array().unwrap().iter();
-    let lines: Vec<_> = lines.map(|line| (text(&line["kind"]), line["amount"].as_i64().unwrap())).collect();
-    let night = ("room_night", 10_800);
-    assert_eq!(lines, [night, night, ("payment", -5_000), ("payment", -16_600), ("refund", 16_600)]);
-    assert_eq!(
-        (&folio["balance"]["amount"], &folio["lines"][0]["net_amount"]),
-        (&json!(16_600), &json!(10_000))
-    );
     server.assert_invariants().await;
 }
 

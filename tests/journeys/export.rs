@@ -81,7 +81,7 @@ async fn importing_an_export_gives_the_same_hotel() {
         .await
         .expect(200);
     let minibar =
-        json!({"description": "Minibar", "amount": 1_230, "tax_percent": 23, "reference": "check-7"});
+        json!({"description": "Minibar", "amount": 1_230, "tax_percent": 8, "reference": "check-7"});
     for (path, body) in [
         ("folio/lines", minibar.clone()),
         ("folio/lines", json!({"discount": 1_000})),

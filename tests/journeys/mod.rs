@@ -26,6 +26,7 @@ mod languages;
 mod limits;
 mod lists;
 mod metrics;
+mod mistakes;
 mod operators;
 mod outbox;
 mod owners;

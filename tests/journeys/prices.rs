@@ -50,8 +50,8 @@ async fn an_amount_with_three_decimals_is_the_same_in_search_offer_payment_and_r
     let refunds = format!("/v1/payments/{}/refunds", text(&payment["id"]));
     let refused = staff.post(&refunds, &json!({"amount": {"amount": 5, "currency": "KWD"}})).await;
     assert!(refused.text().contains("multiple of KWD\u{a0}0.010"), "{} {}", refused.status, refused.text());
-    let refund =
-        staff.post(&refunds, &json!({"amount": {"amount": 10, "currency": "KWD"}})).await.expect(201);
+    let goodwill = json!({"amount": {"amount": 10, "currency": "KWD"}, "beyond_credit": "discount"});
+    let refund = staff.post(&refunds, &goodwill).await.expect(201);
     assert_eq!(refund.json()["status"], "succeeded", "{}", refund.text());
     server.wait_until_outboxes_empty().await;
     server.assert_invariants().await;

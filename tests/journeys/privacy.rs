@@ -80,7 +80,7 @@ pub async fn register(server: &TestServer) -> String {
 
 /// Staff names the guest on the folio, the receipt and the record of a stay, and adds a guest without an address. Returns the id of that.
 async fn write_at_the_desk(admin: &Caller, hotel: &str, stay: &Value) -> String {
-    let line = json!({"description": "Flowers for Quaxley", "amount": 1200, "tax_percent": 19, "reference": "Quaxley-1"});
+    let line = json!({"description": "Flowers for Quaxley", "amount": 1200, "tax_percent": 8, "reference": "Quaxley-1"});
     admin.post(&path(stay, "/folio/lines"), &line).await.expect(201);
     admin.settled(admin.pay(stay, "cash").await).await;
     let (guests, note) =

@@ -66,7 +66,8 @@ async fn the_security_log_shows_who_did_what_with_ids_only() {
     let held = booker.hold(&booker.offer(&river, &Stay::from_day(40, 1), "Flexible").await, &ada.email).await;
     let payment = booker.settled(booker.pay(&held, "pm_card_visa").await).await;
     let refunds = format!("/v1/payments/{}/refunds", text(&payment["id"]));
-    let refund = staff.post(&refunds, &json!({"reason": "Noise next door"})).await.expect(201).json();
+    let all = json!({"reason": "The wrong card", "beyond_credit": "due_again"});
+    let refund = staff.post(&refunds, &all).await.expect(201).json();
     let path = format!("/v1/clients/{client}");
     admin.patch(&path, &json!({"name": "Night desk"})).await.expect(200);
     admin.post(&format!("{path}/secret"), &json!({})).await.expect(200);

@@ -112,10 +112,10 @@ async fn reservations_payments_and_invoices_are_rebuilt_from_the_feed_and_from_t
     let cleaned = staff.put(&cleaning, &json!({"condition": "inspected"})).await.expect(200).json();
     let since = format!("updated_since={}&", escaped(text(&cleaned["updated_at"])));
 
-    let minibar = json!({"description": "Wine for Mrs Żółć", "amount": 1_230, "tax_percent": 23});
+    let minibar = json!({"description": "Wine for Mrs Żółć", "amount": 1_230, "tax_percent": 8});
     staff.post(&path(&online, "folio/lines"), &minibar).await.expect(201);
     let refunds = format!("/v1/payments/{}/refunds", text(&card["id"]));
-    staff.post(&refunds, &json!({"amount": 1_000})).await.expect(201);
+    staff.post(&refunds, &json!({"amount": 1_000, "beyond_credit": "discount"})).await.expect(201);
     eventually("the refund", || async {
         (partner.reservation(&online).await["refund"]["status"] == "succeeded").then_some(())
     })

@@ -31,7 +31,7 @@ fn deliver(bench: &Bench<Channels>, sender: &str, id: &str, revision: u64) -> Re
         id: id.into(),
         revision,
         is_cancelled: false,
-        guest: Guest { name: "Ann".into(), email: "ann@example.org".into(), phone: None },
+        guest: Guest { name: "Ann".into(), email: Some("ann@example.org".into()), phone: None },
         country: None,
         requests: None,
         stays: Vec::new(),
@@ -104,7 +104,7 @@ fn a_mapped_room_holds_for_later_revisions() {
     answer(&bench);
     assert_eq!(resolve(&bench, &waiting, Resolution::Dismiss), Err(Refusal::NoSuchMessage));
     let booking = list(&bench, Some(MessageStatus::Applied)).remove(0).booking;
-    assert_eq!((booking.revision, &*booking.guest.email), (2, ""));
+    assert_eq!((booking.revision, booking.guest.email.as_deref()), (2, None));
     // `reservations` may have lost it.
     assert_eq!(
         (deliver(&bench, "own", "A", 2), bench.sent::<Reservations>().len()),

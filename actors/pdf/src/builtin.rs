@@ -37,6 +37,8 @@
 //! booking      { number, room, check_in, check_out }
 //! remaining?   { amount, currency }                       still due after a part payment
 //! paid         { amount, currency, method, method_key?, at }  method in words: "Visa …4242"; method_key: its message, if it has one
+//! paid.value_date?  the day on which the money arrived
+//! void_banner? for a voided payment: drawn across every page, whatever the template is
 //! time_zone?   UTC if it is missing
 //! test, issued_at
 //! ```

@@ -59,7 +59,7 @@ fn file(source: &str, data_json: &str, issued: Option<&str>, purpose: Purpose) -
         Some(text) => text.to_owned(),
         None => render_untrusted_with(Format::Markdown, source, &data, limits, messages).map_err(refusal)?,
     };
-    let banner = (purpose == Purpose::Preview).then_some(PREVIEW_BANNER);
+    let banner = (purpose == Purpose::Preview).then_some(PREVIEW_BANNER).or(data["void_banner"].as_str());
     let factur_x = data["factur_x"].as_str().filter(|_| purpose == Purpose::Document);
     draw::document(&markdown, banner, &draw::Brand::of(&data["brand"]), factur_x, pages_max).map_err(
         |error| match error {

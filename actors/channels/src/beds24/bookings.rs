@@ -61,7 +61,7 @@ fn part(row: &Value, currency: Currency) -> Option<Part> {
         is_cancelled: !is_sale || row["status"] == "cancelled",
         guest: Guest {
             name: names.join(" "),
-            email: text(&row["email"]).unwrap_or_default(),
+            email: text(&row["email"]),
             phone: text(&row["mobile"]).or_else(|| text(&row["phone"])),
         },
         country: text(&row["country2"]).or_else(|| text(&row["country"])),

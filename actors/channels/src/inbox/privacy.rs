@@ -11,7 +11,7 @@ use crate::state::{MESSAGES, OPEN_MESSAGES};
 
 pub(crate) fn find(view: &View<'_>, request: &FindGuestMessages) -> Scanned<ChannelMessage> {
     let is_wanted = |message: &ChannelMessage| {
-        request.address.is_some_and(|address| address.matches(&message.booking.guest.email))
+        request.address.is_some_and(|address| message.booking.guest.address() == Some(address))
             || message.outcome.reservation.is_some_and(|id| request.reservations.contains(&id))
             || request
                 .retention

@@ -208,7 +208,7 @@ fn reservation(
         base: 500,
         ..TaxAmount::default()
     };
-    let item = FolioItem::Incidental { name: "Minibar".into(), quantity: 1 };
+    let item = FolioItem::Incidental { name: "Minibar".into(), quantity: 1, extra: None };
     let charges = Vec::from_iter(has_minibar.then(|| ExternalCharge {
         date: dates.check_in(),
         item,
@@ -228,7 +228,7 @@ fn reservation(
             name: Some((*random.pick(&SOURCES)).to_owned()),
         },
         status,
-        guest: Guest { name: format!("{given} {surname}"), email, phone: None },
+        guest: Guest { name: format!("{given} {surname}"), email: Some(email), phone: None },
         country: Some((*country).to_owned()),
         stays: vec![ExternalStay {
             room_type: room_type.id,

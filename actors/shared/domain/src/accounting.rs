@@ -7,7 +7,7 @@ use crate::Percent;
 
 /// The usual numbers in SKR 03 and SKR 04, by account and rate of VAT in percent. A name that ends with a colon stands for all that
 /// begin with it. The first match counts.
-const STANDARD: [(&str, Option<u16>, [u32; 2]); 22] = [
+const STANDARD: [(&str, Option<u16>, [u32; 2]); 24] = [
     ("revenue:", Some(7), [8300, 4300]),
     ("revenue:", Some(19), [8400, 4400]),
     ("revenue:", None, [8000, 4000]),
@@ -30,6 +30,8 @@ const STANDARD: [(&str, Option<u16>, [u32; 2]); 22] = [
     ("disputes", None, [1500, 1300]),
     ("paid_outs", None, [4980, 6850]),
     ("cash_differences", None, [4900, 6300]),
+    ("write_offs:bad_debt", None, [2400, 6930]),
+    ("write_offs:bank_fee", None, [4970, 6855]),
     ("opening", None, [9000, 9000]),
 ];
 
@@ -107,11 +109,11 @@ impl Accounting {
         let own = self.own(account, rate);
         let number = own.map_or_else(|| self.standard_number(account, rate), |own| own.number.clone());
         let in_chart = number.parse::<u64>().unwrap_or(0) / self.scale();
-        // Revenue, and then deposits, at 7 % and 19 %.
+        // Revenue, deposits and bad debts, at 7 % and 19 %.
         let is_automatic = if self.is_skr04() {
-            matches!(in_chart, 4300..=4319 | 4400..=4410 | 3260 | 3272)
+            matches!(in_chart, 4300..=4319 | 4400..=4410 | 3260 | 3272 | 6931 | 6936)
         } else {
-            matches!(in_chart, 8300..=8319 | 8400..=8410 | 1711 | 1718)
+            matches!(in_chart, 8300..=8319 | 8400..=8410 | 1711 | 1718 | 2401 | 2406)
         };
         (number, is_automatic || own.is_some_and(|own| own.is_automatic))
     }
@@ -168,6 +170,7 @@ mod tests {
             ("tax:vat:7", percent(7), "38010", false),
             ("tax:vat:7.7", None, "38000", false),
             ("cash_in_transit", None, "14600", false),
+            ("write_offs:bad_debt", percent(7), "69300", false),
         ] {
             assert_eq!(settings.datev_number(account, rate), (number.to_owned(), is_automatic), "{account}");
             assert_eq!(settings.number(account, rate).as_deref(), Some(number));

@@ -101,11 +101,6 @@ impl ExtraTax {
         Self { name: name.to_owned(), rate, included, ..Self::default() }
     }
 
-    /// An included sales tax at a rate that the hotel does not list.
-    pub fn unlisted_sales_tax(rate: Percent) -> Self {
-        Self { kind: TaxKind::Sales, ..Self::new("Sales tax", rate, true) }
-    }
-
     /// The same as a tax on a whole price.
     pub(crate) fn rule(&self) -> TaxRule {
         TaxRule { id: self.id.clone(), kind: self.kind, ..TaxRule::new(&self.name, self.rate, self.included) }

@@ -12,10 +12,10 @@ use crate::{message, text};
 pub fn folio_text(locale: Locale, item: &FolioItem, amount: i64) -> String {
     match item {
         FolioItem::RoomNight { room_name } => room_name.clone(),
-        FolioItem::Incidental { name, quantity } if name == ERASED_ITEM => {
+        FolioItem::Incidental { name, quantity, .. } if name == ERASED_ITEM => {
             rooms_text(*quantity, &text!(locale, "erased-item"))
         }
-        FolioItem::Extra { name, quantity } | FolioItem::Incidental { name, quantity } => {
+        FolioItem::Extra { name, quantity, .. } | FolioItem::Incidental { name, quantity, .. } => {
             rooms_text(*quantity, name)
         }
         FolioItem::Tax { name, .. } => name.clone(),
@@ -30,17 +30,20 @@ const fn folio_key(item: &FolioItem, amount: i64) -> Option<&'static str> {
         | FolioItem::Extra { .. }
         | FolioItem::Incidental { .. }
         | FolioItem::Tax { .. } => return None,
-        FolioItem::Fee(FeeKind::Change) => "folio-change-fee",
-        FolioItem::Fee(FeeKind::Cancellation | FeeKind::RoomCancellation) => "folio-cancellation-fee",
-        FolioItem::Fee(FeeKind::NoShow) => "folio-no-show-fee",
-        FolioItem::Fee(FeeKind::EarlyDeparture) => "folio-departure-fee",
-        FolioItem::Discount => "folio-discount",
+        FolioItem::Fee { kind: FeeKind::Change } => "folio-change-fee",
+        FolioItem::Fee { kind: FeeKind::Cancellation | FeeKind::RoomCancellation } => {
+            "folio-cancellation-fee"
+        }
+        FolioItem::Fee { kind: FeeKind::NoShow } => "folio-no-show-fee",
+        FolioItem::Fee { kind: FeeKind::EarlyDeparture } => "folio-departure-fee",
+        FolioItem::Discount | FolioItem::TaxWaiver => "folio-discount",
+        FolioItem::WriteOff { .. } => "folio-write-off",
         FolioItem::PaidElsewhere => "folio-paid-elsewhere",
-        FolioItem::Payment(_) => "folio-payment",
-        FolioItem::Refund(_) if amount < 0 => "folio-refund-failed",
-        FolioItem::Refund(_) => "folio-refund",
-        FolioItem::Chargeback(_) if amount < 0 => "folio-chargeback-reversed",
-        FolioItem::Chargeback(_) => "folio-chargeback",
+        FolioItem::Payment { .. } => "folio-payment",
+        FolioItem::Refund { .. } if amount < 0 => "folio-refund-failed",
+        FolioItem::Refund { .. } => "folio-refund",
+        FolioItem::Chargeback { .. } if amount < 0 => "folio-chargeback-reversed",
+        FolioItem::Chargeback { .. } => "folio-chargeback",
     })
 }
 

@@ -100,7 +100,11 @@ fn the_names_of_files_are_ascii_in_all_languages() {
 #[test]
 fn erased_texts_are_in_the_language_of_the_reader() {
     use contracts::privacy::{ERASED_ITEM, ERASED_NAME};
-    let item = contracts::reservations::FolioItem::Incidental { name: ERASED_ITEM.to_owned(), quantity: 1 };
+    let item = contracts::reservations::FolioItem::Incidental {
+        name: ERASED_ITEM.to_owned(),
+        quantity: 1,
+        extra: None,
+    };
     for (tag, words) in
         [("en", [ERASED_NAME, ERASED_ITEM]), ("de", ["Anonymisierter Gast", "Sonstige Leistung"])]
     {

@@ -189,7 +189,7 @@ impl PersonalData {
             for stay in payers {
                 self.call(ErasePayer { reservation, hotel, address: None, stay, keeps_documents }).await?;
             }
-            if found.is_own() && found.reservation.review.is_some() {
+            if found.is_own() && found.reservation.correspondence.review.is_some() {
                 self.call(EraseReview { reservation }).await?;
             }
         }

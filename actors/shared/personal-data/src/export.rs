@@ -320,8 +320,9 @@ fn rooms(found: GuestReservation) -> ExportedRooms {
     let GuestReservation { mut reservation, hotel_name, mut invoices, register, rooms, .. } = found;
     let is_own = |stay: Option<u16>| stay.is_some_and(|stay| rooms.contains(&stay));
     reservation.folio.lines.retain(|line| is_own(line.stay) || is_own(line.payer.stay()));
-    reservation.messages.retain(|message| is_own(message.payer.stay()));
-    let texts = [reservation.folio.texts(), reservation.messages.texts(), invoices.texts()].concat();
+    reservation.correspondence.messages.retain(|message| is_own(message.payer.stay()));
+    let texts =
+        [reservation.folio.texts(), reservation.correspondence.messages.texts(), invoices.texts()].concat();
     let stays = reservation.all_stays().map(|(one, _)| one).filter(|one| is_own(Some(one.number)));
     let exported = ExportedRooms {
         reservation_id: reservation.id.to_string(),
@@ -336,10 +337,13 @@ fn rooms(found: GuestReservation) -> ExportedRooms {
 fn reservation(found: GuestReservation) -> ExportedReservation {
     let GuestReservation { reservation: whole, hotel_name, mut invoices, register, .. } = found;
     let mut reservation = whole.without_paying_guests();
-    reservation.messages.retain(|message| message.payer == domain::Payer::Booker);
-    invoices.retain(|invoice| reservation.invoices.iter().any(|own| own.invoice.id == invoice.content.id));
+    reservation.correspondence.messages.retain(|message| message.payer == domain::Payer::Booker);
+    invoices.retain(|invoice| {
+        reservation.billing.invoices.iter().any(|own| own.invoice.id == invoice.content.id)
+    });
     let texts = [reservation.texts(), invoices.texts()].concat();
-    let language = Some(reservation.details.language.clone()).filter(|tag| !tag.is_empty());
+    let language = Some(reservation.booker.details.language.clone()).filter(|tag| !tag.is_empty());
+    let created_at = reservation.created_at();
     let exported = ExportedReservation {
         id: reservation.id.to_string(),
         booking_number: BookingNumber::from(reservation.id).to_string(),
@@ -353,24 +357,24 @@ fn reservation(found: GuestReservation) -> ExportedReservation {
         children: reservation.as_quote().children.into_iter().map(u32::from).collect(),
         stays: reservation.stays.iter().map(stay).collect(),
         cancelled_stays: reservation.cancelled_stays.iter().map(stay).collect(),
-        saved_card: reservation.card.as_ref().map(|card| card.label.clone()),
+        saved_card: reservation.dues.card.as_ref().map(|card| card.label.clone()),
         total: money(whole.total()),
-        guest: Guest { language, ..reservation.guest.into() },
-        former_emails: reservation.former_emails.into_iter().filter(|email| !email.is_empty()).collect(),
-        country: reservation.details.country,
-        requests: reservation.requests,
-        arrival_time: reservation.details.arrival.map(|time| time.to_string()),
-        invoice_address: reservation.details.invoice.map(Into::into),
+        guest: Guest { language, ..reservation.booker.guest.into() },
+        former_emails: reservation.booker.former_emails.into_iter().flatten().collect(),
+        country: reservation.booker.details.country,
+        requests: reservation.booker.requests,
+        arrival_time: reservation.booker.details.arrival.map(|time| time.to_string()),
+        invoice_address: reservation.booker.details.invoice.map(Into::into),
         registrations: register.into_iter().map(|entry| entry.registration.into()).collect(),
-        invoice_numbers: reservation.invoices.into_iter().map(|one| one.invoice.number).collect(),
+        invoice_numbers: reservation.billing.invoices.into_iter().map(|one| one.invoice.number).collect(),
         invoice_buyers: invoices
             .into_iter()
             .filter_map(|invoice| invoice.buyer().cloned().map(Into::into))
             .collect(),
-        reference: reservation.reference,
-        notes: reservation.notes.into_iter().map(|note| note.text).collect(),
+        reference: reservation.booker.reference,
+        notes: reservation.correspondence.notes.into_iter().map(|note| note.text).collect(),
         other_texts: Vec::new(),
-        created_at: reservation.created_at.into(),
+        created_at: created_at.into(),
     };
     ExportedReservation { other_texts: other_texts(texts, &exported), ..exported }
 }
@@ -391,6 +395,7 @@ fn payment(GuestPayment { payment, name, email, .. }: GuestPayment) -> ExportedP
         let reason = if let RefundReason::Requested(words) = &refund.reason { Some(words) } else { None };
         reason.into_iter().chain(&refund.settled_otherwise)
     });
+    let notes = notes.chain(&payment.void_reason);
     ExportedPayment {
         id: payment.id.to_string(),
         reservation_id: payment.reservation.to_string(),

@@ -52,7 +52,7 @@ pub(crate) fn all(records: &Records, retention: Retention) -> Vec<Kept> {
         );
         kept.push(Kept { guest_id: Some(id.to_string()), ..Kept::new(KeptKind::GuestRecord, text) });
     }
-    if records.reservations().any(|own| own.reservation.reference.is_some()) {
+    if records.reservations().any(|own| own.reservation.booker.reference.is_some()) {
         kept.push(Kept::new(
             KeptKind::References,
             "The ids that the bookings have at portals or in former systems, so that they are not recorded again, and their references in the events of the last 30 days",
@@ -99,9 +99,9 @@ fn of_booking(found: &GuestReservation, retention: Retention) -> Vec<Kept> {
         let text = format!("The requests and notes of booking {number}, which is another person's");
         add(KeptKind::OtherBooking, text, ends);
     }
-    let has_company =
-        booking.company.is_some() || booking.folio.lines.iter().any(|line| line.payer.company().is_some());
-    if !found.is_former && (has_company || booking.block.is_some()) {
+    let has_company = booking.billing.company.is_some()
+        || booking.folio.lines.iter().any(|line| line.payer.company().is_some());
+    if !found.is_former && (has_company || booking.origin.block.is_some()) {
         let text = format!(
             "The company or block of booking {number} with its organiser, and the references of the company's payments, because other bookings and the accounts need them; if one has this person's name, rename it"
         );

@@ -106,7 +106,7 @@ impl PersonalData {
                 payments.retain(|one| stay_of(one).is_some_and(|stay| found.rooms.contains(&stay)));
                 // It is the booker's.
                 payments.iter_mut().for_each(|one| one.email.clear());
-            } else if found.reservation.review.is_some() {
+            } else if found.reservation.correspondence.review.is_some() {
                 records.reviews.extend(self.call(GetReviewOfStay { reservation }).await?);
             }
             records.payments.extend(payments);
@@ -146,7 +146,7 @@ impl PersonalData {
         }
         guests.retain(|found: &FoundGuest| records.covers(found.record.hotel));
         reservations.retain(|found: &GuestReservation| records.covers(found.reservation.hotel));
-        reservations.sort_by_key(|found| found.reservation.created_at);
+        reservations.sort_by_key(|found| found.reservation.created_at());
         (records.guests, records.reservations) = (guests, reservations);
         Ok(())
     }

@@ -72,7 +72,8 @@ pub async fn csv(
         let call = Call { deadline: Call::anonymous(PAGE_TIMEOUT).deadline, ..call.clone() };
         let request = ListHotelReservations { hotel, filter: filter.clone(), after, limit: LISTED_MAX };
         let page = client.call(&call, request).await?;
-        let mut unknown: BTreeSet<_> = page.items.iter().filter_map(|(_, found)| found.block).collect();
+        let mut unknown: BTreeSet<_> =
+            page.items.iter().filter_map(|(_, found)| found.origin.block).collect();
         unknown.retain(|block| !names.blocks.contains_key(block));
         for block in unknown {
             names.blocks.insert(block, client.call(&call, GetBlock { hotel, block }).await?.details.name);
@@ -88,23 +89,23 @@ pub async fn csv(
 }
 
 fn row(dialect: Dialect, found: &Reservation, names: &Names, zone: &TimeZone) -> Vec<String> {
-    let booked = jiff::Timestamp::from_millisecond(found.created_at.millis()).unwrap_or_default();
+    let booked = jiff::Timestamp::from_millisecond(found.created_at().millis()).unwrap_or_default();
     let room_types: BTreeSet<_> = found.stays.iter().map(|stay| stay.room_name.as_str()).collect();
-    let source = found.source.name();
+    let source = found.origin.source.name();
     let texts = [
         BookingNumber::from(found.id).to_string(),
         dialect.word(found.status().as_str()),
-        found.guest.name.clone(),
-        found.guest.email.clone(),
-        found.guest.phone.clone().unwrap_or_default(),
-        found.details.country.clone().unwrap_or_default(),
+        found.booker.guest.name.clone(),
+        found.booker.guest.email.clone().unwrap_or_default(),
+        found.booker.guest.phone.clone().unwrap_or_default(),
+        found.booker.details.country.clone().unwrap_or_default(),
         found.dates().check_in().to_string(),
         found.last_day().to_string(),
         room_types.into_iter().collect::<Vec<_>>().join(", "),
         dialect.0.map_or_else(|| source.to_owned(), |reader| source_name(reader, source)),
-        found.reference.clone().unwrap_or_default(),
-        found.company.and_then(|id| names.companies.get(&id)).cloned().unwrap_or_default(),
-        found.block.and_then(|id| names.blocks.get(&id)).cloned().unwrap_or_default(),
+        found.booker.reference.clone().unwrap_or_default(),
+        found.billing.company.and_then(|id| names.companies.get(&id)).cloned().unwrap_or_default(),
+        found.origin.block.and_then(|id| names.blocks.get(&id)).cloned().unwrap_or_default(),
         booked.to_zoned_datetime(zone.clone()).date().to_string(),
         found.currency.code().to_owned(),
         found.stays.len().to_string(),

@@ -186,8 +186,8 @@ impl RoomingList<'_> {
         let name = [value("first_name"), value("last_name").or_else(|| value("name"))];
         let name = name.into_iter().flatten().collect::<Vec<_>>().join(" ");
         require(check_name(&name).is_ok(), "name", "rooming-list-name");
-        let email = value("email").unwrap_or_default();
-        require(email.is_empty() || check_email(&email).is_ok(), "email", "rooming-list-email");
+        let email = value("email");
+        require(email.as_deref().is_none_or(|text| check_email(text).is_ok()), "email", "rooming-list-email");
         let phone = value("phone").map(|phone| domain::phone::parse(&phone));
         require(phone != Some(None), "phone", "rooming-list-phone");
         let [check_in, check_out] = ["check_in", "check_out"].map(|column| {
@@ -211,7 +211,11 @@ impl RoomingList<'_> {
             return Err(errors);
         }
         Ok(RoomingLine {
-            guest: Guest { name, email: domain::email::readable(&email), phone: phone.flatten() },
+            guest: Guest {
+                name,
+                email: email.as_deref().map(domain::email::readable),
+                phone: phone.flatten(),
+            },
             check_in,
             check_out,
             room_type: kind.flatten(),

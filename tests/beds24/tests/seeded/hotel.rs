@@ -143,7 +143,11 @@ impl Hotel {
         };
         let hold = Hold {
             quote: offers.swap_remove(seed.below(offers.len())).quote,
-            guest: Guest { name: "Grace Hopper".into(), email: "grace@example.org".into(), phone: None },
+            guest: Guest {
+                name: "Grace Hopper".into(),
+                email: Some("grace@example.org".into()),
+                phone: None,
+            },
             requests: None,
             reference: None,
             address: None,
@@ -160,7 +164,7 @@ impl Hotel {
         let list = ListHotelReservations { hotel: id(), filter: Default::default(), after: None, limit: 100 };
         let mut found = Vec::new();
         for (_, reservation) in self.network.groups.reservations.call(&self.staff, list).unwrap().items {
-            let Some((_, reference)) = reservation.source.external_id() else { continue };
+            let Some((_, reference)) = reservation.origin.source.external_id() else { continue };
             let stays =
                 reservation.stays.iter().filter(|_| reservation.status() != Status::Cancelled).map(|stay| {
                     Stay {

@@ -13,10 +13,11 @@ review-text = شكرًا لإقامتك في { $hotel }. كيف وجدتها؟ �
 review-write = كتابة تقييم
 review-once = نرسل هذه الدعوة مرة واحدة فقط. يفتح الرابط حجزك، فيُرجى عدم مشاركته.
 cancelled-title = أُلغيت إقامتك في { $hotel }
+reinstated-title = تأكدت إقامتك في { $hotel } من جديد
 cancelled-text = ألغينا حجزك بناءً على طلبك.
 cancelled-by-hotel-text = نأسف لإبلاغك بأننا اضطررنا إلى إلغاء حجزك.
 cancelled-by-partner-text = ألغى حجزَك الشريكُ الذي حجزت عن طريقه.
-cancelled-refund = سنعيد { $amount } إلى وسيلة الدفع التي استخدمتها.
+cancelled-refund = سنعيد إليك { $amount }.
 
 change-paid = دفعت الفرق البالغ { $amount }.
 change-nothing = لا يوجد مبلغ إضافي للدفع.
@@ -48,7 +49,7 @@ was-no-show = سجّل الفندق أن النزيل لم يحضر.
 fee-none = لا توجد رسوم إلغاء.
 fee-kept = رسوم الإلغاء هي { $amount }.
 refund-pending = جارٍ استرداد { $amount } إلى وسيلة الدفع المستخدمة.
-refund-done = أُعيد { $amount } إلى وسيلة الدفع المستخدمة.
+refund-done = أُعيد إليك { $amount }.
 refund-failed = لم يكتمل بعد استرداد { $amount }.
 refund-owed = على الفندق أن يعيد إليك { $amount }، وسيتواصل معك بهذا الشأن.
 

@@ -65,6 +65,7 @@ folio-payment = دفعة
 folio-refund = استرداد
 folio-chargeback = استرجاع المبلغ عبر البنك
 folio-chargeback-reversed = إلغاء استرجاع المبلغ
+folio-write-off = مبلغ مشطوب
 folio-refund-failed = تعذّر الاسترداد
 
 erased-guest = ضيف أُخفيت هويته

@@ -17,7 +17,6 @@ reason-too-late = وصل الدفع بعد انتهاء مهلة حفظ الغر
 reason-bank-mismatch = خصم البنك مبلغًا يختلف عن إجمالي الحجز
 reason-booking-lost = تعذّر الاحتفاظ بالحجز
 reason-changed = تغيّرت الإقامة وأصبحت أقل تكلفة
-reason-correction = تم تصحيح الدفعة
 reason-by-hotel = استرداد من الفندق
 method = وسيلة الدفع
 method-card = بطاقة
@@ -27,6 +26,7 @@ method-card-at-hotel = بطاقة، في الفندق
 
 receipt-heading = إيصال إقامتك
 banner-receipt = تجريبي – هذا الإيصال غير صالح، ولم يُحوَّل أي مبلغ.
+banner-void = ملغى – صدر هذا الإيصال عن طريق الخطأ وهو غير صالح.
 services = الخدمات
 description = الوصف
 quantity = الكمية

@@ -13,10 +13,11 @@ review-text = Vielen Dank für Ihren Aufenthalt: { $hotel }. Wie hat es Ihnen ge
 review-write = Bewertung schreiben
 review-once = Wir schicken diese Einladung nur einmal. Der Link öffnet Ihre Buchung, bitte geben Sie ihn nicht weiter.
 cancelled-title = Ihr Aufenthalt ist storniert: { $hotel }
+reinstated-title = Ihr Aufenthalt ist wieder bestätigt: { $hotel }
 cancelled-text = Wir haben Ihre Buchung wie gewünscht storniert.
 cancelled-by-hotel-text = Leider mussten wir Ihre Buchung stornieren. Wir bitten um Entschuldigung.
 cancelled-by-partner-text = Ihre Buchung wurde von dem Partner storniert, bei dem Sie gebucht haben.
-cancelled-refund = Wir erstatten { $amount } auf das Zahlungsmittel, mit dem Sie bezahlt haben.
+cancelled-refund = Wir erstatten Ihnen { $amount }.
 
 change-paid = Den Unterschied von { $amount } haben Sie bezahlt.
 change-nothing = Es ist nichts weiter zu zahlen.
@@ -48,7 +49,7 @@ was-no-show = Das Hotel hat vermerkt, dass der Gast nicht angereist ist.
 fee-none = Es fällt keine Stornogebühr an.
 fee-kept = Die Stornogebühr beträgt { $amount }.
 refund-pending = Die Erstattung von { $amount } auf das verwendete Zahlungsmittel ist unterwegs.
-refund-done = { $amount } wurden auf das verwendete Zahlungsmittel erstattet.
+refund-done = { $amount } wurden erstattet.
 refund-failed = Die Erstattung von { $amount } ist noch nicht angekommen.
 refund-owed = Das Hotel schuldet Ihnen eine Erstattung von { $amount } und meldet sich deswegen bei Ihnen.
 

@@ -56,6 +56,7 @@ folio-payment = Zahlung
 folio-refund = Erstattung
 folio-chargeback = Rückbuchung
 folio-chargeback-reversed = Rückbuchung aufgehoben
+folio-write-off = Ausbuchung
 folio-refund-failed = Erstattung fehlgeschlagen
 
 erased-guest = Anonymisierter Gast

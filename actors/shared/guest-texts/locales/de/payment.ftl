@@ -17,7 +17,6 @@ reason-too-late = Die Zahlung kam an, als die Reservierung des Zimmers schon abg
 reason-bank-mismatch = Die Bank hat einen anderen Betrag als den Gesamtpreis abgebucht
 reason-booking-lost = Die Buchung konnte nicht gehalten werden
 reason-changed = Der Aufenthalt wurde geändert und kostet weniger
-reason-correction = Die Zahlung wurde berichtigt
 reason-by-hotel = Erstattung durch das Hotel
 method = Zahlungsart
 method-card = Karte
@@ -27,6 +26,7 @@ method-card-at-hotel = Kartenterminal
 
 receipt-heading = Zahlungsbeleg für Ihren Aufenthalt
 banner-receipt = TEST – kein gültiger Beleg, es ist kein Geld geflossen.
+banner-void = STORNIERT – dieser Beleg wurde irrtümlich ausgestellt und ist ungültig.
 services = Leistungen
 description = Beschreibung
 quantity = Menge

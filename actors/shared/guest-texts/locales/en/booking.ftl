@@ -15,10 +15,11 @@ review-text = Thank you for staying at { $hotel }. Would you tell us how it was?
 review-write = Write a review
 review-once = We send this invitation only once. The link opens your booking, so please do not share it.
 cancelled-title = Your stay at { $hotel } is cancelled
+reinstated-title = Your stay at { $hotel } is confirmed again
 cancelled-text = We have cancelled your booking, as you requested.
 cancelled-by-hotel-text = We are sorry to tell you that the hotel has cancelled your booking.
 cancelled-by-partner-text = Your booking has been cancelled by the partner with whom you booked.
-cancelled-refund = We will refund { $amount } to your original payment method.
+cancelled-refund = We will refund { $amount }.
 
 change-paid = You have paid the difference of { $amount }.
 change-nothing = There is nothing more to pay.
@@ -51,7 +52,7 @@ was-no-show = The hotel recorded this booking as a no-show.
 fee-none = There is no cancellation fee.
 fee-kept = The cancellation fee is { $amount }.
 refund-pending = A refund of { $amount } to the original payment method is in progress.
-refund-done = { $amount } has been refunded to the original payment method.
+refund-done = { $amount } has been refunded.
 refund-failed = The refund of { $amount } has not gone through yet.
 refund-owed = The hotel owes you a refund of { $amount }, and will contact you about it.
 

@@ -63,6 +63,7 @@ folio-payment = Payment
 folio-refund = Refund
 folio-chargeback = Chargeback
 folio-chargeback-reversed = Chargeback reversed
+folio-write-off = Write-off
 folio-refund-failed = Refund failed
 
 erased-guest = Anonymised guest

@@ -19,7 +19,6 @@ reason-too-late = The payment arrived after the hold on the room had ended
 reason-bank-mismatch = The bank charged an amount that differs from the booking total
 reason-booking-lost = The booking could not be kept
 reason-changed = The stay was changed and costs less
-reason-correction = The payment was corrected
 reason-by-hotel = Refund by the hotel
 method = Method
 method-card = Card
@@ -29,6 +28,7 @@ method-card-at-hotel = Card, at the hotel
 
 receipt-heading = Receipt for your stay
 banner-receipt = TEST – this is not a valid receipt, and no money has moved.
+banner-void = VOID – this receipt was issued by mistake and is not valid.
 services = Services
 description = Description
 quantity = Quantity

@@ -13,10 +13,11 @@ review-text = Gracias por alojarse con nosotros: { $hotel }. ¿Qué le ha pareci
 review-write = Escribir una opinión
 review-once = Solo enviamos esta invitación una vez. El enlace abre su reserva, así que no lo comparta.
 cancelled-title = Su estancia está cancelada: { $hotel }
+reinstated-title = Su estancia vuelve a estar confirmada: { $hotel }
 cancelled-text = Hemos cancelado su reserva, tal como nos pidió.
 cancelled-by-hotel-text = Lamentamos comunicarle que hemos tenido que cancelar su reserva.
 cancelled-by-partner-text = Su reserva la ha cancelado la empresa con la que reservó.
-cancelled-refund = Le devolveremos { $amount } al medio de pago que utilizó.
+cancelled-refund = Le devolveremos { $amount }.
 
 change-paid = Ha pagado la diferencia de { $amount }.
 change-nothing = No hay nada más que pagar.
@@ -48,7 +49,7 @@ was-no-show = El hotel ha registrado que el huésped no se presentó.
 fee-none = No hay gastos de cancelación.
 fee-kept = Los gastos de cancelación son de { $amount }.
 refund-pending = La devolución de { $amount } al medio de pago utilizado está en curso.
-refund-done = Se han devuelto { $amount } al medio de pago utilizado.
+refund-done = Se han devuelto { $amount }.
 refund-failed = La devolución de { $amount } aún no se ha completado.
 refund-owed = El hotel le debe un reembolso de { $amount } y se pondrá en contacto con usted.
 

@@ -59,6 +59,7 @@ folio-payment = Pago
 folio-refund = Reembolso
 folio-chargeback = Contracargo
 folio-chargeback-reversed = Contracargo anulado
+folio-write-off = Importe dado de baja
 folio-refund-failed = Reembolso fallido
 
 erased-guest = Huésped anonimizado

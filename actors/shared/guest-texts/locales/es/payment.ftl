@@ -17,7 +17,6 @@ reason-too-late = El pago llegó cuando el plazo de la habitación ya había ven
 reason-bank-mismatch = El banco cobró un importe distinto del total de la reserva
 reason-booking-lost = No se pudo mantener la reserva
 reason-changed = La estancia se modificó y cuesta menos
-reason-correction = El pago se corrigió
 reason-by-hotel = Devolución del hotel
 method = Medio de pago
 method-card = Tarjeta
@@ -27,6 +26,7 @@ method-card-at-hotel = Tarjeta, en el hotel
 
 receipt-heading = Recibo de su estancia
 banner-receipt = PRUEBA – este recibo no es válido y no se ha movido dinero.
+banner-void = ANULADO – este recibo se emitió por error y no es válido.
 services = Servicios
 description = Descripción
 quantity = Cantidad

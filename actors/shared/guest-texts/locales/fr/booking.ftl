@@ -13,10 +13,11 @@ review-text = Merci d’avoir séjourné chez nous : { $hotel }. Qu’en avez-vo
 review-write = Donner mon avis
 review-once = Nous n’envoyons cette invitation qu’une seule fois. Le lien ouvre votre réservation : gardez-le pour vous.
 cancelled-title = Votre séjour est annulé : { $hotel }
+reinstated-title = Votre séjour est de nouveau confirmé : { $hotel }
 cancelled-text = Nous avons annulé votre réservation, comme vous l’avez demandé.
 cancelled-by-hotel-text = Nous sommes désolés : nous avons dû annuler votre réservation.
 cancelled-by-partner-text = Votre réservation a été annulée par le partenaire auprès duquel vous avez réservé.
-cancelled-refund = Nous remboursons { $amount } sur le moyen de paiement utilisé.
+cancelled-refund = Nous vous remboursons { $amount }.
 
 change-paid = Vous avez réglé la différence de { $amount }.
 change-nothing = Il n’y a rien de plus à payer.
@@ -48,7 +49,7 @@ was-no-show = L’hôtel a noté que le client ne s’est pas présenté.
 fee-none = Il n’y a pas de frais d’annulation.
 fee-kept = Les frais d’annulation sont de { $amount }.
 refund-pending = Un remboursement de { $amount } sur le moyen de paiement utilisé est en cours.
-refund-done = { $amount } ont été remboursés sur le moyen de paiement utilisé.
+refund-done = { $amount } ont été remboursés.
 refund-failed = Le remboursement de { $amount } n’a pas encore abouti.
 refund-owed = L’hôtel vous doit un remboursement de { $amount } et vous contactera à ce sujet.
 

@@ -59,6 +59,7 @@ folio-payment = Paiement
 folio-refund = Remboursement
 folio-chargeback = Rétrofacturation
 folio-chargeback-reversed = Rétrofacturation annulée
+folio-write-off = Passé en perte
 folio-refund-failed = Échec du remboursement
 
 erased-guest = Client anonymisé

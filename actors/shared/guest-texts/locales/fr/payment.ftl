@@ -17,7 +17,6 @@ reason-too-late = Le paiement est arrivé après l’expiration du délai de ré
 reason-bank-mismatch = La banque a débité un autre montant que le total de la réservation
 reason-booking-lost = La réservation n’a pas pu être maintenue
 reason-changed = Le séjour a été modifié et coûte moins cher
-reason-correction = Le paiement a été corrigé
 reason-by-hotel = Remboursement par l’hôtel
 method = Moyen de paiement
 method-card = Carte
@@ -27,6 +26,7 @@ method-card-at-hotel = Carte, à l’hôtel
 
 receipt-heading = Reçu de votre séjour
 banner-receipt = TEST – ce reçu n’est pas valable, aucun paiement n’a eu lieu.
+banner-void = ANNULÉ – ce reçu a été émis par erreur et n’est pas valable.
 services = Prestations
 description = Description
 quantity = Quantité

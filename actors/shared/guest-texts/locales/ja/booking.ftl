@@ -13,10 +13,11 @@ review-text = このたびは{ $hotel }にご宿泊いただき、誠にあり�
 review-write = クチコミを書く
 review-once = このご案内は一度だけお送りしています。リンクからご予約の内容が開きますので、他の方に知らせないでください。
 cancelled-title = { $hotel }のご予約をキャンセルしました
+reinstated-title = { $hotel }のご予約が再度確定しました
 cancelled-text = ご依頼のとおり、ご予約をキャンセルいたしました。
 cancelled-by-hotel-text = 誠に申し訳ございませんが、ホテルの都合によりご予約をキャンセルさせていただきました。
 cancelled-by-partner-text = ご予約は、お申し込み先の提携会社によりキャンセルされました。
-cancelled-refund = ご利用のお支払い方法へ{ $amount }を返金いたします。
+cancelled-refund = { $amount }を返金いたします。
 
 change-paid = 差額{ $amount }のお支払いを承りました。
 change-nothing = 追加のお支払いはありません。
@@ -48,7 +49,7 @@ was-no-show = ご到着がなかったため、不泊として記録されまし
 fee-none = キャンセル料はかかりません。
 fee-kept = キャンセル料は{ $amount }です。
 refund-pending = ご利用のお支払い方法への{ $amount }の返金を手続き中です。
-refund-done = ご利用のお支払い方法へ{ $amount }を返金しました。
+refund-done = { $amount }を返金しました。
 refund-failed = { $amount }の返金はまだ完了していません。
 refund-owed = ホテルから{ $amount }を返金いたします。ホテルよりご連絡します。
 

@@ -50,6 +50,7 @@ folio-payment = お支払い
 folio-refund = 返金
 folio-chargeback = チャージバック
 folio-chargeback-reversed = チャージバック取消
+folio-write-off = 償却
 folio-refund-failed = 返金失敗
 
 erased-guest = 匿名化されたお客様

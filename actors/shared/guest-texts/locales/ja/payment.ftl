@@ -17,7 +17,6 @@ reason-too-late = 客室の確保期限を過ぎてからお支払いが完了�
 reason-bank-mismatch = 予約の合計額と異なる金額が請求されたため
 reason-booking-lost = ご予約を確保できなかったため
 reason-changed = 宿泊内容の変更により料金が下がったため
-reason-correction = お支払いの訂正のため
 reason-by-hotel = ホテルからの返金
 method = お支払い方法
 method-card = カード
@@ -27,6 +26,7 @@ method-card-at-hotel = カード（ホテルでお支払い）
 
 receipt-heading = ご宿泊の領収書
 banner-receipt = テスト – 有効な領収書ではありません。請求も発生していません。
+banner-void = 無効 – この領収書は誤って発行されたため、無効です。
 services = ご利用明細
 description = 内容
 quantity = 数量

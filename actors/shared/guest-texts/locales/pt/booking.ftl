@@ -13,10 +13,11 @@ review-text = Obrigado por se hospedar conosco: { $hotel }. O que você achou? S
 review-write = Escrever uma avaliação
 review-once = Enviamos este convite uma única vez. O link abre a sua reserva, por isso não o compartilhe.
 cancelled-title = Sua estadia está cancelada: { $hotel }
+reinstated-title = Sua estadia está confirmada novamente: { $hotel }
 cancelled-text = Cancelamos sua reserva, como você pediu.
 cancelled-by-hotel-text = Lamentamos informar que tivemos de cancelar sua reserva.
 cancelled-by-partner-text = Sua reserva foi cancelada pelo parceiro com quem você reservou.
-cancelled-refund = Vamos devolver { $amount } ao meio de pagamento que você usou.
+cancelled-refund = Vamos devolver { $amount } a você.
 
 change-paid = Você pagou a diferença de { $amount }.
 change-nothing = Não há mais nada a pagar.
@@ -48,7 +49,7 @@ was-no-show = O hotel registrou que o hóspede não compareceu.
 fee-none = Não há taxa de cancelamento.
 fee-kept = A taxa de cancelamento é de { $amount }.
 refund-pending = O reembolso de { $amount } ao meio de pagamento usado está em andamento.
-refund-done = { $amount } foram devolvidos ao meio de pagamento usado.
+refund-done = { $amount } foram devolvidos.
 refund-failed = O reembolso de { $amount } ainda não foi concluído.
 refund-owed = O hotel deve a você um reembolso de { $amount } e vai entrar em contato.
 

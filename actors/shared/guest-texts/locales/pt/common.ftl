@@ -59,6 +59,7 @@ folio-payment = Pagamento
 folio-refund = Reembolso
 folio-chargeback = Chargeback
 folio-chargeback-reversed = Chargeback revertido
+folio-write-off = Valor baixado
 folio-refund-failed = Falha no reembolso
 
 erased-guest = Hóspede anonimizado

@@ -17,7 +17,6 @@ reason-too-late = O pagamento chegou depois do fim do prazo do quarto
 reason-bank-mismatch = O banco cobrou um valor diferente do total da reserva
 reason-booking-lost = Não foi possível manter a reserva
 reason-changed = A estadia foi alterada e custa menos
-reason-correction = O pagamento foi corrigido
 reason-by-hotel = Reembolso pelo hotel
 method = Meio de pagamento
 method-card = Cartão
@@ -27,6 +26,7 @@ method-card-at-hotel = Cartão, no hotel
 
 receipt-heading = Recibo da sua estadia
 banner-receipt = TESTE – este recibo não é válido, e nenhum valor foi movimentado.
+banner-void = ANULADO – este recibo foi emitido por engano e não é válido.
 services = Serviços
 description = Descrição
 quantity = Quantidade

@@ -35,6 +35,7 @@ kind-dispute = Rückbuchung
 kind-commission = Provision
 kind-company-payment = Firmenzahlung
 kind-rounding = Rundung
+kind-write-off = Ausbuchung
 kind-cash-book = Kassenbuch
 kind-cash-in = Einlage
 kind-cash-out = Entnahme
@@ -67,6 +68,9 @@ account-opening = Saldenvorträge
 account-paid-outs = Barausgaben
 account-cash-in-transit = Geldtransit
 account-cash-differences = Kassendifferenzen
+account-write-offs-bad-debt = Forderungsverluste
+account-write-offs-bank-fee = Bankgebühren
+account-write-offs-rounding = Kleindifferenzen
 
 unfit-fiscal-years = Ein DATEV-Stapel umfasst ein Wirtschaftsjahr, und dieses endet am { $last }. Wählen Sie einen Zeitraum bis dahin, oder laden Sie alle Dateien zusammen herunter.
 unfit-rows = Ein DATEV-Stapel hat höchstens { $max } Zeilen. Wählen Sie einen kürzeren Zeitraum, oder laden Sie alle Dateien zusammen herunter.

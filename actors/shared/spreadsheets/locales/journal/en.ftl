@@ -35,6 +35,7 @@ kind-dispute = Dispute
 kind-commission = Commission
 kind-company-payment = Company payment
 kind-rounding = Rounding
+kind-write-off = Write-off
 kind-cash-book = Cash book
 kind-cash-in = Cash put in
 kind-cash-out = Cash taken out
@@ -67,6 +68,9 @@ account-opening = Opening balances
 account-paid-outs = Cash expenses
 account-cash-in-transit = Cash in transit
 account-cash-differences = Cash differences
+account-write-offs-bad-debt = Bad debts
+account-write-offs-bank-fee = Bank fees
+account-write-offs-rounding = Small differences
 
 unfit-fiscal-years = A DATEV batch has one fiscal year, and this one ends on { $last }. Choose a period that ends then, or download all files together.
 unfit-rows = A DATEV batch has at most { $max } rows. Choose a shorter period, or download all files together.

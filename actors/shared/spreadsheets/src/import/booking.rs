@@ -46,7 +46,7 @@ pub(super) fn read(
     let first = |text: fn(&Entry) -> &Option<String>| entries.iter().find_map(|entry| text(entry).clone());
     let guest = Guest {
         name: first(|entry| &entry.name).unwrap_or_else(|| IMPORTED_NAME.to_owned()),
-        email: first(|entry| &entry.email).unwrap_or_default(),
+        email: first(|entry| &entry.email),
         phone: first(|entry| &entry.phone),
     };
     let details = ExternalDetails {

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use contracts::reservations::{JournalPosting, LedgerAccount, RevenueKind};
+use contracts::reservations::{JournalPosting, LedgerAccount, RevenueKind, WriteOffKind};
 use domain::{Hotel, Percent, PricePart, TaxKey, TaxKind, TaxRule, TouristTax, slug};
 use language::Locale;
 
 use super::MESSAGES;
 
 /// The accounts that do not depend on a hotel's settings.
-const COMMON: [LedgerAccount; 15] = [
+const COMMON: [LedgerAccount; 18] = [
     LedgerAccount::Revenue(RevenueKind::Other),
     LedgerAccount::Revenue(RevenueKind::Fees),
     LedgerAccount::Deposits,
@@ -25,6 +25,9 @@ const COMMON: [LedgerAccount; 15] = [
     LedgerAccount::PaidOuts,
     LedgerAccount::CashInTransit,
     LedgerAccount::CashDifferences,
+    LedgerAccount::WriteOff(WriteOffKind::BadDebt),
+    LedgerAccount::WriteOff(WriteOffKind::BankFee),
+    LedgerAccount::WriteOff(WriteOffKind::Rounding),
 ];
 
 /// An account for people, by its [name](JournalPosting::account_name).

@@ -71,7 +71,7 @@ pub(super) fn account_name(name: &str) -> String {
     let root = match name.split(':').next().unwrap_or_default() {
         "revenue" => "Income",
         "tax" | "deposits" | "agents" => "Liabilities",
-        "commission" | "rounding" | "paid_outs" | "cash_differences" => "Expenses",
+        "commission" | "rounding" | "paid_outs" | "cash_differences" | "write_offs" => "Expenses",
         "opening" => "Equity",
         _ => "Assets",
     };
