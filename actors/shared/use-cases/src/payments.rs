@@ -92,7 +92,7 @@ pub async fn refund(
             Err(RefundFailure::Payments(Failure::Refused(payments::Refusal::Changed)))
                 if request.expect.is_none() && attempt < REFUND_ATTEMPTS_MAX =>
             {
-                attempt += 1
+                attempt += 1;
             }
             outcome => return outcome,
         }
