@@ -31,7 +31,8 @@
 
   // Returns a function that gives a new rendering the input, focus and scroll position of this one. The form that was `sent` starts afresh.
   function remember(root, sent) {
-    const active = root === main && panel.contains(document.activeElement) ? opener : document.activeElement;
+    // A form in the panel loses the focus if it is drawn anew while it is being sent.
+    const active = root === main && !panel.hidden && !main.contains(document.activeElement) ? opener : document.activeElement;
     // If the control is gone, the focus stays as near to it as possible.
     const near = root.contains(active) ? [active, active.closest("details")?.firstElementChild, active.closest("section[id]"), root.querySelector("#booking")] : [];
     const places = near.filter(Boolean).map((element) => [keyOf(element), element.getBoundingClientRect().top]);
