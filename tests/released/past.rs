@@ -13,7 +13,7 @@ use crate::journeys::sign_in::field;
 use crate::released::{Expected, text};
 
 /// Steps of `tests/conformance/arrangements.toml`, or the examples of operations. Each line has a hotel and a guest of its own.
-const LASTING_STEPS: [&[&str]; 5] = [
+const LASTING_STEPS: [&[&str]; 6] = [
     &[
         "createWebhookEndpoint",
         "createPropertyPhoto",
@@ -26,6 +26,7 @@ const LASTING_STEPS: [&[&str]; 5] = [
     &["setStripeAccount", "inviteStaff", "confirmPasswordReset"],
     &["verifyEmail", "checkOut", "createInvoice", "erasePersonalData"],
     &["createPromotionCode", "mergeGuests", "createGuestNote", "option", "createBlock"],
+    &["createCompanyInvoice"],
 ];
 /// The rows of these expire within minutes, so they come last.
 const TRANSIENT_STEPS: [&str; 4] =
