@@ -280,7 +280,7 @@ pub fn agreed_at_hotel(reservation: &Reservation) -> bool {
     reservation.has_event(TimelineEvent::PayAtHotel)
 }
 
-/// What a hotel took itself is on the folio with its refunds, unless it was voided.
+/// A payment at the hotel is on the folio with its refunds, unless it was voided.
 ///
 /// # Errors
 /// The first payment for which this does not hold.
