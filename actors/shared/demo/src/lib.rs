@@ -124,6 +124,8 @@ fn hotel(
         colour: None,
         invoicing: domain::Invoicing::default(),
         card_incidentals_max: None,
+        payment_methods: Vec::new(),
+        cash_step_amount: None,
         articles: Vec::new(),
         ..Default::default()
     };
@@ -196,7 +198,7 @@ mod tests {
         let digest = protocol::codec::hash128(&[&protocol::codec::encode(&hotels)]);
         assert_eq!(
             (hotels.len(), format!("{digest:032x}").as_str()),
-            (3350, "c6fd00cbe344191a0010e8dabdeb6462")
+            (3350, "76b9b6721cd62ad870a63aa9f91c7583")
         );
     }
 

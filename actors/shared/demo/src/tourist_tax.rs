@@ -23,6 +23,8 @@ pub(crate) fn tourist_taxes(hotel: &Hotel) -> Vec<TouristTax> {
         exempt_below_age: Some(*age),
         nights_max: *nights_max,
         due: *due,
+        valid_from: None,
+        valid_until: None,
     };
     city.map(tax).into_iter().collect()
 }

@@ -10,8 +10,8 @@ use crate::{Currency, Date, ExtraId, Hotel, Percent, TaxAmount, TaxKind, TaxRule
 /// A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct Extra {
-    /// Its id. It changes with the name.
-    #[input(read_only)]
+    /// Its id. Send it again with a new name. Absent: that of the stored item with the same name, or else a new one.
+    #[input(sparse, fixed, shown)]
     pub id: ExtraId,
     /// The name that guests see; unique within the property.
     #[input(Name)]
@@ -39,8 +39,9 @@ pub struct Extra {
 /// An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct Article {
-    /// Its id, by which it is posted to a folio like an extra. It changes with the name.
-    #[input(read_only)]
+    /// Its id, by which it is posted to a folio like an extra. Send it again with a new name. Absent: that of the stored item with the
+    /// same name, or else a new one.
+    #[input(sparse, fixed, shown)]
     pub id: ExtraId,
     /// The name on bills; unique among the property's articles and extras.
     #[input(Name)]
@@ -51,10 +52,34 @@ pub struct Article {
     /// Its only tax: one of the property's `taxes`, whose changes it follows.
     #[input(Option<Via<ExtraTaxRule>>)]
     pub tax: Option<ExtraTax>,
+    /// Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and can be posted
+    /// with any amount.
+    pub liability: Option<Liability>,
+}
+
+/// Money that the hotel takes, and owes to somebody else.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Input)]
+pub enum Liability {
+    /// Gift vouchers that are sold and not yet redeemed.
+    Vouchers,
+    /// Tips that are not yet paid out to staff.
+    Tips,
+}
+
+impl Liability {
+    /// The name in REST responses, in the journal and on pages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Vouchers => "vouchers",
+            Self::Tips => "tips",
+        }
+    }
 }
 
 impl From<Article> for Extra {
-    fn from(Article { id, name, amount, tax }: Article) -> Self {
+    fn from(Article { id, name, amount, tax, .. }: Article) -> Self {
         let per = ExtraUnit::Stay;
         let room_type_names = Vec::new();
         Self { id, name, amount, per, quantity_max: None, tax, is_compulsory: false, room_type_names }
@@ -93,12 +118,21 @@ pub struct ExtraTax {
     pub rate: Percent,
     /// Whether the price includes it.
     pub included: bool,
+    /// If the rate changes: each one with its first day, in order. They replace `rate`. The first has no beginning and the last no end,
+    /// so that an extra never loses its tax by a missing date.
+    pub rates: Vec<(Option<Date>, Percent)>,
 }
 
 impl ExtraTax {
     /// A VAT without an id.
     pub fn new(name: &str, rate: Percent, included: bool) -> Self {
         Self { name: name.to_owned(), rate, included, ..Self::default() }
+    }
+
+    /// The rate for a charge on this date.
+    pub fn rate_on(&self, date: Date) -> Percent {
+        let begun = self.rates.iter().rfind(|(first, _)| *first <= Some(date));
+        begun.or(self.rates.first()).map_or(self.rate, |(_, rate)| *rate)
     }
 
     /// The same as a tax on a whole price.
@@ -137,15 +171,28 @@ impl Extra {
 
     /// The total of a compulsory charge for one room, in minor units. `search` calls it for every room type, so unlike
     /// [`BookedExtra::total`] it does not allocate.
-    pub fn total_in_room(&self, persons: u32, nights: u32, currency: Currency) -> i64 {
-        let price = self.price(
-            self.quantity_in_room(persons),
-            if self.per.is_nightly() { nights } else { 1 },
-            currency,
-        );
-        let added = self.tax.as_ref().filter(|tax| !tax.included);
-        let tax = added.map_or(0, |tax| TaxRule::new("", tax.rate, false).added_to(price.into(), currency));
-        price.saturating_add(tax)
+    pub fn total_in_room(&self, persons: u32, check_in: Date, nights: u32, currency: Currency) -> i64 {
+        let quantity = self.quantity_in_room(persons);
+        let charges = if self.per.is_nightly() { nights } else { 1 };
+        let Some(tax) = self.tax.as_ref().filter(|tax| !tax.included) else {
+            return self.price(quantity, charges, currency);
+        };
+        let with_tax = |(from, charges): (Date, u32)| {
+            let price = self.price(quantity, charges, currency);
+            price.saturating_add(TaxRule::new("", tax.rate_on(from), false).added_to(price.into(), currency))
+        };
+        self.periods(check_in, charges).map(with_tax).fold(0, i64::saturating_add)
+    }
+
+    /// Divides daily charges where the rate of tax changes. Returns the first date and the number of charges of each period.
+    fn periods(&self, from: Date, charges: u32) -> impl Iterator<Item = (Date, u32)> {
+        let changes =
+            self.tax.iter().flat_map(|tax| tax.rates.iter().skip(1)).filter_map(|(first, _)| *first);
+        let ends = changes.filter(move |first| *first > from).map(move |first| first.0.abs_diff(from.0));
+        ends.filter(move |end| *end < charges).chain([charges]).scan(0, move |done: &mut u32, end| {
+            let start = std::mem::replace(done, end);
+            Some((from.plus_days(start as i32), end - start))
+        })
     }
 
     fn price(&self, quantity: u32, charges: u32, currency: Currency) -> i64 {
@@ -157,6 +204,11 @@ impl Hotel {
     /// The articles and then the extras: everything that staff can post at a listed price.
     pub fn postable_items(&self) -> impl Iterator<Item = Extra> {
         self.articles.iter().cloned().map(Extra::from).chain(self.extras.iter().cloned())
+    }
+
+    /// The liability of the article with this id, if it is one.
+    pub fn liability_of(&self, id: ExtraId) -> Option<Liability> {
+        self.articles.iter().find(|article| article.id == id)?.liability
     }
 
     /// The tax of each extra, and then of each article.
@@ -176,7 +228,8 @@ impl Hotel {
     }
 }
 
-/// An extra of a reservation, which is charged on consecutive dates: on each night, or once.
+/// An extra of a reservation, which is charged on consecutive dates: on each night, or once. All charges have the rate of tax of the
+/// first: see [`Self::by_rate`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookedExtra {
     /// As it was on the price list.
@@ -207,6 +260,12 @@ impl BookedExtra {
     pub fn each_stay(&self) -> impl Iterator<Item = Self> {
         let alone = |share: &(u16, u32)| Self { quantity: share.1, stays: vec![*share], ..self.clone() };
         self.stays.iter().map(alone).chain((!self.is_of_stays()).then(|| self.clone()))
+    }
+
+    /// One for each rate of tax that its dates have.
+    pub fn by_rate(&self) -> impl Iterator<Item = Self> {
+        let periods = self.extra.periods(self.from, self.charges.into());
+        periods.map(|(from, charges)| Self { from, charges: charges as u8, ..self.clone() })
     }
 
     /// The day after the last charge.
@@ -255,7 +314,8 @@ impl BookedExtra {
     }
 
     fn tax_of(&self, charges: u8, currency: Currency) -> Option<TaxAmount> {
-        let rule = [self.extra.tax.as_ref()?.rule()];
+        let own = self.extra.tax.as_ref()?;
+        let rule = [TaxRule { rate: own.rate_on(self.from), ..own.rule() }];
         let of_quantity = |quantity| {
             let price = [(self.from, self.extra.price(quantity, charges.into(), currency))];
             tax::taxes(&rule, &price, 0, currency).pop()

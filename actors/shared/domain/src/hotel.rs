@@ -15,8 +15,9 @@ use crate::input::{
 use crate::party::beds_needed;
 use crate::{
     Accounting, Article, Cancellation, CancellationPolicy, Colour, Currency, Date, Extra, HotelId, Inventory,
-    Invoicing, MailTexts, MealPlan, NamedPaymentTerms, PaymentTerms, PriceRules, Promotion, RatePlanId,
-    RegisterSettings, RoomDetails, RoomTypeId, Season, TaxRule, TimeOfDay, TouristTax, Translation,
+    Invoicing, MailTexts, MealPlan, NamedMethod, NamedPaymentTerms, PaymentTerms, PriceRules, Promotion,
+    RatePlanId, RegisterSettings, RoomDetails, RoomTypeId, Season, TaxRule, TimeOfDay, TouristTax,
+    Translation,
 };
 
 /// A hotel with its room types and rate plans.
@@ -146,6 +147,9 @@ pub struct Hotel {
     /// amount is the same without it. It applies to the fees that are posted from then on.
     #[input(default = true, kept)]
     pub vat_on_fees: bool,
+    /// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
+    #[input(default, kept)]
+    pub absorbs_tax_changes: bool,
     /// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
     #[input(default, kept)]
     pub cash_payments: CashPayments,
@@ -155,6 +159,12 @@ pub struct Hotel {
     /// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
     #[input(List<Article, 0, 60>, sparse, kept)]
     pub articles: Vec<Article>,
+    /// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none.
+    #[input(List<NamedMethod, 0, 20>, sparse, kept)]
+    pub payment_methods: Vec<NamedMethod>,
+    /// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded.
+    #[input(Option<input::Money<1, 100_000>>, kept)]
+    pub cash_step_amount: Option<i64>,
 }
 
 /// Whether a property records payments in cash: `on` or `off`.

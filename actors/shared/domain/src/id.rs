@@ -102,7 +102,7 @@ ids! {
     PhotoId "pho_";
     /// An entry of the security log. Ids grow with time, like those of events.
     SecurityEntryId "log_";
-    /// An extra of a hotel.
+    /// An extra or an article of a hotel.
     ExtraId "ext_";
     /// A numbered room of a hotel.
     RoomId "rom_";
@@ -154,7 +154,7 @@ impl PhotoId {
 }
 
 impl ExtraId {
-    /// The id of a hotel's extra with this name.
+    /// The id of a hotel's extra or article, from its name at creation.
     pub fn of_name(hotel: HotelId, name: &str) -> Self {
         Self(within(hotel.0, codec::hash128(&[b"extra", &hotel.0.to_be_bytes(), name.as_bytes()])))
     }

@@ -24,6 +24,7 @@ mod meal_plan;
 mod money;
 pub mod party;
 mod payer;
+mod payment_method;
 pub mod phone;
 mod price_rules;
 pub mod pricing;
@@ -41,10 +42,10 @@ mod time_of_day;
 pub mod tourist_tax;
 mod translation;
 
-pub use accounting::{AccountNumber, Accounting, ChartOfAccounts};
+pub use accounting::{AccountNumber, Accounting, ChartOfAccounts, DatevVat};
 pub use colour::{Colour, ColourError};
 pub use date::{Date, StayDates, StayError};
-pub use extra::{Article, BookedExtra, Extra, ExtraTax, ExtraUnit};
+pub use extra::{Article, BookedExtra, Extra, ExtraTax, ExtraUnit, Liability};
 pub use fee_kind::FeeKind;
 pub use hotel::{CashPayments, Hotel, HotelTimes, RatePlan, RoomType, SeasonFactors, with_postcode};
 pub use id::{
@@ -58,6 +59,7 @@ pub use mail_texts::{MailTexts, StayMail};
 pub use meal_plan::{MealPlan, MealPlanError};
 pub use money::{Currency, CurrencyError, Money};
 pub use payer::Payer;
+pub use payment_method::{HotelMethod, MethodKind, MethodText, NamedMethod};
 pub use price_rules::{
     ChildAmount, Days, Derivation, Obstacle, PriceChange, PriceRules, Promotion, Season, SeasonalAmount,
     StayRestriction,

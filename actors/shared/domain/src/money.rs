@@ -20,16 +20,18 @@ impl Currency {
         std::str::from_utf8(&self.0).expect("capital letters")
     }
 
-    /// The smallest step between two amounts that a card can be charged, in minor units. Prices, added taxes and cancellation
-    /// fees are rounded to it, so that the amount of an offer is the amount that is charged and refunded.
+    /// The smallest step between two amounts that can be paid, in minor units. Prices, added taxes and cancellation fees are
+    /// rounded to it, so that the amount of an offer is the amount that is charged and refunded.
     ///
-    /// Source: <https://docs.stripe.com/currencies>. The last digit of currencies with three decimals has to be 0, and amounts
-    /// in MGA are whole ariary. Other special cases do not limit amounts of ISO 4217: ISK and UGX have no decimals there, and
-    /// HUF and TWD are only paid out without decimals.
+    /// Some currencies have decimals in ISO 4217 that nobody uses, such as the forint's fillér. The bank needs whole amounts to
+    /// charge MGA and to pay out HUF and TWD, and a last digit of 0 in currencies with three decimals:
+    /// <https://docs.stripe.com/currencies>. Coins that only cash lacks, as in CHF or CZK, do not count.
     pub const fn rounding_increment(self) -> i64 {
         match &self.0 {
-            b"BHD" | b"IQD" | b"JOD" | b"KWD" | b"LYD" | b"OMR" | b"TND" => 10,
-            b"MGA" => 100,
+            b"BHD" | b"JOD" | b"KWD" | b"LYD" | b"OMR" | b"TND" => 10,
+            b"AFN" | b"ALL" | b"COP" | b"HUF" | b"IDR" | b"IRR" | b"KPW" | b"LAK" | b"LBP" | b"MGA"
+            | b"MMK" | b"PKR" | b"SOS" | b"SYP" | b"TWD" | b"YER" => 100,
+            b"IQD" => 1_000,
             _ => 1,
         }
     }
@@ -41,8 +43,8 @@ impl Currency {
     pub const fn charge_limits(self) -> std::ops::RangeInclusive<i64> {
         let min = match &self.0 {
             b"GBP" => 30,
-            b"ARS" | b"AUD" | b"BRL" | b"CAD" | b"CHF" | b"COP" | b"EUR" | b"IDR" | b"ILS" | b"INR"
-            | b"JPY" | b"KRW" | b"NZD" | b"PHP" | b"RUB" | b"SGD" | b"USD" | b"ZAR" => 50,
+            b"ARS" | b"AUD" | b"BRL" | b"CAD" | b"CHF" | b"EUR" | b"ILS" | b"INR" | b"JPY" | b"KRW"
+            | b"NZD" | b"PHP" | b"RUB" | b"SGD" | b"USD" | b"ZAR" => 50,
             b"AED" | b"MYR" | b"PLN" | b"RON" => 200,
             b"DKK" => 250,
             b"NOK" | b"SEK" => 300,

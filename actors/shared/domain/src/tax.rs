@@ -67,9 +67,9 @@ pub struct TaxRule {
     /// The part of the price on which it is due. Absent: `all`. With `other` it is due on no night: it is for extras and posted charges.
     #[input(sparse)]
     pub applies_to: PricePart,
-    /// The first night for which it is due.
+    /// The first night or day for which it is due.
     pub valid_from: Option<Date>,
-    /// The last night for which it is due.
+    /// The last night or day for which it is due. Extras and articles then have the tax of the same name that begins on the next day.
     pub valid_until: Option<Date>,
 }
 
@@ -187,7 +187,7 @@ impl TaxAmount {
     }
 
     /// The rule that it was calculated with; `None` for a tax with an amount for each person.
-    fn rule(&self) -> Option<TaxRule> {
+    pub fn rule(&self) -> Option<TaxRule> {
         let (valid_from, valid_until) = match self.nights {
             TaxedNights::Between(first, last) => (first, last),
             TaxedNights::All | TaxedNights::First(_) => (None, None),
@@ -247,7 +247,18 @@ impl TaxRule {
             == (TaxBase::Price, PricePart::All, None, None)
     }
 
-    fn covers(&self, part: PricePart) -> bool {
+    /// Whether `next` is the same tax from the day after this rate ends. A night has only one VAT, whatever its name is.
+    pub(crate) fn is_followed_by(&self, next: &Self) -> bool {
+        self.valid_until.is_some_and(|last| next.valid_from == Some(last.plus_days(1))) && self.is_like(next)
+    }
+
+    /// Whether the two can be rates of one tax.
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
+        (self.kind, self.applies_to, self.included) == (other.kind, other.applies_to, other.included)
+            && (self.name == other.name || (self.kind == TaxKind::Vat && self.is_for_nights()))
+    }
+
+    pub(crate) fn covers(&self, part: PricePart) -> bool {
         self.applies_to == PricePart::All || self.applies_to == part
     }
 

@@ -1,8 +1,9 @@
 //! A hotel's list of taxes, which has those of its nights and those of other charges.
 
 use std::collections::BTreeSet;
+use std::iter::successors;
 
-use crate::{Hotel, Percent, TaxKind, TaxRule};
+use crate::{Extra, ExtraTax, Hotel, Percent, TaxKind, TaxRule};
 
 impl Hotel {
     /// The most percentage taxes on nights.
@@ -13,6 +14,33 @@ impl Hotel {
     /// The percentage taxes that are due on nights.
     pub fn night_taxes(&self) -> impl Iterator<Item = &TaxRule> {
         self.taxes.iter().filter(|tax| tax.is_for_nights())
+    }
+
+    /// One of its taxes as that of an extra or an article, with the rates before and after it.
+    pub fn item_tax(&self, rule: &TaxRule) -> ExtraTax {
+        let all = || self.taxes.iter();
+        let earlier = successors(Some(rule), |next| all().find(|tax| tax.is_followed_by(next)));
+        // Invalid dates can form a circle.
+        let first = earlier.take(self.taxes.len()).last();
+        let rules = successors(first, |last| all().find(|tax| last.is_followed_by(tax)));
+        let rates: Vec<_> = rules.take(self.taxes.len()).map(|tax| (tax.valid_from, tax.rate)).collect();
+        ExtraTax { rates: if rates.len() > 1 { rates } else { Vec::new() }, ..ExtraTax::from(rule) }
+    }
+
+    /// The present tax of an extra that was booked earlier. It keeps its own if neither that nor the extra is still listed.
+    pub fn tax_of_booked(&self, booked: &Extra) -> Option<ExtraTax> {
+        if let Some(listed) = self.extras.iter().find(|listed| listed.id == booked.id) {
+            return listed.tax.clone();
+        }
+        let own = booked.tax.as_ref()?;
+        let rule = self.taxes.iter().find(|rule| !own.id.is_empty() && rule.id == own.id);
+        Some(rule.map_or_else(|| own.clone(), |rule| self.item_tax(rule)))
+    }
+
+    /// Whether bookings that were made with the `earlier` settings can have other taxes with these.
+    pub fn changes_taxes_of(&self, earlier: &Self) -> bool {
+        (&self.taxes, &self.tourist_taxes) != (&earlier.taxes, &earlier.tourist_taxes)
+            || earlier.extras.iter().any(|extra| self.tax_of_booked(extra) != extra.tax)
     }
 
     /// The tax of a charge that is posted with this rate: a VAT, or else a sales tax. Those for other charges come before those of nights.

@@ -24,6 +24,11 @@ pub fn is_blank(text: &str) -> bool {
     text.chars().all(is_space)
 }
 
+/// Whether a text is one line that is not blank and has at most `chars_max` characters.
+pub fn is_line(text: &str, chars_max: usize) -> bool {
+    !is_blank(text) && text.chars().count() <= chars_max && !text.contains(char::is_control)
+}
+
 /// The longest tag of a language, in bytes.
 const LANGUAGE_BYTES_MAX: usize = 35;
 

@@ -73,6 +73,23 @@ fn extras_follow_their_tax_unless_they_spell_out_another() {
 }
 
 #[test]
+fn an_extra_has_the_rate_of_each_date() {
+    let members = json!({
+        "taxes": [
+            {"id": "old", "name": "VAT", "percent": 10, "applies_to": "other", "valid_until": "2027-06-30"},
+            {"name": "VAT", "percent": 5, "applies_to": "other"},
+            {"name": "VAT", "percent": 20, "applies_to": "other", "valid_from": "2027-07-01"},
+        ],
+        "extras": [{"name": "Parking", "amount": 1_000, "per": "night", "tax": {"id": "old"}}],
+    });
+    let hotel = import(members, None).unwrap();
+    for (check_in, total) in [("2027-06-28", 3_300), ("2027-06-30", 3_500), ("2027-07-01", 3_600)] {
+        assert_eq!(hotel.extras[0].total_in_room(1, check_in.parse().unwrap(), 3, Currency::EUR), total);
+    }
+    assert_eq!(change(&hotel, &json!({})), hotel);
+}
+
+#[test]
 fn a_tax_keeps_its_id_and_passes_it_to_no_other() {
     let stored = import(members(), None).unwrap();
     for (tax, id) in [
@@ -109,6 +126,20 @@ fn two_vats_on_one_charge_are_refused() {
 }
 
 #[test]
+fn a_gap_between_two_vats_is_refused() {
+    let old = json!({"name": "VAT", "percent": 7, "valid_until": "2027-01-04"});
+    let new = json!({"name": "VAT", "percent": 21, "valid_from": "2027-01-06"});
+    for (kind, part, is_valid) in [("vat", "all", true), ("vat", "room", false), ("sales", "all", false)] {
+        let between = json!({"name": "Exempt", "percent": 0, "kind": kind, "applies_to": part,
+            "valid_from": "2027-01-05", "valid_until": "2027-01-05"});
+        let faults = import(json!({"taxes": [new, old, between]}), None).err().unwrap_or_default();
+        let found: Vec<_> = faults.iter().map(|fault| (&*fault.path, fault.code.name)).collect();
+        let expected = (!is_valid).then_some(("/taxes/0/valid_from", "vat-gap"));
+        assert_eq!(found, Vec::from_iter(expected), "{between}");
+    }
+}
+
+#[test]
 fn taxes_that_cannot_work_are_refused_by_field() {
     let of_extra = |tax: Value| json!({"extras": [extra("Dog", tax)]});
     let other = |member: &str, value: &str| {
@@ -116,6 +147,8 @@ fn taxes_that_cannot_work_are_refused_by_field() {
         tax[member] = json!(value);
         json!({"taxes": [tax], "tourist_taxes": [{"id": "b", "name": "B", "amount": 1, "due": "online"}]})
     };
+    let ending = json!({"name": "VAT", "percent": 19, "applies_to": "other", "valid_until": "2027-06-30"});
+    let season = json!({"name": "City tax", "amount": 200, "due": "online", "valid_from": "2027-06-30"});
     for (members, path) in [
         (of_extra(json!({"id": "vat"})), "/extras/0/tax/id"),
         (of_extra(json!({"name": "VAT"})), "/extras/0/tax/percent"),
@@ -123,8 +156,28 @@ fn taxes_that_cannot_work_are_refused_by_field() {
         (other("id", "City Tax"), "/taxes/0/id"),
         (other("id", "b"), "/tourist_taxes/0/id"),
         (other("kind", "tourist"), "/taxes/0/kind"),
-        (other("valid_from", "2027-01-01"), "/taxes/0/valid_from"),
+        (json!({"taxes": [ending, ending]}), "/taxes/1/name"),
+        (json!({"tourist_taxes": [season, season]}), "/tourist_taxes/1/name"),
     ] {
         assert_eq!(import(members, None).unwrap_err()[0].path, path);
     }
+}
+
+#[test]
+fn an_article_keeps_its_id_under_a_new_name() {
+    let article = |name: &str| json!({"name": name, "amount": 400});
+    let stored = import(json!({"articles": [article("Beer")]}), None).unwrap();
+    let id = stored.articles[0].id;
+    let lager = json!({"id": id.to_string(), "name": "Lager", "amount": 400});
+    let renamed = change(&stored, &json!({"articles": [article("Beer"), lager]}));
+    assert_eq!((renamed.articles[0].id == id, renamed.articles[1].id), (false, id));
+    let again = import(json!({"articles": [article("Beer"), article("Lager")]}), Some(&renamed)).unwrap();
+    assert_eq!(again, renamed);
+}
+
+#[test]
+fn a_liability_has_no_tax() {
+    let tip = json!({"name": "Tip", "amount": 0, "liability": "tips", "tax": {"name": "VAT", "percent": 7}});
+    let faults = import(json!({"articles": [tip]}), None).unwrap_err();
+    assert_eq!(faults.iter().map(|fault| fault.path.as_str()).collect::<Vec<_>>(), ["/articles/0/tax"]);
 }

@@ -9,7 +9,6 @@ const TRANSLATED_CHARS_MAX: usize = 100_000;
 
 pub(crate) fn hotel(hotel: &mut Hotel, faults: &mut Faults) {
     hotel.id = HotelId::of_reference(&hotel.reference);
-    hotel.extras.iter_mut().for_each(|extra| extra.id = ExtraId::of_name(hotel.id, &extra.name));
     sort_amenities(&mut hotel.amenities);
     faults.require("city", !gazetteer::normalize(&hotel.city).is_empty(), Code::new("not-a-place"));
     faults.require("day_end_time", hotel.times.day_end < TimeOfDay::hour(12), Code::new("not-before-noon"));
@@ -20,11 +19,18 @@ pub(crate) fn hotel(hotel: &mut Hotel, faults: &mut Faults) {
         faults.require(&format!("extras/{index}/room_type_names"), is_clear, Code::new("not-compulsory"));
     }
     faults.require_unique("articles", "name", hotel.articles.iter().map(|article| Some(&article.name)));
-    for (index, article) in hotel.articles.iter_mut().enumerate() {
-        article.id = ExtraId::of_name(hotel.id, &article.name);
-        let is_unique = hotel.extras.iter().all(|extra| extra.id != article.id);
+    for (index, article) in hotel.articles.iter().enumerate() {
+        let is_unique = hotel.extras.iter().all(|extra| extra.name != article.name);
         faults.require(&format!("articles/{index}/name"), is_unique, Code::new("repeated"));
+        let is_unique = article.id.0 == 0 || hotel.extras.iter().all(|extra| extra.id != article.id);
+        faults.require(&format!("articles/{index}/id"), is_unique, Code::new("repeated"));
+        let is_untaxed = article.liability.is_none() || article.tax.is_none();
+        faults.require(&format!("articles/{index}/tax"), is_untaxed, Code::new("liability-with-tax"));
     }
+    let given = |id: ExtraId| Some(id).filter(|id| id.0 != 0);
+    faults.require_unique("extras", "id", hotel.extras.iter().map(|extra| given(extra.id)));
+    faults.require_unique("articles", "id", hotel.articles.iter().map(|article| given(article.id)));
+    crate::payment_method::check(hotel, faults);
     faults.require_unique("promotions", "code", hotel.promotions.iter().map(|one| Some(&one.code)));
     let policies = hotel.cancellation_policies.iter();
     faults.require_unique("cancellation_policies", "name", policies.map(|one| Some(&one.name)));

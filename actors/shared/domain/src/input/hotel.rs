@@ -1,10 +1,12 @@
 //! The one input type for a hotel, which imports, REST and the desk share.
 
+use std::collections::BTreeSet;
+
 use input::{Code, Faults, Input, List};
 
 use super::rate_plan::{self, RatePlanInput};
 use crate::identity::{self, Ids};
-use crate::{Extra, Hotel, RoomType};
+use crate::{Extra, ExtraId, Hotel, RoomType};
 
 /// A property, with the members of an import line.
 ///
@@ -86,8 +88,9 @@ impl HotelInput {
         faults.or(Hotel { room_types, ..self.hotel })
     }
 
-    /// Gives each room type and rate plan the id of the stored one that it is about, or a new one.
+    /// Gives each room type, rate plan, extra and article the id of the stored one that it is about, or a new one.
     pub fn identify(&mut self, stored: Option<&Hotel>) {
+        identify_items(&mut self.hotel, stored);
         let whole = |input: &RoomTypeInput| RoomType {
             rate_plans: input.rate_plans.iter().map(|input| input.plan.clone()).collect(),
             ..input.room_type.clone()
@@ -132,6 +135,29 @@ impl HotelInput {
         let names = all().map(|one| (one.active || one.id.0 == 0).then_some(&one.name));
         faults.require_unique("room_types", "name", names);
         faults.require_unique("room_types", "reference", all().map(|one| one.reference.as_ref()));
+    }
+}
+
+/// Gives each extra and article without an id that of the stored one with its name, or else a new one.
+fn identify_items(hotel: &mut Hotel, stored: Option<&Hotel>) {
+    let hotel_id = hotel.id;
+    let articles = hotel.articles.iter_mut().map(|one| (&mut one.id, &one.name));
+    let mut items: Vec<_> =
+        hotel.extras.iter_mut().map(|one| (&mut one.id, &one.name)).chain(articles).collect();
+    let mut taken: BTreeSet<ExtraId> = items.iter().map(|(id, _)| **id).collect();
+    for old in stored.into_iter().flat_map(Hotel::postable_items) {
+        if let Some((id, _)) = items.iter_mut().find(|(id, name)| id.0 == 0 && **name == old.name)
+            && taken.insert(old.id)
+        {
+            **id = old.id;
+        }
+    }
+    // An item that was renamed may have the id that follows from this name.
+    for (id, name) in items.into_iter().filter(|(id, _)| id.0 == 0) {
+        *id = ExtraId::of_name(hotel_id, name);
+        while !taken.insert(*id) {
+            *id = ExtraId::of_name(hotel_id, &id.to_string());
+        }
     }
 }
 

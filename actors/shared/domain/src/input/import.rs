@@ -1,6 +1,6 @@
 //! A line of an import. Settings that staff usually enter at the desk stay as they are unless the line has them.
 
-use input::{Faults, Input, Record, Value, keep};
+use input::{Faults, Input, Value, keep};
 
 use super::{HotelInput, RatePlanInput};
 use crate::Hotel;
@@ -46,11 +46,10 @@ impl ImportLine {
             (hotel.tourist_taxes, hotel.extras, hotel.promotions, hotel.card_incidentals_max) =
                 Default::default();
             hotel.articles.clear();
+            hotel.cash_step_amount = None;
             room_types.iter_mut().for_each(|room_type| room_type.rate_plans.clear());
         }
         keep(&mut new.hotel, &hotel, &self.json);
-        // For the ids of the extras.
-        new.hotel.check(&mut Faults::default());
         for (index, new) in new.room_types.iter_mut().enumerate() {
             let Some(old) = room_types.iter().find(|old| old.room_type.id == new.room_type.id) else {
                 continue;

@@ -46,12 +46,13 @@ impl From<ExtraTaxRule> for ExtraTax {
             kind: kind.unwrap_or_default(),
             rate: percent.unwrap_or_default(),
             included,
+            rates: Vec::new(),
         }
     }
 }
 
 impl From<ExtraTax> for ExtraTaxRule {
-    fn from(ExtraTax { id, name, kind, rate, included }: ExtraTax) -> Self {
+    fn from(ExtraTax { id, name, kind, rate, included, .. }: ExtraTax) -> Self {
         let has_values = !name.is_empty();
         Self {
             id: (!id.is_empty()).then_some(id),
@@ -83,16 +84,33 @@ pub(super) fn check(hotel: &Hotel, faults: &mut Faults) {
             faults.require("name", !is_repeated, Code::new("tax-repeated"));
             let is_second = tax.kind == TaxKind::Vat && overlapping.any(|above| above.kind == TaxKind::Vat);
             faults.require("kind", !is_second, Code::new("second-vat"));
+            faults.require("valid_from", !follows_vat_gap(hotel, tax), Code::new("vat-gap"));
             if !tax.is_for_nights() {
                 faults.require("kind", tax.kind != TaxKind::Tourist, Code::new("tourist-tax-without-nights"));
-                faults.require("valid_from", tax.valid_from.is_none(), Code::new("dates-without-nights"));
-                faults.require("valid_until", tax.valid_until.is_none(), Code::new("dates-without-nights"));
+                // An extra finds the next rate of its tax by the name and the date.
+                let has_same_date = |above: &TaxRule| {
+                    (tax.valid_from.is_some() && above.valid_from == tax.valid_from)
+                        || (tax.valid_until.is_some() && above.valid_until == tax.valid_until)
+                };
+                let is_ambiguous =
+                    hotel.taxes[..index].iter().any(|above| above.is_like(tax) && has_same_date(above));
+                faults.require("name", !is_ambiguous, Code::new("tax-rates-ambiguous"));
             }
         });
     }
     let too_many = Code::new("too-many-night-taxes").with("max", Hotel::NIGHT_TAXES_MAX);
     faults.require("taxes", hotel.night_taxes().count() <= Hotel::NIGHT_TAXES_MAX, too_many);
-    faults.require_unique("tourist_taxes", "name", hotel.tourist_taxes.iter().map(|tax| Some(&tax.name)));
+    for (index, tax) in hotel.tourist_taxes.iter().enumerate() {
+        faults.at(&format!("tourist_taxes/{index}"), |faults| {
+            faults.require("valid_until", tax.overlaps(tax), Code::new("ends-before-start"));
+            let is_same = |above: &TouristTax| above.name == tax.name && above.overlaps(tax);
+            faults.require(
+                "name",
+                !hotel.tourist_taxes[..index].iter().any(is_same),
+                Code::new("tax-repeated"),
+            );
+        });
+    }
     let percentages = hotel.taxes.iter().enumerate().map(|(index, tax)| ("taxes", index, &tax.id));
     let per_person =
         hotel.tourist_taxes.iter().enumerate().map(|(index, tax)| ("tourist_taxes", index, &tax.id));
@@ -104,6 +122,18 @@ pub(super) fn check(hotel: &Hotel, faults: &mut Faults) {
             Code::new("repeated"),
         );
     }
+}
+
+/// Whether `tax` is a VAT that begins after nights without one, on a part of the price that had a VAT before them.
+fn follows_vat_gap(hotel: &Hotel, tax: &TaxRule) -> bool {
+    let Some(eve) = tax.valid_from.map(|first| first.plus_days(-1)) else { return false };
+    [PricePart::Room, PricePart::Meals].into_iter().any(|part| {
+        let is_vat = |rule: &TaxRule| rule.kind == TaxKind::Vat && rule.covers(part);
+        let mut vats = hotel.taxes.iter().filter(|rule| is_vat(rule));
+        is_vat(tax)
+            && !vats.clone().any(|rule| rule.is_valid(eve))
+            && vats.any(|rule| rule.valid_until.is_some_and(|last| last < eve))
+    })
 }
 
 /// Gives each tax an id, adds those to the list that only extras or articles have, and gives each of these the present values of its tax.
@@ -124,7 +154,7 @@ pub(super) fn resolve(hotel: &mut Hotel, stored: Option<&Hotel>, faults: &mut Fa
     let too_many = Code::new("too-many").with("max", Hotel::TAXES_MAX);
     faults.require("taxes", hotel.taxes.len() <= Hotel::TAXES_MAX, too_many);
     identify(hotel, &stored);
-    let listed: Vec<_> = hotel.taxes.iter().map(ExtraTax::from).collect();
+    let listed: Vec<_> = hotel.taxes.iter().map(|rule| hotel.item_tax(rule)).collect();
     for (tax, position) in hotel.item_taxes_mut().zip(positions) {
         *tax = position.map(|position| listed[position].clone());
     }
@@ -132,7 +162,7 @@ pub(super) fn resolve(hotel: &mut Hotel, stored: Option<&Hotel>, faults: &mut Fa
 
 /// The position of an extra's tax in `list`, to which it is added if necessary.
 fn choose(tax: &ExtraTax, list: &mut Vec<TaxRule>, stored: &[TaxRule], faults: &mut Faults) -> Option<usize> {
-    let is_copy = |rule: &TaxRule| ExtraTax::from(rule) == *tax;
+    let is_copy = |rule: &TaxRule| ExtraTax { rates: tax.rates.clone(), ..ExtraTax::from(rule) } == *tax;
     let by_id = list.iter().position(|rule| !tax.id.is_empty() && rule.id == tax.id);
     // A request that changes the list has the extras as they were read, with the earlier values of their taxes.
     let chosen = by_id.filter(|at| tax.name.is_empty() || is_copy(&list[*at]) || stored.iter().any(is_copy));
@@ -140,7 +170,7 @@ fn choose(tax: &ExtraTax, list: &mut Vec<TaxRule>, stored: &[TaxRule], faults: &
         faults.require("id", tax.id.is_empty(), Code::new("unknown-tax"));
         return None;
     }
-    // A rate that begins or ends is one of nights: the extra would outlast it.
+    // An extra follows the dates of a rate only if it chooses that rate by its id.
     let is_same = |rule: &TaxRule| {
         (&rule.name, rule.kind, rule.rate, rule.included) == (&tax.name, tax.kind, tax.rate, tax.included)
             && rule.valid_from.or(rule.valid_until).is_none()
@@ -235,6 +265,10 @@ impl Listed for TouristTax {
     }
 
     fn likeness(&self, stored: &Self) -> u8 {
-        if self.name == stored.name { LIKENESS_MAX } else { u8::from(self.amount == stored.amount) }
+        match (self.name == stored.name, self.valid_from == stored.valid_from) {
+            (true, true) => LIKENESS_MAX,
+            (true, false) => 2,
+            (false, _) => u8::from(self.amount == stored.amount),
+        }
     }
 }
