@@ -17,7 +17,7 @@ mod recovery_record;
 mod refund;
 mod refusal;
 
-pub use at_hotel::{EnteredPayment, HotelMethod, RestoreVoid, VoidPayment};
+pub use at_hotel::{EnteredPayment, RestoreVoid, VoidPayment};
 pub use bank::{
     BankCard, BankEvent, BankEventReply, BankMode, BankReport, BankReported, GetBankMode, IntentSnapshot,
     IntentState, SetBankMode,
@@ -31,6 +31,7 @@ pub use dispute::{
     DISPUTES_MAX, DecideDispute, Dispute, DisputeState, DisputeStatus, DisputeSums, FindIntentPayments,
     IntentPayment,
 };
+pub use domain::HotelMethod;
 pub use finding::{
     Finding, FindingDetails, FindingKind, FindingOutcome, GetFinding, ListFindings, ListHotelFindings,
     MailAffectedGuest, ReportFinding, ResolveFinding,
@@ -53,8 +54,8 @@ pub use reconciliation::{
 };
 pub use recovery_record::{EnterRecoveryRecord, RecoveryRecord, RecoveryRecordKind, WriteRecoveryRecord};
 pub use refund::{
-    CheckRefund, Refund, RefundPayment, RefundReason, RefundStatus, RefundSums, Refundable, RequestRefund,
-    RetryRefund, SettleRefund, SettledRefunds, WithdrawRefunds,
+    CheckRefund, PaidOut, Refund, RefundPayment, RefundReason, RefundStatus, RefundSums, Refundable,
+    RequestRefund, RetryRefund, SettleRefund, WithdrawRefunds,
 };
 pub use refusal::Refusal;
 

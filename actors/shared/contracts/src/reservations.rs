@@ -1,6 +1,7 @@
 //! The messages of `reservations`: hotels with their rates and inventory, offers, and reservations.
 
 mod address;
+mod adjustment;
 mod applied;
 mod ari;
 mod billing;
@@ -8,6 +9,7 @@ mod block;
 mod book_for_guest;
 mod booker;
 mod booking_filter;
+mod booking_items;
 mod booking_origin;
 mod booking_terms;
 mod books;
@@ -65,6 +67,7 @@ mod payment;
 mod payment_page;
 mod policy;
 mod portal;
+mod portal_money;
 mod post_line;
 mod privacy;
 mod progress;
@@ -79,11 +82,13 @@ mod revenue;
 mod review;
 mod room;
 mod rooming_list;
+mod sale;
 mod schedule;
 mod settings;
 mod state;
 mod stay;
 mod tape_chart;
+mod tax_change;
 mod test_clock;
 mod text_field;
 mod timeline;
@@ -93,20 +98,28 @@ mod translated;
 mod write_off;
 
 pub use address::PostalAddress;
+pub use adjustment::{
+    ADJUSTMENT_PAGE_MAX, Adjustment, AdjustmentKind, AdjustmentPage, AdjustmentPosition, AdjustmentTotal,
+    ListAdjustments, ListedAdjustment, PriceAgreement,
+};
 pub use applied::AwaitPaymentApplied;
 pub use ari::{Ari, AriNight, AriPlan, AriRate, GetAri, InexpressibleRule, WatchAri};
-pub use billing::Billing;
+pub use billing::{Billing, InvoicedBy};
 pub use block::{
     BLOCK_CODE_PREFIX, BLOCK_LINES_MAX, BLOCK_NAME_CHARS_MAX, BLOCK_PAGE_MAX, BLOCK_ROOMS_MAX, Block,
     BlockDetails, BlockInvitation, BlockRooms, BlockStatus, GetBlock, GetBlockInvitation, GetBlockedRooms,
     ListBlockReservations, ListBlocks, PutBlock, ReleaseBlock, RoomNights, block_code,
 };
-pub use book_for_guest::{BookForGuest, DeskPayment, DeskTerms};
+pub use book_for_guest::{BookForGuest, DeskPayment, DeskTerms, LATE_ENTRY_DAYS};
 pub use booker::{Booker, Guest};
 pub use booking_filter::{BookingFilter, DateType, LISTED_MAX, ListHotelReservations};
+pub use booking_items::{BookingItem, Payout, SettleBookings};
 pub use booking_origin::BookingOrigin;
 pub use booking_terms::BookingTerms;
-pub use books::{BooksFilter, FolioLinePage, LinePosition, ListFolioLines, ListedLine};
+pub use books::{
+    ACCOUNT_ENTRY_PAGE_MAX, AccountEntryPage, BooksFilter, FolioLinePage, LinePosition, ListAccountEntries,
+    ListFolioLines, ListedLine,
+};
 pub use calendar::{
     CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight,
     GetCalendar, Nights, RestrictionsChange, SetCalendar,
@@ -162,7 +175,7 @@ pub use feed::{
     FeedTask, FeedTaskKind, FeedZone, ForgetFeed, GetFeedKey, GetFeedZone, ListBusyPeriods, ListClosures,
     REOPENING_SECS, RecordPublication, ReplaceFeedKey, ReportFeed,
 };
-pub use figures::{Breakdown, ClosedDay, Figures, JournalRow, Measure};
+pub use figures::{Breakdown, ClosedDay, Figures, JournalRow, Measure, Statistic};
 pub use folio::{Folio, FolioItem, FolioLine, LineReference};
 pub use going_live::{GetRehearsal, Rehearsal, SetBankMode, TEST_BOOKINGS_SHOWN, TestBooking};
 pub use goodwill::{BeyondCredit, ExplainRefund, PrepareRefund};
@@ -188,6 +201,7 @@ pub use invoice::{
     IssuedFiles, IssuedInvoice, LineTax, ListInvoiceOriginals, ListInvoices, ListReservationInvoices,
     Recipient, Seller, VatAmount,
 };
+pub use invoice_issue::{ListMissingInvoices, MissingInvoice};
 pub use invoiced::Invoiced;
 pub use journal::{
     Balances, BooksStatus, ClosedDays, DayChainPage, DaySeal, GetBalances, GetDayChain, GetJournal,
@@ -208,7 +222,7 @@ pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
 pub use offer::{
     GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, RoomPrices, kept_children,
 };
-pub use open_payment::{PaymentOpening, RecordPayment, StartPayment};
+pub use open_payment::{MoveCredit, PaymentOpening, RecordPayment, StartPayment};
 pub use option::{Deadline, ExtendDeadline, ListDeadlines};
 pub use owner::Owner;
 pub use part::BookedPart;
@@ -220,6 +234,7 @@ pub use payment::{
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
 pub use portal::{ApplyChannelBooking, DismissChannelBooking, PortalRecord, PortalStay};
+pub use portal_money::{ExternalAmount, PortalMoney};
 pub use post_line::{
     DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, REASON_CHARS_MAX,
     ReverseLine,
@@ -255,6 +270,10 @@ pub use room::{
 pub use rooming_list::{
     BookRoomingList, BookedRoomingList, PriceRoomingList, PricedRoomingList, ROOMING_LINES_MAX, RoomingLine,
 };
+pub use sale::{
+    GetSale, ListSales, NewSaleLine, RecordSale, ReverseSale, SALE_LINES_MAX, SALE_PAGE_MAX,
+    SALE_QUANTITY_MAX, Sale, SaleLine, SaleRefusal, SaleReversal,
+};
 pub use schedule::{PaymentSchedule, ScheduledCharge};
 pub use settings::{Configure, Reindex, Settings};
 pub use state::{CancelledBy, CancelledCharges, Settlement, State, Status, StayState, StayStatus};
@@ -262,6 +281,9 @@ pub use stay::{Night, Stay, continued_stays};
 pub use tape_chart::{
     AssignRoom, Bar, CHART_NIGHTS_MAX, GetChartRevision, GetTapeChart, RoomWarning, SwapRooms, SwappedStay,
     TapeChart,
+};
+pub use tax_change::{
+    GetTaxProgress, PreviewTaxes, RETAXED_SHOWN, RetaxedReservation, TaxPreview, TaxProgress,
 };
 pub use test_clock::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, GetHotelTime, GetTestClock, ListTestClocks,
@@ -299,6 +321,7 @@ protocol::contract! {
         ImportHotels,
         StartPayment,
         RecordPayment,
+        MoveCredit,
         PaymentSucceeded,
         PaymentFailed,
         RefundChanged,
@@ -386,6 +409,7 @@ protocol::contract! {
         ReverseCompanyPayment,
         AllocateCompanyPayment,
         WriteOffCompanyItem,
+        SettleBookings,
         AddStays,
         PutBlock,
         ReleaseBlock,
@@ -394,6 +418,8 @@ protocol::contract! {
         EraseGuestRecord,
         RecordCash,
         ReverseCashEntry,
+        RecordSale,
+        ReverseSale,
         WatchAri,
         ApplyChannelBooking,
         DismissChannelBooking,
@@ -425,6 +451,7 @@ protocol::contract! {
         Block(Block),
         RoomingList(BookedRoomingList),
         CashEntry(CashEntry),
+        Sale(Sale),
         PaymentOpening(PaymentOpening),
         Amount(i64),
     }
@@ -506,11 +533,18 @@ protocol::contract! {
         ListClosedDays,
         GetBalances,
         GetCashDay,
+        GetSale,
+        ListSales,
         GetAri,
         ListHeadCounts,
         PreviewPrice,
         ListInvoiceOriginals,
         GetDayChain,
+        PreviewTaxes,
+        GetTaxProgress,
+        ListMissingInvoices,
+        ListAccountEntries,
+        ListAdjustments,
     }
 
     /// The replies to queries.
@@ -579,10 +613,16 @@ protocol::contract! {
         ClosedDays(ClosedDays),
         Balances(Balances),
         CashDay(CashDay),
+        Sale(Sale),
+        Sales(Vec<Sale>),
         Ari(Ari),
         HeadCounts(Vec<HeadCount>),
         NamedReservations(Vec<Reservation>),
         InvoiceOriginals(Vec<InvoiceOriginal>),
         DayChain(DayChainPage),
+        TaxPreview(TaxPreview),
+        TaxProgress(TaxProgress),
+        AccountEntries(AccountEntryPage),
+        Adjustments(AdjustmentPage),
     }
 }

@@ -24,8 +24,9 @@ pub use second_factor::{
 pub use security_log::{FailedSignIn, FindUser, GetAccount, RecordFailedSignIn};
 pub use staff::{
     AcceptInvitations, GetInvitation, GetStaffNames, INVITATION_DAYS, INVITATIONS_MAX, Invitation,
-    InvitationLink, InviteStaff, JoinStaff, ListStaff, NAMES_MAX, NewColleague, NewInvitation,
-    OpenInvitation, RemoveStaff, RevokeInvitation, SetStaffRole, Staff, StaffMember, WithdrawInvitations,
+    InvitationLink, InviteStaff, JoinStaff, KEPT_NAMES_MAX, ListStaff, NAMES_MAX, NewColleague,
+    NewInvitation, OpenInvitation, RemoveStaff, RevokeInvitation, SetStaffName, SetStaffRole, Staff,
+    StaffMember, WithdrawInvitations,
 };
 
 use std::collections::BTreeMap;
@@ -404,6 +405,7 @@ protocol::contract! {
         ApplyRetention,
         BeginAccountList,
         JoinStaff,
+        SetStaffName,
     }
 
     /// Replies to commands, stored by position.

@@ -115,6 +115,9 @@ event_types! {
     PaymentDisputeLost = "payment.dispute_lost",
     /// The night audit has sealed a day of the books.
     BusinessDayClosed = "business_day.closed",
+    /// A sale without a booking.
+    SaleCreated = "sale.created",
+    SaleReversed = "sale.reversed",
 }
 
 impl std::str::FromStr for EventType {
@@ -200,6 +203,13 @@ pub enum EventObject {
         hotel: HotelId,
         seal: crate::reservations::DaySeal,
     },
+    Sale {
+        hotel: HotelId,
+        number: u32,
+        date: Date,
+        paid: Money,
+        method: HotelMethod,
+    },
 }
 
 impl EventObject {
@@ -219,6 +229,7 @@ impl EventObject {
             Self::Stay(stay) => Some(stay.hotel),
             Self::Company { hotel, .. } | Self::BusinessDay { hotel, .. } => Some(*hotel),
             Self::CompanyPayment(payment) => Some(payment.hotel),
+            Self::Sale { hotel, .. } => Some(*hotel),
             Self::User(_) | Self::Endpoint(_) | Self::Gap { .. } => None,
         }
     }
@@ -232,7 +243,7 @@ impl EventObject {
             Self::Refund(refund) => refund.payment.0,
             Self::Availability(availability) => availability.room_type.0,
             Self::Rates(rates) => rates.room_type.0,
-            Self::Hotel { hotel, .. } | Self::BusinessDay { hotel, .. } => hotel.0,
+            Self::Hotel { hotel, .. } | Self::BusinessDay { hotel, .. } | Self::Sale { hotel, .. } => hotel.0,
             Self::User(user) => user.0,
             Self::Endpoint(endpoint) => endpoint.0,
             Self::Gap { .. } => 0,

@@ -78,10 +78,12 @@ impl PostedLine {
             FolioItem::Fee { .. } => (LineKind::Fee, None),
             FolioItem::Discount | FolioItem::TaxWaiver => (LineKind::Discount, None),
             FolioItem::Payment { payment } => (LineKind::Payment, Some(payment)),
-            FolioItem::Refund { payment } => (LineKind::Refund, Some(payment)),
+            FolioItem::Refund { payment, .. } => (LineKind::Refund, Some(payment)),
             FolioItem::Extra { .. } => (LineKind::Extra, None),
             FolioItem::Incidental { .. } => (LineKind::Incidental, None),
-            FolioItem::PaidElsewhere => (LineKind::PaidElsewhere, None),
+            FolioItem::PaidElsewhere | FolioItem::PaidBack { .. } | FolioItem::Collected => {
+                (LineKind::PaidElsewhere, None)
+            }
             FolioItem::Chargeback { payment } => (LineKind::Chargeback, Some(payment)),
             FolioItem::WriteOff { .. } => (LineKind::WriteOff, None),
         };

@@ -103,8 +103,14 @@ kinds! {
     UpgradeCompleted = "upgrade.completed",
     /// Staff has taken back a payment that was entered by mistake.
     PaymentVoided = "payment.voided",
+    /// Staff has moved credit to another booking.
+    CreditMoved = "credit.moved",
     /// Staff has written off a debt or a small credit.
     WrittenOff = "write_off.created",
+    /// Staff has taken back a sale without a booking, with its payment.
+    SaleReversed = "sale.reversed",
+    /// A manager has set the name that a hotel shows for a colleague's postings.
+    StaffNameChanged = "staff_name.changed",
 }
 
 /// The role in an entry about a role or an invitation.

@@ -94,6 +94,7 @@ impl Topic {
             GuestCreated | GuestUpdated | GuestMerged | GuestDeleted => Self::Guests,
             UserCreated | UserUpdated | UserDeleted => Self::Account,
             BusinessDayClosed => Self::Books,
+            SaleCreated | SaleReversed => Self::Payments,
             EndpointTest | FeedGap => return None,
         })
     }
@@ -210,6 +211,7 @@ impl Viewer {
             EventObject::CompanyPayment(_) => (Topic::CompanyPayments, false),
             EventObject::Guest { .. } => (Topic::Guests, false),
             EventObject::BusinessDay { .. } => (Topic::Books, false),
+            EventObject::Sale { .. } => (Topic::Payments, false),
             EventObject::Endpoint(_) => return false,
             EventObject::Gap { .. } => return true,
         };
@@ -255,6 +257,7 @@ pub fn audiences(object: &EventObject) -> Vec<u64> {
         | EventObject::Room(_)
         | EventObject::Block(_)
         | EventObject::BusinessDay { .. }
+        | EventObject::Sale { .. }
         | EventObject::Company { .. }
         | EventObject::CompanyPayment(_)
         | EventObject::Guest { .. }

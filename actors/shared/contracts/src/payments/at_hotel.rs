@@ -1,43 +1,8 @@
-//! Payments that a hotel takes itself, in cash, with its card terminal or by bank transfer.
+//! Payments that a hotel takes itself, for example in cash, with its card terminal or by bank transfer.
 
-use domain::{Date, InvoiceId, Payer, PaymentId};
+use domain::{Date, HotelMethod, InvoiceId, Payer, PaymentId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
-
-/// How a guest paid at the hotel. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum HotelMethod {
-    Cash,
-    CardTerminal,
-    BankTransfer,
-}
-
-impl HotelMethod {
-    pub const ALL: [Self; 3] = [Self::Cash, Self::CardTerminal, Self::BankTransfer];
-
-    /// The payment method in REST requests and stored payments. The bank's payment methods begin with `pm_`.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Cash => "cash",
-            Self::CardTerminal => "card_terminal",
-            Self::BankTransfer => "bank_transfer",
-        }
-    }
-
-    /// The method with this [`Self::as_str`].
-    pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|method| method.as_str() == name)
-    }
-
-    /// The name on receipts.
-    pub const fn label(self) -> &'static str {
-        match self {
-            Self::Cash => "Cash",
-            Self::CardTerminal => "Card, at the hotel",
-            Self::BankTransfer => "Bank transfer",
-        }
-    }
-}
 
 /// The details of a payment that staff has entered. Only this server has them, so reconciliation passes them on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,6 +18,8 @@ pub struct EnteredPayment {
 
 /// Takes back a payment that staff has entered by mistake and that has no refund. No money moves: its amount is due again, its receipt is
 /// marked void, and no refund receipt is made. Repeating it changes nothing.
+///
+/// Voiding [moved credit](crate::reservations::MoveCredit) returns it to the booking that it came from, in the same turn.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = (),

@@ -56,6 +56,19 @@ pub enum Tender {
         /// Whether the guest was erased. The payment then keeps no personal data, and no mail is sent.
         is_erased: bool,
     },
+    /// See [`MoveCredit`](crate::reservations::MoveCredit).
+    Credit {
+        /// The payment of the other booking that the amount is paid out from.
+        source: PaymentId,
+        /// The part of `source` that its reservation has left, in minor units. If `payments` has another amount, a refund or another
+        /// move is on its way, and may have used the credit. The payment then fails.
+        left: i64,
+        /// The same for the payer's other payments. The payment also fails if `payments` has less of one of them.
+        others: Vec<(PaymentId, i64)>,
+        /// The user or client that moves it.
+        by: String,
+        is_erased: bool,
+    },
 }
 
 /// Checks an open payment that is blocking a new one. If it was lost or ended without a charge, this emits

@@ -4,7 +4,7 @@ use domain::{Payer, PaymentId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{DisputeSums, HotelMethod, Payable, RefundReason, SettledRefunds};
+use super::{DisputeSums, HotelMethod, PaidOut, Payable, RefundReason};
 
 /// Records a payment of an imported reservation. Its receipt, credit notes and intent stay on the other
 /// server, so the hotel pays out any refunds itself. A repeated request has no effect.
@@ -30,8 +30,7 @@ pub struct ImportPayment {
     pub owed: i64,
     /// The reason for both `refunded` and `owed`.
     pub reason: RefundReason,
-    /// See [`super::RefundSums::settled`].
-    pub settled: SettledRefunds,
+    pub paid_out: Vec<PaidOut>,
     pub disputes: DisputeSums,
     pub value_date: Option<domain::Date>,
     /// Present if it was voided.

@@ -27,7 +27,7 @@ pub struct Payable {
     #[personal(kept, erased = crate::privacy::ERASED_NAME.to_owned())]
     pub guest_name: String,
     /// Receives the receipt.
-    pub guest_email: String,
+    pub guest_email: Option<String>,
     /// The language of mails, as a tag of BCP 47; empty if it is not known.
     #[personal(kept)]
     pub guest_language: String,
@@ -81,8 +81,11 @@ pub enum NotPayable {
     NothingDue,
     /// Nothing is left to pay.
     Paid,
-    /// The amount is in a different currency from `due`, is not chargeable in that currency, exceeds `due`,
-    /// or is a part payment when `in_full` is set.
+    /// The amount is not positive, or not in the reservation's currency.
+    InvalidAmount {
+        currency: domain::Currency,
+    },
+    /// The amount is not chargeable in its currency, exceeds `due`, or is a part payment when `in_full` is set.
     WrongAmount {
         due: Money,
         in_full: bool,
@@ -94,4 +97,21 @@ pub enum NotPayable {
     },
     /// See [`domain::Hotel::cash_payments`].
     CashTurnedOff,
+    /// See [`domain::Hotel::has_method`].
+    NoSuchMethod,
+    /// Credit cannot [move](crate::reservations::MoveCredit) to this booking.
+    NotForCredit,
+}
+
+impl NotPayable {
+    /// Checks that staff can choose a method.
+    ///
+    /// # Errors
+    /// [`Self::NoSuchMethod`] or [`Self::CashTurnedOff`].
+    pub fn check_method(hotel: &domain::Hotel, method: domain::HotelMethod) -> Result<(), Self> {
+        if !hotel.has_method(method) {
+            return Err(Self::NoSuchMethod);
+        }
+        if method.is_cash() && !hotel.takes_cash() { Err(Self::CashTurnedOff) } else { Ok(()) }
+    }
 }

@@ -33,7 +33,7 @@ pub struct Failure {
     /// A stable code: the bank's decline code (`card_declined`, `insufficient_funds`, `expired_card`, …), or one of this
     /// service: `reservation_not_held`, `reservation_payment_open`, `cancelled`,
     /// `authentication_required`, `authentication_expired`, `bank_unavailable`, `bank_refused`, `bank_mismatch`,
-    /// `charge_postponed`.
+    /// `charge_postponed`, `credit_changed`.
     pub code: String,
 }
 

@@ -30,7 +30,7 @@ pub struct ListGuestPayments {
 pub struct GuestPayment {
     pub payment: Payment,
     pub name: String,
-    pub email: String,
+    pub email: Option<String>,
     /// The hotel took the payment, and pays out its refunds itself.
     pub is_at_hotel: bool,
     /// It has a finding that is waiting for staff.

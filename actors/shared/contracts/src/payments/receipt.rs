@@ -47,6 +47,4 @@ pub struct Receipt {
     pub data_json: String,
     /// See [`RenderDocument::issued`](crate::pdf::RenderDocument::issued). `None` once any of its data is erased.
     pub text: Option<String>,
-    pub guest_name: String,
-    pub guest_email: String,
 }

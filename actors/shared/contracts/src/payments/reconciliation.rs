@@ -319,6 +319,7 @@ pub struct CapturedPayment {
     pub reservation: ReservationId,
     pub captured: Money,
     pub refunds: RefundSums,
+    pub paid_out: Vec<super::PaidOut>,
     /// Whether a refund was made because the reservation was cancelled or the guest did not arrive.
     pub cancelled: bool,
     /// `None` for a payment by card.

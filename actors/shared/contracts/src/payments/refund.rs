@@ -51,7 +51,7 @@ pub struct Refund {
     pub settled_otherwise: Option<String>,
     /// See [`SettleRefund::method`].
     pub settled_with: Option<HotelMethod>,
-    /// Whether it failed and is not owed any more: see [`WithdrawRefunds`].
+    /// Whether it failed and is not owed any more (see [`WithdrawRefunds`]), or was moved credit that is taken back.
     pub is_withdrawn: bool,
 }
 
@@ -70,41 +70,35 @@ pub struct RefundSums {
     pub pending: i64,
     /// Failed refunds that staff have to resolve.
     pub failed: i64,
-    /// The part of `refunded` that staff paid out by hand instead of through the original payment.
-    pub settled: SettledRefunds,
     pub disputes: DisputeSums,
 }
 
-/// Refunds paid out by staff, by method. Amounts are in minor units.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SettledRefunds {
-    pub cash: i64,
-    pub card_terminal: i64,
-    pub bank_transfer: i64,
+/// The refunds of a payment that staff has paid out by one method other than the payment's own. They are part of
+/// [`RefundSums::refunded`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PaidOut {
+    pub method: HotelMethod,
+    /// In minor units.
+    pub amount: i64,
 }
 
-impl SettledRefunds {
-    /// Builds the sums by calling `of` for each method.
-    pub fn new(of: impl Fn(HotelMethod) -> i64) -> Self {
-        let [cash, card_terminal, bank_transfer] = HotelMethod::ALL.map(of);
-        Self { cash, card_terminal, bank_transfer }
+impl PaidOut {
+    /// The sum of the amounts.
+    pub fn total(all: &[Self]) -> i64 {
+        all.iter().map(|one| one.amount).fold(0, i64::saturating_add)
     }
 
-    pub const fn of(self, method: HotelMethod) -> i64 {
-        match method {
-            HotelMethod::Cash => self.cash,
-            HotelMethod::CardTerminal => self.card_terminal,
-            HotelMethod::BankTransfer => self.bank_transfer,
-        }
+    /// The moved credit that was taken back between two reports.
+    pub fn taken_back(before: &[Self], now: &[Self]) -> i64 {
+        let moved = |all: &[Self]| {
+            all.iter().find(|one| one.method == HotelMethod::MovedCredit).map_or(0, |one| one.amount.max(0))
+        };
+        (moved(before) - moved(now)).max(0)
     }
 
-    pub const fn total(self) -> i64 {
-        self.cash.saturating_add(self.card_terminal).saturating_add(self.bank_transfer)
-    }
-
-    /// Whether no sum is negative and their total is at most `refunded`.
-    pub fn are_within(self, refunded: i64) -> bool {
-        HotelMethod::ALL.into_iter().all(|method| self.of(method) >= 0) && self.total() <= refunded
+    /// Whether each amount is positive, and their total is at most `refunded`.
+    pub fn are_within(all: &[Self], refunded: i64) -> bool {
+        all.iter().all(|one| one.amount > 0) && Self::total(all) <= refunded
     }
 }
 
@@ -169,7 +163,7 @@ pub struct CheckRefund {
 }
 
 /// The reply to [`CheckRefund`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refundable {
     pub reservation: ReservationId,
     /// Whether the reservation was told of the payment. It was not if the booking is lost, or another payment has taken its place.
@@ -178,6 +172,8 @@ pub struct Refundable {
     pub left: i64,
     /// The version of the payment for which that holds.
     pub version: u64,
+    /// The same amount for each other booked payment of the reservation, because their refunds use up the same credit.
+    pub others: Vec<(PaymentId, i64)>,
 }
 
 /// Staff of the hotel or an administrator refunds a payment. That only moves money: see
@@ -194,11 +190,11 @@ pub struct RequestRefund {
     pub amount: Option<i64>,
     /// Free text for the guest and for staff.
     pub reason: String,
-    /// How staff pays out a payment that is not at the bank. `None`: in the way in which it came.
+    /// How staff pays out a payment that is not at the bank. `None`: in the way in which it came, or by bank transfer
+    /// if it is moved credit.
     pub method: Option<HotelMethod>,
-    /// Refused if the payment has another version.
-    #[serde(default)]
-    pub expect: Option<u64>,
+    /// The state that the refund was prepared for. Refused if the payment has changed since, or the amount left of another one.
+    pub expect: Option<Refundable>,
 }
 
 /// Retries a failed refund as a new refund with the same amount and reason. Sent by hotel staff or an

@@ -61,6 +61,10 @@ pub enum Refusal {
     NoDisputeToDecide,
     /// Only a payment that staff has entered for a booking, and that has no refund, can be voided.
     NotVoidable,
+    /// Credit of the payment has moved to another booking. That move has to be taken back before a void.
+    CreditMovedOn,
+    /// A voided payment cannot get another method.
+    AlreadyVoided,
     /// A failed refund exceeds its payer's present credit.
     MoreThanCredit {
         credit: domain::Money,

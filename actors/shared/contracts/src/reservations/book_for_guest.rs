@@ -1,14 +1,20 @@
 //! Bookings that staff make for guests, by phone or at the desk, and payments at the hotel.
 
 use domain::{Date, RoomId};
-use protocol::{Personal, Request, Route};
+use protocol::{Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Guest, GuestDetails, Quote, Reservation};
+use super::{Guest, GuestDetails, Quote, Reservation, Source};
 use crate::payments::{BankMode, HotelMethod};
+
+/// The number of days by which a booking that staff makes can begin before the business date.
+pub const LATE_ENTRY_DAYS: i32 = 7;
 
 /// Books for a guest, assigns the room and records the payment, all atomically. The hotel owns the
 /// reservation.
+///
+/// The stay may have begun up to [`LATE_ENTRY_DAYS`] ago, and may be over. The calendar's restrictions then do not apply, and only the
+/// nights that are not over need a free room.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(
     reply = Reservation,
@@ -82,4 +88,13 @@ pub enum DeskPayment {
     /// [deposit](super::Deposit) gets a due date. For an option at a hotel without an IBAN, like
     /// [`Self::Card`].
     Deposit,
+}
+
+impl Reservation {
+    /// If staff has entered it after it began, the time until which it can be cancelled even if it is over. `booked_on` is the business
+    /// date of its creation.
+    pub fn late_entry_cancellable_until(&self, booked_on: Date) -> Option<Timestamp> {
+        let is_late = matches!(self.origin.source, Source::FrontDesk) && self.dates().check_in() < booked_on;
+        is_late.then(|| self.created_at().plus_secs(i64::from(LATE_ENTRY_DAYS) * 86_400))
+    }
 }

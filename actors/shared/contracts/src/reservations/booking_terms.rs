@@ -1,10 +1,10 @@
 //! The terms that apply to a whole reservation.
 
 use domain::Date;
-use protocol::Personal;
+use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Deposit, UnpaidLimit};
+use super::{Deposit, PriceAgreement, UnpaidLimit};
 
 /// The terms beside those of each [part](super::BookedPart).
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, Personal)]
@@ -22,4 +22,9 @@ pub struct BookingTerms {
     /// Whether it has been confirmed without the money that its present rooms ask for: a company was to pay, earlier rooms were paid
     /// later, or its payment was voided. See [`super::Reservation::is_on_credit`].
     pub was_on_credit: bool,
+    /// When it last got other rates of tax, by the hotel's clock. Earlier offers for a change have the former ones.
+    pub retaxed_at: Option<Timestamp>,
+    /// The prices that staff has set, the oldest first.
+    #[impersonal]
+    pub agreed_prices: Vec<PriceAgreement>,
 }

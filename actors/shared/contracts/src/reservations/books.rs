@@ -1,10 +1,13 @@
 //! The lists by which an accountant's program follows a hotel.
 
-use domain::{Currency, Date, HotelId, InvoiceId, ReservationId};
+use domain::{CompanyId, Currency, Date, HotelId, InvoiceId, ReservationId};
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::FolioLine;
+use super::{AccountEntry, FolioLine, Nights};
+
+/// The most entries of an [`AccountEntryPage`].
+pub const ACCOUNT_ENTRY_PAGE_MAX: usize = 500;
 
 /// Selects folio lines or invoices. The default selects all.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -62,4 +65,20 @@ pub struct ListedLine {
     pub currency: Currency,
     /// The valid invoice that it is on.
     pub invoice: Option<InvoiceId>,
+}
+
+/// Reads one page of the entries that the accounts of all companies have in a period, by company and number.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = AccountEntryPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ))]
+pub struct ListAccountEntries {
+    pub hotel: HotelId,
+    pub days: Nights,
+    pub after: Option<(CompanyId, Date, u32)>,
+}
+
+/// The reply to [`ListAccountEntries`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AccountEntryPage {
+    pub items: Vec<AccountEntry>,
+    pub next: Option<(CompanyId, Date, u32)>,
 }

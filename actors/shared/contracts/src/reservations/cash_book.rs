@@ -25,14 +25,16 @@ pub enum CashKind {
     /// A cash count. The entry's amount is the overage or shortage, and its balance is the cash counted.
     Count,
     Reversal,
-    /// From a guest or a company. It is negative if it corrects a mistake.
+    /// From a guest, a company or a sale. It is negative if it corrects a mistake.
     Payment,
     Refund,
+    /// Tips that are paid out to staff.
+    TipPayout,
 }
 
 impl CashKind {
     /// The kinds of [`RecordCash`].
-    pub const BY_HAND: [Self; 4] = [Self::CashIn, Self::CashOut, Self::Payout, Self::Count];
+    pub const BY_HAND: [Self; 5] = [Self::CashIn, Self::CashOut, Self::Payout, Self::TipPayout, Self::Count];
 
     /// The name in REST responses and on pages.
     pub const fn as_str(self) -> &'static str {
@@ -44,6 +46,7 @@ impl CashKind {
             Self::Reversal => "reversal",
             Self::Payment => "payment",
             Self::Refund => "refund",
+            Self::TipPayout => "tip_payout",
         }
     }
 }

@@ -30,9 +30,11 @@ pub struct ChannelBooking {
     pub requests: Option<String>,
     /// One per room, except rooms that were cancelled individually. May be empty for a cancellation.
     pub stays: Vec<ChannelStay>,
-    /// If `None`, the hotel keeps the money that it has received, up to the fee in the rate plan's policy.
+    /// If `None`, there is no fee until staff enters one.
     pub cancellation_fee: Option<Money>,
     pub commission: Option<Money>,
+    /// The amount that the portal collects. If `None`, it is the total with the fee for [`ChannelPayment::AtChannel`], and otherwise 0.
+    pub collected: Option<Money>,
     #[impersonal]
     pub payment: ChannelPayment,
     #[impersonal]

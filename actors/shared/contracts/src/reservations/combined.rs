@@ -128,8 +128,9 @@ impl Quote {
         if self.combined.is_empty() {
             return Ok(self);
         }
-        let Self { combined, extras, nights_over, changed_room, expires_at, .. } = self;
-        Ok(Self { nights_over, changed_room, expires_at, ..Self::of_parts(combined)? }.with_extras(extras))
+        let Self { combined, extras, nights_over, changed_room, expires_at, list_total, .. } = self;
+        let sum = Self { nights_over, changed_room, expires_at, list_total, ..Self::of_parts(combined)? };
+        Ok(sum.with_extras(extras))
     }
 
     /// The parts of a combined quote. A simple quote is its own only part.

@@ -79,6 +79,9 @@ pub struct CompanyDetails {
     /// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
     #[input(name = "promo_code_bills_account", default)]
     pub code_bills_account: bool,
+    /// Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from 10001.
+    #[input(Option<Int<10_000, 999_999_999>>)]
+    pub debtor_number: Option<u32>,
     /// Whether it can get new reservations.
     #[input(default = true)]
     pub active: bool,
@@ -98,7 +101,7 @@ impl Default for CompanyDetails {
     }
 }
 
-/// The kind of a company. It is a label: all kinds have the same terms.
+/// The kind of a company. It is a label: all kinds have the same terms. A `portal` is made with its first booking.
 ///
 /// Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
@@ -106,6 +109,7 @@ pub enum CompanyKind {
     Company,
     Agent,
     TourOperator,
+    Portal,
 }
 
 /// The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its price; or `nothing`.
@@ -119,7 +123,7 @@ pub enum CompanyPays {
 }
 
 impl CompanyKind {
-    pub const ALL: [Self; 3] = [Self::Company, Self::Agent, Self::TourOperator];
+    pub const ALL: [Self; 4] = [Self::Company, Self::Agent, Self::TourOperator, Self::Portal];
 
     /// The name in REST and on pages.
     pub const fn as_str(self) -> &'static str {
@@ -127,6 +131,7 @@ impl CompanyKind {
             Self::Company => "company",
             Self::Agent => "agent",
             Self::TourOperator => "tour_operator",
+            Self::Portal => "portal",
         }
     }
 }
@@ -251,6 +256,8 @@ pub enum CompanyRefusal {
     WriteOffAmount,
     /// Credit is only written off as rounding.
     WriteOffOfCredit,
+    /// A settlement names no booking, too many, or one without an open item.
+    NothingToSettle { max: u32 },
 }
 
 impl CompanyRefusal {
@@ -267,6 +274,7 @@ impl CompanyRefusal {
             Self::RefundExceedsCredit | Self::Excess | Self::WriteOffAmount => "amount",
             Self::ValueDate { .. } => "value_date",
             Self::WriteOffOfCredit => "kind",
+            Self::NothingToSettle { .. } => "reservation_ids",
             Self::PeriodTooLong { .. } => "to",
             Self::NotFound
             | Self::OnlyReversals

@@ -7,7 +7,7 @@ use domain::{CompanyId, Currency, Date, HotelId, Percent, ReservationId};
 use protocol::{Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{FolioLine, InvoiceReference, InvoiceStatus, Nights, WriteOffKind};
+use super::{BookingItem, FolioLine, InvoiceReference, InvoiceStatus, Nights, WriteOffKind};
 use crate::payments::{BankMode, HotelMethod};
 
 /// The maximum number of reservations on one invoice.
@@ -70,6 +70,8 @@ pub enum AccountItem {
         /// The amount without its sign, divided among the VAT rates of the invoice.
         parts: Vec<(Option<Percent>, i64)>,
     },
+    /// The net amounts of [some bookings](super::SettleBookings), or the reversal of such an entry. The journal has them already.
+    Settlement { bookings: Vec<BookingItem> },
 }
 
 // Omits the transfer reference, which can contain a person's name.
@@ -79,6 +81,7 @@ impl std::fmt::Debug for AccountItem {
             Self::Document { document, .. } => f.write_str(&document.number),
             Self::Payment { method, .. } => f.write_str(method.as_str()),
             Self::WriteOff { kind, .. } => f.write_str(kind.as_str()),
+            Self::Settlement { .. } => f.write_str("settlement"),
         }
     }
 }
@@ -105,6 +108,8 @@ pub enum EntryKind {
     RefundReversal,
     WriteOff,
     WriteOffReversal,
+    Settlement,
+    SettlementReversal,
 }
 
 impl EntryKind {
@@ -119,6 +124,8 @@ impl EntryKind {
             Self::RefundReversal => "refund_reversal",
             Self::WriteOff => "write_off",
             Self::WriteOffReversal => "write_off_reversal",
+            Self::Settlement => "settlement",
+            Self::SettlementReversal => "settlement_reversal",
         }
     }
 }
@@ -134,6 +141,8 @@ impl AccountEntry {
             (AccountItem::Payment { .. }, Some(_)) => EntryKind::Reversal,
             (AccountItem::WriteOff { .. }, None) => EntryKind::WriteOff,
             (AccountItem::WriteOff { .. }, Some(_)) => EntryKind::WriteOffReversal,
+            (AccountItem::Settlement { .. }, None) => EntryKind::Settlement,
+            (AccountItem::Settlement { .. }, Some(_)) => EntryKind::SettlementReversal,
         }
     }
 
@@ -245,7 +254,7 @@ pub struct RecordCompanyPayment {
     pub refuses_excess: bool,
 }
 
-/// Reverses a payment, a refund or a write-off that was recorded by mistake, and reopens the items that it settled.
+/// Reverses a payment, a refund, a write-off or a settlement that was recorded by mistake, and reopens the items that it settled.
 /// No money moves. Repeating it returns the same reversal. For a payment or a refund it needs a recent sign-in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(REFUNDS_WRITE))]
@@ -302,6 +311,10 @@ pub struct Account {
     pub uninvoiced: Vec<Uninvoiced>,
     /// The sum of all uninvoiced charges, including future nights.
     pub uninvoiced_total: i64,
+    /// The open items of bookings, each with the booking's last day, the earliest first; at most [`INVOICED_BOOKINGS_MAX`].
+    pub unsettled: Vec<(Date, BookingItem)>,
+    /// The net amount of all of them, including future stays.
+    pub unsettled_total: i64,
 }
 
 /// A reservation's charges that have not been invoiced to the company.

@@ -201,10 +201,10 @@ fn terms<'a>(
     terms
 }
 
-/// Puts extras in canonical form: sorted by date and name, with identical extras of several stays merged.
+/// Puts extras in canonical form: each with one rate of tax, sorted by date and name, with identical extras of several stays merged.
 pub(super) fn in_order(extras: Vec<BookedExtra>) -> Vec<BookedExtra> {
     let mut all: Vec<BookedExtra> = Vec::with_capacity(extras.len());
-    for one in extras {
+    for one in extras.into_iter().flat_map(|one| one.by_rate().collect::<Vec<_>>()) {
         let is_equal = |known: &&mut BookedExtra| {
             one.is_of_stays()
                 && known.is_of_stays()

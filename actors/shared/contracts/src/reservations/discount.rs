@@ -19,7 +19,11 @@ pub enum DiscountSize {
 impl FolioLine {
     /// Whether a discount can apply to this line, provided that it has not been reversed.
     pub const fn is_reducible(&self) -> bool {
-        self.item.is_charge() && !self.item.is_discount() && self.amount > 0 && self.reverses.is_none()
+        self.item.is_charge()
+            && !self.item.is_discount()
+            && self.amount > 0
+            && self.reverses.is_none()
+            && self.liability.is_none()
     }
 
     /// Whether it is a discount or waives a fee, or reverses such a line.

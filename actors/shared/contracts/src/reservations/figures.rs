@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use domain::{Date, Percent, ReservationId, TaxKey};
+use domain::{Date, Percent, ReservationId, RoomTypeId, TaxKey};
 use serde::{Deserialize, Serialize};
 
 use super::{DaySeal, JournalEntry, JournalPosting, LedgerAccount, Origin, PaymentKind, Subject};
@@ -10,67 +10,139 @@ use super::{DaySeal, JournalEntry, JournalPosting, LedgerAccount, Origin, Paymen
 /// A group of room nights. Each night is in one group of each kind. Stored: variants are only appended.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Breakdown {
-    /// By the name under which it was booked.
-    RoomType(String),
+    /// The type that was sold, also after an upgrade.
+    RoomType { room_type: RoomTypeId },
     /// By [`Source::name`](super::Source::name).
-    Source(String),
+    Source { source: String },
     /// ISO 3166-1 alpha-2; `None` if it is not known. Only [`Measure::Guests`] and [`Measure::Arrivals`] have it.
-    Country(Option<String>),
+    Country { country: Option<String> },
+}
+
+/// A measure of a night that can be [corrected](Measure::Correction). Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Statistic {
+    RoomsSold,
+    RoomsWithoutPrice,
+    Guests,
+    Arrivals,
+    RoomRevenue,
 }
 
 /// Identifies a sum in the books. Amounts are in minor units. Stored: variants are only appended.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Measure {
     /// In a [`JournalRow`]: a posting of an entry, with its rate.
-    Posting(Subject, LedgerAccount, Option<Percent>),
+    Posting {
+        subject: Subject,
+        account: LedgerAccount,
+        rate: Option<Percent>,
+    },
     /// The sum of all postings to an account at a rate. Credits are negative.
-    Account(LedgerAccount, Option<Percent>),
+    Account {
+        account: LedgerAccount,
+        rate: Option<Percent>,
+    },
     /// In balances: the part of [`Self::Account`] that belongs to a reservation, for deposits and guests.
-    Ledger(ReservationId, LedgerAccount, Option<Percent>),
+    Ledger {
+        reservation: ReservationId,
+        account: LedgerAccount,
+        rate: Option<Percent>,
+    },
     /// Without meals, taxes and discounts.
-    RoomRevenue(Breakdown),
+    RoomRevenue {
+        group: Breakdown,
+    },
     /// By the name of the source.
-    Commission(String),
-    /// The taxable amount for the tax with this rate and name. If there is no rate, the number of
-    /// person-nights.
-    TaxBase(TaxKey, Option<Percent>, String),
+    Commission {
+        source: String,
+    },
+    /// The taxable amount for the tax at this rate. If there is no rate, the number of person-nights.
+    TaxBase {
+        tax: TaxKey,
+        rate: Option<Percent>,
+    },
     /// The person-nights that are liable to a tourist tax.
-    TaxableNights(TaxKey),
+    TaxableNights {
+        tax: TaxKey,
+    },
     /// All person-nights, taxable and exempt.
     PersonNights,
-    Received(PaymentKind),
-    Refunded(PaymentKind),
-    RoomsSold(Breakdown),
+    Received {
+        kind: PaymentKind,
+    },
+    Refunded {
+        kind: PaymentKind,
+    },
+    RoomsSold {
+        group: Breakdown,
+    },
     /// Rooms sold at a price of 0, because they are complimentary or the price is unknown.
-    RoomsWithoutPrice(Breakdown),
+    RoomsWithoutPrice {
+        group: Breakdown,
+    },
     /// The persons who stay the night.
-    Guests(Breakdown),
+    Guests {
+        group: Breakdown,
+    },
     /// The guests who arrive that day.
-    Arrivals(Breakdown),
+    Arrivals {
+        group: Breakdown,
+    },
     /// The rooms that were booked on a day (in UTC), less those that were cancelled then. Only recent days are kept.
-    PickUp(Date),
-    /// By the name of the room type, without the rooms that are out of order.
-    RoomsAvailable(String),
-    /// The rooms that are out of order, by the name of their type.
-    RoomsClosed(String),
-    /// The person-nights for which the tourist tax with this name was waived.
-    WaivedNights(TaxKey, String),
+    PickUp {
+        day: Date,
+    },
+    /// Without the rooms that are out of order.
+    RoomsAvailable {
+        room_type: RoomTypeId,
+    },
+    /// The rooms that are out of order.
+    RoomsClosed {
+        room_type: RoomTypeId,
+    },
+    /// The person-nights for which a tourist tax was waived.
+    WaivedNights {
+        tax: TaxKey,
+    },
+    /// A change of a night's statistic after the night was closed.
+    Correction {
+        night: Date,
+        statistic: Statistic,
+        group: Breakdown,
+    },
 }
 
 impl Measure {
-    /// Whether it is a statistic of a night, which is frozen when the night is closed. A later change to any
-    /// other measure is booked on the day of the change.
+    /// Whether it is a statistic of a day, and so in no row of the journal.
     pub const fn is_of_night(&self) -> bool {
         matches!(
             self,
-            Self::RoomsSold(_)
-                | Self::RoomsWithoutPrice(_)
-                | Self::Guests(_)
-                | Self::Arrivals(_)
-                | Self::PickUp(_)
-                | Self::RoomsAvailable(_)
-                | Self::RoomsClosed(_)
+            Self::RoomsSold { .. }
+                | Self::RoomsWithoutPrice { .. }
+                | Self::Guests { .. }
+                | Self::Arrivals { .. }
+                | Self::PickUp { .. }
+                | Self::RoomsAvailable { .. }
+                | Self::RoomsClosed { .. }
+                | Self::Correction { .. }
         )
+    }
+
+    /// The room type that it is about.
+    pub fn room_type_mut(&mut self) -> Option<&mut RoomTypeId> {
+        match self {
+            Self::RoomsAvailable { room_type } | Self::RoomsClosed { room_type } => Some(room_type),
+            Self::RoomRevenue { group }
+            | Self::RoomsSold { group }
+            | Self::RoomsWithoutPrice { group }
+            | Self::Guests { group }
+            | Self::Arrivals { group }
+            | Self::Correction { group, .. } => match group {
+                Breakdown::RoomType { room_type } => Some(room_type),
+                Breakdown::Source { .. } | Breakdown::Country { .. } => None,
+            },
+            _ => None,
+        }
     }
 }
 
@@ -100,8 +172,8 @@ impl Figures {
 
     /// Adds an entry with two postings that have no rate.
     pub fn transfer(&mut self, subject: Subject, debit: LedgerAccount, credit: LedgerAccount, amount: i64) {
-        self.add(Measure::Posting(subject, debit, None), amount);
-        self.add(Measure::Posting(subject, credit, None), amount.wrapping_neg());
+        self.add(Measure::Posting { subject, account: debit, rate: None }, amount);
+        self.add(Measure::Posting { subject, account: credit, rate: None }, amount.wrapping_neg());
     }
 
     pub fn is_empty(&self) -> bool {
@@ -126,7 +198,9 @@ impl Figures {
         let mut sums = Self::default();
         for (measure, amount) in &self.0 {
             let measure = match measure {
-                Measure::Posting(_, account, rate) => Measure::Account(account.clone(), *rate),
+                Measure::Posting { account, rate, .. } => {
+                    Measure::Account { account: account.clone(), rate: *rate }
+                }
                 other => other.clone(),
             };
             sums.add(measure, *amount);
@@ -157,13 +231,13 @@ impl JournalRow {
     pub fn posted(&self) -> Figures {
         let mut all = self.figures.clone();
         for (measure, amount) in &self.opening.0 {
-            if let Measure::Posting(_, account, rate) = measure {
+            if let Measure::Posting { account, rate, .. } = measure {
                 let (account, rate) = if account.is_of_payer() {
                     (account.clone(), *rate)
                 } else {
                     (LedgerAccount::Opening, None)
                 };
-                all.add(Measure::Posting(Subject::Opening, account, rate), *amount);
+                all.add(Measure::Posting { subject: Subject::Opening, account, rate }, *amount);
             }
         }
         all
@@ -173,7 +247,7 @@ impl JournalRow {
     pub fn entries(&self, date: Date) -> Vec<JournalEntry> {
         let mut entries: Vec<JournalEntry> = Vec::new();
         for (measure, amount) in self.posted().0 {
-            let Measure::Posting(subject, account, rate) = measure else { continue };
+            let Measure::Posting { subject, account, rate } = measure else { continue };
             let posting = JournalPosting { account, rate, amount };
             match entries.last_mut().filter(|entry| entry.subject == subject) {
                 Some(entry) => entry.postings.push(posting),
@@ -197,7 +271,8 @@ impl JournalRow {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClosedDay {
     pub seal: DaySeal,
-    /// The sums of its rows [by account](Figures::by_account), and the statistics of its night.
+    /// The sums of its rows [by account](Figures::by_account), the statistics of its night, and the corrections that
+    /// were made on it.
     pub figures: Figures,
     /// Its link in the chain of days, as one line of JSON: the figures, and the hashes of its entries and of the previous link.
     pub link: String,

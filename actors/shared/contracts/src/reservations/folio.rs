@@ -4,10 +4,11 @@
 //! |---|---|---|
 //! | charge, discount | revenue, taxes, a balance | money |
 //! | payment, refund, chargeback | money, a balance | revenue, taxes |
+//! | transfer to a portal | a balance, the portal's account | revenue, taxes, money |
 //! | write-off | an expense, a balance | revenue, taxes, money |
 //! | reversal | exactly the line that it names | |
 
-use domain::{Date, ExtraId, FeeKind, PaymentId, TaxAmount};
+use domain::{Date, ExtraId, FeeKind, Liability, PaymentId, TaxAmount};
 use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -58,6 +59,9 @@ pub struct FolioLine {
     /// Its kind of revenue, if that does not follow from `item`. It outlasts the erasure of a description.
     #[impersonal]
     pub revenue_kind: Option<RevenueKind>,
+    /// Of a gift voucher or a tip: the account that it goes to instead of revenue.
+    #[impersonal]
+    pub liability: Option<Liability>,
     /// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are the sum of theirs.
     #[impersonal]
     pub reduces: Vec<Reduction>,
@@ -94,7 +98,11 @@ pub enum FolioItem {
     /// Negative. Its reversal is a void.
     Payment { payment: PaymentId },
     /// Positive while the money is on its way or has arrived, and negative if it has come back.
-    Refund { payment: PaymentId },
+    Refund {
+        payment: PaymentId,
+        /// It is credit that has [moved](super::MoveCredit) to another booking, or back from it.
+        is_move: bool,
+    },
     /// One charge of an extra, with its tax.
     #[impersonal]
     Extra { name: String, quantity: u32, extra: ExtraId },
@@ -107,9 +115,13 @@ pub enum FolioItem {
         #[impersonal]
         extra: Option<ExtraId>,
     },
-    /// Money that a portal has collected, or that was paid in a former system. Negative, unless it was refunded there. It cannot be
-    /// refunded here.
+    /// Money that was paid in a former system. Negative, unless it corrects an earlier line.
     PaidElsewhere,
+    /// Staff has paid back money that was paid in a former system. Positive, unless it corrects an earlier line.
+    #[impersonal]
+    PaidBack { method: crate::payments::HotelMethod },
+    /// A transfer to the account of the portal that collects the amount. Negative, unless it lowers an earlier one.
+    Collected,
     /// The cardholder has got back money of this payment by a dispute. Negative if the hotel has won it after all.
     Chargeback { payment: PaymentId },
     /// Negative for an amount that the hotel will not get, and positive for a small credit that it keeps.
@@ -138,10 +150,17 @@ impl FolioItem {
     }
 
     pub const fn is_money(&self) -> bool {
-        matches!(
-            self,
-            Self::Payment { .. } | Self::Refund { .. } | Self::PaidElsewhere | Self::Chargeback { .. }
-        )
+        matches!(self, Self::Payment { .. } | Self::Refund { .. } | Self::Chargeback { .. })
+            || self.is_paid_elsewhere()
+    }
+
+    /// Whether it is about money that a portal or a former system has taken.
+    pub const fn is_paid_elsewhere(&self) -> bool {
+        matches!(self, Self::PaidElsewhere | Self::PaidBack { .. } | Self::Collected)
+    }
+
+    pub fn is_refund_of(&self, id: PaymentId) -> bool {
+        matches!(self, Self::Refund { payment, .. } if *payment == id)
     }
 
     pub const fn is_write_off(&self) -> bool {
@@ -212,6 +231,7 @@ impl FolioLine {
             split_from: None,
             meals: 0,
             revenue_kind: None,
+            liability: None,
             reduces: Vec::new(),
             replaces: None,
             reason: None,
@@ -317,6 +337,16 @@ impl Folio {
 
     /// The money that others have collected, as a positive amount.
     pub fn paid_elsewhere(&self) -> i64 {
+        -self.sum(FolioItem::is_paid_elsewhere)
+    }
+
+    /// The amount that is transferred to the portal's account.
+    pub fn collected(&self) -> i64 {
+        -self.sum(|item| matches!(item, FolioItem::Collected))
+    }
+
+    /// The money that was paid in a former system, including any that was paid back here.
+    pub fn paid_before(&self) -> i64 {
         -self.sum(|item| matches!(item, FolioItem::PaidElsewhere))
     }
 

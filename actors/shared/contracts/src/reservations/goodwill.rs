@@ -33,6 +33,12 @@ pub struct PrepareRefund {
     pub amount: Option<i64>,
     /// The part of the payment that can still be refunded according to `payments`, whose latest refunds may not have arrived here.
     pub left: i64,
+    /// See [`Refundable::others`](crate::payments::Refundable::others).
+    #[impersonal]
+    pub others: Vec<(PaymentId, i64)>,
+    /// See [`RequestRefund::method`](crate::payments::RequestRefund::method). Cash can exceed the credit by its rounding.
+    #[impersonal]
+    pub method: Option<domain::HotelMethod>,
     /// Required if the amount exceeds the credit, unless there are `lines`.
     #[impersonal]
     pub beyond_credit: Option<BeyondCredit>,

@@ -68,8 +68,6 @@ pub enum InvalidField {
     TooManyNotes { max: u32 },
     /// The language for the guest's emails and documents is invalid.
     Language,
-    /// Not sent any more: a [`domain::TimeOfDay`] is always valid.
-    ArrivalTime,
     InvoiceName { chars_max: u32 },
     InvoiceAddress { chars_max: u32 },
     VatId { chars_max: u32 },
@@ -95,7 +93,6 @@ pub enum InvalidField {
     TooManyNumberedRooms { max: u32 },
     UnknownRoomType,
     UnknownRatePlan,
-    UnknownRoom,
     FirstNight,
     NightOver,
     Reason { chars_max: u32 },
@@ -133,6 +130,10 @@ pub enum InvalidField {
     OfferForNewBooking,
     LineReference { chars_max: u32 },
     FreeExtra,
+    /// Only a tip or a gift voucher takes an amount.
+    FixedPrice,
+    /// A portal collects at most the charges that it covers.
+    CollectedAboveCharges { max: i64 },
     LineNotMovable { number: u32 },
     LineInvoiced { number: u32 },
     /// The reservation has no such stay, or the hotel no such company.
@@ -236,7 +237,6 @@ impl InvalidField {
             Self::TestClockTooFar { .. } => "now",
             Self::Note { .. } | Self::TooManyNotes { .. } => "text",
             Self::Language => "guest/language",
-            Self::ArrivalTime => "arrival_time",
             Self::InvoiceName { .. } => "invoice_address/name",
             Self::InvoiceAddress { .. } => "invoice_address/address",
             Self::VatId { .. } => "invoice_address/vat_id",
@@ -250,11 +250,10 @@ impl InvalidField {
             Self::RoomNumber { .. } | Self::RoomNumberTaken | Self::TooManyNumberedRooms { .. } => "number",
             Self::UnknownRoomType => "room_type_id",
             Self::UnknownRatePlan => "rate_plan_id",
-            Self::UnknownRoom => "room_id",
             Self::FirstNight | Self::NightOver | Self::TooManyOutages { .. } => "from",
             Self::Reason { .. } => "reason",
             Self::Description { .. } | Self::FolioFull => "description",
-            Self::Amount { .. } => "amount",
+            Self::Amount { .. } | Self::FixedPrice | Self::CollectedAboveCharges { .. } => "amount",
             Self::Quantity { .. } => "quantity",
             Self::Country => "guest/country",
             Self::Total => "total",

@@ -113,7 +113,8 @@ pub enum InvoiceForm {
     /// Staff entered the buyer.
     #[default]
     Written,
-    /// Issued at the end of a day, to the guest's [invoice address](super::GuestDetails::invoice).
+    /// Issued at the end of a day, to the guest's [invoice address](super::GuestDetails::invoice), or else to
+    /// the buyer of the corrected invoice that it replaces.
     Automatic,
     /// Issued at the end of a day without an addressee, so the recipient's fields are empty. Erasing the
     /// guest removes the descriptions of its incidentals.

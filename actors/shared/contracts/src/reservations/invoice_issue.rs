@@ -4,11 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use domain::text::is_space;
-use domain::{CompanyId, Date};
+use domain::{CompanyId, Date, HotelId};
+use protocol::{Request, Route};
+use serde::{Deserialize, Serialize};
 
 use super::{
-    Buyer, FolioLine, INVOICES_MAX, InvoiceAddress, InvoiceForm, Invoiced, Payer, PostalAddress, Reservation,
-    State,
+    Buyer, FolioItem, FolioLine, INVOICES_MAX, InvoiceAddress, InvoiceForm, Invoiced, InvoicedBy, Payer,
+    Position, PostalAddress, Reservation, ReservationPage, State, Status, Stay, StayState,
 };
 
 /// The countries whose VAT ids begin with their code. Turns read this list, so it never changes.
@@ -18,6 +20,27 @@ const VAT_ID_COUNTRIES: &str =
 /// Stands in for the last day of a stay that is over, so that its invoice is issued when the current day
 /// closes.
 const ENDED: Date = Date(i32::MIN);
+
+/// Reads one page of a hotel's reservations that [lack an invoice](Reservation::missing_invoices) for a day that is over, the oldest
+/// first. It is empty while the hotel's invoices are off.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = ReservationPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+pub struct ListMissingInvoices {
+    pub hotel: HotelId,
+    pub after: Option<Position>,
+    /// 1 to 100.
+    pub limit: u32,
+}
+
+/// A payer's charges that only staff can invoice.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct MissingInvoice {
+    pub payer: Payer,
+    /// The day at whose end it is due: that of the departure, or of a later charge.
+    pub date: Date,
+    /// In minor units, without gift vouchers and tips.
+    pub total: i64,
+}
 
 impl Reservation {
     /// Guests' valid invoices with a charge that has since been reversed or reduced, unless a later invoice
@@ -77,7 +100,7 @@ impl Reservation {
     /// Whether its documents are issued automatically.
     pub fn has_automatic_invoices(&self) -> bool {
         !self.folio.lines.is_empty()
-            && !self.billing.is_invoiced_by_staff
+            && self.billing.invoiced_by == InvoicedBy::Server
             && !self.origin.is_discarded
             && self.booker.erased_at.is_none()
             && self.billing.invoices.len() < INVOICES_MAX
@@ -89,7 +112,7 @@ impl Reservation {
     pub fn invoice_to_credit(&self) -> Option<&Invoiced> {
         let is_free = |one: &Invoiced| {
             matches!(self.state, State::Cancelled { .. })
-                && self.folio.sum_of(self.payer_of_invoice(one), super::FolioItem::is_charge) == 0
+                && self.folio.sum_of(self.payer_of_invoice(one), FolioItem::is_charge) == 0
         };
         let mut outdated = self.outdated_invoices().into_iter().filter(|_| self.has_automatic_invoices());
         outdated.find(|one| one.form != InvoiceForm::Written || is_free(one))
@@ -114,24 +137,85 @@ impl Reservation {
             .collect()
     }
 
-    /// The payers who are due an automatic document, each with the day at whose end it is issued. A payer is
-    /// skipped while an outdated invoice is waiting for staff.
-    pub fn payers_to_invoice(&self) -> Vec<(Date, Payer)> {
-        if !self.has_automatic_invoices() {
-            return Vec::new();
-        }
+    /// The stays that were neither checked in nor paid in full, so that nothing shows that their guests have come. Charges that are due
+    /// at the hotel need not be paid, and nights on a company's account count as unpaid.
+    pub fn stays_in_doubt(&self) -> Vec<&Stay> {
+        let is_expected = |stay: &&Stay| self.state == State::Confirmed && stay.state == StayState::Expected;
+        let expected: Vec<_> = self.stays.iter().filter(is_expected).collect();
+        let is_paid = || {
+            let of_nights = FolioItem::is_in_room_price;
+            self.totals_by_payer().values().all(|totals| totals.due_for_stay == 0)
+                && self.folio.sum(of_nights) == self.folio.sum_of_guests(of_nights)
+        };
+        if expected.is_empty() || is_paid() { Vec::new() } else { expected }
+    }
+
+    /// Whether no guest has checked in, and the stays are [in doubt](Self::stays_in_doubt).
+    pub fn is_in_doubt(&self) -> bool {
+        self.status() == Status::Confirmed && !self.stays_in_doubt().is_empty()
+    }
+
+    /// The sum of each payer's [`Self::lines_to_invoice`].
+    pub fn uninvoiced_totals(&self) -> BTreeMap<Payer, i64> {
         let mut sums = BTreeMap::<Payer, i64>::new();
         for (_, line) in self.lines_to_invoice() {
             *sums.entry(line.payer).or_default() += line.amount;
         }
-        let mut payers: BTreeSet<_> =
-            sums.into_iter().filter(|(_, sum)| *sum > 0).map(|(payer, _)| payer).collect();
+        sums
+    }
+
+    /// The payers who need an invoice, with their uninvoiced charges. Gift vouchers and tips are no revenue: an invoice lists them, but
+    /// none is needed for them alone.
+    pub fn uninvoiced_revenue(&self) -> BTreeMap<Payer, i64> {
+        let mut sums = BTreeMap::<Payer, i64>::new();
+        for (_, line) in self.lines_to_invoice().into_iter().filter(|(_, line)| line.liability.is_none()) {
+            *sums.entry(line.payer).or_default() += line.amount;
+        }
+        sums.retain(|_, sum| *sum > 0);
+        sums
+    }
+
+    /// The payers whose next invoice waits for a decision by staff: about an outdated invoice, or about a stay that is in doubt.
+    fn waiting_payers(&self, payers: impl Iterator<Item = Payer>) -> BTreeSet<Payer> {
+        let in_doubt = self.stays_in_doubt();
+        let has_doubt =
+            |payer: &Payer| in_doubt.iter().any(|stay| payer.stay().is_none_or(|own| own == stay.number));
+        let outdated = self.outdated_invoices().into_iter().map(|one| self.payer_of_invoice(one));
+        payers.filter(has_doubt).chain(outdated).collect()
+    }
+
+    /// The invoices that are not [issued automatically](Self::has_automatic_invoices), nor by another system.
+    pub fn missing_invoices(&self) -> Vec<MissingInvoice> {
+        if self.folio.lines.is_empty()
+            || self.has_automatic_invoices()
+            || self.origin.is_discarded
+            || self.billing.invoiced_by == InvoicedBy::OtherSystem
+        {
+            return Vec::new();
+        }
+        let lines = self.lines_to_invoice();
+        let totals = self.uninvoiced_revenue();
+        let waiting = self.waiting_payers(totals.keys().copied());
+        let missing = |(payer, total): (Payer, i64)| {
+            let charged = lines.iter().filter(|(_, line)| line.payer == payer && line.liability.is_none());
+            let dates = charged.map(|(_, line)| line.date);
+            let date = dates.chain(self.departed_on()).fold(self.last_day_of_payer(payer), Ord::max);
+            MissingInvoice { payer, date, total }
+        };
+        totals.into_iter().filter(|(payer, _)| !waiting.contains(payer)).map(missing).collect()
+    }
+
+    /// The payers who are due an automatic document, each with the day at whose end it is issued.
+    pub fn payers_to_invoice(&self) -> Vec<(Date, Payer)> {
+        if !self.has_automatic_invoices() {
+            return Vec::new();
+        }
+        let mut payers: BTreeSet<_> = self.uninvoiced_revenue().into_keys().collect();
         if self.booker.details.invoice.is_some() && self.simplified_invoices(Payer::Booker).next().is_some() {
             payers.insert(Payer::Booker);
         }
-        for outdated in self.outdated_invoices() {
-            payers.remove(&self.payer_of_invoice(outdated));
-        }
+        let waiting = self.waiting_payers(payers.iter().copied());
+        payers.retain(|payer| !waiting.contains(payer));
         let to_credit = self.invoice_to_credit().map(|one| (ENDED, self.payer_of_invoice(one)));
         payers.into_iter().map(|payer| (self.last_day_of_payer(payer), payer)).chain(to_credit).collect()
     }

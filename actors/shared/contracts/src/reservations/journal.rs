@@ -1,7 +1,8 @@
 //! The journal: a hotel's double-entry books. Amounts are in minor units, and debits are positive.
 
 use domain::{
-    CompanyId, Currency, Date, HotelId, InvoiceId, PaymentId, Percent, ReservationId, TaxKey, TaxKind, slug,
+    CompanyId, Currency, Date, HotelId, InvoiceId, MethodKind, PaymentId, Percent, ReservationId, TaxKey,
+    TaxKind,
 };
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
@@ -17,23 +18,26 @@ pub const LEDGER_PAGE_MAX: usize = 5_000;
 /// An account of the journal. Stored: variants are only appended.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum LedgerAccount {
-    Revenue(RevenueKind),
+    Revenue {
+        kind: RevenueKind,
+    },
     /// A tax that the hotel owes.
-    Tax(TaxKey),
-    /// Prepayments, until check-in, cancellation or no-show.
+    Tax {
+        tax: TaxKey,
+    },
+    /// Prepayments, until the nights that they pay for are posted.
     Deposits,
     /// The amount that guests owe.
     Guests,
-    /// The amount that a company owes, invoiced or not.
-    Company(CompanyId),
-    /// The money that a portal has collected, less its commission.
-    Portal(String),
-    /// The commission that the hotel owes to a travel agent.
-    Agent(CompanyId),
-    /// An expense.
+    /// The amount that a company or a portal owes, invoiced or not, less its commission.
+    Company {
+        company: CompanyId,
+    },
+    /// An accrual. The accountant clears it with the invoices of portals and agents, which have the expense.
     Commission,
     Cash,
     Terminal,
+    /// Transfers, until the accountant finds them on the bank's statement.
     Bank,
     /// Card payments at the bank, less their refunds and disputes.
     CardClearing,
@@ -51,23 +55,59 @@ pub enum LedgerAccount {
     /// Cash that was over or short at a count.
     CashDifferences,
     /// An expense, with the VAT that it includes. The accountant decides whether that can be reclaimed.
-    WriteOff(WriteOffKind),
+    WriteOff {
+        kind: WriteOffKind,
+    },
+    /// Gift vouchers until they are redeemed, or tips until they are paid out.
+    Liability {
+        kind: domain::Liability,
+    },
+    /// The money of a method that the hotel has named, by its id.
+    Clearing {
+        method: String,
+    },
+    /// Credit on its way between two bookings. It is 0 once both have their lines.
+    MovedCredit,
+    /// The revenue and expenses of earlier fiscal years. Only [balances](Balances::carry_forward) have it, and no entry.
+    RetainedEarnings,
 }
 
 impl LedgerAccount {
     /// The account of the money that the hotel takes in this way; `None` is a card at the bank.
-    pub const fn of_method(method: Option<HotelMethod>) -> Self {
+    pub fn of_method(method: Option<HotelMethod>) -> Self {
         match method {
-            Some(HotelMethod::Cash) => Self::Cash,
+            Some(HotelMethod::Cash | HotelMethod::Named { kind: MethodKind::Cash, .. }) => Self::Cash,
+            Some(HotelMethod::Named { kind: MethodKind::Voucher, .. }) => {
+                Self::Liability { kind: domain::Liability::Vouchers }
+            }
+            Some(HotelMethod::Named { id, .. }) => Self::Clearing { method: id.into() },
+            Some(HotelMethod::MovedCredit) => Self::MovedCredit,
             Some(HotelMethod::CardTerminal) => Self::Terminal,
             Some(HotelMethod::BankTransfer) => Self::Bank,
             None => Self::CardClearing,
         }
     }
 
+    /// The account of the net amount of a charge.
+    pub fn of_charge(kind: RevenueKind, liability: Option<domain::Liability>) -> Self {
+        liability.map_or(Self::Revenue { kind }, |kind| Self::Liability { kind })
+    }
+
+    /// Whether it is revenue or an expense, and so begins each fiscal year at 0.
+    pub const fn is_of_year(&self) -> bool {
+        matches!(
+            self,
+            Self::Revenue { .. }
+                | Self::Rounding
+                | Self::PaidOuts
+                | Self::CashDifferences
+                | Self::WriteOff { .. }
+        )
+    }
+
     /// Whether it holds the balance of a payer.
     pub const fn is_of_payer(&self) -> bool {
-        matches!(self, Self::Deposits | Self::Guests | Self::Company(_))
+        matches!(self, Self::Deposits | Self::Guests | Self::Company { .. })
     }
 }
 
@@ -81,32 +121,34 @@ pub struct JournalPosting {
 }
 
 impl JournalPosting {
-    /// The name of its account: `revenue:rooms`, `tax:vat:7`, `tax:tourist:city-tax`, `deposits`. All companies share one, and so do
-    /// all portals and all agents.
+    /// The name of its account: `revenue:rooms`, `tax:vat:7`, `tax:tourist:city-tax`, `deposits`. All companies and portals
+    /// share one.
     pub fn account_name(&self) -> String {
         let name = match &self.account {
-            LedgerAccount::Revenue(RevenueKind::Extra(name)) => {
-                return format!("revenue:extras:{}", slug(name));
+            LedgerAccount::Revenue { kind: RevenueKind::Extra { extra } } => {
+                return format!("revenue:extras:{extra}");
             }
-            LedgerAccount::Tax(TaxKey { kind: TaxKind::Vat, .. }) => {
+            LedgerAccount::Tax { tax: TaxKey { kind: TaxKind::Vat, .. } } => {
                 return format!("tax:vat:{}", self.rate.unwrap_or_default().to_f64());
             }
-            LedgerAccount::Tax(TaxKey { kind, id }) => return format!("tax:{}:{id}", kind.as_str()),
-            LedgerAccount::WriteOff(kind) => return format!("write_offs:{}", kind.as_str()),
-            LedgerAccount::Revenue(RevenueKind::Rooms) => "revenue:rooms",
-            LedgerAccount::Revenue(RevenueKind::Meals) => "revenue:meals",
-            LedgerAccount::Revenue(RevenueKind::Other) => "revenue:other",
-            LedgerAccount::Revenue(RevenueKind::Fees) => "revenue:fees",
-            LedgerAccount::Revenue(RevenueKind::ServiceCharges) => "revenue:service_charges",
+            LedgerAccount::Tax { tax: TaxKey { kind, id } } => return format!("tax:{}:{id}", kind.as_str()),
+            LedgerAccount::Liability { kind } => return format!("liabilities:{}", kind.as_str()),
+            LedgerAccount::WriteOff { kind } => return format!("write_offs:{}", kind.as_str()),
+            LedgerAccount::Revenue { kind: RevenueKind::Rooms } => "revenue:rooms",
+            LedgerAccount::Revenue { kind: RevenueKind::Meals } => "revenue:meals",
+            LedgerAccount::Revenue { kind: RevenueKind::Other } => "revenue:other",
+            LedgerAccount::Revenue { kind: RevenueKind::Fees } => "revenue:fees",
+            LedgerAccount::Revenue { kind: RevenueKind::ServiceCharges } => "revenue:service_charges",
             LedgerAccount::Deposits => "deposits",
             LedgerAccount::Guests => "guests",
-            LedgerAccount::Company(_) => "companies",
-            LedgerAccount::Portal(_) => "portals",
-            LedgerAccount::Agent(_) => "agents",
+            LedgerAccount::Company { .. } => "companies",
             LedgerAccount::Commission => "commission",
+            LedgerAccount::Clearing { method } => return format!("clearing:method:{method}"),
+            LedgerAccount::MovedCredit => "moved_credit",
             LedgerAccount::Cash => "cash",
             LedgerAccount::Terminal => "terminal",
-            LedgerAccount::Bank => "bank",
+            LedgerAccount::Bank => "transfers",
+            LedgerAccount::RetainedEarnings => "retained_earnings",
             LedgerAccount::CardClearing => "card_clearing",
             LedgerAccount::Disputes => "disputes",
             LedgerAccount::Rounding => "rounding",
@@ -128,6 +170,8 @@ pub enum Origin {
     Invoice(InvoiceId),
     /// The number of an entry of the cash book.
     CashBook(u32),
+    /// The number of a sale without a booking.
+    Sale(u32),
 }
 
 impl Origin {
@@ -138,11 +182,16 @@ impl Origin {
             Self::CompanyPayment(company, number) => (company.0, number),
             Self::Invoice(id) => (id.0, u32::MAX),
             Self::CashBook(number) => (0, number),
+            Self::Sale(number) => (1, number),
         }
     }
 
     pub const fn reservation(self) -> Option<ReservationId> {
         if let Self::Reservation(id) = self { Some(id) } else { None }
+    }
+
+    pub const fn sale(self) -> Option<u32> {
+        if let Self::Sale(number) = self { Some(number) } else { None }
     }
 }
 
@@ -154,16 +203,27 @@ pub enum Subject {
     Opening,
     /// Charges, discounts and their reversals.
     Charges,
-    Payment(PaymentId),
-    Refund(PaymentId),
-    /// Money that a portal or a former system has collected.
+    Payment {
+        payment: PaymentId,
+    },
+    Refund {
+        payment: PaymentId,
+    },
+    /// Money that was paid in a former system, or that staff has paid back of it.
     PaidElsewhere,
-    Dispute(PaymentId),
+    /// The amount that a portal collects.
+    Collected,
+    Dispute {
+        payment: PaymentId,
+    },
     Commission,
     CompanyPayment,
     Rounding,
     CashBook,
     WriteOff,
+    /// The charges of a sale without a booking, with their payment.
+    Sale,
+    SaleReversal,
 }
 
 /// An entry. Its postings add up to zero, and it has no personal text.
@@ -182,14 +242,17 @@ impl JournalEntry {
         match self.subject {
             Subject::Opening => "opening",
             Subject::Charges => "charges",
+            Subject::Collected => "portal_transfer",
             _ if moves_no_money => "deposit_transfer",
-            Subject::Payment(_) | Subject::PaidElsewhere => "payment",
-            Subject::Refund(_) => "refund",
-            Subject::Dispute(_) => "dispute",
+            Subject::Payment { .. } | Subject::PaidElsewhere => "payment",
+            Subject::Refund { .. } => "refund",
+            Subject::Dispute { .. } => "dispute",
             Subject::Commission => "commission",
             Subject::CompanyPayment => "company_payment",
             Subject::Rounding => "rounding",
             Subject::CashBook => "cash_book",
+            Subject::Sale => "sale",
+            Subject::SaleReversal => "sale_reversal",
             Subject::WriteOff => "write_off",
         }
     }
@@ -314,4 +377,29 @@ pub struct Balances {
     /// By id. A deposit has a balance for each rate of VAT.
     pub ledger: Vec<(ReservationId, Vec<JournalPosting>)>,
     pub next: Option<ReservationId>,
+}
+
+impl Balances {
+    /// Moves the revenue and expenses of earlier fiscal years to retained earnings. `earlier` has the balances at the end of the last one.
+    pub fn carry_forward(&mut self, earlier: Vec<JournalPosting>) {
+        let mut sums = std::collections::BTreeMap::<_, i64>::new();
+        let mut add = |account: LedgerAccount, rate: Option<Percent>, amount: i64| {
+            let sum = sums.entry((account, rate)).or_default();
+            *sum = sum.wrapping_add(amount);
+        };
+        for JournalPosting { account, rate, amount } in self.accounts.drain(..) {
+            add(account, rate, amount);
+        }
+        for JournalPosting { account, rate, amount } in earlier {
+            if account.is_of_year() {
+                add(account, rate, amount.wrapping_neg());
+                add(LedgerAccount::RetainedEarnings, None, amount);
+            }
+        }
+        sums.retain(|_, amount| *amount != 0);
+        self.accounts = sums
+            .into_iter()
+            .map(|((account, rate), amount)| JournalPosting { account, rate, amount })
+            .collect();
+    }
 }

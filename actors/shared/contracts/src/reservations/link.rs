@@ -111,7 +111,7 @@ pub struct GetGuestContact {
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GuestContact {
     pub name: String,
-    pub email: String,
+    pub email: Option<String>,
     /// The valid link.
     pub link: BookingLink,
     /// Includes the language for emails.

@@ -51,7 +51,8 @@ pub struct GuestMessage {
     /// The user or client that wrote it.
     #[impersonal]
     pub by: String,
-    pub to: String,
+    /// `None` once it is erased.
+    pub to: Option<String>,
     /// See [`SendMessage::subject`].
     pub subject: String,
     pub text: String,

@@ -130,6 +130,8 @@ pub struct Quote {
     pub routing: super::Routing,
     /// The block that its rooms and prices come from.
     pub block: Option<domain::BlockId>,
+    /// Only in the reply to [`PreviewPrice`](super::PreviewPrice): the total without the agreed price.
+    pub list_total: Option<i64>,
 }
 
 /// The prices of consecutive rooms of a quote that cost the same.

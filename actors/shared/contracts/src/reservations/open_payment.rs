@@ -75,6 +75,28 @@ impl RecordPayment {
     pub const PAYMENTS_MAX: u32 = 400;
 }
 
+/// Moves credit to another booking of the hotel. It needs a recent sign-in.
+///
+/// This turn checks both bookings, and opens a payment of `to`. One turn of `payments` then pays the amount out of `payment` and
+/// into the new payment, both by [`HotelMethod::MovedCredit`], or does neither. The bank is not called, and only staff refunds the new
+/// payment. [Voiding](payments::VoidPayment) it takes the move back.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = PaymentOpening,
+    route = Route::Slot(self.reservation.slot()),
+    access = crate::any_of!(REFUNDS_WRITE).sensitive(),
+)]
+pub struct MoveCredit {
+    /// The booking that has the credit.
+    pub reservation: ReservationId,
+    /// The payment that it counts against.
+    pub payment: PaymentId,
+    /// In minor units: at most the credit of the payment's payer, and the part of the payment that is left. `None`: that much.
+    pub amount: Option<i64>,
+    /// A booking of the same hotel and currency that has been confirmed.
+    pub to: ReservationId,
+}
+
 /// Whether a payment was opened. Failures are replies rather than refusals, because some of them write state.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum PaymentOpening {

@@ -131,6 +131,7 @@ impl Reservation {
             combined: Vec::new(),
             part_number: part.number,
             is_kept: false,
+            list_total: None,
             changed_room: None,
             company: self.billing.company,
             routing: self.folio.routing,

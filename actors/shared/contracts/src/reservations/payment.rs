@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Payer;
 use crate::payments::RefundSums;
-use crate::payments::{BankMode, HotelMethod, Payable, RefundStatus};
+use crate::payments::{BankMode, HotelMethod, PaidOut, Payable, RefundStatus};
 
 /// The money was received.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
@@ -85,6 +85,8 @@ pub struct RefundChanged {
     pub status: RefundStatus,
     /// All refunds of the payment.
     pub sums: RefundSums,
+    /// The totals by method.
+    pub paid_out: Vec<PaidOut>,
     /// For a refund at the hotel: the user or client that has paid it out.
     pub by: Option<String>,
     /// Whether it was made in the bank's dashboard, or `sums` has such a refund for the first time.

@@ -5,7 +5,7 @@ use protocol::{Access, Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::channel_booking::{ChannelBooking, ChannelPayment, ChannelTouristTax, Decisions, Origin};
-use super::{FeeKind, FolioItem, FolioLine, Reservation, Source, Status, Stay};
+use super::{PortalMoney, Reservation, Source};
 
 /// Creates or revises the reservations of a portal's booking. It is never refused: `channels` gets the outcome as an event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
@@ -47,18 +47,14 @@ pub struct PortalRecord {
     pub stays: Vec<PortalStay>,
     /// The cancellation fee stated by the portal, in minor units.
     pub cancellation_fee: Option<i64>,
-    /// The numbers of the folio's lines for the portal's cancellation.
-    pub fee_lines: Vec<u32>,
+    #[impersonal]
+    pub money: PortalMoney,
     #[impersonal]
     pub payment: ChannelPayment,
     #[impersonal]
     pub tourist_tax: ChannelTouristTax,
-    /// For an imported reservation, the number of folio lines before the portal's first message.
-    pub imported_lines: Option<u32>,
-    /// [`ExternalDetails::commission`](super::ExternalDetails::commission).
-    pub imported_commission: i64,
-    /// The part of [`Reservation::portal_fee`] that the portal owes if it collects the price.
-    pub fee_collected: i64,
+    /// Whether the reservation came from a former system before the portal's first message.
+    pub was_imported: bool,
     /// The ids that the reservation had before the portal's: a provisional one, or that of an import. They still lead to it.
     #[impersonal]
     pub former_sources: Vec<super::Source>,
@@ -86,28 +82,9 @@ pub struct PortalStay {
 }
 
 impl Reservation {
-    /// The portal's rooms that were cancelled, by either side.
-    pub fn cancelled_portal_stays(&self) -> impl Iterator<Item = &Stay> {
-        let is_delivered = matches!(self.origin.source, Source::Channel { .. });
-        let last = self.stays.iter().filter(|_| self.status() == Status::Cancelled);
-        self.cancelled_stays.iter().chain(last).filter(move |stay| is_delivered && stay.is_external)
-    }
-
-    /// Whether a line is a cancellation fee or its waiver, other than for a room that the desk has added.
-    pub fn is_portal_fee(&self, line: &FolioLine) -> bool {
-        let mut stays = self.stays.iter().chain(&self.cancelled_stays);
-        matches!(line.item, FolioItem::Fee { kind: FeeKind::Cancellation | FeeKind::RoomCancellation })
-            && !stays.any(|stay| !stay.is_external && line.stay == Some(stay.number))
-    }
-
-    /// The sum of the lines that [are a portal's fee](Self::is_portal_fee), in minor units.
-    pub fn portal_fee(&self) -> i64 {
-        self.folio.lines.iter().filter(|line| self.is_portal_fee(line)).map(|line| line.amount).sum()
-    }
-
     /// Whether it came from the hotel's former system, even if its portal has revised it since.
     pub fn was_imported(&self) -> bool {
         matches!(self.origin.source, Source::Import { .. })
-            || self.origin.portal.as_ref().is_some_and(|portal| portal.imported_lines.is_some())
+            || self.origin.portal.as_ref().is_some_and(|portal| portal.was_imported)
     }
 }

@@ -63,6 +63,8 @@ pub enum NewLine {
     Charge { description: String, amount: i64, tax: Percent },
     /// An incidental with the price and the tax of an extra or an article.
     Extra { extra: ExtraId, quantity: u32 },
+    /// Any amount of an article that is a liability, such as a gift voucher or a tip.
+    Liability { article: ExtraId, amount: i64 },
     /// Lowers `lines` in proportion: unreversed charges of one payer. Without any, it lowers one payer's nights, or their fees if they
     /// have no nights. It cannot exceed its lines, follows them to another payer, and lapses with them. It moves no money.
     Discount {
@@ -75,9 +77,13 @@ pub enum NewLine {
     /// towards this, so posting it again after an extension covers only the new nights. It is posted as a
     /// discount, with one line for each payer of the tax.
     TaxWaiver { persons: u32, reason: String },
-    /// Replaces the [fee for a portal's cancelled rooms](Reservation::portal_fee), and can be 0. If the
-    /// portal collects payment, the portal owes it. The reply has the number of the folio's last line.
-    PortalFee { amount: i64 },
+    /// Sets an amount of a booking from a portal or a former system, also to 0, and posts the difference. The reply has the number of the
+    /// folio's last line. A fee or a collected amount closes the [task](Reservation::has_portal_question) about the portal.
+    External {
+        #[impersonal]
+        kind: super::ExternalAmount,
+        amount: i64,
+    },
 }
 
 /// Reverses a line that [is reversible](super::FolioLine::is_reversible), and returns the reversing line. Repeating it changes nothing.

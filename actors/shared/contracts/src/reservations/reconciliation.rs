@@ -89,6 +89,8 @@ pub struct BookingState {
     pub is_card_since_loss: bool,
     /// The number of the latest change that was made, or found to be lost.
     pub change: u16,
+    /// Whether a lost cancellation was left to staff. No change can matter then.
+    pub is_cancellation_lost: bool,
     pub updated_at: Timestamp,
 }
 
@@ -97,6 +99,7 @@ impl BookingState {
     pub const fn lacks(&self, kind: RecoveryRecordKind) -> bool {
         match kind {
             RecoveryRecordKind::Cancelled { .. } => !self.was_cancelled,
+            _ if self.is_cancellation_lost => false,
             RecoveryRecordKind::Changed { number } => {
                 (!self.was_cancelled || self.was_reinstated) && self.change < number
             }

@@ -153,6 +153,7 @@ pub enum Refusal {
     /// A line of a rooming list is refused; `index` counts from 0.
     InLine { index: u32, why: Box<Refusal> },
     Cash(super::CashRefusal),
+    Sale(super::SaleRefusal),
     Message(super::MessageRefusal),
     /// The tax rate of a charge is neither 0 nor among the hotel's `rates`, which are in ascending order.
     UnlistedTaxRate { rates: Vec<domain::Percent> },

@@ -28,8 +28,8 @@ pub struct Comparison {
 }
 
 /// The figures for a period, from the books. A night counts on its own date, whether it is past or future.
-/// Any other folio line, and any correction to a closed day, counts on the business date on which it was
-/// posted.
+/// Any other folio line counts on the business date on which it was posted. When a closed night changes, its
+/// rooms, guests and room revenue are corrected, and its other revenue and taxes count on the day of the change.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
     /// One for each date.
@@ -197,7 +197,7 @@ fn ratio(amount: i64, count: i64) -> i64 {
 
 impl PaymentKind {
     /// The name in REST responses.
-    pub const fn as_str(self) -> &'static str {
+    pub fn as_str(&self) -> &str {
         match self {
             Self::Online => "card",
             Self::AtHotel(method) => method.as_str(),
@@ -254,6 +254,12 @@ pub enum AuditTask {
     OutdatedInvoice,
     /// See [`Reservation::unexplained_refunds`](super::Reservation::unexplained_refunds).
     UnexplainedRefund,
+    /// See [`Reservation::has_portal_question`](super::Reservation::has_portal_question).
+    PortalAmount,
+    /// See [`Reservation::due_from_virtual_card`](super::Reservation::due_from_virtual_card). It begins on the day of arrival.
+    VirtualCard,
+    /// See [`Reservation::missing_invoices`](super::Reservation::missing_invoices).
+    MissingInvoice,
 }
 
 /// A night on which more rooms of a type are taken than exist.

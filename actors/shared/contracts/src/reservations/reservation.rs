@@ -287,9 +287,9 @@ impl Reservation {
     }
 
     /// The fee if the guest cancels at `now`, in minor units: that of [`Self::fee_quote`], capped at
-    /// [`Self::fee_max`]. It is 0 for a hold.
+    /// [`Self::policy_fee_max`]. It is 0 for a hold.
     pub fn penalty_at(&self, now: Timestamp) -> i64 {
-        if self.was_confirmed() { self.fee_quote().penalty_at(now).min(self.fee_max()) } else { 0 }
+        if self.was_confirmed() { self.fee_quote().penalty_at(now).min(self.policy_fee_max()) } else { 0 }
     }
 
     /// The refund for a cancellation with this fee, in minor units. Incidentals and the fees for earlier

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use domain::pricing::{allocate, round};
-use domain::{Currency, Percent, PricePart, TaxAmount, TaxBase, TaxKind};
+use domain::{Currency, ExtraId, Percent, PricePart, TaxAmount, TaxBase, TaxKind};
 use serde::{Deserialize, Serialize};
 
 use super::{Folio, FolioItem, FolioLine};
@@ -18,8 +18,10 @@ pub enum RevenueKind {
     Rooms,
     /// The meals in the price of a night.
     Meals,
-    /// An item of the price list, by its name.
-    Extra(String),
+    /// An extra or an article of the price list.
+    Extra {
+        extra: ExtraId,
+    },
     /// Incidentals that are not on the price list.
     Other,
     Fees,
@@ -107,8 +109,10 @@ impl FolioLine {
 
     /// The parts of the net amount, each with its weight.
     fn net_weights(&self) -> Vec<Revenue> {
-        let kind = self.revenue_kind.clone().unwrap_or_else(|| match &self.item {
-            FolioItem::Extra { name, .. } => RevenueKind::Extra(name.clone()),
+        let kind = self.revenue_kind.clone().unwrap_or(match &self.item {
+            FolioItem::Extra { extra, .. } | FolioItem::Incidental { extra: Some(extra), .. } => {
+                RevenueKind::Extra { extra: *extra }
+            }
             FolioItem::Incidental { .. } => RevenueKind::Other,
             FolioItem::Fee { .. } => RevenueKind::Fees,
             _ => RevenueKind::Rooms,

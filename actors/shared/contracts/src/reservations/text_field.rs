@@ -36,9 +36,7 @@ impl TextField {
     /// # Errors
     /// [`InvalidField::Line`].
     pub fn check(self, text: &str, chars_max: usize) -> Result<(), InvalidField> {
-        let is_valid = !domain::text::is_blank(text)
-            && text.chars().count() <= chars_max
-            && !text.contains(char::is_control);
+        let is_valid = domain::text::is_line(text, chars_max);
         is_valid.then_some(()).ok_or(InvalidField::Line { of: self, chars_max: chars_max as u32 })
     }
 

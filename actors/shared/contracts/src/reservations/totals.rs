@@ -118,7 +118,8 @@ impl Reservation {
     /// For example, a stay of 300 is due, with 12 of city tax at the hotel, and staff has added a night of 150. The balance is 462.
     /// The booker is asked for 450, and the card can be charged the 300 that they agreed to.
     pub fn automatic_at(&self, now: Timestamp) -> Automatic {
-        let collectable = (self.overdue_at(now) - self.folio.left_to_staff).max(0);
+        let collectable =
+            (self.overdue_at(now) - self.folio.left_to_staff - self.due_from_virtual_card()).max(0);
         let chargeable = (collectable - self.charged_back()).min(self.chargeable_for_stay()).max(0);
         Automatic { collectable, chargeable, refundable: self.totals().refundable }
     }
@@ -172,7 +173,7 @@ impl Reservation {
             own.charges += if line.item.is_charge() { amount } else { 0 };
             match &line.item {
                 FolioItem::Payment { .. } => own.received -= amount,
-                FolioItem::PaidElsewhere => own.paid_elsewhere -= amount,
+                item if item.is_paid_elsewhere() => own.paid_elsewhere -= amount,
                 FolioItem::WriteOff { .. } => own.written_off -= amount,
                 _ => {
                     own.fees += self.folio.amount_for(line, FolioItem::is_fee);

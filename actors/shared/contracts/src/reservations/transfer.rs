@@ -1,7 +1,7 @@
 //! Moves a hotel's records to another server in their stored form, so that agreed prices and postings are not
 //! recalculated.
 
-use domain::{Currency, Date, HotelId};
+use domain::{Currency, Date, HotelId, RoomTypeId};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
@@ -30,6 +30,8 @@ pub enum TransferredRecord {
     Books(Box<TransferredBooks>),
     /// These come after the reservations and account entries, in the order of the cash book.
     CashEntry(Box<super::TransferredCashEntry>),
+    /// These come before the entries of the cash book, by their numbers.
+    Sale(Box<super::Sale>),
 }
 
 /// A part of the books. Open days are not exported, because their entries are derived from the other records.
@@ -53,7 +55,7 @@ pub struct BooksHeader {
     /// The first day that is not closed.
     pub open_day: Date,
     /// The number of rooms of each type before the first day.
-    pub rooms_before: Vec<(String, u32)>,
+    pub rooms_before: Vec<(RoomTypeId, u32)>,
 }
 
 /// A reservation without its owner, its card and the bank's records. Its payments are [imported](crate::payments::ImportPayment) with it.

@@ -40,6 +40,8 @@ pub struct DataSubject {
     pub invitations: Vec<(HotelId, Invitation)>,
     /// Whether an account has requested the address as its new one.
     pub is_pending_address: bool,
+    /// The names that hotels keep for it as the author of postings.
+    pub staff_names: Vec<String>,
 }
 
 /// Writes an export to the security log, before its data is read.

@@ -15,6 +15,8 @@ pub const INVITATIONS_MAX: usize = 50;
 pub const INVITATION_DAYS: i64 = 14;
 /// The most users in one [`GetStaffNames`].
 pub const NAMES_MAX: usize = 200;
+/// A hotel with so many names gets no further one by [`SetStaffName`].
+pub const KEPT_NAMES_MAX: usize = 10_000;
 
 /// An invitation to send.
 #[derive(Clone, Input)]
@@ -110,6 +112,16 @@ pub struct SetStaffRole {
     pub role: HotelRole,
 }
 
+/// Sets the name that a hotel keeps for a colleague. The user need not have an account here, because imported postings have authors too.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = crate::any_of!(STAFF_WRITE).sensitive())]
+pub struct SetStaffName {
+    pub hotel: HotelId,
+    pub user: UserId,
+    /// Checked by [`super::check_name`].
+    pub name: String,
+}
+
 /// Takes back an invitation. Without effect if there is none.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = crate::any_of!(STAFF_WRITE))]
@@ -133,12 +145,12 @@ pub struct ListStaff {
     pub hotel: HotelId,
 }
 
-/// Reads the names of users who are staff of a hotel. Others are missing in the reply.
+/// Reads the names that a hotel keeps for its present and former staff. Other users are missing in the reply.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(
     reply = Vec<(UserId, String)>,
     route = Route::SINGLE,
-    access = crate::any_of!(RESERVATIONS_READ, HOTEL_READ),
+    access = crate::any_of!(RESERVATIONS_READ, HOTEL_READ, BOOKS_READ),
 )]
 pub struct GetStaffNames {
     pub hotel: HotelId,
@@ -153,12 +165,15 @@ pub struct Staff {
     pub members: Vec<StaffMember>,
     /// By address.
     pub invitations: Vec<Invitation>,
+    /// The names that the hotel keeps, also of former members. A caller who works for all hotels also gets those of such staff.
+    pub names: Vec<(UserId, String)>,
 }
 
 /// A member of staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StaffMember {
     pub user: UserId,
+    /// The name that the hotel keeps.
     pub name: String,
     pub email: String,
     /// Whether two-step verification is on.

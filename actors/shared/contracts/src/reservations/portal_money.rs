@@ -1,0 +1,221 @@
+//! The money of a portal's booking.
+//!
+//! The amount that a portal collects is transferred from the guest's balance to the portal's account. The transfer is never more than
+//! the charges that it covers, so it never becomes credit that the hotel would owe without having had the money.
+//!
+//! For example, a portal collects 300 for three nights, and the guest leaves after one. The transfer falls to 100, and a task asks what
+//! the portal will pay. If it keeps 150, staff enters a fee of 50, and the transfer rises to 150.
+
+use std::collections::BTreeMap;
+
+use domain::{CompanyId, Date};
+use serde::{Deserialize, Serialize};
+
+use super::channel_booking::{ChannelPayment, booking_key};
+use super::{FeeKind, FolioItem, FolioLine, Payer, Reservation, Source, Status, Stay, StayStatus};
+use crate::payments::HotelMethod;
+
+/// The amounts of a portal's booking, in minor units.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PortalMoney {
+    /// The amount that the portal collects, by its latest message. A message that repeats it leaves a correction by staff alone.
+    pub stated: i64,
+    /// The amount that it collects, after corrections. Money that was paid in a former system counts towards it.
+    pub collected: i64,
+    /// As stated by the portal or an import, or as corrected by staff.
+    pub commission: i64,
+    /// The portal has cancelled rooms without stating a fee, and the hotel's policy would have charged one.
+    pub lacks_fee: bool,
+}
+
+/// An amount of a booking from another system that staff can [correct](super::NewLine::External).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ExternalAmount {
+    /// [`Reservation::portal_fee`]. A portal that collects the whole price owes it.
+    Fee,
+    /// [`Folio::collected`](super::Folio::collected).
+    Collected,
+    /// [`PortalMoney::commission`].
+    Commission,
+    /// The money that was paid in a former system.
+    PaidBefore,
+    /// The part of that money that staff has paid back in cash.
+    PaidBackInCash,
+    PaidBackByTransfer,
+}
+
+impl ExternalAmount {
+    pub const ALL: [Self; 6] = [
+        Self::Fee,
+        Self::Collected,
+        Self::Commission,
+        Self::PaidBefore,
+        Self::PaidBackInCash,
+        Self::PaidBackByTransfer,
+    ];
+
+    /// The name in the paths of pages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Fee => "fee",
+            Self::Collected => "collected",
+            Self::Commission => "commission",
+            Self::PaidBefore => "paid-before",
+            Self::PaidBackInCash => "paid-back-in-cash",
+            Self::PaidBackByTransfer => "paid-back-by-transfer",
+        }
+    }
+
+    /// The method by which money is paid back.
+    pub const fn method(self) -> Option<HotelMethod> {
+        match self {
+            Self::PaidBackInCash => Some(HotelMethod::Cash),
+            Self::PaidBackByTransfer => Some(HotelMethod::BankTransfer),
+            Self::Fee | Self::Collected | Self::Commission | Self::PaidBefore => None,
+        }
+    }
+}
+
+impl Reservation {
+    /// The company of its portal. The id follows from the hotel and the portal's name, in any of its [spellings](booking_key).
+    pub fn portal(&self) -> Option<CompanyId> {
+        let is_of_portal =
+            matches!(self.origin.source, Source::Channel { .. }) || self.portal_money().commission > 0;
+        is_of_portal.then(|| {
+            let key = booking_key(self.origin.source.name(), &self.hotel.to_string());
+            CompanyId(self.hotel.slot().prefix(key))
+        })
+    }
+
+    /// All 0 unless it comes from a portal.
+    pub fn portal_money(&self) -> PortalMoney {
+        self.origin.portal.as_ref().map(|record| record.money).unwrap_or_default()
+    }
+
+    /// The present value of an amount; `None` if the reservation has no such amount.
+    pub fn external_amount(&self, kind: ExternalAmount) -> Option<i64> {
+        let folio = &self.folio;
+        let has_record = self.origin.portal.is_some();
+        let is_delivered = has_record && matches!(self.origin.source, Source::Channel { .. });
+        let was_paid = folio.lines.iter().any(|line| line.item == FolioItem::PaidElsewhere);
+        match kind {
+            ExternalAmount::Fee => {
+                (is_delivered && self.given_up_portal_stays().next().is_some()).then(|| self.portal_fee())
+            }
+            ExternalAmount::Collected => is_delivered.then(|| folio.collected()),
+            ExternalAmount::Commission => has_record.then(|| self.portal_money().commission),
+            ExternalAmount::PaidBefore => (was_paid || self.was_imported()).then(|| folio.paid_before()),
+            ExternalAmount::PaidBackInCash | ExternalAmount::PaidBackByTransfer => {
+                let item = FolioItem::PaidBack { method: kind.method()? };
+                was_paid.then(|| folio.sum(|own| *own == item))
+            }
+        }
+    }
+
+    /// The portal's rooms that were cancelled, by either side.
+    pub fn cancelled_portal_stays(&self) -> impl Iterator<Item = &Stay> {
+        let is_delivered = matches!(self.origin.source, Source::Channel { .. });
+        let last = self.stays.iter().filter(|_| self.status() == Status::Cancelled);
+        self.cancelled_stays.iter().chain(last).filter(move |stay| is_delivered && stay.is_external)
+    }
+
+    /// [`Self::cancelled_portal_stays`], and those whose guests have not come or have left early.
+    pub fn given_up_portal_stays(&self) -> impl Iterator<Item = &Stay> {
+        let ended = self.stays.iter().filter(|stay| {
+            let has_ended = stay.is_shortened() || stay.state.status() == StayStatus::NoShow;
+            stay.is_external && has_ended && self.status() != Status::Cancelled
+        });
+        self.cancelled_portal_stays().chain(ended)
+    }
+
+    /// Whether a line is the fee for a room that was given up, or its waiver, other than for a room that the desk has added.
+    pub fn is_portal_fee(&self, line: &FolioLine) -> bool {
+        let is_fee = matches!(
+            line.item,
+            FolioItem::Fee {
+                kind: FeeKind::Cancellation
+                    | FeeKind::RoomCancellation
+                    | FeeKind::NoShow
+                    | FeeKind::EarlyDeparture
+            }
+        );
+        is_fee && !self.is_for_added_room(line)
+    }
+
+    /// The sum of the lines that [are a portal's fee](Self::is_portal_fee), in minor units.
+    pub fn portal_fee(&self) -> i64 {
+        self.folio.lines.iter().filter(|line| self.is_portal_fee(line)).map(|line| line.amount).sum()
+    }
+
+    /// The payer, the date and the amount of each charge or discount that a portal's money can cover: the price of its rooms and their
+    /// fees, unless a company pays them.
+    pub fn covered_charges(&self) -> Vec<(Payer, Date, i64)> {
+        let folio = &self.folio;
+        let charges =
+            folio.lines.iter().filter(|line| line.item.is_charge() && line.payer.company().is_none());
+        let parts = charges.flat_map(|line| folio.parts_of(line)).map(|(part, _)| part);
+        parts
+            .filter(|part| part.item.is_in_room_price() || part.item.is_fee() || part.is_day_price())
+            .filter(|part| !self.is_for_added_room(part))
+            .map(|part| (part.payer, part.date, part.amount))
+            .collect()
+    }
+
+    /// The most that can be transferred to the portal from each payer, in minor units.
+    pub fn transfers_max(&self) -> BTreeMap<Payer, i64> {
+        let mut covered = BTreeMap::from([(Payer::Booker, 0)]);
+        for (payer, _, amount) in self.covered_charges() {
+            *covered.entry(payer).or_default() += amount;
+        }
+        for (payer, amount) in &mut covered {
+            let unpaid =
+                self.folio.sum_of(*payer, |item| item.is_charge() || *item == FolioItem::PaidElsewhere);
+            *amount = unpaid.min(*amount).max(0);
+        }
+        covered
+    }
+
+    /// The payers and the amounts of the [`FolioItem::Collected`] lines that the folio lacks. There are none once it is saved.
+    pub fn missing_transfers(&self) -> Vec<(Payer, i64)> {
+        let Some(record) = &self.origin.portal else { return Vec::new() };
+        let mut left = (record.money.collected - self.folio.paid_before()).max(0);
+        let mut missing = BTreeMap::<Payer, i64>::new();
+        if left > 0 {
+            for (payer, max) in self.transfers_max() {
+                let amount = left.min(max);
+                left -= amount;
+                missing.insert(payer, -amount);
+            }
+        }
+        for line in self.folio.lines.iter().filter(|line| line.item == FolioItem::Collected) {
+            *missing.entry(line.payer).or_default() -= line.amount;
+        }
+        missing.into_iter().filter(|(_, amount)| *amount != 0).collect()
+    }
+
+    /// Whether staff has to find out what the portal will pay: it collects more than the charges, or has stated no fee.
+    pub fn has_portal_question(&self) -> bool {
+        let money = self.portal_money();
+        money.lacks_fee
+            || (money.collected > 0 && money.collected - self.folio.paid_before() > self.folio.collected())
+    }
+
+    /// The amount that staff still has to charge to the portal's virtual card, in minor units. The guest is not asked for it.
+    pub fn due_from_virtual_card(&self) -> i64 {
+        let record = self.origin.portal.as_ref().filter(|one| one.payment == ChannelPayment::VirtualCard);
+        let Some(record) = record else { return 0 };
+        let price: i64 = record.stays.iter().flat_map(|stay| &stay.gross).sum();
+        let totals = self.totals();
+        (price + self.portal_fee() - totals.paid).min(totals.due_for_stay).max(0)
+    }
+
+    /// The most that the hotel's policy can charge as a fee, in minor units. It never makes one from a portal's money.
+    pub fn policy_fee_max(&self) -> i64 {
+        if self.folio.collected() > 0 { 0 } else { self.fee_max() }
+    }
+
+    fn is_for_added_room(&self, line: &FolioLine) -> bool {
+        let mut stays = self.stays.iter().chain(&self.cancelled_stays);
+        stays.any(|stay| !stay.is_external && line.stay == Some(stay.number))
+    }
+}
