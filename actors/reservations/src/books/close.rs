@@ -7,8 +7,8 @@ use contracts::reservations::{
 use domain::{Date, Hotel, HotelId};
 use group::Turn;
 
-use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, OPEN_DAYS, Sealing};
-use super::{Books, cash_book, days, first_pick_up_day, hotel_of, issued, restart};
+use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, OPEN_DAYS, PAST_DAYS, Sealing};
+use super::{Books, cash_book, corrections, days, first_pick_up_day, hotel_of, issued, restart};
 use crate::clock::HotelClock;
 use crate::events::publish;
 use crate::inventory::calendar::Calendar;
@@ -31,8 +31,13 @@ pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> usize {
     if books.wakes_at > now {
         return 0;
     }
-    let rows =
-        if books.entering.is_some() { restart::enter_next(turn, &mut books) } else { seal(turn, &mut books) };
+    let rows = if books.entering.is_some() {
+        restart::enter_next(turn, &mut books)
+    } else if books.has_days_to_seal() {
+        seal(turn, &mut books)
+    } else {
+        restart::repair_next(turn, &mut books)
+    };
     let at = if books.has_work() { now } else { books.closes_at };
     books.wake_at(turn, at);
     books.store(turn);
@@ -40,15 +45,12 @@ pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> usize {
 }
 
 fn seal(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
-    if !books.has_work() {
-        return 0;
-    }
     let hotel = hotel_of(turn, books.hotel);
     let rooms: Vec<Room> =
         turn.scan(&ROOMS, &(hotel.id,), NUMBERED_ROOMS_MAX).into_iter().map(|row| row.1).collect();
     let mut done = 0;
     let mut closed = Vec::new();
-    while books.has_work() && done < ROWS_MAX {
+    while books.has_days_to_seal() && done < ROWS_MAX {
         let Sealing { date, last, .. } = books.sealing;
         let after =
             last.map_or(books.before_day(date), |(id, number)| (hotel.id, books.series, date, id, number));
@@ -76,16 +78,18 @@ fn seal(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
     done
 }
 
-/// The figures of the day that is being sealed, with the rooms that its night has had.
+/// The figures of the day that is being sealed, with the rooms that its night has had, and the corrections that were made on it.
 fn statistics(turn: &Turn<'_, Reservations>, books: &Books, hotel: &Hotel, rooms: &[Room]) -> Figures {
     let date = books.sealing.date;
     let mut day = [(date, turn.get(&OPEN_DAYS, &books.day_key(date)).unwrap_or_default())];
     days::add_rooms(&mut day, hotel, rooms, &|room_type| Calendar::of_turn(turn, room_type, date, date));
     let [(_, mut figures)] = day;
+    let added = turn.get(&PAST_DAYS, &books.day_key(date)).unwrap_or_default();
+    figures.add_all(corrections::made_on(date, added));
     let ended_at = hotel.times.day_end.on(date.plus_days(1), &zone::in_turn(turn, &hotel.time_zone));
-    figures
-        .0
-        .retain(|measure, _| !matches!(measure, Measure::PickUp(day) if *day < first_pick_up_day(ended_at)));
+    figures.0.retain(
+        |measure, _| !matches!(measure, Measure::PickUp { day } if *day < first_pick_up_day(ended_at)),
+    );
     figures
 }
 
@@ -118,13 +122,13 @@ impl Books {
 /// Adds the postings of a row to their accounts, and to the ledger of its reservation.
 pub(super) fn add_to_balances(balances: &mut Figures, row: &JournalRow) {
     for (measure, amount) in row.posted().0 {
-        let Measure::Posting(_, account, rate) = measure else { continue };
+        let Measure::Posting { account, rate, .. } = measure else { continue };
         if let (Some(id), LedgerAccount::Deposits | LedgerAccount::Guests) =
             (row.origin.reservation(), &account)
         {
-            balances.add(Measure::Ledger(id, account.clone(), rate), amount);
+            balances.add(Measure::Ledger { reservation: id, account: account.clone(), rate }, amount);
         }
-        balances.add(Measure::Account(account, rate), amount);
+        balances.add(Measure::Account { account, rate }, amount);
     }
 }
 

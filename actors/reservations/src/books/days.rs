@@ -10,7 +10,7 @@ use crate::clock;
 use crate::inventory::calendar::Calendar;
 use crate::state::ROOMS;
 
-/// One for each date, with the statistics of imports. Each [`Measure::PickUp`] in them counts.
+/// One for each date, with the statistics of imports and with corrections. Each [`Measure::PickUp`] in them counts.
 pub(crate) fn of_period(view: &View<'_>, hotel: &Hotel, period: Nights) -> Vec<(Date, Figures)> {
     let books = Books::in_view(view, hotel);
     let recent = first_pick_up_day(clock::now_in(view, hotel.id));
@@ -20,14 +20,16 @@ pub(crate) fn of_period(view: &View<'_>, hotel: &Hotel, period: Nights) -> Vec<(
         let mut figures;
         if date < books.sealing.date {
             figures = view.get(&CLOSED_DAYS, &key).map(|day| day.figures).unwrap_or_default();
-            for (name, rooms) in books.rooms_before.iter().filter(|_| date < books.first_day) {
-                figures.add(Measure::RoomsAvailable(name.clone()), (*rooms).into());
+            // They are added below.
+            figures.0.retain(|measure, _| !matches!(measure, Measure::Correction { .. }));
+            for &(room_type, rooms) in books.rooms_before.iter().filter(|_| date < books.first_day) {
+                figures.add(Measure::RoomsAvailable { room_type }, rooms.into());
             }
         } else {
             figures = view.get(&OPEN_DAYS, &key).unwrap_or_default();
-            figures.0.retain(|measure, _| !matches!(measure, Measure::PickUp(day) if *day < recent));
+            figures.0.retain(|measure, _| !matches!(measure, Measure::PickUp { day } if *day < recent));
         }
-        if date < books.open_day {
+        if date <= books.open_day {
             figures.add_all(view.get(&PAST_DAYS, &key).unwrap_or_default());
         }
         days.push((date, figures));
@@ -66,8 +68,9 @@ pub(super) fn add_rooms(
                 .iter()
                 .filter(|room| room.outage_on(*night).is_some() || room.closed.contains(*night))
                 .count() as u32;
-            figures.add(Measure::RoomsAvailable(room_type.name.clone()), all.saturating_sub(closed).into());
-            figures.add(Measure::RoomsClosed(room_type.name.clone()), closed.into());
+            figures
+                .add(Measure::RoomsAvailable { room_type: room_type.id }, all.saturating_sub(closed).into());
+            figures.add(Measure::RoomsClosed { room_type: room_type.id }, closed.into());
         }
     }
 }

@@ -8,14 +8,16 @@ use group::View;
 use protocol::codec;
 
 use super::close::{add_to_balances, first_of_month};
+use super::corrections::made_on;
 use super::issued::has_its_lines;
-use super::state::{BALANCES, BOOKS, CARRIED, CLOSED_DAYS, JOURNAL, OPEN_DAYS, Sealing};
-use super::{Books, Dated, reservation, vat};
+use super::posted::PostedFigures;
+use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, OPEN_DAYS, PAST_DAYS, POSTED, SALES, Sealing};
+use super::{Books, DERIVATION, Dated, reservation, vat};
 
 /// Compares the books with the reservations, which it is given one by one.
 pub(crate) struct Check {
     books: BTreeMap<HotelId, Books>,
-    /// For each reservation, the [`fingerprint`] of its figures less that of its rows. All of them must end as 0.
+    /// For each reservation, the [`fingerprint`] of its posted figures less that of its rows. All of them must end as 0.
     unentered: BTreeMap<(HotelId, ReservationId), u64>,
     /// The rooms and guests of the nights that are open.
     nights: BTreeMap<(HotelId, Date), Figures>,
@@ -33,21 +35,27 @@ impl Check {
         let Some(books) = self.books.get(&found.hotel) else {
             return (!found.folio.lines.is_empty()).then(|| format!("{}: its hotel has no books", found.id));
         };
-        let mut dated = Dated::new();
-        let mut sum = 0u64;
-        reservation::add(&mut dated, books, found, 1);
+        let posted = view.get(&POSTED, &(books.hotel, books.series, found.id.0, 0));
+        let dated = posted.unwrap_or_default().dated();
+        // Until its repair, a reservation has the figures of an earlier release.
+        let is_repaired =
+            books.derivation == DERIVATION && books.repairing.is_none_or(|last| found.id <= last);
+        let is_posted = !is_repaired
+            || PostedFigures::of(&reservation::derive(books, found)) == PostedFigures::of(&dated);
         let has_vat = dated.is_empty() || vat::is_that_of_the_invoices(view, found, &dated);
         // Later books begin without the entries of earlier documents.
         if !dated.is_empty() && books.series == 0 && !books.is_restored {
             self.roundings.extend(vat::roundings(view, found));
         }
+        self.unentered.insert((found.hotel, found.id), fingerprint_of_all(books, &dated));
         for (date, figures) in dated {
-            sum = sum.wrapping_add(fingerprint(date.max(books.open_day), &figures));
             if date >= books.open_day {
                 self.nights.entry((found.hotel, date)).or_default().add_all(only(figures, is_counted));
             }
         }
-        self.unentered.insert((found.hotel, found.id), sum);
+        if !is_posted {
+            return Some(format!("{}: the figures of its folio are not those that were posted", found.id));
+        }
         (!has_vat).then(|| format!("{}: its invoices and the journal differ in VAT", found.id))
     }
 
@@ -58,8 +66,9 @@ impl Check {
             violations.extend(found.into_iter().map(|text| format!("{}: {text}", books.hotel)));
         }
         let differing = self.unentered.iter().filter(|(_, rest)| **rest != 0);
-        violations
-            .extend(differing.map(|((_, id), _)| format!("{id}: the journal does not add up to its folio")));
+        violations.extend(
+            differing.map(|((_, id), _)| format!("{id}: the journal differs from its posted figures")),
+        );
         let unrounded = self.roundings.iter().filter(|(_, rest)| **rest != 0);
         violations.extend(unrounded.map(|(id, _)| format!("the journal lacks the rounding of invoice {id}")));
         let uncounted = self.nights.iter().filter(|(_, figures)| !figures.is_empty());
@@ -71,8 +80,20 @@ impl Check {
 
     /// Each entry balances. A closed day has its hash. The figures of each day and the balances of each month are the sums of the rows.
     fn of_books(&mut self, view: &View<'_>, books: &Books) -> Vec<String> {
-        let mut violations = Vec::new();
+        let mut violations = of_corrections(view, books);
         let prefix = (books.hotel, books.series);
+        if !view.scan(&SALES, &prefix).map(|(_, sale)| sale.number).eq(1..=books.last_sale) {
+            violations.push("the numbers of its sales have a gap".to_owned());
+        }
+        // A restored journal can have rows of reservations that are not imported, or not yet.
+        if books.is_restored {
+            for ((_, _, id, number), posted) in view.scan(&POSTED, &prefix) {
+                if id != 0 && number == 0 {
+                    let rest = self.unentered.entry((books.hotel, ReservationId(id)));
+                    rest.or_insert_with(|| fingerprint_of_all(books, &posted.dated()));
+                }
+            }
+        }
         let mut rows = view.scan(&JOURNAL, &prefix).peekable();
         let mut sealing = Sealing::after(books.first_day, [0; 32]);
         let mut balances = Figures::default();
@@ -106,13 +127,6 @@ impl Check {
             violations.extend(self.add_row(books, date, &row, unsealed.entry(date).or_default()));
             if date == books.sealing.date && Some((id, number)) <= books.sealing.last {
                 sealing.add(&row);
-            }
-        }
-        // A restored journal can have rows of reservations that are not imported, or not yet.
-        for ((_, _, id, number), carried) in view.scan(&CARRIED, &prefix) {
-            if id != 0 && number == 0 {
-                let rest = self.unentered.entry((books.hotel, ReservationId(id))).or_default();
-                *rest = rest.wrapping_add(fingerprint(books.open_day, &carried));
             }
         }
         if sealing != books.sealing {
@@ -158,12 +172,18 @@ pub(crate) fn is_balanced(row: &JournalRow) -> bool {
 
 /// Pick-up depends on the time of reading.
 const fn is_counted(measure: &Measure) -> bool {
-    measure.is_of_night() && !matches!(measure, Measure::PickUp(_))
+    measure.is_of_night() && !matches!(measure, Measure::PickUp { .. })
 }
 
 fn only(mut figures: Figures, wanted: fn(&Measure) -> bool) -> Figures {
     figures.0.retain(|measure, _| wanted(measure));
     figures
+}
+
+/// The sum of the [`fingerprint`]s of each date. Closed days count as the open one.
+fn fingerprint_of_all(books: &Books, dated: &Dated) -> u64 {
+    let each = dated.iter().map(|(date, figures)| fingerprint(books.open_day.max(*date), figures));
+    each.fold(0, u64::wrapping_add)
 }
 
 /// A hash of the figures that are in rows. That of a sum is the sum of those of its parts.
@@ -173,4 +193,26 @@ fn fingerprint(date: Date, figures: &Figures) -> u64 {
     of_rows.fold(0, |sum, (measure, amount)| {
         sum.wrapping_add(hash(measure).wrapping_mul(amount.cast_unsigned()))
     })
+}
+
+/// The corrections of each night are those that were made, and a closed day has those that were made on it.
+fn of_corrections(view: &View<'_>, books: &Books) -> Vec<String> {
+    let mut violations = Vec::new();
+    let mut rest = Figures::default();
+    for ((.., date), figures) in view.scan(&PAST_DAYS, &(books.hotel, books.series)) {
+        for (measure, amount) in &figures.0 {
+            if let Measure::Correction { night, .. } = measure {
+                rest.add(measure.clone(), if *night == date { *amount } else { amount.wrapping_neg() });
+            }
+        }
+        let closed = view.get(&CLOSED_DAYS, &books.day_key(date));
+        if closed.is_some_and(|day| made_on(date, day.figures) != made_on(date, figures)) {
+            violations.push(format!("the corrections of {date} were changed after it was closed"));
+        }
+    }
+    // An export is read in pages, so it can have one side of a correction that was made meanwhile.
+    if !rest.is_empty() && !books.is_restored {
+        violations.push("the corrections of closed nights do not add up".to_owned());
+    }
+    violations
 }

@@ -38,7 +38,7 @@ struct Line {
     /// As in the API and the other files.
     id: String,
     kind: String,
-    /// The id of the reservation, company or invoice; `None` for the cash book.
+    /// The id of the reservation, company or invoice, or `sale NUMBER`; `None` for the cash book.
     origin: Option<String>,
     postings: Vec<Posting>,
 }
@@ -48,7 +48,7 @@ struct Posting {
     account: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     percent: Option<String>,
-    /// The company, agent or portal.
+    /// The id of the company or portal.
     #[serde(skip_serializing_if = "Option::is_none")]
     party: Option<String>,
     amount: i64,
@@ -60,8 +60,7 @@ pub(super) fn lines(hotel: HotelId, date: Date, row: &JournalRow) -> String {
         account: posting.account_name(),
         percent: posting.rate.map(|rate| rate.to_f64().to_string()),
         party: match &posting.account {
-            LedgerAccount::Company(id) | LedgerAccount::Agent(id) => Some(id.to_string()),
-            LedgerAccount::Portal(name) => Some(name.clone()),
+            LedgerAccount::Company { company: id } => Some(id.to_string()),
             _ => None,
         },
         amount: posting.amount,
@@ -82,7 +81,7 @@ pub(crate) fn has_its_lines(row: &JournalRow) -> bool {
         return false;
     };
     let sealed = lines.iter().flat_map(|line| &line.postings).map(|posting| posting.amount);
-    let posted = row.posted().0.into_iter().filter(|(measure, _)| matches!(measure, Measure::Posting(..)));
+    let posted = row.posted().0.into_iter().filter(|(measure, _)| matches!(measure, Measure::Posting { .. }));
     let origin = origin(row);
     lines.iter().all(|line| line.origin == origin)
         && sorted(sealed) == sorted(posted.map(|(_, amount)| amount))
@@ -132,6 +131,7 @@ fn origin(row: &JournalRow) -> Option<String> {
         Origin::Reservation(id) => Some(id.to_string()),
         Origin::CompanyPayment(id, _) => Some(id.to_string()),
         Origin::Invoice(id) => Some(id.to_string()),
+        Origin::Sale(number) => Some(format!("sale {number}")),
         Origin::CashBook(_) => None,
     }
 }

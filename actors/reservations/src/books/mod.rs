@@ -1,19 +1,25 @@
 //! A hotel's books: the journal, the figures of each day, and the night audit that closes it.
 //!
 //! No transition writes an entry itself. [`reservation`] derives the figures that a reservation has on each date, and each write
-//! [enters](Books::enter) the difference to those before. A difference for a closed day counts on the open one. So a closed day has no
-//! writer, a night that is reversed before its date leaves nothing, and the books always add up to the folios.
+//! [enters](Books::enter) the difference to those that were [`posted`] for it. A difference for a closed day counts on the open one.
+//! So a closed day has no writer, a night that is reversed before its date leaves nothing, and the books always add up to the folios.
 //!
 //! A day is closed in two steps: the open day moves on at once, and [`close`] then hashes the rows in batches.
 
+pub(crate) mod adjustments;
 pub(crate) mod cash_book;
 pub(crate) mod close;
+pub(crate) mod corrections;
 pub(crate) mod days;
+pub(crate) mod debtors;
+mod deposits;
 pub(crate) mod invariants;
 pub(crate) mod issued;
+pub(crate) mod posted;
 pub(crate) mod queries;
 mod reservation;
 pub(crate) mod restart;
+pub(crate) mod sales;
 pub(crate) mod state;
 mod vat;
 
@@ -28,11 +34,16 @@ use domain::{Date, Hotel, HotelId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
+use self::posted::PostedFigures;
 pub(crate) use self::state::Books;
-use self::state::{BOOKS, CARRIED, JOURNAL, OPEN_DAYS, PAST_DAYS, Sealing};
+use self::state::{BOOKS, JOURNAL, OPEN_DAYS, PAST_DAYS, POSTED, Sealing};
 use crate::clock::HotelClock;
 use crate::state::{BANK, HOTELS, Timer, period};
 use crate::{Reservations, zone};
+
+/// The number of the rules by which [`reservation`] derives figures. A release that changes them raises it. The books of each hotel then
+/// [repair](restart::repair_next) their reservations, from their next posting or the end of their open day.
+const DERIVATION: u32 = 1;
 
 /// Figures by the date on which they are due.
 pub(crate) type Dated = BTreeMap<Date, Figures>;
@@ -45,6 +56,8 @@ pub(crate) const AT_ONCE: Date = Date(i32::MIN);
 pub(crate) enum Entering {
     /// It is made or changed here.
     Posted,
+    /// It is unchanged, and this release derives other figures from it.
+    Repaired,
     /// It has a past in another system, or in earlier books. That becomes an opening entry, and statistics outside the hashes.
     Opening,
     /// It comes from the export of another server, whose closed days may be here already.
@@ -64,10 +77,7 @@ pub(crate) fn update(
         return;
     }
     let mut books = Books::current(turn, after.hotel);
-    let mut difference = Dated::new();
-    for (found, sign) in before.map(|before| (before, -1)).into_iter().chain([(after, 1)]) {
-        reservation::add(&mut difference, &books, found, sign);
-    }
+    let figures = reservation::derive(&books, after);
     let entering = match (before.is_none() && after.was_imported(), is_transferred) {
         (false, false) => Entering::Posted,
         (true, false) => Entering::Opening,
@@ -75,7 +85,7 @@ pub(crate) fn update(
         (true, true) => Entering::TransferredOpening,
     };
     let by = |subject| cash_book::cashier(after, subject);
-    books.enter_by(turn, Origin::Reservation(after.id), difference, entering, &by);
+    books.enter_by(turn, Origin::Reservation(after.id), figures, entering, &by);
 }
 
 impl Books {
@@ -85,7 +95,9 @@ impl Books {
         let bank = turn.get(&BANK, &0);
         let now = HotelClock::of(turn, hotel).now;
         let mut books = match stored {
-            Some(books) if books.bank == bank && now < books.closes_at => return books,
+            Some(books) if books.bank == bank && now < books.closes_at && books.derivation == DERIVATION => {
+                return books;
+            }
             // The import of a journal was given up. It can begin again in the new books.
             Some(books) if books.restoring.is_some() && now >= books.closes_at => {
                 return restart::begin(turn, &hotel_of(turn, hotel), Some(&books));
@@ -97,6 +109,11 @@ impl Books {
             Some(books) => Self { bank, ..books },
             None => return restart::begin(turn, &hotel_of(turn, hotel), None),
         };
+        if books.derivation != DERIVATION {
+            books.derivation = DERIVATION;
+            books.repairing = Some(ReservationId(hotel.slot().prefix(0)));
+            books.wake_at(turn, now);
+        }
         if now >= books.closes_at {
             books.follow_clock(turn, &hotel_of(turn, hotel));
         }
@@ -108,6 +125,7 @@ impl Books {
     pub fn empty(hotel: &Hotel, series: u32, bank: Option<BankMode>, today: Date) -> Self {
         let on_sale = hotel.room_types.iter().filter(|room_type| room_type.active);
         Self {
+            derivation: DERIVATION,
             hotel: hotel.id,
             series,
             bank,
@@ -117,10 +135,12 @@ impl Books {
             closes_at: Timestamp::default(),
             wakes_at: Timestamp::default(),
             sealing: Sealing::after(today, [0; 32]),
-            rooms_before: on_sale.map(|room_type| (room_type.name.clone(), room_type.rooms)).collect(),
+            rooms_before: on_sale.map(|room_type| (room_type.id, room_type.rooms)).collect(),
             entering: None,
+            repairing: None,
             has_tests: false,
             has_rows: false,
+            last_sale: 0,
             is_restored: false,
             restoring: None,
         }
@@ -141,7 +161,11 @@ impl Books {
 
     /// Whether a timer has more to do before the open day ends.
     pub fn has_work(&self) -> bool {
-        (self.sealing.date < self.open_day && self.restoring.is_none()) || self.entering.is_some()
+        self.has_days_to_seal() || self.entering.is_some() || self.repairing.is_some()
+    }
+
+    fn has_days_to_seal(&self) -> bool {
+        self.sealing.date < self.open_day && self.restoring.is_none()
     }
 
     /// Sets a timer, by the hotel's clock. Earlier ones then find nothing to do.
@@ -164,7 +188,7 @@ impl Books {
         currency == self.currency && (test_bank.is_none() || test_bank == self.bank)
     }
 
-    /// Adds the figures of an origin, whose postings balance for each subject and date.
+    /// Enters all figures of an origin, less those that were posted for it. Its postings balance for each subject and date.
     pub fn enter(
         &mut self,
         turn: &mut Turn<'_, Reservations>,
@@ -180,42 +204,51 @@ impl Books {
         &mut self,
         turn: &mut Turn<'_, Reservations>,
         origin: Origin,
-        figures: Dated,
+        mut figures: Dated,
         entering: Entering,
         by: &dyn Fn(Subject) -> Option<String>,
     ) {
         let (id, number) = origin.key();
         let is_transferred = matches!(entering, Entering::Transferred | Entering::TransferredOpening);
-        let carried_key = (self.hotel, self.series, id, number);
-        let carried = if is_transferred { turn.get(&CARRIED, &carried_key) } else { None };
-        let is_opening = carried.is_none()
+        // Only a reservation is entered more than once. The reversal of a sale has a subject of its own.
+        let is_kept = origin.reservation().is_some();
+        let posted_key = (self.hotel, self.series, id, number);
+        let posted = if is_kept || is_transferred { turn.get(&POSTED, &posted_key) } else { None };
+        let is_opening = posted.is_none()
             && match entering {
-                Entering::Posted => false,
+                Entering::Posted | Entering::Repaired => false,
                 Entering::Opening | Entering::TransferredOpening => true,
                 Entering::Transferred => !self.is_restored || self.begin_after(&figures),
             };
+        if is_kept {
+            let due = PostedFigures::of(&figures);
+            if *posted.as_ref().unwrap_or(&PostedFigures::default()) == due {
+                return;
+            }
+            turn.put(&POSTED, &posted_key, &due);
+        } else if posted.is_some() {
+            turn.remove(&POSTED, &posted_key);
+        }
+        if let Some(posted) = posted {
+            posted.add_to(&mut figures, -1);
+        }
         let recent = first_pick_up_day(HotelClock::of(turn, self.hotel).now);
         let mut changes: BTreeMap<Date, (JournalRow, Figures)> = BTreeMap::new();
         let empty = || (JournalRow::new(origin), Figures::default());
-        if let Some(carried) = carried {
-            turn.remove(&CARRIED, &carried_key);
-            let (row, _) = changes.entry(self.open_day).or_insert_with(empty);
-            carried
-                .0
-                .into_iter()
-                .for_each(|(measure, amount)| row.figures.add(measure, amount.wrapping_neg()));
-        }
         for (date, mut figures) in figures.into_iter().filter(|(_, figures)| !figures.is_empty()) {
             let is_past = date < self.open_day;
             figures
                 .0
-                .retain(|measure, _| !matches!(measure, Measure::PickUp(day) if is_past || *day < recent));
+                .retain(|measure, _| !matches!(measure, Measure::PickUp { day } if is_past || *day < recent));
             // An export has the statistics of the past.
             if is_past && is_opening && date != AT_ONCE && !(is_transferred && self.is_restored) {
                 let key = (self.hotel, self.series, date);
                 let mut past = turn.get(&PAST_DAYS, &key).unwrap_or_default();
                 past.add_all(figures.by_account());
                 turn.put(&PAST_DAYS, &key, &past);
+            }
+            if is_past && !is_opening && !is_transferred {
+                corrections::enter(turn, self, date, &figures);
             }
             let (row, night) = changes.entry(date.max(self.open_day)).or_insert_with(empty);
             for (measure, amount) in figures.0 {
@@ -247,7 +280,7 @@ impl Books {
     fn begin_after(&self, figures: &Dated) -> bool {
         let earlier = figures.range(..self.first_day).filter(|(date, _)| **date != AT_ONCE);
         earlier.flat_map(|(_, figures)| figures.0.keys()).any(
-            |measure| matches!(measure, Measure::Posting(subject, ..) if *subject != Subject::Commission),
+            |measure| matches!(measure, Measure::Posting { subject, .. } if *subject != Subject::Commission),
         )
     }
 
@@ -261,7 +294,7 @@ impl Books {
     ) {
         let day_key = (self.hotel, self.series, date);
         let mut day = turn.get(&OPEN_DAYS, &day_key).unwrap_or_default();
-        day.0.retain(|measure, _| !matches!(measure, Measure::PickUp(day) if *day < recent));
+        day.0.retain(|measure, _| !matches!(measure, Measure::PickUp { day } if *day < recent));
         day.add_all(night);
         day.add_all(added.posted().by_account());
         if day.is_empty() {
@@ -296,24 +329,31 @@ impl Books {
             return;
         }
         let mut figures = Figures::default();
-        let company = LedgerAccount::Company(entry.company);
+        let company = LedgerAccount::Company { company: entry.company };
         match &entry.item {
-            AccountItem::Document { .. } => return,
+            AccountItem::Document { .. } | AccountItem::Settlement { .. } => return,
             AccountItem::Payment { method, .. } => {
                 let kind = PaymentKind::AtHotel(*method);
                 let money = LedgerAccount::of_method(Some(*method));
                 figures.transfer(Subject::CompanyPayment, company, money, entry.amount);
                 // A reversal corrects a mistake, so it is no refund.
                 if matches!(entry.kind(), EntryKind::Refund | EntryKind::RefundReversal) {
-                    figures.add(Measure::Refunded(kind), entry.amount);
+                    figures.add(Measure::Refunded { kind }, entry.amount);
                 } else {
-                    figures.add(Measure::Received(kind), -entry.amount);
+                    figures.add(Measure::Received { kind }, -entry.amount);
                 }
             }
             AccountItem::WriteOff { kind, parts } => {
-                figures.add(Measure::Posting(Subject::WriteOff, company, None), entry.amount);
+                figures.add(
+                    Measure::Posting { subject: Subject::WriteOff, account: company, rate: None },
+                    entry.amount,
+                );
                 for (rate, part) in parts {
-                    let expense = Measure::Posting(Subject::WriteOff, LedgerAccount::WriteOff(*kind), *rate);
+                    let expense = Measure::Posting {
+                        subject: Subject::WriteOff,
+                        account: LedgerAccount::WriteOff { kind: *kind },
+                        rate: *rate,
+                    };
                     figures.add(expense, -entry.amount.signum() * part);
                 }
             }

@@ -140,8 +140,8 @@ pub(crate) fn get_balances(
     let mut next = None;
     for (measure, amount) in balances_after(view, &books, request.date.min(books.open_day)).0 {
         match measure {
-            Measure::Account(account, rate) => accounts.push(JournalPosting { account, rate, amount }),
-            Measure::Ledger(id, account, rate)
+            Measure::Account { account, rate } => accounts.push(JournalPosting { account, rate, amount }),
+            Measure::Ledger { reservation: id, account, rate }
                 if Some(&account) == request.ledger.as_ref() && Some(id) > request.after =>
             {
                 let posting = JournalPosting { account, rate, amount };
@@ -156,7 +156,7 @@ pub(crate) fn get_balances(
         }
     }
     let company = |balance: &JournalPosting| match balance.account {
-        LedgerAccount::Company(id) | LedgerAccount::Agent(id) => Some(id),
+        LedgerAccount::Company { company: id } => Some(id),
         _ => None,
     };
     let ids: BTreeSet<_> = accounts.iter().filter_map(company).collect();
@@ -167,9 +167,7 @@ pub(crate) fn get_balances(
 
 /// The balances at the end of a day: the latest that are stored, and the rows since, which are those of a month at most.
 pub(super) fn balances_after(view: &View<'_>, books: &Books, date: Date) -> Figures {
-    if date < books.first_day {
-        return Figures::default();
-    }
+    let date = date.max(books.first_day.plus_days(-1));
     let unsealed = books.sealing.date;
     let end = date.plus_days(1).min(unsealed);
     let from = if end == unsealed && books.sealing.last.is_none() { end } else { first_of_month(end) };

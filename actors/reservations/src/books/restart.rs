@@ -1,12 +1,13 @@
 //! Starts books: a hotel's first, or new ones after tests. The records that still count are entered in them with opening entries.
+//! After an upgrade, the reservations are entered again in the same books.
 
 use contracts::payments::BankMode;
-use contracts::reservations::{CurrencyUse, Origin, Refusal};
+use contracts::reservations::{CurrencyUse, Origin, Refusal, Reservation};
 use domain::{Hotel, HotelId, ReservationId};
 use group::Turn;
 
 use super::state::BOOKS;
-use super::{Books, Dated, Entering, reservation};
+use super::{Books, Entering, reservation};
 use crate::state::{ACCOUNT_ENTRIES, BANK, COMPANY_PAYMENTS, RESERVATIONS, TEST_CLOCKS, Timer};
 use crate::{Reservations, clock, zone};
 
@@ -35,17 +36,40 @@ pub(crate) fn begin(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, earlier: O
 /// Enters the next reservations in new books, and returns how many it has read. The caller stores the books.
 pub(super) fn enter_next(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
     let Some(after) = books.entering else { return 0 };
-    let batch = turn.scan_after(&RESERVATIONS, &books.hotel.slot().number(), &after, BATCH);
-    books.entering = batch.last().filter(|_| batch.len() == BATCH).map(|(id, _)| *id);
+    let (batch, next) = batch_after(turn, books.hotel, after);
+    books.entering = next;
     let hotel = books.hotel;
     for (id, found) in batch.iter().filter(|(_, found)| found.hotel == hotel) {
-        let mut figures = Dated::new();
-        reservation::add(&mut figures, books, found, 1);
+        let figures = reservation::derive(books, found);
         books.has_tests |= found.origin.test_bank.is_some() && !figures.is_empty();
         let by = |subject| super::cash_book::cashier(found, subject);
         books.enter_by(turn, Origin::Reservation(*id), figures, Entering::Opening, &by);
     }
     batch.len()
+}
+
+/// Posts what the next reservations lack by the present derivation, and returns how many it has read. The caller stores the books.
+pub(super) fn repair_next(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
+    let Some(after) = books.repairing else { return 0 };
+    let (batch, next) = batch_after(turn, books.hotel, after);
+    books.repairing = next;
+    let hotel = books.hotel;
+    for (id, found) in batch.iter().filter(|(_, found)| found.hotel == hotel) {
+        let figures = reservation::derive(books, found);
+        books.enter(turn, Origin::Reservation(*id), figures, Entering::Repaired);
+    }
+    batch.len()
+}
+
+/// The next reservations in a hotel's slot, and the last of them if more may follow.
+fn batch_after(
+    turn: &Turn<'_, Reservations>,
+    hotel: HotelId,
+    after: ReservationId,
+) -> (Vec<(ReservationId, Reservation)>, Option<ReservationId>) {
+    let batch = turn.scan_after(&RESERVATIONS, &hotel.slot().number(), &after, BATCH);
+    let next = batch.last().filter(|_| batch.len() == BATCH).map(|(id, _)| *id);
+    (batch, next)
 }
 
 /// The bank has changed: the books after those of this hotel follow it.

@@ -1,13 +1,14 @@
 //! The trees of the books: key, value and meaning. Most keys begin with the hotel and the [series](Books::series) of its books.
 
 use contracts::payments::BankMode;
-use contracts::reservations::{CashEntry, ClosedDay, Figures, JournalRow};
-use domain::{Currency, Date, HotelId, ReservationId};
+use contracts::reservations::{CashEntry, ClosedDay, Figures, JournalRow, Sale};
+use domain::{Currency, Date, HotelId, ReservationId, RoomTypeId};
 use group::{Index, Tree};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::cash_book::Drawer;
+use super::posted::PostedFigures;
 
 group::trees!(
     /// The present books of each hotel that has had a posting.
@@ -26,18 +27,21 @@ group::trees!(
     pub(crate) const CLOSED_DAYS: Tree<DayKey, ClosedDay> =
         Tree::new(183, "closed days").by_slot(|(hotel, ..)| hotel.slot()).finished();
 
-    /// The statistics that imports have brought for days which were over. Reports add them; they are in no entry and in no hash.
+    /// The figures that reports add to a day: the statistics that imports have brought after it was over, which are in no entry and in
+    /// no hash, and the [corrections](super::corrections) that were made for it or on it.
     pub(crate) const PAST_DAYS: Tree<DayKey, Figures> =
-        Tree::new(184, "imported days").by_slot(|(hotel, ..)| hotel.slot()).finished();
+        Tree::new(184, "past days").by_slot(|(hotel, ..)| hotel.slot()).finished();
 
     /// The balances of the accounts and of the ledgers after the sealed rows of a month, by its first day.
     /// Not an index, because each balance includes all earlier months.
     pub(crate) const BALANCES: Tree<DayKey, Figures> =
         Tree::new(185, "balances").by_slot(|(hotel, ..)| hotel.slot()).finished();
 
-    /// During the import of an export: the sum of an origin's rows on the closed days, until the origin itself arrives.
-    pub(crate) const CARRIED: Tree<(HotelId, u32, u128, u32), Figures> =
-        Tree::new(186, "carried figures").by_slot(|(hotel, ..)| hotel.slot()).finished();
+    /// The figures that have been posted for each reservation, by the hotel, the series and the key of the origin. During the import of
+    /// an export, any origin has the sum of its rows on the closed days here, until the origin itself arrives.
+    /// Not an index, because an earlier release may have derived them.
+    pub(crate) const POSTED: Tree<(HotelId, u32, u128, u32), PostedFigures> =
+        Tree::new(186, "posted figures").by_slot(|(hotel, ..)| hotel.slot()).finished();
 
     /// The entries of the cash book, by the hotel, the series of its books, and their numbers.
     pub(crate) const CASH_ENTRIES: Tree<(HotelId, u32, u32), CashEntry> =
@@ -55,6 +59,20 @@ group::trees!(
     /// Not an index, because it depends on the order of the entries, and records the progress of an import.
     pub(crate) const DRAWERS: Tree<(HotelId, u32), Drawer> =
         Tree::new(192, "cash drawers").by_slot(|(hotel, _)| hotel.slot());
+
+    /// The sales without a booking, by the hotel, the series of its books, and their numbers.
+    pub(crate) const SALES: Tree<(HotelId, u32, u32), Sale> =
+        Tree::new(194, "sales").by_slot(|(hotel, ..)| hotel.slot()).finished();
+
+    /// The sales that were reversed, by the hotel, the series, the date of the reversal, and their numbers.
+    pub(crate) const REVERSED_SALES: Index<(HotelId, u32, Date, u32)> = Index::new(
+        239,
+        "reversed sales",
+        &SALES.keys(|&(hotel, series, number), sale| {
+            sale.reversal.as_ref().map(|reversal| (hotel, series, reversal.date, number))
+        }),
+    )
+    .finished();
 );
 
 /// The hotel, the series, the date, and the [key of the origin](contracts::reservations::Origin::key).
@@ -66,6 +84,8 @@ pub(crate) type DayKey = (HotelId, u32, Date);
 /// See [`BOOKS`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Books {
+    /// The [`DERIVATION`](super::DERIVATION) that their reservations have been posted by, or are being repaired by.
+    pub derivation: u32,
     pub hotel: HotelId,
     /// It grows when new books start. The rows of earlier ones, which were tests, are not read any more.
     pub series: u32,
@@ -81,13 +101,17 @@ pub(crate) struct Books {
     pub wakes_at: Timestamp,
     pub sealing: Sealing,
     /// The rooms of each type on the days before the first.
-    pub rooms_before: Vec<(String, u32)>,
+    pub rooms_before: Vec<(RoomTypeId, u32)>,
     /// In new books: the reservations after this one are still to be entered, and their changes are not.
     pub entering: Option<ReservationId>,
+    /// After an upgrade: the reservations after this one may still have the figures of an earlier derivation.
+    pub repairing: Option<ReservationId>,
     /// Whether something was posted with a bank for tests. Another bank then starts new books.
     pub has_tests: bool,
     /// Whether anything was ever entered.
     pub has_rows: bool,
+    /// The number of the last sale without a booking; 0 before the first.
+    pub last_sale: u32,
     /// Whether their closed days come from an export.
     pub is_restored: bool,
     /// The open day of that export, until all days before it have arrived. The night audit closes no day meanwhile.

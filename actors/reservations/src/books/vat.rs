@@ -12,7 +12,8 @@ use crate::state::INVOICES;
 
 /// Once all charges are invoiced, the valid invoices have the VAT of the reservation's figures at each rate, before their rounding.
 pub(super) fn is_that_of_the_invoices(view: &View<'_>, found: &Reservation, figures: &Dated) -> bool {
-    let is_invoiced = found.lines_to_invoice().is_empty() && found.lines_on_account().is_empty();
+    let is_invoiced = found.lines_to_invoice().iter().all(|(_, line)| line.liability.is_some())
+        && found.lines_on_account().is_empty();
     if !is_invoiced || found.billing.invoices.iter().any(|one| one.is_imported) {
         return true;
     }
@@ -34,7 +35,7 @@ pub(super) fn is_that_of_the_invoices(view: &View<'_>, found: &Reservation, figu
         add(tax.rate, tax.amount);
     }
     for (measure, amount) in figures.values().flat_map(|of_date| &of_date.0) {
-        if let Measure::Posting(_, LedgerAccount::Tax(tax), rate) = measure
+        if let Measure::Posting { account: LedgerAccount::Tax { tax }, rate, .. } = measure
             && tax.kind == TaxKind::Vat
         {
             add(*rate, *amount);
@@ -58,6 +59,7 @@ pub(super) fn roundings(view: &View<'_>, found: &Reservation) -> Vec<(InvoiceId,
 
 /// The rounding in the row of a document.
 pub(super) fn rounding_in(row: &JournalRow) -> i64 {
-    let measure = Measure::Posting(Subject::Rounding, LedgerAccount::Rounding, None);
+    let measure =
+        Measure::Posting { subject: Subject::Rounding, account: LedgerAccount::Rounding, rate: None };
     row.figures.get(&measure).wrapping_add(row.opening.get(&measure))
 }

@@ -23,7 +23,7 @@ pub(crate) fn get_report(
     let hotel = hotel::queries::hotel(view, request.hotel)?.hotel;
     let last_year = Nights { from: a_year_before(request.nights.from), to: a_year_before(request.nights.to) };
     let [period, last_year] =
-        [request.nights, last_year].map(|nights| sums::report(days::of_period(view, &hotel, nights)));
+        [request.nights, last_year].map(|nights| sums::report(&hotel, days::of_period(view, &hotel, nights)));
     Ok(Comparison { period, last_year, books: Books::in_view(view, &hotel).status() })
 }
 

@@ -14,10 +14,13 @@ use protocol::Principal;
 use crate::access;
 use crate::booking::is_cancelled_at_portal;
 use crate::booking::lists::day_list::{self, Reader};
-use crate::booking::lists::deadlines;
 use crate::booking::lists::stay_index::{ANY_DATE, with_status};
+use crate::booking::lists::{deadlines, missing_invoices};
 use crate::hotel::queries::{business_date, hotel};
-use crate::indexes::{DISPUTED, OPEN_BALANCES, OWED_TO_GUESTS, PAYMENT_REQUESTED, UNEXPLAINED_REFUNDS};
+use crate::indexes::{
+    DISPUTED, OPEN_BALANCES, OWED_TO_GUESTS, PAYMENT_REQUESTED, PORTAL_QUESTIONS, UNEXPLAINED_REFUNDS,
+    VIRTUAL_CARDS,
+};
 use crate::inventory::calendar::Calendar;
 use crate::state::ROOMS;
 
@@ -73,6 +76,9 @@ fn tasks_of_stays(
         );
     }
     let prefix = (hotel.id,);
+    // The list of overdue arrivals leaves out old stays, but these have no invoice until staff decides.
+    let in_doubt = view.scan(&crate::indexes::STAYS_IN_DOUBT, &prefix).until(&(hotel.id, today));
+    tasks.extend(in_doubt.map(|((.., id, stay), ())| (AuditTask::OverdueArrival, id, Some(stay))));
     let soon = today..=today.plus_days(1);
     let numbered: BTreeSet<_> = view.scan(&ROOMS, &prefix).map(|(_, room)| room.room_type).collect();
     let lacks_room = |night: &Night| {
@@ -100,6 +106,7 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
         (AuditTask::PaymentRequested, &PAYMENT_REQUESTED),
         (AuditTask::OpenBalance, &OPEN_BALANCES),
         (AuditTask::UnexplainedRefund, &UNEXPLAINED_REFUNDS),
+        (AuditTask::PortalAmount, &PORTAL_QUESTIONS),
     ] {
         tasks.extend(view.scan_back(index, &prefix).map(|((_, id), ())| (task, id, None)));
     }
@@ -107,6 +114,10 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
     let outdated = view.scan(&crate::indexes::OUTDATED_INVOICES, &prefix);
     tasks.extend(outdated.map(|((_, id), ())| (AuditTask::OutdatedInvoice, id, None)));
     tasks.extend(view.scan(&DISPUTED, &prefix).map(|((_, id), ())| (AuditTask::Dispute, id, None)));
+    let uninvoiced = missing_invoices::overdue(view, hotel, None, usize::MAX);
+    tasks.extend(uninvoiced.into_iter().map(|at| (AuditTask::MissingInvoice, at.reservation, None)));
+    let cards = view.scan(&VIRTUAL_CARDS, &prefix).take_while(|((_, from, _), ())| *from <= today);
+    tasks.extend(cards.map(|((.., id), ())| (AuditTask::VirtualCard, id, None)));
     let unpaid = deadlines::overdue_deposits(view, hotel.id, today);
     tasks.extend(unpaid.into_iter().map(|id| (AuditTask::OverdueDeposit, id, None)));
     let nights = Nights { from: today, to: today.plus_days(CALENDAR_NIGHTS_MAX) };

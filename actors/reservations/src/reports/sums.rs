@@ -5,26 +5,26 @@ use std::collections::BTreeMap;
 
 use contracts::reservations::{
     Breakdown, CountryFigures, Figures, GroupFigures, LedgerAccount, Measure, PaymentFigures, PaymentKind,
-    Performance, Report, RevenueKind, TaxFigures, TouristTaxFigures,
+    Performance, Report, RevenueKind, Statistic, TaxFigures, TouristTaxFigures,
 };
-use domain::{Date, Percent, TaxKey, TaxKind};
+use domain::{Date, Hotel, Percent, RoomTypeId, TaxKey, TaxKind};
 
-pub(super) fn report(days: Vec<(Date, Figures)>) -> Report {
+pub(super) fn report(hotel: &Hotel, days: Vec<(Date, Figures)>) -> Report {
     let mut sums = Sums::default();
     let mut performances = Vec::with_capacity(days.len());
     for (date, figures) in days {
         let mut day = Performance::default();
         for (measure, amount) in figures.0 {
-            sums.add(&mut day, measure, amount);
+            sums.add(date, &mut day, measure, amount);
         }
         performances.push((date, day));
     }
-    Report { days: performances, ..sums.finish() }
+    Report { days: performances, ..sums.finish(hotel) }
 }
 
 #[derive(Default)]
 struct Sums {
-    room_types: BTreeMap<String, Performance>,
+    room_types: BTreeMap<RoomTypeId, Performance>,
     sources: BTreeMap<String, Performance>,
     countries: BTreeMap<Option<String>, CountryFigures>,
     payments: BTreeMap<PaymentKind, PaymentFigures>,
@@ -37,8 +37,6 @@ struct Sums {
 struct Tax {
     /// The base and the amount at each rate.
     rates: BTreeMap<Option<Percent>, (i64, i64)>,
-    /// The weight of each name at each rate.
-    names: BTreeMap<(Option<Percent>, String), i64>,
     taxable_nights: i64,
     waived_nights: i64,
 }
@@ -47,13 +45,13 @@ struct Tax {
 type Field = fn(&mut Performance) -> &mut i64;
 
 impl Sums {
-    fn add(&mut self, day: &mut Performance, measure: Measure, amount: i64) {
+    fn add(&mut self, date: Date, day: &mut Performance, measure: Measure, amount: i64) {
         match measure {
-            Measure::Account(LedgerAccount::Revenue(kind), vat) => {
+            Measure::Account { account: LedgerAccount::Revenue { kind }, rate: vat } => {
                 let sum = match kind {
                     RevenueKind::Rooms => &mut day.room_revenue,
                     RevenueKind::Meals => &mut day.meal_revenue,
-                    RevenueKind::Extra(_) | RevenueKind::Other => &mut day.other_revenue,
+                    RevenueKind::Extra { .. } | RevenueKind::Other => &mut day.other_revenue,
                     RevenueKind::Fees => &mut day.fee_revenue,
                     RevenueKind::ServiceCharges => &mut day.service_charges,
                 };
@@ -62,47 +60,67 @@ impl Sums {
                     add(&mut self.untaxed_revenue, amount.saturating_neg());
                 }
             }
-            Measure::Account(LedgerAccount::Tax(key), rate) => {
+            Measure::Account { account: LedgerAccount::Tax { tax: key }, rate } => {
                 add(&mut self.tax(key).rates.entry(rate).or_default().1, amount.saturating_neg());
             }
-            Measure::TaxBase(key, rate, name) => {
+            Measure::TaxBase { tax: key, rate } => {
                 let tax = self.tax(key);
                 // Without a rate, the base counts nights rather than money.
                 add(&mut tax.rates.entry(rate).or_default().0, rate.map_or(0, |_| amount));
-                add(tax.names.entry((rate, name)).or_default(), amount.saturating_abs());
             }
-            Measure::TaxableNights(key) => add(&mut self.tax(key).taxable_nights, amount),
-            Measure::WaivedNights(key, name) => {
-                let tax = self.tax(key);
-                add(&mut tax.waived_nights, amount);
-                tax.names.entry((None, name)).or_default();
-            }
+            Measure::TaxableNights { tax: key } => add(&mut self.tax(key).taxable_nights, amount),
+            Measure::WaivedNights { tax: key } => add(&mut self.tax(key).waived_nights, amount),
             Measure::PersonNights => add(&mut self.person_nights, amount),
-            Measure::Received(method) => add(&mut self.method(method).received, amount),
-            Measure::Refunded(method) => add(&mut self.method(method).refunded, amount),
-            Measure::Commission(source) => {
+            Measure::Received { kind: method } => add(&mut self.method(method).received, amount),
+            Measure::Refunded { kind: method } => add(&mut self.method(method).refunded, amount),
+            Measure::Commission { source } => {
                 add(&mut day.commission, amount);
                 add(&mut self.sources.entry(source).or_default().commission, amount);
             }
-            Measure::Guests(Breakdown::Country(country)) => {
+            Measure::Guests { group: Breakdown::Country { country } } => {
                 add(&mut self.countries.entry(country).or_default().guest_nights, amount);
             }
-            Measure::Arrivals(Breakdown::Country(country)) => {
+            Measure::Arrivals { group: Breakdown::Country { country } } => {
                 add(&mut self.countries.entry(country).or_default().arrivals, amount);
             }
-            Measure::RoomRevenue(group) => self.add_to(None, group, |sum| &mut sum.room_revenue, amount),
-            Measure::RoomsSold(group) => self.add_to(Some(day), group, |sum| &mut sum.rooms_sold, amount),
-            Measure::Guests(group) => self.add_to(Some(day), group, |sum| &mut sum.guest_nights, amount),
-            Measure::RoomsWithoutPrice(group) => {
+            Measure::RoomRevenue { group } => self.add_to(None, group, |sum| &mut sum.room_revenue, amount),
+            Measure::RoomsSold { group } => self.add_to(Some(day), group, |sum| &mut sum.rooms_sold, amount),
+            Measure::Guests { group } => self.add_to(Some(day), group, |sum| &mut sum.guest_nights, amount),
+            Measure::RoomsWithoutPrice { group } => {
                 self.add_to(Some(day), group, |sum| &mut sum.unpriced_rooms, amount);
             }
-            Measure::RoomsAvailable(name) => {
-                self.add_to(Some(day), Breakdown::RoomType(name), |sum| &mut sum.rooms_available, amount);
+            Measure::RoomsAvailable { room_type } => {
+                self.add_to(
+                    Some(day),
+                    Breakdown::RoomType { room_type },
+                    |sum| &mut sum.rooms_available,
+                    amount,
+                );
             }
-            Measure::RoomsClosed(name) => {
-                self.add_to(Some(day), Breakdown::RoomType(name), |sum| &mut sum.rooms_closed, amount);
+            Measure::RoomsClosed { room_type } => {
+                self.add_to(
+                    Some(day),
+                    Breakdown::RoomType { room_type },
+                    |sum| &mut sum.rooms_closed,
+                    amount,
+                );
             }
-            Measure::PickUp(_) => add(&mut day.pick_up, amount),
+            Measure::PickUp { .. } => add(&mut day.pick_up, amount),
+            // The journal has this revenue on the day of the correction. It moves from there to its night.
+            Measure::Correction { night, statistic: Statistic::RoomRevenue, group } => {
+                let moved = if night == date { amount } else { amount.saturating_neg() };
+                self.add_to(Some(day), group, |sum| &mut sum.room_revenue, moved);
+            }
+            Measure::Correction { night, statistic, group } if night == date => {
+                let corrected = match statistic {
+                    Statistic::RoomsSold => Measure::RoomsSold { group },
+                    Statistic::RoomsWithoutPrice => Measure::RoomsWithoutPrice { group },
+                    Statistic::Guests => Measure::Guests { group },
+                    Statistic::Arrivals => Measure::Arrivals { group },
+                    Statistic::RoomRevenue => Measure::RoomRevenue { group },
+                };
+                self.add(date, day, corrected, amount);
+            }
             _ => {}
         }
     }
@@ -111,14 +129,14 @@ impl Sums {
     /// types count towards the day.
     fn add_to(&mut self, day: Option<&mut Performance>, group: Breakdown, field: Field, amount: i64) {
         match group {
-            Breakdown::RoomType(name) => {
-                add(field(self.room_types.entry(name).or_default()), amount);
+            Breakdown::RoomType { room_type } => {
+                add(field(self.room_types.entry(room_type).or_default()), amount);
                 if let Some(day) = day {
                     add(field(day), amount);
                 }
             }
-            Breakdown::Source(name) => add(field(self.sources.entry(name).or_default()), amount),
-            Breakdown::Country(_) => {}
+            Breakdown::Source { source: name } => add(field(self.sources.entry(name).or_default()), amount),
+            Breakdown::Country { .. } => {}
         }
     }
 
@@ -130,13 +148,13 @@ impl Sums {
         self.payments.entry(method).or_insert(PaymentFigures { method, received: 0, refunded: 0 })
     }
 
-    fn finish(self) -> Report {
+    fn finish(self, hotel: &Hotel) -> Report {
         let mut taxes = Vec::new();
         let mut tourist_taxes = Vec::new();
         for (key, tax) in &self.taxes {
             if key.kind == TaxKind::Tourist {
                 tourist_taxes.push(TouristTaxFigures {
-                    name: tax.name(key, &|_| true),
+                    name: tax_name(hotel, key, None),
                     taxable_nights: tax.taxable_nights,
                     exempt_nights: self.person_nights.saturating_sub(tax.taxable_nights),
                     waived_nights: tax.waived_nights,
@@ -146,18 +164,23 @@ impl Sums {
                 continue;
             }
             for (&rate, &(base, amount)) in tax.rates.iter().filter(|(_, sums)| **sums != (0, 0)) {
-                let name = tax.name(key, &|own| own == rate);
+                let name = tax_name(hotel, key, rate);
                 taxes.push(TaxFigures { kind: key.kind, name, rate, base, amount });
             }
         }
         let named = |(country, sums): (Option<String>, CountryFigures)| CountryFigures { country, ..sums };
         let mut countries: Vec<_> = self.countries.into_iter().map(named).collect();
+        countries.retain(|country| (country.guest_nights, country.arrivals) != (0, 0));
         countries.sort_by_key(|country| Reverse(country.guest_nights));
         let payments = self.payments.into_values().filter(|sums| (sums.received, sums.refunded) != (0, 0));
+        let room_types = self.room_types.into_iter().map(|(id, sums)| {
+            let known = hotel.room_types.iter().find(|room_type| room_type.id == id);
+            (known.map_or_else(|| id.to_string(), |room_type| room_type.name.clone()), sums)
+        });
         Report {
             days: Vec::new(),
-            room_types: by_revenue(self.room_types),
-            sources: by_revenue(self.sources),
+            room_types: by_revenue(room_types),
+            sources: by_revenue(self.sources.into_iter()),
             taxes,
             untaxed_revenue: self.untaxed_revenue,
             tourist_taxes,
@@ -167,23 +190,23 @@ impl Sums {
     }
 }
 
-impl Tax {
-    /// The name used by most charges at the `wanted` rates. Using the tax's current name could change the
-    /// report of a closed day.
-    fn name(&self, key: &TaxKey, wanted: &dyn Fn(Option<Percent>) -> bool) -> String {
-        match self.names.iter().max_by_key(|((rate, _), weight)| (wanted(*rate), **weight)) {
-            Some(((_, name), _)) => name.clone(),
-            // A day's only tax entry can be an invoice's rounding difference, which has no name.
-            None if key.id.is_empty() => "VAT".to_owned(),
-            None => key.id.clone(),
-        }
+/// The present name of a tax, or its id if the hotel has removed it. The rates of VAT share one key, and each has its own name.
+fn tax_name(hotel: &Hotel, key: &TaxKey, rate: Option<Percent>) -> String {
+    let is_vat = key.kind == TaxKind::Vat;
+    let rules = hotel.taxes.iter().filter(|tax| !is_vat || Some(tax.rate) == rate);
+    let tourist = hotel.tourist_taxes.iter().map(|tax| (TaxKind::Tourist, &tax.id, &tax.name));
+    let mut all = rules.map(|tax| (tax.kind, &tax.id, &tax.name)).chain(tourist);
+    match all.find(|(kind, id, name)| TaxKey::new(*kind, id, name) == *key) {
+        Some((.., name)) => name.clone(),
+        None if is_vat => "VAT".to_owned(),
+        None => key.id.clone(),
     }
 }
 
-fn by_revenue(groups: BTreeMap<String, Performance>) -> Vec<GroupFigures> {
-    let groups = groups.into_iter().filter(|(_, sums)| *sums != Performance::default());
+fn by_revenue(groups: impl Iterator<Item = (String, Performance)>) -> Vec<GroupFigures> {
+    let groups = groups.filter(|(_, sums)| *sums != Performance::default());
     let mut groups: Vec<_> = groups.map(|(name, sums)| GroupFigures { name, sums }).collect();
-    groups.sort_by_key(|group| Reverse(group.sums.room_revenue));
+    groups.sort_by_cached_key(|group| (Reverse(group.sums.room_revenue), group.name.clone()));
     groups
 }
 

@@ -5,7 +5,7 @@ use contracts::reservations::{
     ReverseCashEntry,
 };
 use contracts::scope;
-use domain::text::is_blank;
+use domain::text::is_line;
 use domain::{Hotel, HotelId, Money};
 use group::Turn;
 
@@ -61,7 +61,7 @@ pub(crate) fn reverse(
 }
 
 pub(super) fn is_reason(text: &str) -> bool {
-    !is_blank(text) && text.chars().count() <= CASH_REASON_CHARS_MAX && !text.contains(char::is_control)
+    is_line(text, CASH_REASON_CHARS_MAX)
 }
 
 fn open(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result<Hotel, Refusal> {

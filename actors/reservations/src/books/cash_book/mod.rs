@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use contracts::reservations::{
     CashEntry, CashKind, Figures, FolioItem, LedgerAccount, Measure, Origin, Reservation, Subject,
 };
-use domain::{Date, HotelId};
+use domain::{Date, HotelId, Liability};
 use group::Turn;
 use serde::{Deserialize, Serialize};
 
@@ -23,7 +23,7 @@ use super::{Books, Dated, Entering, hotel_of};
 use crate::{Reservations, clock, zone};
 
 /// The balance of the journal's cash account, in balances and in the figures of a day.
-const CASH: Measure = Measure::Account(LedgerAccount::Cash, None);
+const CASH: Measure = Measure::Account { account: LedgerAccount::Cash, rate: None };
 
 /// See [`DRAWERS`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -104,6 +104,7 @@ fn post(
     let other = match drawer.append(turn, books, entry) {
         CashKind::CashIn | CashKind::CashOut => LedgerAccount::CashInTransit,
         CashKind::Payout => LedgerAccount::PaidOuts,
+        CashKind::TipPayout => LedgerAccount::Liability { kind: Liability::Tips },
         CashKind::Count => LedgerAccount::CashDifferences,
         CashKind::Reversal | CashKind::Payment | CashKind::Refund => return,
     };
@@ -123,11 +124,11 @@ impl Takings {
     /// Adds the figures of a row of the journal.
     pub fn add(&mut self, figures: &Figures) {
         for (measure, amount) in &figures.0 {
-            if let Measure::Posting(subject, LedgerAccount::Cash, _) = measure {
+            if let Measure::Posting { subject, account: LedgerAccount::Cash, .. } = measure {
                 let sum = self.amounts.entry(*subject).or_default();
                 *sum = sum.wrapping_add(*amount);
             }
-            self.has_refund |= matches!(measure, Measure::Refunded(_));
+            self.has_refund |= matches!(measure, Measure::Refunded { .. });
         }
     }
 
@@ -150,7 +151,7 @@ impl Takings {
                 return Drawer { is_moving: true, ..drawer }.store(turn, books);
             }
             let is_refund = match subject {
-                Subject::Payment(_) => false,
+                Subject::Payment { .. } | Subject::Sale | Subject::SaleReversal => false,
                 Subject::CompanyPayment => self.has_refund,
                 _ => true,
             };
@@ -164,8 +165,9 @@ impl Takings {
 /// The person who has just taken, voided or refunded a payment. The turn's caller is usually `payments`.
 pub(super) fn cashier(reservation: &Reservation, subject: Subject) -> Option<String> {
     let item = match subject {
-        Subject::Payment(id) => FolioItem::Payment { payment: id },
-        Subject::Refund(id) => FolioItem::Refund { payment: id },
+        Subject::Payment { payment: id } => FolioItem::Payment { payment: id },
+        Subject::Refund { payment: id } => FolioItem::Refund { payment: id, is_move: false },
+        Subject::PaidElsewhere => FolioItem::PaidBack { method: contracts::payments::HotelMethod::Cash },
         _ => return None,
     };
     match reservation.folio.lines.iter().rfind(|line| line.item == item) {

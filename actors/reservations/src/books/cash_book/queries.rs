@@ -69,7 +69,7 @@ fn add_to_person(people: &mut BTreeMap<Option<String>, CashOfPerson>, entry: &Ca
     match entry.kind {
         CashKind::Payment => person.received = person.received.wrapping_add(amount),
         CashKind::Refund => person.refunded = person.refunded.wrapping_sub(amount),
-        CashKind::Payout => person.paid_out = person.paid_out.wrapping_sub(amount),
+        CashKind::Payout | CashKind::TipPayout => person.paid_out = person.paid_out.wrapping_sub(amount),
         CashKind::Count => person.difference = person.difference.wrapping_add(amount),
         CashKind::CashIn | CashKind::CashOut | CashKind::Reversal => {}
     }
@@ -78,9 +78,11 @@ fn add_to_person(people: &mut BTreeMap<Option<String>, CashOfPerson>, entry: &Ca
 fn takings(figures: Figures) -> Vec<PaymentFigures> {
     let mut methods = BTreeMap::new();
     for (measure, amount) in figures.0 {
-        let (Measure::Received(method) | Measure::Refunded(method)) = measure else { continue };
+        let (Measure::Received { kind: method } | Measure::Refunded { kind: method }) = measure else {
+            continue;
+        };
         let sums = methods.entry(method).or_insert(PaymentFigures { method, received: 0, refunded: 0 });
-        if matches!(measure, Measure::Received(_)) {
+        if matches!(measure, Measure::Received { .. }) {
             sums.received = amount;
         } else {
             sums.refunded = amount;
