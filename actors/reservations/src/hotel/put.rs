@@ -18,7 +18,7 @@ use super::{currency, discontinue};
 use crate::inventory::ari_watch;
 use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
-use crate::state::{CALENDAR, HOTELS, HotelRow, ROOM_TYPES, RoomTypeFacts};
+use crate::state::{CALENDAR, HOTELS, HotelRow, ROOM_TYPES, RoomTypeFacts, TAX_CHANGES, TaxChange, Timer};
 use crate::{Reservations, access, clock, events, zone};
 
 pub(crate) fn import(turn: &mut Turn<'_, Reservations>, request: ImportHotels) -> Result<Imported, Refusal> {
@@ -153,8 +153,20 @@ fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelR
     }
     discontinue::remove_prices(turn, hotel.id, &removed);
     let version = found.as_ref().map_or(1, |row| row.version + 1);
+    if found.as_ref().is_some_and(|row| hotel.changes_taxes_of(&row.hotel)) {
+        begin_tax_change(turn, &hotel, version);
+    }
     let row = write(turn, hotel, version);
     Ok((row, if found.is_some() { Upserted::Updated } else { Upserted::Created }))
+}
+
+/// Has a timer go through the reservations that can have open nights. It replaces any that is still at work.
+fn begin_tax_change(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, version: u32) {
+    let saved_at = clock::now(turn, hotel.id);
+    let today = hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), saved_at);
+    let change = TaxChange { version, saved_at, after: Some(TaxChange::start(today)), changed: 0 };
+    turn.put(&TAX_CHANGES, &hotel.id, &change);
+    turn.schedule(turn.now(), Timer::Retax(hotel.id, version));
 }
 
 pub(crate) fn take_off_sale(turn: &mut Turn<'_, Reservations>, row: HotelRow) {

@@ -125,18 +125,13 @@ pub(crate) fn terms(
             )?;
             terms::settle(reservation, quote, fee, false, now)
         }
-        _ => terms::settle(reservation, quote, room.penalty_at(now).min(reservation.fee_max()), false, now),
+        _ => terms::settle(
+            reservation,
+            quote,
+            room.penalty_at(now).min(reservation.policy_fee_max()),
+            false,
+            now,
+        ),
     };
-    let mut change = StayChange { cancelled_room: Some(request.stay), ..change };
-    // Money that the portal collected for this room is not applied to other rooms.
-    if reservation.folio.paid_elsewhere() > 0 {
-        let mut changed = reservation.clone();
-        let posting = Posting::on(now, today);
-        changed.cancelled_stays.push(stay.clone());
-        posting.change(&mut changed, &change);
-        folio::portal::cancelled_here(posting, &mut changed, change.penalty, reservation.folio.lines.len());
-        let totals = changed.totals();
-        (change.refund, change.due_at_hotel) = (totals.refundable, totals.due_for_stay);
-    }
-    Ok(change)
+    Ok(StayChange { cancelled_room: Some(request.stay), ..change })
 }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{BookedPart, FolioItem, Quote, Reservation, Status};
+use contracts::reservations::{BookedPart, Folio, FolioItem, Quote, Reservation, Status};
 use domain::tourist_tax::{Occupancy, TaxDue, due};
 use domain::{Date, Hotel, StayDates, TaxAmount, pricing};
 
@@ -47,8 +47,7 @@ pub(crate) fn keep(quote: &mut Quote, reservation: &Reservation, over: u8, hotel
     // The tolerance: each night on the folio has a rounded share of each tax.
     let rounding = (kept + 1) * quote.currency.rounding_increment();
 
-    let charged = [FolioItem::is_in_room_price, FolioItem::is_tax_at_hotel];
-    let charged = Taxes(charged.map(|wanted| reservation.folio.taxes_on(is_kept, wanted)));
+    let charged = Taxes::posted(&reservation.folio, is_kept);
     let taxes = if charged.is_within(rounding, &Taxes::of(quote, is_kept, hotel)) {
         // These nights would have the same taxes on the new terms, so each is rounded once for the whole stay.
         Taxes::of(quote, |_| true, hotel)
@@ -128,7 +127,7 @@ pub(super) fn with_prices(quote: &Quote, prices: &[i64], reservation: &Reservati
     priced
 }
 
-fn set_taxes(quote: &mut Quote, taxes: Taxes) {
+pub(in crate::booking) fn set_taxes(quote: &mut Quote, taxes: Taxes) {
     [quote.taxes, quote.taxes_at_hotel] = taxes.0;
     let added = quote.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
     quote.total = quote.nightly.iter().copied().chain(added).fold(quote.extras_total(), i64::saturating_add);
@@ -154,15 +153,26 @@ fn untouched(quote: &Quote, reservation: &Reservation, booked: &Quote, hotel: &H
 }
 
 /// The taxes on some nights: first those in the total, then those payable at the hotel.
-struct Taxes([Vec<TaxAmount>; 2]);
+pub(in crate::booking) struct Taxes(pub [Vec<TaxAmount>; 2]);
 
 impl Taxes {
+    /// The taxes that a folio has for some dates.
+    pub fn posted(folio: &Folio, dates: impl Fn(Date) -> bool) -> Self {
+        let items = [FolioItem::is_in_room_price, FolioItem::is_tax_at_hotel];
+        Self(items.map(|wanted| folio.taxes_on(&dates, wanted)))
+    }
+
     /// Calculates the taxes under the hotel's current rules, for the quote's rate plan and guests.
-    fn of(quote: &Quote, nights: impl Fn(Date) -> bool, hotel: &Hotel) -> Self {
+    pub fn of(quote: &Quote, nights: impl Fn(Date) -> bool, hotel: &Hotel) -> Self {
         let priced = quote.priced_nights().filter(|(night, _)| nights(*night));
         let percentages = pricing::price_stay(priced, 1, quote.meals(), &hotel.taxes, hotel.currency).taxes;
         let of_first = |nights| {
-            let people = Occupancy { nights, guests: quote.guests, children: &quote.children };
+            let people = Occupancy {
+                check_in: quote.stay.check_in(),
+                nights,
+                guests: quote.guests,
+                children: &quote.children,
+            };
             Self(
                 [TaxDue::Online, TaxDue::AtHotel]
                     .map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency)),
@@ -177,7 +187,7 @@ impl Taxes {
     }
 
     /// `self + factor * others`, tax by tax.
-    fn plus(mut self, others: &Self, factor: i64) -> Self {
+    pub fn plus(mut self, others: &Self, factor: i64) -> Self {
         for (sums, others) in self.0.iter_mut().zip(&others.0) {
             others.iter().for_each(|tax| tax.clone().add_to(sums, factor));
             sums.retain(|tax| (tax.amount, tax.base) != (0, 0));

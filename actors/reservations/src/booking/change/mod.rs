@@ -11,9 +11,9 @@ pub(crate) mod price;
 pub(crate) mod terms;
 
 use contracts::reservations::{
-    ChangeStatus, ChangeStay, ChangedReservation, Collection, PartyError, PaymentRequest, PreviewChange,
-    Quote, ROOMS_MAX, Refusal, RequestReason, Reservation, RoomNights, Status, StayChange, TimelineEvent,
-    WithdrawChange,
+    ChangeStatus, ChangeStay, ChangedReservation, Collection, OFFER_SECS, PartyError, PaymentRequest,
+    PreviewChange, Quote, ROOMS_MAX, Refusal, RequestReason, Reservation, RoomNights, Status, StayChange,
+    TimelineEvent, WithdrawChange,
 };
 use group::Turn;
 use protocol::Timestamp;
@@ -54,6 +54,7 @@ pub(crate) fn change_stay(
     let now = clock.now;
     let by_staff = access::is_desk(turn.caller(), reservation.hotel);
     let caller = Caller { principal: turn.caller(), is_staff: by_staff };
+    let list_total = if keep_price { Some(quote.total) } else { quote.list_total };
     let mut change = terms::terms(
         caller,
         &reservation,
@@ -61,6 +62,12 @@ pub(crate) fn change_stay(
         PreviewChange { reservation: id, quote, penalty, keep_price },
         now,
     )?;
+    if let Some(list_total) = list_total {
+        access::require(turn.caller(), reservation.hotel, contracts::scope::REFUNDS_WRITE)?;
+        // If no night is left, a kept price is a fee.
+        let total = change.quote.total + change.penalty;
+        super::sale::agreed_price::sign(turn, &mut reservation, list_total, total);
+    }
     let waits = change.payable > 0;
     let is_held = reservation.status() == Status::Held;
     let replaced = Some((id, if is_held { End::Settled } else { End::Unpaid }));
@@ -74,7 +81,9 @@ pub(crate) fn change_stay(
     }
     let before = room_nights::of_reservation(&reservation);
     let new = room_nights::after_change(&reservation, &change.quote);
-    if now > change.quote.expires_at || change.quote.currency != reservation.currency {
+    let offered_at = change.quote.expires_at.plus_secs(-OFFER_SECS);
+    let has_former_taxes = reservation.terms.retaxed_at.is_some_and(|at| offered_at < at);
+    if has_former_taxes || now > change.quote.expires_at || change.quote.currency != reservation.currency {
         return Err(Refusal::OfferExpired);
     }
     for part in change.quote.changed_parts() {
@@ -218,11 +227,7 @@ fn take_effect(
 ) {
     let ends_earlier = change.quote.stay.check_out() < reservation.dates().check_out();
     let posting = Posting::at(turn, reservation, now);
-    let since = reservation.folio.lines.len();
     posting.change(reservation, &change);
-    if change.cancelled_room.is_some() {
-        crate::folio::portal::cancelled_here(posting, reservation, change.penalty, since);
-    }
     if let Some(payment) = change.payment {
         posting.payment(reservation, payment, change.payable, None);
     }

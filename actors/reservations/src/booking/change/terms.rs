@@ -204,7 +204,7 @@ fn guests_fee(reservation: &Reservation, old: &Quote, new: &Quote, now: Timestam
         (fee, least) = (fee + of_policy.max(lost), least + lost);
     }
     // A lost discount is part of the price, so it is owed even if nothing has been paid.
-    Ok(fee.min(reservation.fee_max()).max(least))
+    Ok(fee.min(reservation.policy_fee_max()).max(least))
 }
 
 /// A guest can also change to an offer for a new booking, whose prices ignore the [`BookedDiscounts`].
