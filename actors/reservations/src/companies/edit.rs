@@ -1,15 +1,21 @@
 //! Adds and changes companies.
 
+use std::collections::BTreeSet;
+
 use contracts::events::{Change, EventObject, EventType};
 use contracts::reservations::{
-    COMPANIES_MAX, Company, CompanyDetails, CompanyRefusal, CreateCompany, Refusal, UpdateCompany,
+    COMPANIES_MAX, Company, CompanyDetails, CompanyKind, CompanyPays, CompanyRefusal, CreateCompany, Refusal,
+    Reservation, UpdateCompany,
 };
 use contracts::scope;
-use domain::{CompanyId, HotelId, RatePlanId};
+use domain::{CompanyId, Hotel, HotelId, RatePlanId};
 use group::Turn;
 
 use crate::state::{COMPANIES, COMPANY_CODES, HOTELS};
 use crate::{Reservations, access, clock, events};
+
+/// DATEV's debtors have the numbers 10000 to 69999. The first is often a collective account.
+const FIRST_DEBTOR: u32 = 10_001;
 
 pub(crate) fn create(turn: &mut Turn<'_, Reservations>, request: CreateCompany) -> Result<Company, Refusal> {
     access::require(turn.caller(), request.hotel, scope::BILLING_WRITE)?;
@@ -30,12 +36,28 @@ pub(crate) fn add(
     Ok(write(turn, Company { id, hotel, version: 1, details, created_at: now, updated_at: now }))
 }
 
+/// Adds the portal of a reservation, unless the hotel has it. A booking is never refused, so the limit on companies does not apply.
+pub(crate) fn add_portal(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, reservation: &Reservation) {
+    let Some(id) = reservation.portal().filter(|id| !turn.has(&COMPANIES, &(hotel.id, *id))) else { return };
+    let details = CompanyDetails {
+        name: reservation.origin.source.name().to_owned(),
+        kind: CompanyKind::Portal,
+        country: hotel.country.clone(),
+        pays: CompanyPays::Nothing,
+        ..CompanyDetails::default()
+    };
+    let now = clock::now(turn, hotel.id);
+    write(turn, Company { id, hotel: hotel.id, version: 1, details, created_at: now, updated_at: now });
+}
+
 /// Imports a company from another server. Its id must be new here.
 pub(crate) fn import(turn: &mut Turn<'_, Reservations>, company: Company) -> Result<(), Refusal> {
     // Its list can include rate plans that were removed on that server.
     let before = CompanyDetails { code: None, ..company.details.clone() };
     check(turn, company.hotel, &company.details, Some(&before))?;
-    check_count(turn, company.hotel)?;
+    if company.details.kind != CompanyKind::Portal {
+        check_count(turn, company.hotel)?;
+    }
     let updated_at = clock::now(turn, company.hotel);
     write(turn, Company { version: 1, updated_at, ..company });
     Ok(())
@@ -49,10 +71,11 @@ fn check_count(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result<(), Refu
 }
 
 pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateCompany) -> Result<Company, Refusal> {
-    let UpdateCompany { hotel, company, details, expect } = request;
+    let UpdateCompany { hotel, company, mut details, expect } = request;
     access::require(turn.caller(), hotel, scope::BILLING_WRITE)?;
     let before = super::find(turn, hotel, company)?;
     access::require_version(before.version, expect)?;
+    details.debtor_number = details.debtor_number.or(before.details.debtor_number);
     if before.details == details {
         return Ok(before);
     }
@@ -93,8 +116,14 @@ fn check(
     Ok(())
 }
 
-fn write(turn: &mut Turn<'_, Reservations>, company: Company) -> Company {
+fn write(turn: &mut Turn<'_, Reservations>, mut company: Company) -> Company {
     let Company { id, hotel, version, updated_at, .. } = company;
+    if company.details.debtor_number.is_none() {
+        let others = turn.scan(&COMPANIES, &(hotel,), usize::MAX);
+        let taken: BTreeSet<u32> =
+            others.iter().filter_map(|(_, other)| other.details.debtor_number).collect();
+        company.details.debtor_number = (FIRST_DEBTOR..u32::MAX).find(|number| !taken.contains(number));
+    }
     turn.put(&COMPANIES, &(hotel, id), &company);
     let kind = if version == 1 { EventType::CompanyCreated } else { EventType::CompanyUpdated };
     let object = EventObject::Company { hotel, company: id, version, active: company.details.active };

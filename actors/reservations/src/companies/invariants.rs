@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{AccountEntry, AccountItem, Reservation};
-use domain::{HotelId, InvoiceId};
+use domain::{CompanyId, HotelId, InvoiceId, TaxKind};
 use group::View;
 
 use crate::state::{
@@ -15,8 +15,10 @@ use crate::state::{
 #[derive(Default)]
 pub(crate) struct Accounts {
     violations: Vec<String>,
-    /// The sum of the charges on each invoice.
-    invoiced: BTreeMap<InvoiceId, i64>,
+    /// The sum of the charges on each invoice, and their VAT.
+    invoiced: BTreeMap<InvoiceId, (i64, i64)>,
+    /// The net amount that the reservations of each portal and agent have as settled.
+    settled: BTreeMap<CompanyId, i64>,
 }
 
 impl Accounts {
@@ -27,12 +29,22 @@ impl Accounts {
         if !reservation.valid_company_invoices().flat_map(|one| &one.lines).all(|line| seen.insert(*line)) {
             self.violations.push(format!("{}: a charge is on two valid invoices", reservation.id));
         }
+        for item in &reservation.billing.settled {
+            *self.settled.entry(item.company).or_default() += item.net();
+        }
+        if let Some(portal) = reservation.portal() {
+            self.settled.entry(portal).or_default();
+        }
         for invoiced in &reservation.billing.company_invoices {
             let lines = (1..).zip(&reservation.folio.lines).filter(|(number, line)| {
                 invoiced.lines.contains(number) && line.payer.company() == Some(invoiced.company)
             });
-            *self.invoiced.entry(invoiced.invoice.id).or_default() +=
-                lines.map(|(_, line)| line.amount).sum::<i64>();
+            let (total, vat) = self.invoiced.entry(invoiced.invoice.id).or_default();
+            for (_, line) in lines {
+                let taxes = line.taxes.iter().filter(|tax| tax.kind == TaxKind::Vat && tax.rate.is_some());
+                *total += line.amount;
+                *vat += taxes.map(|tax| tax.amount).sum::<i64>();
+            }
         }
     }
 
@@ -52,6 +64,11 @@ impl Accounts {
             let entries: Vec<_> = view.scan(&ACCOUNT_ENTRIES, &(id,)).map(|(_, entry)| entry).collect();
             open += entries.iter().filter(|entry| entry.open() != 0).count();
             payments += entries.iter().filter(|entry| entry.document().is_none()).count();
+            let settlements =
+                entries.iter().filter(|entry| matches!(entry.item, AccountItem::Settlement { .. }));
+            if self.settled.remove(&id).unwrap_or(0) != settlements.map(|entry| entry.amount).sum::<i64>() {
+                self.violations.push(format!("{id}: its settlements differ from those of its reservations"));
+            }
             if !is_consistent(&entries) {
                 self.violations.push(format!("{id}: its entries do not add up"));
             }
@@ -68,6 +85,7 @@ impl Accounts {
             (view.all(&OPEN_ITEMS).count(), open),
             (view.all(&COMPANY_PAYMENTS).count(), payments),
             (self.invoiced.len(), 0),
+            (self.settled.len(), 0),
         ];
         if counts.iter().any(|(rows, expected)| rows != expected) {
             self.violations.push(format!("the indexes of companies have rows without a record: {counts:?}"));
@@ -81,9 +99,11 @@ impl Accounts {
         let is_open_item = open == (entry.open() != 0).then_some(entry.test_bank);
         let AccountItem::Document { document, sequence, .. } = &entry.item else { return is_open_item };
         let charges = self.invoiced.remove(&document.id);
+        let Some(invoice) = view.get(&INVOICES, &document.id) else { return false };
+        let vat: i64 = invoice.content.vat.iter().map(|one| one.amount - one.difference).sum();
         is_open_item
-            && (entry.cancels.is_some() || charges == Some(entry.amount))
-            && view.get(&INVOICES, &document.id).is_some_and(|one| one.content.total == entry.amount.abs())
+            && (entry.cancels.is_some() || charges == Some((entry.amount, vat)))
+            && invoice.content.total == entry.amount.abs()
             && view.has(&INVOICES_BY_CHANGE, &(hotel, entry.updated_at, *sequence))
             && view.has(&OPEN_INVOICES, &(hotel, *sequence)) == (entry.open() > 0)
     }
@@ -105,6 +125,7 @@ fn is_consistent(entries: &[AccountEntry]) -> bool {
         entry.number == number
             && entry.open() * entry.amount.signum() >= 0
             && has_its_parts(entry)
+            && super::settlements::adds_up(entry)
             && entry
                 .allocations
                 .iter()

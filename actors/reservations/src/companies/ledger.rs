@@ -203,7 +203,7 @@ impl Ledger {
                     entry.open(),
                 );
             }
-            (AccountItem::Payment { .. } | AccountItem::WriteOff { .. }, None) => {
+            (_, None) => {
                 Books::current(turn, hotel).enter_company_payment(
                     turn,
                     entry,
@@ -212,7 +212,7 @@ impl Ledger {
                 );
                 turn.put(&COMPANY_PAYMENTS, &(hotel, self.business_date, company, entry.number), &());
             }
-            (AccountItem::Payment { .. } | AccountItem::WriteOff { .. }, Some(_)) => {}
+            (_, Some(_)) => {}
         }
         events::publish(turn, hotel, self.now, vec![event(hotel, entry, changed_at.is_none())]);
     }
@@ -269,7 +269,9 @@ fn event(hotel: HotelId, entry: &AccountEntry, is_new: bool) -> Change {
             Change { kind, object: EventObject::Invoice(Box::new(invoice)) }
         }
         AccountItem::Payment { method, .. } => payment_event(hotel, entry, Some(*method), is_new),
-        AccountItem::WriteOff { .. } => payment_event(hotel, entry, None, is_new),
+        AccountItem::WriteOff { .. } | AccountItem::Settlement { .. } => {
+            payment_event(hotel, entry, None, is_new)
+        }
     }
 }
 

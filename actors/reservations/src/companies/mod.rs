@@ -8,6 +8,7 @@ pub(crate) mod invariants;
 pub(crate) mod ledger;
 pub(crate) mod payments;
 pub(crate) mod queries;
+pub(crate) mod settlements;
 pub(crate) mod statement;
 pub(crate) mod write_offs;
 

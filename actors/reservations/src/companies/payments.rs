@@ -1,14 +1,14 @@
 //! Records the payments of companies and the refunds of their credit, allocates payments to invoices, and reverses entries.
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
-use contracts::payments::HotelMethod;
+use contracts::payments::NotPayable;
 use contracts::reservations::{
     ALLOCATIONS_MAX, AccountEntry, AccountItem, AllocateCompanyPayment, CashRefusal, CompanyRefusal,
     EntryKind, InvalidField, PAYMENT_REFERENCE_CHARS_MAX, REASON_CHARS_MAX, RecordCompanyPayment, Refusal,
     ReverseCompanyPayment,
 };
 use contracts::scope;
-use domain::text::is_blank;
+use domain::text::is_line;
 use domain::{CompanyId, Hotel, HotelId, InvoiceId};
 use group::Turn;
 
@@ -55,6 +55,15 @@ pub(crate) fn record(
     turn: &mut Turn<'_, Reservations>,
     request: RecordCompanyPayment,
 ) -> Result<AccountEntry, Refusal> {
+    record_for(turn, request, None)
+}
+
+/// [`record`], for a payment that settles the entry `first` before older ones.
+pub(super) fn record_for(
+    turn: &mut Turn<'_, Reservations>,
+    request: RecordCompanyPayment,
+    first: Option<u32>,
+) -> Result<AccountEntry, Refusal> {
     let RecordCompanyPayment {
         hotel,
         company,
@@ -66,7 +75,10 @@ pub(crate) fn record(
         refuses_excess,
     } = request;
     let (hotel, ledger) = open(turn, hotel, company)?;
-    if method == HotelMethod::Cash && !hotel.takes_cash() {
+    if !hotel.has_method(method) {
+        return Err(Refusal::NotPayable(NotPayable::NoSuchMethod));
+    }
+    if method.is_cash() && !hotel.takes_cash() {
         return Err(CashRefusal::TurnedOff.into());
     }
     let is_refund = amount < 0;
@@ -98,7 +110,8 @@ pub(crate) fn record(
     if is_refund {
         audit(turn, hotel.id, SecurityKind::RefundCreated);
     }
-    let items = settled.reopen(turn, ledger, amount);
+    let mut items = settled.reopen(turn, ledger, amount);
+    items.sort_by_key(|item| Some(item.number) != first);
     let mut payment = ledger.next(turn, AccountItem::Payment { method, reference, value_date }, -amount);
     ledger.settle(turn, &mut payment, items);
     Ok(payment)
@@ -110,7 +123,7 @@ pub(crate) fn allocate(
 ) -> Result<AccountEntry, Refusal> {
     let (_, ledger) = open(turn, request.hotel, request.company)?;
     let mut payment = ledger.entry(turn, request.entry)?;
-    if !matches!(payment.kind(), EntryKind::Payment | EntryKind::Refund) {
+    if !matches!(payment.kind(), EntryKind::Payment | EntryKind::Refund | EntryKind::Settlement) {
         return Err(CompanyRefusal::NotAPayment.into());
     }
     let settled = debts(turn, ledger, request.company, &request.invoices)?;
@@ -138,7 +151,7 @@ pub(crate) fn reverse(
         return ledger.entry(turn, reversal);
     }
     // No writes above this line, no refusals below it.
-    if entry.kind() != EntryKind::WriteOff {
+    if matches!(entry.item, AccountItem::Payment { .. }) {
         audit(turn, hotel.id, SecurityKind::PaymentVoided);
     }
     let item = entry.item.clone();
@@ -169,7 +182,7 @@ pub(super) fn open_with(
 }
 
 /// Writes an entry of the security log, for which a person needs a recent sign-in.
-pub(super) fn audit(turn: &mut Turn<'_, Reservations>, hotel: HotelId, kind: SecurityKind) {
+pub(crate) fn audit(turn: &mut Turn<'_, Reservations>, hotel: HotelId, kind: SecurityKind) {
     let entry = RecordSecurityEntry::new(kind, turn.caller(), turn.now());
     turn.audit(hotel.0, RecordSecurityEntry { hotel: Some(hotel), ..entry });
 }
@@ -180,10 +193,6 @@ pub(super) fn checked_reason(reason: &str) -> Result<String, Refusal> {
     } else {
         Err(Refusal::Invalid(InvalidField::Reason { chars_max: REASON_CHARS_MAX as u32 }))
     }
-}
-
-fn is_line(text: &str, chars_max: usize) -> bool {
-    !is_blank(text) && text.chars().count() <= chars_max && !text.contains(char::is_control)
 }
 
 /// The oldest payments with unallocated credit, if they cover a refund of `amount`.

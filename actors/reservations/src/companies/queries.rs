@@ -13,7 +13,7 @@ use group::View;
 use protocol::Principal;
 
 use super::counts;
-use crate::indexes::UNINVOICED;
+use crate::indexes::{UNINVOICED, UNSETTLED};
 use crate::state::{ACCOUNT_ENTRIES, BANK, COMPANIES, OPEN_ITEMS};
 use crate::{access, clock, hotel, zone};
 
@@ -89,7 +89,25 @@ pub(crate) fn get_account(
             uninvoiced.extend((uninvoiced.len() < INVOICED_BOOKINGS_MAX).then_some(one));
         }
     }
-    Ok(Account { today, currency: hotel.currency, ages, open_items, uninvoiced, uninvoiced_total })
+    let mut unsettled = Vec::new();
+    let mut unsettled_total = 0;
+    for ((_, last_day, _), (item, currency, test_bank)) in view.scan(&UNSETTLED, &(request.company,)) {
+        if currency == hotel.currency && counts(test_bank, bank) {
+            unsettled_total += item.net();
+            unsettled.extend((unsettled.len() < INVOICED_BOOKINGS_MAX).then_some((last_day, item)));
+        }
+    }
+    let currency = hotel.currency;
+    Ok(Account {
+        today,
+        currency,
+        ages,
+        open_items,
+        uninvoiced,
+        uninvoiced_total,
+        unsettled,
+        unsettled_total,
+    })
 }
 
 pub(crate) fn get_receivables(

@@ -1,6 +1,6 @@
 //! Whether a captured payment and its reservation agree. They do not if one of the groups has lost entries.
 
-use contracts::payments::CapturedPayment;
+use contracts::payments::{CapturedPayment, PaidOut};
 use contracts::reservations::{PaymentOutcome, Reservation, Status, TimelineEvent};
 
 /// The action that makes both sides agree.
@@ -47,8 +47,11 @@ pub(crate) fn difference(found: Option<&Reservation>, payment: &CapturedPayment)
     let before = known.refunds.disputes;
     let now = payment.refunds.disputes;
     let waits = before.blocks_refunds || now.blocks_refunds || now.lost < before.lost;
-    if known.is_at_bank() && !waits && payment.captured.amount - payment.left() < known.promised {
-        return Some(Difference::RefundDue(known.promised));
+    // Credit that `payments` does not have as moved is credit again. It was never promised to the card.
+    let paid_out = reservation.billing.paid_out_of(known.id);
+    let promised = known.promised - PaidOut::taken_back(&paid_out, &payment.paid_out);
+    if known.is_at_bank() && !waits && payment.captured.amount - payment.left() < promised {
+        return Some(Difference::RefundDue(promised));
     }
-    (known.refunds != payment.refunds).then_some(Difference::Update)
+    (known.refunds != payment.refunds || paid_out != payment.paid_out).then_some(Difference::Update)
 }

@@ -1,6 +1,6 @@
 //! The lines for the extras of a reservation: one for each charge, or for each stay if it is for persons or belongs to stays.
 
-use contracts::reservations::{FolioItem, FolioLine, Reservation, RevenueKind};
+use contracts::reservations::{FolioItem, FolioLine, Reservation};
 use domain::BookedExtra;
 
 use super::{Posting, post, post_in_place, shares};
@@ -39,8 +39,7 @@ impl Posting {
             FolioItem::Incidental { name: booked.extra.name.clone(), quantity: booked.quantity, extra };
         let amount = booked.total(reservation.currency);
         let tax = booked.tax(reservation.currency);
-        let revenue_kind = extra.map(|_| RevenueKind::Extra(booked.extra.name.clone()));
-        let line = FolioLine { stay, revenue_kind, ..self.line(item, amount, tax.into_iter().collect()) };
+        let line = FolioLine { stay, ..self.line(item, amount, tax.into_iter().collect()) };
         post(&mut reservation.folio, Some(line).filter(|_| amount != 0));
     }
 

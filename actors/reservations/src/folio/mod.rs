@@ -156,9 +156,14 @@ impl Posting {
         self.follow_charges(reservation, since);
     }
 
-    /// Posts money that another system has collected.
+    /// Posts money that was paid in a former system.
     pub fn paid_elsewhere(self, folio: &mut Folio, amount: i64) {
         self.append(folio, FolioItem::PaidElsewhere, -amount, Vec::new());
+    }
+
+    /// Posts that staff has paid back some of it.
+    pub fn paid_back(self, folio: &mut Folio, method: contracts::payments::HotelMethod, amount: i64) {
+        self.append(folio, FolioItem::PaidBack { method }, amount, Vec::new());
     }
 
     /// Opens the folio with the nights and extras of the reservation.
@@ -167,6 +172,13 @@ impl Posting {
             self.nights(reservation, &part, &[]);
         }
         self.extras(reservation);
+    }
+
+    /// Posts the extras that have got other taxes, and fits the discounts to these and to the charges that were replaced after the first
+    /// `since` lines.
+    pub fn finish_retaxing(self, reservation: &mut Reservation, since: usize) {
+        self.extras(reservation);
+        self.follow_charges(reservation, since);
     }
 
     /// Gives a reservation the new stay, and its folio the difference.
@@ -208,6 +220,7 @@ impl Posting {
             reservation.stays.iter().filter(has_other_guests).map(|stay| stay.number).collect();
         self.follow_change(reservation, since, |line| line.is_for(&recounted) && !past.contains(&line.date));
         self.fee(reservation, change.fee_kind(), change.penalty, since);
+        self.follow_portal(reservation);
     }
 
     /// The stay does not take place: a fee replaces its nights and extras. The discounts on these lapse.
@@ -219,6 +232,7 @@ impl Posting {
         });
         self.follow_charges(reservation, since);
         self.fee(reservation, kind, fee, since);
+        self.follow_portal(reservation);
     }
 
     /// Some stays have left early or have not come: a fee replaces their released nights, whose tourist taxes and extras lapse.
@@ -234,6 +248,7 @@ impl Posting {
         self.extras(reservation);
         self.follow_charges(reservation, since);
         self.fee(reservation, kind, fee, since);
+        self.follow_portal(reservation);
     }
 
     /// Returns some stays, whose states are those from before again, to the charges that they had before a settlement. So it does with
@@ -273,6 +288,10 @@ impl Posting {
             Some(FolioLine { posted_at: self.now, payer, moved_from: None, split_from: None, ..line.clone() })
         });
         let again: Vec<_> = again.collect();
+        // The portal's amount for these nights stands again, whatever staff has entered in the meantime.
+        if let Some(record) = reservation.origin.portal.as_mut().filter(|_| !again.is_empty()) {
+            record.money.collected = record.money.stated;
+        }
         self.reverse(folio, is_undone);
         folio.lines.extend(again);
         self.extras_in_place(reservation, length as usize);
@@ -280,5 +299,6 @@ impl Posting {
         let replaced = settled.unwrap_or_default().iter().filter(|line| line.replaces.is_some());
         let former: Vec<_> = replaced.filter_map(|line| line.reverses).collect();
         self.follow_restored_charges(reservation, since, &former);
+        self.follow_portal(reservation);
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{
-    Folio, FolioItem, FolioLine, Payer, PaymentOutcome, ReceivedPayment, Reservation,
+    Folio, FolioItem, FolioLine, Payer, PaymentOutcome, ReceivedPayment, Reservation, WriteOffKind,
 };
 use domain::PaymentId;
 
@@ -26,14 +26,17 @@ impl Posting {
         }
     }
 
-    /// Reverses the lines of a payment that was entered by mistake. Its amount is due again, and only staff collects it.
+    /// Reverses the lines of a payment that was entered by mistake, and its rounding. Its amount is due again, and only staff collects it.
     pub fn void(self, reservation: &mut Reservation, id: PaymentId) {
         let due = reservation.booker_totals().due_for_stay;
+        let rounding = rounding_of(reservation, id);
         let found =
             reservation.billing.payments.iter_mut().find(|payment| payment.id == id && payment.is_accepted());
         let Some(payment) = found else { return };
         (payment.outcome, payment.for_due_at_hotel) = (PaymentOutcome::Voided, 0);
-        self.reverse(&mut reservation.folio, |_, line| line.item == FolioItem::Payment { payment: id });
+        self.reverse(&mut reservation.folio, |number, line| {
+            line.item == FolioItem::Payment { payment: id } || rounding.contains(&number)
+        });
         // The payment may have confirmed the reservation.
         reservation.terms.was_on_credit = true;
         leave_to_staff(reservation, due);
@@ -71,6 +74,29 @@ impl Posting {
         self.append_money(folio, FolioItem::Payment { payment: id }, amount, guest);
         self.append_money(folio, FolioItem::Payment { payment: id }, -amount, Payer::Booker);
     }
+}
+
+/// The numbers of a payment's rounding write-offs: those that were posted, by staff or for cash, while it was their payer's latest.
+fn rounding_of(reservation: &Reservation, id: PaymentId) -> Vec<u32> {
+    let mut latest = BTreeMap::new();
+    let mut numbers = Vec::new();
+    for (number, line) in (1..).zip(&reservation.folio.lines) {
+        let is_first = line.reverses.or(line.replaces).is_none();
+        match line.item {
+            FolioItem::Payment { payment }
+                if reservation.accepted_payments().any(|one| one.id == payment) =>
+            {
+                latest.insert(line.payer, payment);
+            }
+            FolioItem::WriteOff { kind: WriteOffKind::Rounding }
+                if is_first && latest.get(&line.payer) == Some(&id) =>
+            {
+                numbers.push(reservation.folio.latest_copy(number));
+            }
+            _ => {}
+        }
+    }
+    numbers
 }
 
 /// Leaves to staff whatever the booker owes for the stay beyond the amount from `before`.

@@ -1,116 +1,71 @@
-//! A portal's fee, and the money that it has collected. Nothing here orders a payment or a refund.
+//! A portal's fee, and the transfer of the amount that it collects. Nothing here orders a payment or a refund.
 
 use std::collections::BTreeMap;
 
 use contracts::channels::ChannelPayment;
 use contracts::reservations::{
-    ExternalCharge, FeeKind, FolioItem, FolioLine, PortalRecord, PortalStay, Reservation, Status, Stay,
+    FeeKind, FolioItem, FolioLine, PortalRecord, Reservation, Status, Stay, StayStatus,
 };
 
 use super::Posting;
 
-/// The amount that a portal owes if it collects the price: that of the rooms which neither side has cancelled, and its part of the fee.
-fn owed(reservation: &Reservation, record: &PortalRecord) -> i64 {
-    let stands = |stay: &&PortalStay| {
-        reservation.status() != Status::Cancelled
-            && reservation.cancelled_stays.iter().all(|gone| gone.number != stay.number)
+impl Posting {
+    /// Raises or lowers the transfer to the portal, after a change of the charges or of the amount that it collects.
+    pub fn follow_portal(self, reservation: &mut Reservation) {
+        for (payer, amount) in reservation.missing_transfers() {
+            self.append_money(&mut reservation.folio, FolioItem::Collected, amount, payer);
+        }
+    }
+}
+
+/// Takes the amount that a message states as collected. `price` is that of its rooms, and `collected` any amount that it names. If neither
+/// that nor the fee is new, a correction by staff stays.
+pub(crate) fn state_collected(
+    reservation: &Reservation,
+    record: &mut PortalRecord,
+    (price, collected): (i64, Option<i64>),
+    has_new_fee: bool,
+) {
+    let collects_all = record.payment == ChannelPayment::AtChannel;
+    let with_fee = |fee: i64| collected.unwrap_or(if collects_all { price + fee } else { 0 });
+    let stated = with_fee(record.cancellation_fee.unwrap_or(0));
+    // Staff may have entered the fee of cancelled rooms. That of a no-show or an early departure is within the price.
+    let is_of_cancellation = |line: &&FolioLine| {
+        matches!(line.item, FolioItem::Fee { kind: FeeKind::Cancellation | FeeKind::RoomCancellation })
+            && reservation.is_portal_fee(line)
     };
-    record.stays.iter().filter(stands).flat_map(|stay| &stay.gross).sum::<i64>() + record.fee_collected
-}
-
-/// The portal's money for the rooms that have just been cancelled. It goes back to the guest, unless it pays their fee.
-pub(crate) fn released(reservation: &Reservation, record: &PortalRecord) -> i64 {
-    if record.payment != ChannelPayment::AtChannel {
-        return 0;
-    }
-    (reservation.folio.paid_elsewhere() - owed(reservation, record)).max(0)
-}
-
-/// Posts the amount that the portal has collected. An import's payment stays in the opening balance, and counts towards it.
-pub(crate) fn post_collected(posting: Posting, reservation: &mut Reservation, record: &PortalRecord) {
-    let item = FolioItem::PaidElsewhere;
-    let imported_lines = record.imported_lines.unwrap_or(0);
-    let of_import = reservation.folio.lines.iter().take(imported_lines as usize);
-    let imported = -of_import.filter(|line| line.item == item).map(|line| line.amount).sum::<i64>();
-    let collected = match record.payment {
-        ChannelPayment::AtChannel => owed(reservation, record),
-        ChannelPayment::AtHotel | ChannelPayment::VirtualCard => imported,
-    };
-    if reservation.folio.paid_elsewhere() != collected {
-        posting.reverse(&mut reservation.folio, |number, line| number > imported_lines && line.item == item);
-        let date = posting.today.min(reservation.dates().check_out());
-        let line = ExternalCharge { date, item, amount: imported - collected, taxes: Vec::new() };
-        posting.charge(&mut reservation.folio, line, None);
+    let owed =
+        with_fee(reservation.folio.lines.iter().filter(is_of_cancellation).map(|line| line.amount).sum());
+    if has_new_fee || stated != record.money.stated {
+        (record.money.stated, record.money.collected) = (stated, owed);
     }
 }
 
-/// Follows a cancellation that was made here, whose postings come after the first `since` lines. The hotel never had the portal's money,
-/// so it does not owe it to the guest.
-pub(crate) fn cancelled_here(posting: Posting, reservation: &mut Reservation, fee: i64, since: usize) {
-    let Some(mut record) =
-        reservation.origin.portal.take_if(|record| record.payment == ChannelPayment::AtChannel)
-    else {
-        return;
-    };
-    record.fee_collected += fee.min(released(reservation, &record));
-    if reservation.status() == Status::Cancelled && !record.stays.is_empty() {
-        record.fee_lines = fees_after(reservation, since);
-    }
-    post_collected(posting, reservation, &record);
-    reservation.origin.portal = Some(record);
+/// Takes back the fee of the portal's cancellation, whose rooms have come back. That of a room which was dropped earlier stays, unless the
+/// two cannot be told apart because the reservation has gone on with rooms that the desk has added.
+pub(crate) fn take_back_cancellation(posting: Posting, reservation: &mut Reservation) {
+    let is_cancelled = reservation.status() == Status::Cancelled;
+    let lines = fees(reservation, |line| {
+        !is_cancelled || line.item == FolioItem::Fee { kind: FeeKind::Cancellation }
+    });
+    take_back(posting, reservation, lines);
 }
 
-/// Follows the reinstatement of a cancellation that was made here. The portal owes the price again, and not the fee.
-pub(crate) fn reinstated_here(posting: Posting, reservation: &mut Reservation) {
-    let Some(mut record) = reservation.origin.portal.take() else { return };
-    record.fee_collected = record.fee_collected.min(reservation.portal_fee().max(0));
-    if record.payment == ChannelPayment::AtChannel {
-        post_collected(posting, reservation, &record);
-    }
-    reservation.origin.portal = Some(record);
-}
-
-/// Takes back the fee of the portal's cancellation. A reservation that is cancelled gets that of the record instead, as far as it has
-/// no other fees for these rooms.
-pub(crate) fn replace_fee(posting: Posting, reservation: &mut Reservation, record: &mut PortalRecord) {
-    let of_cancellation =
-        |(number, line): &(u32, &FolioLine)| record.fee_lines.contains(&line.original(*number));
-    let lines = reservation.folio.standing().filter(of_cancellation).map(|(number, _)| number).collect();
-    take_back(posting, reservation, record, lines);
-    let since = reservation.folio.lines.len();
-    if let Some(fee) = record.cancellation_fee.filter(|_| reservation.status() == Status::Cancelled) {
-        let rest = fee - reservation.portal_fee();
-        keep_fee(posting, reservation, FeeKind::Cancellation, rest);
-        record.fee_collected = record.fee_collected.max(fee);
-    }
-    record.fee_lines = fees_after(reservation, since);
-}
-
-/// Makes `fee` the [whole fee](Reservation::portal_fee) of the portal's cancelled rooms.
-pub(crate) fn set_fee(posting: Posting, reservation: &mut Reservation, record: &mut PortalRecord, fee: i64) {
+/// Makes `fee` the [whole fee](Reservation::portal_fee) of the portal's rooms that were given up.
+pub(crate) fn set_fee(posting: Posting, reservation: &mut Reservation, fee: i64) {
     if fee != reservation.portal_fee() {
-        let mut stays: Vec<_> = reservation.cancelled_portal_stays().map(|stay| stay.number).collect();
+        let mut stays: Vec<_> = reservation.given_up_portal_stays().map(|stay| stay.number).collect();
         if !fees(reservation, |line| line.is_for(&stays)).is_empty() {
             stays.retain(|stay| has_fee(reservation, *stay));
         }
         let lines = fees(reservation, |_| true);
-        take_back(posting, reservation, record, lines);
-        let since = reservation.folio.lines.len();
+        take_back(posting, reservation, lines);
         charge_later(posting, reservation, &stays, fee);
-        if reservation.status() == Status::Cancelled || record.stays.is_empty() {
-            record.fee_lines = fees_after(reservation, since);
-        }
     }
-    record.fee_collected = fee;
 }
 
 /// Takes back the fee of a cancelled room that has the type and the dates of a `new` one. Returns whether there was one.
-pub(crate) fn reinstate(
-    posting: Posting,
-    reservation: &mut Reservation,
-    record: &mut PortalRecord,
-    new: &Stay,
-) -> bool {
+pub(crate) fn reinstate(posting: Posting, reservation: &mut Reservation, new: &Stay) -> bool {
     let room = |stay: &Stay| (stay.last_night().room_type, stay.check_in(), stay.check_out());
     let price = |stay: &Stay| stay.nights.iter().map(|night| night.price).sum::<i64>();
     let is_it = |old: &&Stay| room(old) == room(new) && has_fee(reservation, old.number);
@@ -119,7 +74,7 @@ pub(crate) fn reinstate(
     // A room that became cheaper by the same message has a share of the fee.
     let stays: Vec<_> = reservation.stays.iter().chain([old]).map(|stay| stay.number).collect();
     let lines = fees(reservation, |line| line.is_for(&stays));
-    take_back(posting, reservation, record, lines);
+    take_back(posting, reservation, lines);
     true
 }
 
@@ -131,22 +86,29 @@ pub(crate) fn keep_fee(posting: Posting, reservation: &mut Reservation, kind: Fe
     }
 }
 
-/// The numbers of the fees after the first `since` lines.
-pub(crate) fn fees_after(reservation: &Reservation, since: usize) -> Vec<u32> {
-    let new = reservation.folio.standing().filter(|(number, _)| *number as usize > since);
-    new.filter(|(_, line)| line.item.is_fee() && line.amount > 0).map(|(number, _)| number).collect()
-}
-
-/// Charges a fee for stays that were cancelled earlier, with the taxes and payers that their nights had last.
+/// Charges a fee for stays that were given up earlier, with the taxes and payers that their nights had last.
 fn charge_later(posting: Posting, reservation: &mut Reservation, stays: &[u16], fee: i64) {
+    // A night is also reversed when an earlier revision drops it, or when it is posted again with other taxes.
+    let all = || reservation.stays.iter().chain(&reservation.cancelled_stays);
     let is_given_up = |line: &&FolioLine| {
-        line.reverses.is_some() && line.is_for(stays) && matches!(line.item, FolioItem::RoomNight { .. })
+        let has_released = |stay: &Stay| {
+            stay.night(line.date).is_some() && (!stay.is_shortened() || line.date >= stay.departure())
+        };
+        line.reverses.is_some()
+            && line.is_for(stays)
+            && matches!(line.item, FolioItem::RoomNight { .. })
+            && all().any(|stay| line.stay == Some(stay.number) && has_released(stay))
     };
     let given_up = reservation.folio.lines.iter().filter(is_given_up);
     let nights: BTreeMap<_, _> = given_up.map(|line| ((line.stay, line.date), line.clone())).collect();
     let count = nights.len();
     let is_cancelled = reservation.status() == Status::Cancelled;
-    let kind = if is_cancelled { FeeKind::Cancellation } else { FeeKind::RoomCancellation };
+    let kind = match stays.first().and_then(|number| reservation.stay(*number)) {
+        _ if is_cancelled => FeeKind::Cancellation,
+        None => FeeKind::RoomCancellation,
+        Some(stay) if stay.state.status() == StayStatus::NoShow => FeeKind::NoShow,
+        Some(_) => FeeKind::EarlyDeparture,
+    };
     // It was cancelled before its first message, and so never had nights.
     if is_cancelled && count == 0 {
         return keep_fee(posting, reservation, kind, fee);
@@ -167,9 +129,8 @@ fn has_fee(reservation: &Reservation, stay: u16) -> bool {
     !fees(reservation, |line| line.stay == Some(stay)).is_empty()
 }
 
-fn take_back(posting: Posting, reservation: &mut Reservation, record: &mut PortalRecord, lines: Vec<u32>) {
+fn take_back(posting: Posting, reservation: &mut Reservation, lines: Vec<u32>) {
     for number in lines {
         posting.reverse_posted(reservation, number);
-        record.fee_collected = record.fee_collected.min(reservation.portal_fee().max(0));
     }
 }

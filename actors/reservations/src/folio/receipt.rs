@@ -44,8 +44,12 @@ fn subject(
         return of_entered(reservation, amount, payer, hotel);
     }
     let totals = payer.map_or_else(|| reservation.totals(), |payer| reservation.totals_of(payer));
-    // Only the booker is asked to pay before the bill is due at the hotel.
     let currency = reservation.currency;
+    // A payment of 0 can save the card of a hold.
+    if amount.is_some_and(|amount| amount.currency != currency || amount.amount < 0) {
+        return Err(NotPayable::InvalidAmount { currency });
+    }
+    // Only the booker is asked to pay before the bill is due at the hotel.
     let is_early = !at_hotel && payer.unwrap_or_default() == Payer::Booker;
     if let Some(change) = change_to_pay(reservation, at_hotel, payer) {
         let due = Money::new(change.payable, currency);
@@ -87,9 +91,10 @@ fn subject(
     let due = Money::new(all, currency);
     let in_full = reservation.billing.payments.len() >= PARTS_MAX;
     let amount = amount.unwrap_or(due);
-    let is_part = amount.currency == currency
-        && (1..all).contains(&amount.amount)
-        && amount.amount % currency.rounding_increment() == 0;
+    if amount.amount == 0 {
+        return Err(NotPayable::InvalidAmount { currency });
+    }
+    let is_part = amount.amount < all && amount.amount % currency.rounding_increment() == 0;
     if amount != due && (in_full || !is_part) {
         return Err(NotPayable::WrongAmount { due, in_full });
     }
@@ -199,7 +204,7 @@ fn of_amount(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
         hotel_country: hotel.country.clone(),
         time_zone: hotel.time_zone.clone(),
         guest_name: reservation.booker.guest.name.clone(),
-        guest_email: reservation.booker.guest.email.clone().unwrap_or_default(),
+        guest_email: reservation.booker.guest.email.clone(),
         guest_language: reservation.booker.details.language.clone(),
         rooms: if quote.combined.is_empty() { quote.rooms } else { 1 },
         room_name: if quote.combined.is_empty() { quote.room_name.clone() } else { quote.rooms_text() },

@@ -1,9 +1,9 @@
 //! Refunds: orders to payments, and its reports. A refund is a line from when the money is sent, and changes nothing but the
 //! balance.
 
-use contracts::payments::{RefundPayment, RefundReason, RefundSums, SettledRefunds, WithdrawRefunds};
+use contracts::payments::{PaidOut, RefundPayment, RefundReason, RefundSums, WithdrawRefunds};
 use contracts::reservations::{FolioItem, Payer, PaymentOutcome, ReceivedPayment, Reservation, Status};
-use domain::{Money, PaymentId, ReservationId};
+use domain::{HotelMethod, Money, PaymentId, ReservationId};
 use group::Turn;
 
 use super::Posting;
@@ -100,16 +100,24 @@ pub(crate) fn reject(
 
 /// No sum of a payment's refunds is negative or exceeds it, whatever a report says. So the totals of a folio cannot overflow. Payouts
 /// by staff come on top, because the bank does not count them, and allows the same refund in its dashboard.
-fn bounded(sums: RefundSums, captured: i64) -> RefundSums {
+fn bounded(sums: RefundSums, paid_out: &[PaidOut], captured: i64) -> (RefundSums, Vec<PaidOut>) {
     let bound = |sum: i64| sum.clamp(0, captured.clamp(0, 1_000 * AMOUNT_MAX));
-    let paid_out = bound(sums.settled.total()).min(bound(sums.refunded));
-    RefundSums {
-        refunded: bound(sums.refunded - paid_out) + paid_out,
+    let by_hand = bound(PaidOut::total(paid_out)).min(bound(sums.refunded));
+    let sums = RefundSums {
+        refunded: bound(sums.refunded - by_hand) + by_hand,
         pending: bound(sums.pending),
         failed: bound(sums.failed),
-        settled: SettledRefunds::new(|method| bound(sums.settled.of(method))),
         disputes: sums.disputes.bounded(captured.min(100 * AMOUNT_MAX)),
+    };
+    (sums, paid_out.iter().map(|one| PaidOut { amount: bound(one.amount), ..*one }).collect())
+}
+
+/// The part of a payment's refunds that has moved to other bookings. `paid_out` omits the payment's own method.
+fn moved_away(payment: &ReceivedPayment, sums: RefundSums, paid_out: &[PaidOut]) -> i64 {
+    if payment.method == Some(HotelMethod::MovedCredit) {
+        return (sums.refunded - PaidOut::total(paid_out)).max(0);
     }
+    paid_out.iter().find(|one| one.method == HotelMethod::MovedCredit).map_or(0, |one| one.amount)
 }
 
 /// Keeps the amounts that wait for staff within the balances, before a reservation is saved.
@@ -139,12 +147,26 @@ pub(crate) fn follow_balances(turn: &mut Turn<'_, Reservations>, reservation: &m
 impl Posting {
     /// Records the totals of a payment's refunds. The part beyond the payer's credit is due again, and only staff collects it. Unless
     /// staff has [prepared](contracts::reservations::PrepareRefund) the refund, that part waits for an explanation.
-    pub fn refunds(self, reservation: &mut Reservation, id: PaymentId, sums: RefundSums, is_prepared: bool) {
+    pub fn refunds(
+        self,
+        reservation: &mut Reservation,
+        id: PaymentId,
+        sums: RefundSums,
+        paid_out: &[PaidOut],
+        is_prepared: bool,
+    ) {
         let Some(index) = reservation.billing.payments.iter().position(|payment| payment.id == id) else {
             return;
         };
         let before = reservation.billing.payments[index];
-        let sums = bounded(sums, before.captured);
+        let (sums, paid_out) = bounded(sums, paid_out, before.captured);
+        let known = reservation.billing.paid_out_of(id);
+        let taken_back = PaidOut::taken_back(&known, &paid_out);
+        let moved = moved_away(&before, sums, &paid_out) - moved_away(&before, before.refunds, &known);
+        if known != paid_out {
+            reservation.billing.paid_out.retain(|(payment, _)| *payment != id);
+            reservation.billing.paid_out.extend(paid_out.into_iter().map(|one| (id, one)));
+        }
         if !before.is_accepted() {
             reservation.billing.payments[index].refunds = sums;
             return;
@@ -155,6 +177,7 @@ impl Posting {
         let due = reservation.booker_totals().due_for_stay;
         let payment = &mut reservation.billing.payments[index];
         payment.refunds = sums;
+        payment.promised = (payment.promised - taken_back).max(0);
         let returned = payment.given_back() - before.given_back();
         if returned > 0 && payment.is_at_bank() {
             // If `payments` loses the refund in a recovery, reconciliation orders it again.
@@ -167,7 +190,10 @@ impl Posting {
         let lapsed = -unpaid_at_hotel(reservation, payer);
         reduce_paid_at_hotel(reservation, payer, lapsed.min(returned).min(owed).max(0));
         let sent = sums.sent() - before.refunds.sent();
-        self.append_money(&mut reservation.folio, FolioItem::Refund { payment: id }, sent, payer);
+        for (is_move, amount) in [(false, sent - moved), (true, moved)] {
+            let item = FolioItem::Refund { payment: id, is_move };
+            self.append_money(&mut reservation.folio, item, amount, payer);
+        }
         leave_to_staff(reservation, due);
         let left = reservation.totals_of(payer).overpaid;
         for (_, withheld) in reservation.folio.withheld.iter_mut().filter(|(own, _)| *own == payer) {

@@ -8,12 +8,12 @@ pub(crate) mod provisional;
 mod quote;
 pub(crate) mod transferred;
 
-use contracts::channels::booking_key;
+use contracts::channels::{ChannelPayment, booking_key};
 use contracts::reservations::{
     BookingNumber, CancelledBy, CompanyRefusal, ExternalReservation, ExternalStatus, FeeKind, FolioItem,
-    Hold, InvalidField, NUMBERED_ROOMS_MAX, Owner, PortalRecord, RECORDED_MAX, RecordOutcome,
-    RecordReservations, Recorded, Refusal, Reservation, Room, Settlement, Source, State, Status, StayState,
-    TimelineEntry, TimelineEvent,
+    Hold, InvalidField, InvoicedBy, NUMBERED_ROOMS_MAX, Owner, PortalMoney, PortalRecord, RECORDED_MAX,
+    RecordOutcome, RecordReservations, Recorded, Refusal, Reservation, Room, Settlement, Source, State,
+    Status, StayState, TimelineEntry, TimelineEvent,
 };
 use contracts::scope;
 use domain::text::lower_case;
@@ -29,7 +29,7 @@ use crate::folio::portal::keep_fee;
 use crate::indexes::{BY_EXTERNAL_ID, BY_NUMBER};
 use crate::inventory::room_nights::{self, Rooms};
 use crate::state::{COMPANIES, HOTELS, RESERVATIONS, ROOMS};
-use crate::{Effect, Occasion, Recipient, Reservations, access, clock, hotel, zone};
+use crate::{Effect, Occasion, Recipient, Reservations, access, clock, companies, hotel, zone};
 
 pub(crate) fn record_reservations(
     turn: &mut Turn<'_, Reservations>,
@@ -201,14 +201,21 @@ impl<'a> Recorder<'a> {
         if external.source.is_provisional() {
             reservation.booker.details.language = self.hotel.language.clone().unwrap_or_default();
         }
+        let goes_on = matches!(external.status, ExternalStatus::Confirmed | ExternalStatus::CheckedIn)
+            && reservation.dates().check_out() >= self.posting.today;
+        if !goes_on && reservation.was_imported() {
+            reservation.billing.invoiced_by = InvoicedBy::OtherSystem;
+        }
         // Keep a merge base: the portal may revise the booking after the front desk has changed it.
-        if matches!(external.status, ExternalStatus::Confirmed | ExternalStatus::CheckedIn)
-            && reservation.dates().check_out() >= self.posting.today
-            && external.source.external_id().is_some_and(|(channel, _)| !channel.is_empty())
-        {
-            let imported_commission = external.details.commission;
-            reservation.origin.portal =
-                Some(Box::new(PortalRecord { imported_commission, ..channel::base::of(&reservation) }));
+        let commission = match &external.source {
+            Source::Channel { commission, .. } => Some(*commission),
+            Source::Import { name: Some(_), .. } if goes_on => Some(external.details.commission),
+            _ => None,
+        };
+        if let Some(commission) = commission {
+            let mut record = channel::base::of(&reservation);
+            record.money.commission = commission;
+            reservation.origin.portal = Some(Box::new(record));
         }
         let (saved, overbooked) = self.save(turn, reservation);
         Recorded { reservation: saved.id, outcome: RecordOutcome::Created, overbooked }
@@ -216,6 +223,7 @@ impl<'a> Recorder<'a> {
 
     /// Saves a reservation that has taken its rooms, and returns it with its overbooked nights.
     fn save(&self, turn: &mut Turn<'_, Reservations>, reservation: Reservation) -> (Reservation, Vec<Date>) {
+        companies::edit::add_portal(turn, self.hotel, &reservation);
         // Save first: the stay may be assigned to a room that a feed has closed for it, and the two then
         // count once.
         let saved = save(turn, reservation, self.posting.now);
@@ -316,6 +324,15 @@ impl<'a> Recorder<'a> {
         for charge in &priced.charges {
             let by = author(turn).filter(|_| charge.item.is_incidental());
             posting.charge(&mut reservation.folio, charge.clone(), by);
+        }
+        if paid > 0 && matches!(external.source, Source::Channel { .. }) {
+            let covered: i64 = reservation.transfers_max().values().sum();
+            let payment = if paid < covered { ChannelPayment::AtHotel } else { ChannelPayment::AtChannel };
+            let money = PortalMoney { stated: paid, collected: paid, ..PortalMoney::default() };
+            reservation.origin.portal =
+                Some(Box::new(PortalRecord { money, payment, ..channel::base::of(&reservation) }));
+            // The portal owes only the part that it can cover.
+            paid = (paid - covered).max(0);
         }
         posting.paid_elsewhere(&mut reservation.folio, paid);
         room_nights::exchange(

@@ -93,7 +93,12 @@ pub(super) fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Re
     children.sort_unstable();
     // Children can have a room of their own, so the check assumes one more adult.
     check_party(guests, 1).and_then(|()| check_children(guests.saturating_add(1), &children))?;
-    let people = Occupancy { nights: stay.dates.length(), guests, children: &children };
+    let people = Occupancy {
+        check_in: stay.dates.check_in(),
+        nights: stay.dates.length(),
+        guests,
+        children: &children,
+    };
     let [taxes, taxes_at_hotel] =
         [TaxDue::Online, TaxDue::AtHotel].map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
     let mut quote = Quote {
@@ -127,6 +132,7 @@ pub(super) fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Re
         combined: Vec::new(),
         part_number: 0,
         is_kept: false,
+        list_total: None,
         changed_room: None,
         block: None,
         company: None,

@@ -7,7 +7,7 @@ use group::Turn;
 use crate::booking::dues::collect;
 use crate::booking::register;
 use crate::booking::stay::{accept_review, invite_to_review};
-use crate::booking::write_linked;
+use crate::booking::{tax_change, write_linked};
 use crate::clock::HotelClock;
 use crate::events::versions;
 use crate::hotel::limits::QUANTITY_MAX;
@@ -53,6 +53,7 @@ pub(crate) fn insert(
     let rooms = room_nights::of_reservation(&reservation);
     room_nights::exchange(turn, &reservation, &Rooms::default(), &rooms, now);
     room_nights::mark_overbooked(turn, &rooms.taken, server_date);
+    tax_change::expect_former_taxes(turn, reservation.hotel, now);
     // `save` would make the importer the author of the timeline, and would relink the guests.
     reservation.version = 0;
     versions::next_version(&mut reservation, now);

@@ -23,6 +23,14 @@ pub(super) struct Part {
     pub stays: Vec<IncomingStay>,
     pub commission: Option<i64>,
     pub fee: Option<i64>,
+    pub collected: Option<i64>,
+}
+
+impl Part {
+    /// The price of its rooms that can be booked.
+    pub fn price(&self) -> i64 {
+        self.stays.iter().filter(|one| one.is_mapped).flat_map(|one| &one.stay.gross).sum()
+    }
 }
 
 /// A room as stated in the message.
@@ -45,7 +53,7 @@ pub(super) enum Price {
     ByNight,
 }
 
-pub(super) fn with_tourist_tax(mut hotel: Hotel, collected: ChannelTouristTax) -> Hotel {
+pub(in crate::booking) fn with_tourist_tax(mut hotel: Hotel, collected: ChannelTouristTax) -> Hotel {
     match collected {
         ChannelTouristTax::AsConfigured => {}
         ChannelTouristTax::InTotal => hotel.tourist_taxes.iter_mut().for_each(|tax| tax.due = TaxDue::Online),
@@ -126,6 +134,14 @@ impl Revision<'_> {
         for (part, stays) in parts.iter_mut().zip(periods.iter().flat_map(|stays| stays.chunks(PARTS_MAX))) {
             part.stays = stays.to_vec();
         }
+        if let Some(mut left) = booking.collected.map(|money| self.convert(money).unwrap_or(0)) {
+            // The first reservation has the fee, and so takes the rest.
+            for part in parts.iter_mut().skip(1) {
+                let share = left.min(part.price());
+                (part.collected, left) = (Some(share), left - share);
+            }
+            parts[0].collected = Some(left);
+        }
         Some(parts)
     }
 
@@ -197,14 +213,19 @@ impl Revision<'_> {
         let hotel = self.recorder.hotel;
         let mut room = external(stay, None);
         let guests = stay.adults.saturating_add(stay.children.len() as u32);
-        let people = Occupancy { nights: stay.dates.length(), guests, children: &stay.children };
+        let people = Occupancy {
+            check_in: stay.dates.check_in(),
+            nights: stay.dates.length(),
+            guests,
+            children: &stay.children,
+        };
         let taxes = due(&hotel.tourist_taxes, TaxDue::Online, people, hotel.currency);
         let per_person = taxes.iter().map(|tax| tax.amount).fold(0, i64::saturating_add);
         let quote = if (1..per_person).contains(&room.total) {
             // The total is too small to include the tourist taxes, so they are payable at the hotel.
             quote::of_stay(&room, &with_tourist_tax(hotel.clone(), ChannelTouristTax::AtHotel), &self.zone)?
         } else {
-            // Tourist taxes are the same for every night, so they are deducted before the total is split.
+            // Tourist taxes do not depend on the price, so they are deducted before the total is split.
             let each = per_person / i64::from(stay.dates.length());
             room.nightly.iter_mut().for_each(|price| *price = (*price - each).max(0));
             quote::of_stay(&room, hotel, &self.zone)?

@@ -57,7 +57,7 @@ pub(crate) fn complete(
     let posting = revision.recorder.posting;
     if let Some(record) = found.origin.portal.as_mut().filter(|_| paid > 0) {
         posting.paid_elsewhere(&mut found.folio, paid);
-        record.imported_lines = Some(found.folio.lines.len() as u32);
+        record.was_imported = true;
         save(turn, found, posting.now);
     }
     RecordOutcome::Completed
@@ -80,6 +80,7 @@ fn booking(hotel: &Hotel, row: &ExternalReservation, desk: &PortalStay) -> Chann
         stays: row.stays.iter().map(|stay| room(hotel, stay, desk)).collect(),
         cancellation_fee: None,
         commission: Some(Money::new(row.details.commission, hotel.currency)),
+        collected: None,
         payment: ChannelPayment::AtHotel,
         tourist_tax: ChannelTouristTax::AsConfigured,
     }

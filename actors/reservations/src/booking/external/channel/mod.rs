@@ -2,7 +2,7 @@
 //! rooms are taken while staff resolve the rest.
 
 pub(crate) mod base;
-mod conversion;
+pub(in crate::booking) mod conversion;
 pub(super) mod imported;
 mod merge;
 mod revise;
@@ -10,8 +10,9 @@ pub(crate) mod tasks;
 
 use contracts::channels::{BookingApplied, BookingOutcome, Origin, Problem, booking_key};
 use contracts::reservations::{
-    ApplyChannelBooking, ExternalDetails, ExternalReservation, ExternalStatus, GetChannelReservation,
-    InvalidField, PortalRecord, PortalStay, Quote, Refusal, Reservation, Source,
+    ApplyChannelBooking, ExternalDetails, ExternalReservation, ExternalStatus, FeeKind,
+    GetChannelReservation, InvalidField, PortalMoney, PortalRecord, PortalStay, Quote, Refusal, Reservation,
+    Source,
 };
 use contracts::{scope, staff_may};
 use domain::text::is_blank;
@@ -165,6 +166,7 @@ impl Revision<'_> {
         }
         let name = booking.channel.clone();
         let commission = part.commission.unwrap_or(0);
+        let stated = (if booking.is_cancelled { 0 } else { part.price() }, part.collected);
         let external = ExternalReservation {
             source: Source::Channel { name, id, revision: booking.revision, commission },
             status: if booking.is_cancelled { ExternalStatus::Cancelled } else { ExternalStatus::Confirmed },
@@ -185,12 +187,14 @@ impl Revision<'_> {
             texts: base::texts(&reservation).into(),
             stays: stays.map(|(own, wanted)| PortalStay { number: own.number, ..wanted.stay }).collect(),
             payment: booking.payment,
+            money: PortalMoney { commission, ..PortalMoney::default() },
             tourist_tax: booking.tourist_tax,
             cancellation_fee: part.fee.filter(|_| booking.is_cancelled),
             ..PortalRecord::default()
         };
-        money::replace_fee(self.recorder.posting, &mut reservation, &mut record);
-        money::post_collected(self.recorder.posting, &mut reservation, &record);
+        let fee = record.cancellation_fee.unwrap_or(0);
+        money::keep_fee(self.recorder.posting, &mut reservation, FeeKind::Cancellation, fee);
+        money::state_collected(&reservation, &mut record, stated, true);
         reservation.origin.portal = Some(Box::new(record));
         self.save(turn, reservation, 0);
         Ok(())

@@ -8,13 +8,13 @@ use contracts::reservations::{
 use domain::BookedExtra;
 use group::Turn;
 
-use super::conversion::Part;
+use super::conversion::{Part, Price};
 use super::merge::Plan;
 use super::{Revision, base};
 use crate::Reservations;
 use crate::booking::change::{kept_nights, pending, terms};
 use crate::booking::dues::collect;
-use crate::booking::{self, external};
+use crate::booking::{self, external, retax};
 use crate::folio::{self, portal as money, split};
 use crate::indexes::BY_EXTERNAL_ID;
 use crate::inventory::room_nights;
@@ -38,18 +38,25 @@ impl Revision<'_> {
         }
         let before = reservation.clone();
         let mut record = base::of(&before);
+        let was_cancelled = before.status() == Status::Cancelled || record.stays.is_empty();
+        let stated = (part.price(), part.collected);
+        let has_price = part.stays.iter().all(|wanted| wanted.price != Price::Unknown);
         let mut plan = self.plan(&reservation, &record, part.stays)?;
         let changes_rooms = !(plan.quotes.is_empty() && plan.cancelled.is_empty());
         let quote = if changes_rooms { self.quote(&mut reservation, &mut plan)? } else { None };
         // No writes above this line, no errors below it.
-        let (name, commission) = match &before.origin.source {
-            Source::Channel { name, commission, .. } => (name.clone(), *commission),
-            _ => {
-                record.imported_lines = Some(before.folio.lines.len() as u32);
-                (message.channel.clone(), record.imported_commission)
-            }
+        // Without its record, the transfer to the portal follows only once, at the end.
+        reservation.origin.portal = None;
+        let (name, known) = if let Source::Channel { name, commission, .. } = &before.origin.source {
+            (name.clone(), *commission)
+        } else {
+            record.was_imported = true;
+            (message.channel.clone(), record.money.commission)
         };
-        let commission = part.commission.unwrap_or(commission);
+        let commission = part.commission.unwrap_or(known);
+        if commission != known {
+            record.money.commission = commission;
+        }
         reservation.origin.source = Source::Channel { name, id, revision: message.revision, commission };
         let key = external::key(reservation.hotel, &reservation.origin.source);
         if !turn.has(&BY_EXTERNAL_ID, &key) {
@@ -74,38 +81,43 @@ impl Revision<'_> {
             record.payment = message.payment;
         }
         let stated_before = record.cancellation_fee;
-        if is_cancelled && changes_rooms {
-            record.cancellation_fee = part.fee;
-        } else if is_cancelled && part.fee.is_some() && part.fee != record.cancellation_fee {
-            if reservation.status() == Status::Cancelled {
-                record.cancellation_fee = part.fee;
-                money::replace_fee(posting, &mut reservation, &mut record);
-            } else {
-                plan.is_too_late |= part.fee != Some(0) || !record.fee_lines.is_empty();
-            }
-        } else if !message.is_cancelled && (before.status() != Status::Cancelled || quote.is_some()) {
-            record.cancellation_fee = None;
-            money::replace_fee(posting, &mut reservation, &mut record);
+        if was_cancelled && !message.is_cancelled && quote.is_some() {
+            money::take_back_cancellation(posting, &mut reservation);
+            (record.cancellation_fee, record.money.lacks_fee) = (None, false);
         }
         if changes_rooms {
             self.change_rooms(turn, &mut reservation, &mut record, quote, &plan.cancelled, part.fee);
         }
-        if !message.is_cancelled && has_dropped_rooms(&reservation, &record) {
+        if is_cancelled || (!message.is_cancelled && has_dropped_rooms(&reservation, &record)) {
             // A repeated fee does not overwrite a correction by the front desk.
-            if let Some(fee) = part.fee.filter(|_| part.fee != stated_before) {
-                money::set_fee(posting, &mut reservation, &mut record, fee);
+            if let Some(fee) = part.fee.filter(|_| part.fee != record.cancellation_fee) {
+                if reservation.given_up_portal_stays().next().is_some() {
+                    money::set_fee(posting, &mut reservation, fee);
+                    (record.cancellation_fee, record.money.lacks_fee) = (part.fee, false);
+                } else {
+                    plan.is_too_late |= fee != 0;
+                }
             }
-            record.cancellation_fee = part.fee.or(stated_before);
+        } else if !message.is_cancelled
+            && matches!(reservation.status(), Status::Confirmed | Status::CheckedIn)
+        {
+            (record.cancellation_fee, record.money.lacks_fee) = (None, false);
         }
-        money::post_collected(posting, &mut reservation, &record);
+        // The portal collects what it states, even if the change of its rooms comes too late or waits for staff.
+        if is_cancelled || (!message.is_cancelled && has_price) {
+            let has_new_fee = record.cancellation_fee != stated_before;
+            money::state_collected(&reservation, &mut record, stated, has_new_fee);
+        }
+        let stays = record.stays.iter().map(|stay| stay.number).collect::<Vec<_>>();
+        reservation.origin.portal = Some(Box::new(record));
+        posting.follow_portal(&mut reservation);
         if reservation.folio != before.folio {
             posting.withhold_overpayment(&mut reservation, &before.totals_by_payer());
         }
         for (index, name) in plan.names {
-            let stay = reservation.stays.iter_mut().find(|stay| stay.number == record.stays[index].number);
+            let stay = reservation.stays.iter_mut().find(|stay| stay.number == stays[index]);
             stay.into_iter().for_each(|stay| stay.guest_name = Some(name.clone()));
         }
-        reservation.origin.portal = Some(Box::new(record));
         self.outcome.is_too_late |= plan.is_too_late;
         let is_noted = before.origin.source == reservation.origin.source
             && before.has_event(TimelineEvent::RevisionNotApplied);
@@ -154,6 +166,12 @@ impl Revision<'_> {
         for (index, mut quote) in plan.quotes.drain(..) {
             if let Some(stay) = found.stay(plan.base[index].number) {
                 quote.part_number = stay.part_number;
+                if !is_cancelled {
+                    let quoted = quote.clone();
+                    let today = self.recorder.posting.today;
+                    retax::keep_closed_nights(&mut quote, found, stay, self.recorder.hotel, today);
+                    retax::follow_prices(&mut plan.base[index], &quoted, &quote);
+                }
             } else {
                 (quote.part_number, next_part) = (next_part, next_part.wrapping_add(1));
                 last_stay = last_stay.saturating_add(1);
@@ -190,7 +208,6 @@ impl Revision<'_> {
         let now = self.recorder.posting.now;
         pending::end(turn, reservation, now);
         let before = room_nights::of_reservation(reservation);
-        let since = reservation.folio.lines.len();
         let cancelled: Vec<Stay> =
             cancelled.iter().filter_map(|number| reservation.stay(*number)).cloned().collect();
         let mut fee = 0;
@@ -199,22 +216,10 @@ impl Revision<'_> {
             left.stays(&reservation.stays, reservation.last_stay_number()).len() < reservation.stays.len()
         });
         if !cancelled.is_empty() && (self.request.booking.is_cancelled || has_fewer_rooms) {
-            let released = money::released(reservation, record);
-            if released == 0 {
-                // The message may have changed who collects the price.
-                money::post_collected(posting, reservation, record);
-            }
             let parts = cancelled.iter().filter_map(|stay| reservation.part(stay.part_number));
             let by_policy: i64 = parts.map(|part| reservation.fee_quote_of(part).penalty_at(now)).sum();
-            let paid = reservation.totals().fee_max
-                - quote.clone().map_or(0, |left| reservation.discounted(left).total);
-            if let Some(stated) = stated_fee {
-                fee = (stated - reservation.portal_fee()).max(0);
-                record.fee_collected = record.fee_collected.max(stated);
-            } else {
-                fee = by_policy.min(paid.max(released));
-                record.fee_collected += fee.min(released);
-            }
+            record.money.lacks_fee = stated_fee.is_none() && (record.money.lacks_fee || by_policy > 0);
+            fee = stated_fee.map_or(0, |stated| (stated - reservation.portal_fee()).max(0));
         }
         if let Some(quote) = quote {
             if reservation.status() == Status::Cancelled {
@@ -236,7 +241,7 @@ impl Revision<'_> {
             let new: Vec<_> = reservation.stays.iter().filter(|stay| stay.number > last).cloned().collect();
             let mut gained = new.len().saturating_sub(cancelled.len());
             for stay in &new {
-                if gained > 0 && money::reinstate(posting, reservation, record, stay) {
+                if gained > 0 && money::reinstate(posting, reservation, stay) {
                     gained -= 1;
                 }
             }
@@ -249,10 +254,6 @@ impl Revision<'_> {
             posting.void_stay(reservation, FeeKind::Cancellation, fee);
             collect::restart(turn, reservation);
             booking::record(reservation, now, TimelineEvent::Cancelled);
-        }
-        // The fee for a dropped room remains until that room is reinstated.
-        if self.request.booking.is_cancelled || reservation.status() == Status::Cancelled {
-            record.fee_lines = money::fees_after(reservation, since);
         }
         room_nights::exchange(turn, reservation, &before, &room_nights::of_reservation(reservation), now);
     }

@@ -1,0 +1,107 @@
+//! Staff corrects the amounts of a booking from a portal or a former system.
+
+use contracts::channels::ChannelPayment;
+use contracts::events::SecurityKind;
+use contracts::reservations::{
+    CashRefusal, ExternalAmount, InvalidField, PostedLine, Refusal, Reservation, TimelineEvent,
+};
+use domain::Hotel;
+use group::Turn;
+
+use crate::booking::{author, record, save};
+use crate::companies::payments::audit;
+use crate::folio::{Posting, portal};
+use crate::hotel::limits::AMOUNT_MAX;
+use crate::{Reservations, companies};
+
+/// Sets an amount. Nothing is refunded or collected automatically because of it.
+pub(super) fn correct(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    mut reservation: Reservation,
+    (kind, amount): (ExternalAmount, i64),
+    posting: Posting,
+) -> Result<PostedLine, Refusal> {
+    let present =
+        reservation.external_amount(kind).ok_or(Refusal::WrongStatus { status: reservation.status() })?;
+    check_range(&reservation, kind, amount, present)?;
+    if kind == ExternalAmount::PaidBackInCash && !hotel.takes_cash() {
+        return Err(CashRefusal::TurnedOff.into());
+    }
+    // No writes above this line, no refusals below it.
+    let before = reservation.clone();
+    let difference = amount - present;
+    let mut money = reservation.portal_money();
+    let paid_before = reservation.folio.paid_before();
+    let collected_with = |transfer: i64| if transfer > 0 { transfer + paid_before } else { 0 };
+    // Without its record, the transfer follows only once, at the end.
+    let mut portal_record = reservation.origin.portal.take();
+    match kind {
+        ExternalAmount::Fee => {
+            portal::set_fee(posting, &mut reservation, amount);
+            let covered = collected_with(reservation.transfers_max().values().sum());
+            if portal_record.as_ref().is_some_and(|record| record.payment == ChannelPayment::AtChannel) {
+                money.collected = collected_with(before.folio.collected() + difference);
+            }
+            (money.collected, money.lacks_fee) = (money.collected.min(covered), false);
+        }
+        ExternalAmount::Collected => (money.collected, money.lacks_fee) = (collected_with(amount), false),
+        ExternalAmount::Commission => money.commission = amount,
+        ExternalAmount::PaidBefore => posting.paid_elsewhere(&mut reservation.folio, difference),
+        ExternalAmount::PaidBackInCash | ExternalAmount::PaidBackByTransfer => {
+            if let Some(method) = kind.method() {
+                posting.paid_back(&mut reservation.folio, method, difference);
+            }
+        }
+    }
+    if let Some(record) = &mut portal_record {
+        record.money = money;
+    }
+    reservation.origin.portal = portal_record;
+    posting.follow_portal(&mut reservation);
+    if reservation != before {
+        if kind == ExternalAmount::PaidBefore || (kind.method().is_some() && difference < 0) {
+            audit(turn, hotel.id, SecurityKind::PaymentVoided);
+        } else if kind.method().is_some() {
+            audit(turn, hotel.id, SecurityKind::RefundCreated);
+        }
+        for line in
+            reservation.folio.lines[before.folio.lines.len()..].iter_mut().filter(|line| line.item.is_money())
+        {
+            line.by = author(turn);
+        }
+        posting.withhold_overpayment(&mut reservation, &before.totals_by_payer());
+        record(&mut reservation, posting.now, TimelineEvent::Changed);
+        companies::edit::add_portal(turn, hotel, &reservation);
+        reservation = save(turn, reservation, posting.now);
+    }
+    Ok(PostedLine { number: reservation.folio.lines.len() as u32, reservation })
+}
+
+/// A portal collects at most the charges that it covers. Only credit is paid back, and no more than was paid in the former system.
+fn check_range(
+    reservation: &Reservation,
+    kind: ExternalAmount,
+    amount: i64,
+    present: i64,
+) -> Result<(), Refusal> {
+    let folio = &reservation.folio;
+    let kept = folio.paid_elsewhere() - folio.collected();
+    let (min, max) = match kind {
+        ExternalAmount::Fee | ExternalAmount::Commission => (0, AMOUNT_MAX),
+        ExternalAmount::Collected => (0, reservation.transfers_max().values().sum()),
+        ExternalAmount::PaidBefore => (present - kept, AMOUNT_MAX),
+        ExternalAmount::PaidBackInCash | ExternalAmount::PaidBackByTransfer => {
+            (0, present + kept.min(reservation.booker_totals().credit))
+        }
+    };
+    let increment = reservation.currency.rounding_increment();
+    // The present amount and the limit are valid even if another system has not rounded them.
+    if (min..=max).contains(&amount) && (amount % increment == 0 || [present, max].contains(&amount)) {
+        Ok(())
+    } else if kind == ExternalAmount::Collected && amount > max {
+        Err(Refusal::Invalid(InvalidField::CollectedAboveCharges { max }))
+    } else {
+        Err(Refusal::Invalid(InvalidField::Amount { min, max, increment }))
+    }
+}
