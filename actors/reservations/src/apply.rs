@@ -9,8 +9,8 @@ use crate::booking::dues::{collect, postings};
 use crate::booking::privacy::erase;
 use crate::booking::sale::{book_for_guest, confirm_unpaid, hold, option};
 use crate::booking::stay::{accept_review, arrival, assign_room, departure, undo};
-use crate::booking::{cancel, change, external, links, merge_guests, notes, register, update};
-use crate::books::cash_book;
+use crate::booking::{cancel, change, external, links, merge_guests, notes, register, settlements, update};
+use crate::books::{cash_book, sales};
 use crate::hotel::{put, reindex};
 use crate::inventory::{ari_watch, calendar_history, set_calendar};
 use crate::invoices::issue;
@@ -22,6 +22,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
     Ok(match command {
         Command::ImportHotels(request) => put::import(turn, request)?.into(),
         Command::StartPayment(request) => start::by_card(turn, request)?.into(),
+        Command::MoveCredit(request) => start::with_credit(turn, &request)?.into(),
         Command::RecordPayment(request) => start::at_hotel(turn, &request)?.into(),
         Command::PaymentSucceeded(request) => payment::succeeded(turn, request).into(),
         Command::PaymentVoided(request) => crate::booking::bank::void::voided(turn, request).into(),
@@ -141,11 +142,14 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::SetCompany(request) => crate::booking::dues::company::set_company(turn, &request)?.into(),
         Command::InvoiceCompany(request) => crate::invoices::account::invoice_company(turn, &request)?.into(),
         Command::RecordCompanyPayment(request) => companies::payments::record(turn, request)?.into(),
-        Command::ReverseCompanyPayment(request) => companies::payments::reverse(turn, &request)?.into(),
+        Command::ReverseCompanyPayment(request) => settlements::reverse(turn, &request)?.into(),
+        Command::SettleBookings(request) => settlements::settle(turn, request)?.into(),
         Command::WriteOffCompanyItem(request) => companies::write_offs::write_off(turn, &request)?.into(),
         Command::AllocateCompanyPayment(request) => companies::payments::allocate(turn, &request)?.into(),
         Command::RecordCash(request) => cash_book::by_hand::record(turn, request)?.into(),
         Command::ReverseCashEntry(request) => cash_book::by_hand::reverse(turn, &request)?.into(),
+        Command::RecordSale(request) => sales::till::record(turn, request)?.into(),
+        Command::ReverseSale(request) => sales::till::reverse(turn, &request)?.into(),
         Command::KeepReply(request) => request.json.into(),
         Command::RequestVacuum(_) => turn.request_vacuum().into(),
         Command::WithdrawChange(request) => change::withdraw_change(turn, request)?.into(),

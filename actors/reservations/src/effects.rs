@@ -65,7 +65,7 @@ impl Effects<Reservations> for ReservationEffects {
                     .get(&RESERVATIONS, id)
                     .map(|found| found.correspondence.messages)
                     .unwrap_or_default();
-                let address = messages.get(usize::from(*index)).map(|message| message.to.as_str());
+                let address = messages.get(usize::from(*index)).and_then(|message| message.to.as_deref());
                 EffectDescription::mail(effect, address).about(id)
             }
             Effect::MailInvoice { invoice } => {

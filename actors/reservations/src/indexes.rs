@@ -8,7 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use contracts::payments::BankMode;
 use contracts::privacy::AddressHash;
 use contracts::reservations::{
-    BookingNumber, Deadline, Reservation, RetentionPosition, Source, Status, Stay, StayStatus, TimelineEvent,
+    BookingItem, BookingNumber, Deadline, Reservation, RetentionPosition, Source, Status, Stay, StayStatus,
+    TimelineEvent,
 };
 use domain::text::lower_case;
 use domain::{BlockId, CompanyId, Currency, Date, GuestId, HotelId, ReservationId, RoomId};
@@ -18,6 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::booking::external;
 use crate::booking::sale::{promotions, unpaid};
+use crate::books::adjustments;
 use crate::guests::matching;
 use crate::rooms::segments;
 use crate::state::{RESERVATIONS, Segment, SegmentKey, UnpaidRow, guest_key, period, rank, short_hash};
@@ -214,6 +216,14 @@ group::trees!(
     )
     .finished();
 
+    /// The adjustments of a hotel's reservations, by the time of their posting.
+    pub(crate) const ADJUSTMENTS: Index<adjustments::AdjustmentKey, adjustments::AdjustmentRow> = Index::new(
+        238,
+        "adjustments of reservations",
+        &RESERVATIONS.entries(|_, found| adjustments::of_reservation(found)),
+    )
+    .finished();
+
     /// A hotel's reservations with an outstanding payment request.
     pub(crate) const PAYMENT_REQUESTED: Index<(HotelId, ReservationId)> = Index::new(
         52,
@@ -275,11 +285,59 @@ group::trees!(
         &RESERVATIONS.keys(|id, found| found.has_outdated_invoice().then_some((found.hotel, *id))),
     );
 
+    /// A hotel's reservations that lack an invoice which only staff can issue, by the day at whose end the first is due.
+    pub(crate) const MISSING_INVOICES: Index<(HotelId, Date, ReservationId)> = Index::new(
+        197,
+        "reservations without an invoice",
+        &RESERVATIONS.keys(|id, found| {
+            let date = found.missing_invoices().into_iter().map(|missing| missing.date).min()?;
+            Some((found.hotel, date, *id))
+        }),
+    );
+
+    /// A hotel's stays that were neither checked in nor paid in full, by check-in date.
+    pub(crate) const STAYS_IN_DOUBT: Index<(HotelId, Date, ReservationId, u16)> = Index::new(
+        198,
+        "stays in doubt",
+        &RESERVATIONS.keys(|id, found| {
+            let key = |stay: &Stay| (found.hotel, stay.check_in(), *id, stay.number);
+            found.stays_in_doubt().into_iter().map(key).collect::<Vec<_>>()
+        }),
+    );
+
     /// Reservations with uninvoiced company charges, by the date of the first charge.
     pub(crate) const UNINVOICED: Index<(CompanyId, Date, ReservationId), UninvoicedRow> = Index::new(
         143,
         "uninvoiced charges of companies",
         &RESERVATIONS.entries(|_, found| uninvoiced(found)),
+    );
+
+    /// The open items of bookings with portals and agents, by the booking's last day. The value also has the currency and the test bank.
+    pub(crate) const UNSETTLED: Index<(CompanyId, Date, ReservationId), UnsettledRow> = Index::new(
+        151,
+        "unsettled bookings of companies",
+        &RESERVATIONS.entries(|id, found| {
+            let entry = |item: BookingItem| {
+                ((item.company, found.last_day(), *id), (item, found.currency, found.origin.test_bank))
+            };
+            found.open_booking_items().into_iter().map(entry).collect::<Vec<_>>()
+        }),
+    );
+
+    /// A hotel's reservations for which staff has to find out what the portal will pay.
+    pub(crate) const PORTAL_QUESTIONS: Index<(HotelId, ReservationId)> = Index::new(
+        152,
+        "reservations with a question to their portal",
+        &RESERVATIONS.keys(|id, found| found.has_portal_question().then_some((found.hotel, *id))),
+    );
+
+    /// A hotel's reservations with an amount to charge to a virtual card, by check-in date.
+    pub(crate) const VIRTUAL_CARDS: Index<(HotelId, Date, ReservationId)> = Index::new(
+        153,
+        "reservations with a virtual card to charge",
+        &RESERVATIONS.keys(|id, found| {
+            (found.due_from_virtual_card() > 0).then(|| (found.hotel, found.dates().check_in(), *id))
+        }),
     );
 
     /// Reservations by the [key](AddressHash::key) of each current or former email address, until it is erased. An unconfirmed
@@ -306,6 +364,9 @@ group::trees!(
     )
     .finished();
 );
+
+/// See [`UNSETTLED`].
+type UnsettledRow = (BookingItem, Currency, Option<BankMode>);
 
 /// The hotel, the order, the rank in that order, and the reservation.
 type BookingListKey = (HotelId, u8, i64, ReservationId);

@@ -26,6 +26,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     let mut reserved = Rooms::new();
     let mut accounts = crate::companies::invariants::Accounts::default();
     let to_invoice = invoices::due_reservations(view);
+    let listed = invoices::listed_reservations(view);
     let mut books = crate::books::invariants::Check::new(view);
     for (_, reservation) in view.all(&RESERVATIONS) {
         violations.extend(books.add(view, &reservation));
@@ -37,6 +38,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
         }
         violations.extend(invoices::a_charge_is_invoiced_once(view, &reservation));
         violations.extend(invoices::missing_documents_are_listed(&reservation, &to_invoice));
+        violations.extend(invoices::revenue_is_invoiced_or_listed(&reservation, &to_invoice, &listed));
         violations.extend(a_balance_after_a_stay_has_a_task(view, &reservation));
         violations.extend(privacy::invariants::an_erased_reservation_has_no_text(&reservation));
         accounts.add(&reservation);

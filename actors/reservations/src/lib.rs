@@ -212,6 +212,7 @@ impl Service for Reservations {
             Timer::CancelTestBookings(first) => going_live::cancel_test_bookings(turn, first),
             Timer::CloseDemoHotels(first) => going_live::close_demo_hotels(turn, first),
             Timer::Midnight(hotel) => inventory::ari_watch::time_changed(turn, hotel),
+            Timer::Retax(hotel, version) => booking::tax_change::retax_next(turn, hotel, version),
             Timer::Reindex(after) => hotel::reindex::send_next(turn, after),
             Timer::ExpireRegister(hotel) => booking::register::entries::expire(turn, hotel),
             Timer::CloseDay(hotel) => {
@@ -277,6 +278,11 @@ impl Service for Reservations {
             | Query::ListInvoices(_)
             | Query::ListInvoiceOriginals(_)
             | Query::GetDayChain(_)
+            | Query::PreviewTaxes(_)
+            | Query::GetTaxProgress(_)
+            | Query::ListAccountEntries(_)
+            | Query::ListAdjustments(_)
+            | Query::ListSales(_)
             | Query::ListFolioLines(_)
             | Query::ListRegister(_)
             | Query::ListBusyPeriods(_)
@@ -295,6 +301,7 @@ impl Service for Reservations {
             | Query::GetReservationByLink(_)
             | Query::ListReservations(_)
             | Query::ListDeadlines(_)
+            | Query::ListMissingInvoices(_)
             | Query::GetPayable(_)
             | Query::GetRegistrations(_)
             | Query::GetCalendar(_)
@@ -316,6 +323,7 @@ impl Service for Reservations {
             | Query::AwaitPaymentApplied(_)
             | Query::GetChartRevision(_)
             | Query::GetInvoice(_)
+            | Query::GetSale(_)
             | Query::GetChannelReservation(_)
             | Query::ListReservationInvoices(_)
             | Query::GetGuest(_)

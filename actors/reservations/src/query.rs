@@ -6,7 +6,9 @@ use protocol::Principal;
 
 use crate::blocks::queries as blocks;
 use crate::booking::bank::reconciliation;
-use crate::booking::lists::{day_list, deadlines, filtered, folio_lines, lookup, of_guest, pages};
+use crate::booking::lists::{
+    day_list, deadlines, filtered, folio_lines, lookup, missing_invoices, of_guest, pages,
+};
 use crate::booking::stay::departure;
 use crate::booking::{external, offers, privacy, queries, register};
 use crate::inventory::calendar_queries;
@@ -26,6 +28,12 @@ pub(crate) fn dispatch(
         Query::ListManagedHotels(request) => {
             hotel::queries::list_managed_hotels(view, caller, &request).into()
         }
+        Query::PreviewTaxes(request) => {
+            crate::booking::tax_change::preview(view, caller, &request.hotel)?.into()
+        }
+        Query::GetTaxProgress(request) => {
+            crate::booking::tax_change::progress(view, caller, request.hotel)?.into()
+        }
         Query::GetOffers(request) => offers::get_offers(view, caller, &request)?.into(),
         Query::GetAri(request) => offers::ari::get_ari(view, caller, &request)?.into(),
         Query::GetReservation(request) => queries::visible(view, caller, request.reservation)?.into(),
@@ -34,6 +42,7 @@ pub(crate) fn dispatch(
             queries::get_reservation_by_link(service, view, &request)?.into()
         }
         Query::ListReservations(request) => pages::list_reservations(view, caller, &request)?.into(),
+        Query::ListMissingInvoices(request) => missing_invoices::list(view, caller, &request)?.into(),
         Query::ListDeadlines(request) => deadlines::list(view, caller, &request)?.into(),
         Query::GetRegistrations(request) => {
             register::queries::get_registrations(view, caller, &request)?.into()
@@ -81,6 +90,8 @@ pub(crate) fn dispatch(
         Query::GetTapeChart(request) => rooms::queries::get_tape_chart(view, caller, &request)?.into(),
         Query::GetChartRevision(request) => rooms::queries::get_revision(view, caller, &request)?.into(),
         Query::GetCashDay(request) => books::cash_book::queries::get_day(view, caller, &request)?.into(),
+        Query::GetSale(request) => books::sales::get(view, caller, &request)?.into(),
+        Query::ListSales(request) => books::sales::list(view, caller, &request)?.into(),
         Query::GetJournal(request) => books::queries::get_journal(view, caller, &request)?.into(),
         Query::ListClosedDays(request) => books::queries::list_closed_days(view, caller, &request)?.into(),
         Query::GetBalances(request) => books::queries::get_balances(view, caller, &request)?.into(),
@@ -93,6 +104,8 @@ pub(crate) fn dispatch(
         Query::GetChannelReservation(request) => external::channel::get(view, caller, &request)?.into(),
         Query::ListFolioLines(request) => folio_lines::list(view, caller, &request)?.into(),
         Query::GetInvoice(request) => invoices::queries::get_invoice(view, caller, &request)?.into(),
+        Query::ListAccountEntries(request) => books::debtors::list_entries(view, caller, &request)?.into(),
+        Query::ListAdjustments(request) => books::adjustments::list(view, caller, &request)?.into(),
         Query::GetDayChain(request) => books::queries::get_day_chain(view, caller, &request)?.into(),
         Query::ListInvoiceOriginals(request) => {
             invoices::queries::list_originals(view, caller, &request)?.into()

@@ -31,6 +31,7 @@ fn of_timer(timer: &Timer) -> Slot {
         Timer::TestClock(hotel)
         | Timer::CloseDemoHotels(hotel)
         | Timer::Reindex(hotel)
+        | Timer::Retax(hotel, _)
         | Timer::Midnight(hotel)
         | Timer::CloseDay(hotel)
         | Timer::FollowBank(hotel)
@@ -56,6 +57,7 @@ fn of_reply(reply: &Reply) -> Option<Slot> {
         Reply::Company(company) => Some(company.id.slot()),
         Reply::AccountEntry(entry) => Some(entry.company.slot()),
         Reply::CashEntry(entry) => Some(entry.hotel.slot()),
+        Reply::Sale(sale) => Some(sale.hotel.slot()),
         Reply::Done(())
         | Reply::Kept(_)
         | Reply::Amount(_)

@@ -30,7 +30,7 @@ pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendMessage) -> R
     let message = GuestMessage {
         at: clock::now(turn, reservation.hotel),
         by: turn.caller().effective_subject().to_owned(),
-        to: to.ok_or(Refusal::Message(MessageRefusal::NoAddress))?,
+        to: Some(to.ok_or(Refusal::Message(MessageRefusal::NoAddress))?),
         subject,
         text,
         invoice: number,
@@ -66,8 +66,9 @@ pub(crate) fn handled(turn: &mut Turn<'_, Reservations>, report: MessageHandled)
 
 /// Whether the address, subject and text are within their length limits.
 pub(crate) fn fits(GuestMessage { to, subject, text, .. }: &GuestMessage) -> bool {
-    [(to, ADDRESS_CHARS_MAX), (subject, SUBJECT_CHARS_MAX), (text, MESSAGE_CHARS_MAX)]
+    [(subject, SUBJECT_CHARS_MAX), (text, MESSAGE_CHARS_MAX)]
         .into_iter()
+        .chain(to.as_ref().map(|to| (to, ADDRESS_CHARS_MAX)))
         .all(|(text, max)| text.chars().count() <= max)
 }
 

@@ -242,6 +242,14 @@ group::trees!(
         Option<contracts::payments::BankMode>,
     > = Tree::new(146, "open items").by_slot(|(hotel, ..)| hotel.slot());
 
+    /// The entries of an account by their date.
+    pub(crate) const ENTRIES_BY_DATE: Index<(domain::CompanyId, Date, u32)> = Index::new(
+        237,
+        "entries of accounts by date",
+        &ACCOUNT_ENTRIES.keys(|&(company, number), entry| [(company, entry.date, number)]),
+    )
+    .finished();
+
     /// The entries of companies' invoices and credit notes.
     pub(crate) const ENTRIES_BY_INVOICE: Index<InvoiceId, (domain::CompanyId, u32)> = Index::new(
         147,
@@ -296,6 +304,10 @@ group::trees!(
     /// The hotels whose ARI `channels` watches.
     pub(crate) const ARI_WATCHES: Tree<HotelId, AriWatch> =
         Tree::new(227, "watches of ARI").by_slot(|hotel| hotel.slot());
+
+    /// The latest change of a hotel's taxes.
+    pub(crate) const TAX_CHANGES: Tree<HotelId, TaxChange> =
+        Tree::new(221, "changes of taxes").by_slot(|hotel| hotel.slot());
 
     /// Under key 0: the kind of bank, once it is set.
     pub(crate) const BANK: Tree<u8, contracts::payments::BankMode> =
@@ -489,6 +501,28 @@ pub enum Timer {
     CreditInvoices(ReservationId),
     /// The date may have changed at a hotel whose ARI is watched.
     Midnight(HotelId),
+    /// Gives the next reservations the taxes of this version of their hotel, unless they have changed again.
+    Retax(HotelId, u32),
+}
+
+/// See [`TAX_CHANGES`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct TaxChange {
+    /// The version of the hotel that has brought it; 0 if it stands for the changes on another server.
+    pub version: u32,
+    /// The time at the hotel. Reservations from before it can have other taxes.
+    pub saved_at: Timestamp,
+    /// The day number of the check-in and the id of the last reservation that was checked. `None` once all were.
+    pub after: Option<(i64, ReservationId)>,
+    /// The number of reservations that have got other taxes.
+    pub changed: u32,
+}
+
+impl TaxChange {
+    /// The position before all reservations that can have a night on or after `today`.
+    pub fn start(today: Date) -> (i64, ReservationId) {
+        (today.plus_days(-domain::StayDates::NIGHTS_MAX).0.into(), ReservationId(0))
+    }
 }
 
 /// See [`ARI_WATCHES`].

@@ -21,6 +21,7 @@ pub(crate) fn secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Option<i
         | Timer::CloseDemoHotels(_)
         | Timer::CreditInvoices(_)
         | Timer::Reindex(_)
+        | Timer::Retax(..)
         | Timer::FollowBank(_) => 1,
         Timer::SendRefund(_) => DAY_SECS_MAX,
         Timer::TestClock(_) => DAY_SECS_MAX.max(hold_secs_max(&turn.get(&SETTINGS, &0).unwrap_or_default())),

@@ -33,10 +33,11 @@ pub(crate) fn has_rooms(turn: &Turn<'_, Reservations>, quote: &Quote) -> bool {
     block.is_some_and(|block| block.has_rooms(quote.room_type, quote.stay))
 }
 
-/// Refuses a new hold if its block cannot supply the rooms. With `is_overridden`, closed nights are ignored.
+/// Refuses a new hold if its block cannot supply the rooms from the night `first` on. With `is_overridden`, closed nights are ignored.
 pub(crate) fn check_hold(
     turn: &Turn<'_, Reservations>,
     hold: &Reservation,
+    first: Date,
     is_overridden: bool,
 ) -> Result<(), Refusal> {
     if hold.origin.block.is_none() {
@@ -46,7 +47,6 @@ pub(crate) fn check_hold(
     require_open(&block, access::is_desk(turn.caller(), hold.hotel))?;
     let none = Rooms::default();
     let wanted = room_nights::of_reservation(hold);
-    let first = hold.dates().check_in();
     if !is_overridden {
         check_beyond(turn, hold, &none, &wanted, first)?;
     }

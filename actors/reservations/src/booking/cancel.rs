@@ -1,6 +1,7 @@
 //! Cancels a reservation. A hold is released free of charge. A guest or partner can cancel a confirmed
 //! reservation until the end of the check-in day, and pays the fee that its policy sets at that moment. The
-//! hotel can cancel until check-out, with a full refund unless staff set a fee.
+//! hotel can cancel until check-out, with a full refund unless staff set a fee. A stay that staff has entered after it began can be
+//! cancelled for at least seven days.
 
 use contracts::reservations::{
     Cancel, CancelledBy, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
@@ -11,8 +12,8 @@ use protocol::{Principal, Timestamp};
 
 use super::dues::collect;
 use super::{cancel_open_payment, find_expected, mail, record, release_rooms, save, set_state};
+use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
-use crate::folio::{Posting, portal};
 use crate::{Effect, Occasion, Recipient, Reservations, access, clock, zone};
 
 pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Result<Reservation, Refusal> {
@@ -54,9 +55,7 @@ pub(crate) fn carry_out(
     record(&mut reservation, now, TimelineEvent::Cancelled);
     if was_confirmed {
         let posting = Posting::at(turn, &reservation, now);
-        let since = reservation.folio.lines.len();
         let charges = Some(posting.cancel(&mut reservation, penalty));
-        portal::cancelled_here(posting, &mut reservation, penalty, since);
         let refund = refund_overpayment(turn, &mut reservation);
         reservation.state = State::Cancelled { by: Some(by), refund, charges };
         collect::restart(turn, &mut reservation);
@@ -116,8 +115,10 @@ pub(super) fn cancellable_until(
         CancelledBy::Guest | CancelledBy::Partner => reservation.policy().guest_until,
         CancelledBy::Hotel => {
             let time_zone = zone::in_turn(turn, &reservation.time_zone);
-            let time = crate::booking::stay::arrival::times(turn, reservation).check_out;
-            time.on(reservation.dates().check_out(), &time_zone)
+            let times = crate::booking::stay::arrival::times(turn, reservation);
+            let check_out = times.check_out.on(reservation.dates().check_out(), &time_zone);
+            let booked_on = times.business_date(&time_zone, reservation.created_at());
+            reservation.late_entry_cancellable_until(booked_on).map_or(check_out, |late| late.max(check_out))
         }
     }
 }

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{
-    BookedPart, FolioItem, FolioLine, Payer, ReceivedPayment, Reduction, Reservation, State, Status, Stay,
-    StayState, TimelineEvent,
+    BookedPart, ExternalAmount, FolioItem, FolioLine, Payer, ReceivedPayment, Reduction, Reservation, State,
+    Status, Stay, StayState, TimelineEvent,
 };
 
 use crate::folio::Posting;
@@ -25,6 +25,7 @@ pub(crate) fn violated(found: &Reservation) -> Option<&'static str> {
         a_discount_has_the_payer_of_its_charges,
         no_payer_has_negative_charges,
         moves_change_only_the_payer,
+        the_transfer_to_a_portal_follows_the_charges,
         a_cancellation_names_lines_of_the_folio
     )
 }
@@ -86,7 +87,7 @@ fn the_folio_has_the_accepted_payments(found: &Reservation) -> bool {
         let sum = |item: FolioItem| found.folio.sum(|posted| *posted == item);
         let posted = (
             -sum(FolioItem::Payment { payment: payment.id }),
-            sum(FolioItem::Refund { payment: payment.id }),
+            found.folio.sum(|item| item.is_refund_of(payment.id)),
         );
         let expected =
             if payment.is_accepted() { (payment.captured, payment.refunds.sent()) } else { (0, 0) };
@@ -98,9 +99,13 @@ fn the_folio_has_the_accepted_payments(found: &Reservation) -> bool {
     let was_free = found.as_quote().due_now() == 0 || found.changes.number > 0;
     let may_be_unpaid =
         !found.was_confirmed() || was_free || found.terms.was_on_credit || found.terms.deposit.is_some();
-    let was_paid =
-        found.was_paid() || found.folio.lines.iter().any(|line| line.item == FolioItem::PaidElsewhere);
+    let was_paid = found.was_paid() || found.folio.lines.iter().any(|line| line.item.is_paid_elsewhere());
     found.billing.payments.iter().all(is_posted) && (was_paid || may_be_unpaid)
+}
+
+fn the_transfer_to_a_portal_follows_the_charges(found: &Reservation) -> bool {
+    let is_delivered = found.external_amount(ExternalAmount::Collected).is_some();
+    found.missing_transfers().is_empty() && (is_delivered || found.folio.collected() == 0)
 }
 
 /// A reinstatement reads the lines that the cancellation has posted.
@@ -161,7 +166,7 @@ fn moves_change_only_the_payer(found: &Reservation) -> bool {
                 == (&line.item, line.date, line.stay, line.amount, line.moved_from)
                 && copy.payer != line.payer
         };
-        let settles = !line.item.is_charge() && line.item != FolioItem::PaidElsewhere;
+        let settles = !line.item.is_charge();
         (!line.is_moved_away() || lines.get(index + 1).is_some_and(is_copy))
             && !(settles && line.payer.company().is_some())
     };

@@ -16,8 +16,11 @@ pub(crate) mod privacy;
 pub(crate) mod queries;
 pub(crate) mod register;
 pub(crate) mod reinstate;
+mod retax;
 pub(crate) mod sale;
+pub(crate) mod settlements;
 pub(crate) mod stay;
+pub(crate) mod tax_change;
 pub(crate) mod update;
 
 use contracts::events::Change;
@@ -165,12 +168,16 @@ fn save_with(
     if reservation.status() != Status::Confirmed {
         end_pending_change(turn, &mut reservation, now);
     }
+    let before = find(turn, reservation.id);
+    tax_change::catch_up(turn, before.as_ref(), &mut reservation, now);
+    if !reservation.missing_transfers().is_empty() {
+        Posting::at(turn, &reservation, now).follow_portal(&mut reservation);
+    }
     if write_offs::make_credit(&reservation) {
         Posting::at(turn, &reservation, now).shrink_write_offs(&mut reservation);
     }
     refund::follow_balances(turn, &mut reservation);
     versions::next_version(&mut reservation, now);
-    let before = find(turn, reservation.id);
     dues::credit::audit(turn, before.as_ref(), &reservation);
     dues::collect::limit_request(&mut reservation);
     bank::reconciliation::write_recovery_record(turn, before.as_ref(), &mut reservation);

@@ -64,7 +64,7 @@ pub(crate) fn get_guest_contact(
     }
     let link = found.link();
     let contracts::reservations::Booker { guest, details, .. } = found.booker;
-    Ok(GuestContact { name: guest.name, email: guest.email.unwrap_or_default(), link, details })
+    Ok(GuestContact { name: guest.name, email: guest.email, link, details })
 }
 
 pub(crate) fn list_notes(
@@ -115,9 +115,12 @@ pub(crate) fn preview_price(
     let now = clock::now_in(view, found.hotel);
     let today = hotel.times.business_date(&crate::zone::named(&hotel.time_zone), now);
     let found = split::for_change(found, request.stay)?;
+    let list_total = request.quote.as_ref().map_or_else(|| found.as_quote().total, |quote| quote.total);
     let quote = super::change::price::quote(&found, &hotel, request, (now, today))?;
     let change = PreviewChange { reservation: found.id, quote, penalty: None, keep_price: false };
-    terms(Caller::of(caller, &found), &found, &hotel, change, now)
+    let mut change = terms(Caller::of(caller, &found), &found, &hotel, change, now)?;
+    change.quote.list_total = Some(list_total);
+    Ok(change)
 }
 
 pub(crate) fn preview_cancel_room(

@@ -13,15 +13,14 @@ use protocol::Timestamp;
 
 use super::cancel::cancellable_until;
 use super::dues::{collect, postings};
-use super::stay::invite_to_review;
+use super::stay::{arrival, invite_to_review};
 use super::{find_with_scope, mail_guest, record, register, save};
 use crate::access::require_version;
 use crate::blocks::pick_up;
-use crate::folio::portal;
 use crate::guests::edit::check_note_count;
 use crate::inventory::room_nights::{self, Rooms};
 use crate::state::{BLOCKS, HOTELS};
-use crate::{Occasion, Reservations, clock};
+use crate::{Occasion, Reservations, clock, zone};
 
 pub(crate) fn reinstate(
     turn: &mut Turn<'_, Reservations>,
@@ -47,12 +46,15 @@ pub(crate) fn reinstate(
         pick_up::require_open(&block, true)?;
     }
     let (none, wanted) = (Rooms::default(), room_nights::of_nights(reservation.kept_nights()));
-    room_nights::check_exchange(turn, block, &none, &wanted, reservation.dates().check_in())?;
+    // Nights that were over when it was entered need no free room. A hotel with a test clock can return to the server's date.
+    let time_zone = zone::in_turn(turn, &reservation.time_zone);
+    let booked_at = reservation.created_at().min(turn.now());
+    let booked_on = arrival::times(turn, &reservation).business_date(&time_zone, booked_at);
+    room_nights::check_exchange(turn, block, &none, &wanted, booked_on)?;
     // No writes above this line, no refusals below it.
     room_nights::exchange(turn, &reservation, &none, &wanted, now);
     reservation.state = State::Confirmed;
     posting.reinstate(&mut reservation, charges);
-    portal::reinstated_here(posting, &mut reservation);
     // Otherwise staff could charge the card of a guest who has cancelled.
     if let Some(mandate) = reservation.dues.mandate.as_mut().filter(|_| by != Some(CancelledBy::Hotel)) {
         mandate.unpaid = 0;

@@ -1,6 +1,6 @@
 //! The dates for which a stay can be booked.
 
-use contracts::reservations::Refusal;
+use contracts::reservations::{LATE_ENTRY_DAYS, Refusal};
 use domain::{Date, HotelTimes, StayDates};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
@@ -17,6 +17,8 @@ pub(crate) struct BookingWindow {
     first: Date,
     /// The latest check-out.
     last: Date,
+    /// The number of days by which a stay can begin before `first`.
+    late_days: i32,
 }
 
 impl BookingWindow {
@@ -29,7 +31,12 @@ impl BookingWindow {
     ) -> Self {
         let today = zone::today(zone, now);
         let first = if is_staff { times.business_date(zone, now) } else { today };
-        Self { today, first, last: Date(today.0.saturating_add_unsigned(horizon_days)) }
+        Self { today, first, last: Date(today.0.saturating_add_unsigned(horizon_days)), late_days: 0 }
+    }
+
+    /// With `is_allowed`, it also has the stays that staff enters after they have begun.
+    pub const fn with_late_entries(self, is_allowed: bool) -> Self {
+        Self { late_days: if is_allowed { LATE_ENTRY_DAYS } else { 0 }, ..self }
     }
 
     /// Whether this night is within the window.
@@ -39,7 +46,7 @@ impl BookingWindow {
 
     /// Refuses stays that begin too early or end too late.
     pub fn check(self, stay: StayDates) -> Result<(), Refusal> {
-        if stay.check_in() < self.first {
+        if stay.check_in() < self.first.plus_days(-self.late_days) {
             return Err(Refusal::InThePast { today: self.first });
         }
         self.check_end(stay)

@@ -65,7 +65,9 @@ pub(crate) fn invoice_company(
     }
     let seller = seller(&hotel)?;
     // No writes above this line, no refusals below it.
-    let credits = ledger.open_items(turn, -1);
+    // Commission is no payment, and staff decides whether it is offset or paid.
+    let mut credits = ledger.open_items(turn, -1);
+    credits.retain(|credit| matches!(credit.item, AccountItem::Payment { .. }));
     let paid = credits.iter().map(|credit| -credit.open()).sum::<i64>().min(total);
     let letterhead = chain::letterhead_hash(&request.letterhead);
     if !turn.has(&LETTERHEADS, &(hotel.id, letterhead)) {

@@ -1,5 +1,6 @@
 //! Decides who receives a reservation's invoice or credit note by email when it is issued.
 
+use contracts::channels::ChannelPayment;
 use contracts::reservations::{GuestRecord, InvoiceContent, InvoiceForm, Payer, Reservation, Source};
 use domain::GuestId;
 use group::Turn;
@@ -15,8 +16,13 @@ pub(crate) fn email_of(
     guest: impl FnOnce(GuestId) -> Option<GuestRecord>,
 ) -> Option<String> {
     // The guest may have paid the portal a different price, and has its receipt.
-    let is_paid_to_portal =
-        matches!(reservation.origin.source, Source::Channel { .. }) && reservation.folio.paid_elsewhere() > 0;
+    let is_paid_to_portal = matches!(reservation.origin.source, Source::Channel { .. })
+        && (reservation.folio.paid_elsewhere() > 0
+            || reservation
+                .origin
+                .portal
+                .as_ref()
+                .is_some_and(|one| one.payment == ChannelPayment::VirtualCard));
     let is_unproven = form == InvoiceForm::Automatic && !reservation.may_mail_typed_texts();
     if is_unproven || (is_paid_to_portal && form != InvoiceForm::Written) {
         return None;

@@ -2,7 +2,9 @@
 //! [`Reservation::payers_to_invoice`] has the rules.
 
 use contracts::payments::BankMode;
-use contracts::reservations::{InvalidField, InvoiceForm, IssueInvoice, Payer, Refusal, Reservation};
+use contracts::reservations::{
+    Buyer, InvalidField, InvoiceForm, InvoicedBy, IssueInvoice, Payer, Refusal, Reservation,
+};
 use domain::{Date, Hotel, HotelId, ReservationId};
 use group::Turn;
 
@@ -82,9 +84,12 @@ fn issue_for(
         return;
     }
     let before = reservation.billing.invoices.clone();
-    // If invoicing is disabled, assume that another system invoices this stay, even if it is enabled later.
-    reservation.billing.is_invoiced_by_staff =
-        write_all(turn, hotel, &mut reservation, open_day, letterhead).is_err();
+    reservation.billing.invoiced_by = match write_all(turn, hotel, &mut reservation, open_day, letterhead) {
+        Ok(()) => InvoicedBy::Server,
+        // It stays so if invoices are turned on later.
+        Err(Refusal::InvoicesDisabled) => InvoicedBy::OtherSystem,
+        Err(_) => InvoicedBy::Staff,
+    };
     if reservation.billing.invoices == before {
         // Nothing visible has changed, so the version stays the same.
         turn.put(&RESERVATIONS, &reservation.id, &reservation);
@@ -108,8 +113,10 @@ fn write_all(
         let address = reservation.booker.details.invoice.as_ref().filter(|_| payer == Payer::Booker);
         let country = reservation.booker.details.country.as_deref().unwrap_or(&hotel.country);
         let named = address.map(|address| address.to_buyer(country));
+        let has_address = named.is_some();
+        let named = named.or_else(|| replaced_buyer(turn, reservation).filter(|_| payer == Payer::Booker));
         let form = if named.is_some() { InvoiceForm::Automatic } else { InvoiceForm::Simplified };
-        if named.is_some() {
+        if has_address {
             cancel_simplified(turn, hotel, reservation, payer, None, form)?;
         }
         let own = reservation.lines_to_invoice().into_iter().filter(|(_, line)| line.payer == payer);
@@ -139,6 +146,21 @@ fn write_all(
         }
     }
     Ok(())
+}
+
+/// The buyer of the booker's last invoice, if that was credited and one of its charges was corrected. Without a
+/// correction, the credit note may mean that the buyer was wrong.
+fn replaced_buyer(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Option<Buyer> {
+    let mut invoices = reservation.billing.invoices.iter();
+    let last = invoices.rfind(|one| reservation.payer_of_invoice(one) == Payer::Booker)?;
+    let is_corrected = reservation.folio.lines.iter().any(|line| {
+        let mut corrected = line.reverses.into_iter().chain(line.reduces.iter().map(|share| share.line));
+        corrected.any(|number| last.lines.contains(&number))
+    });
+    if last.credit_note.is_none() || !is_corrected {
+        return None;
+    }
+    turn.get(&INVOICES, &last.invoice.id)?.buyer().cloned()
 }
 
 /// The letterhead for an automatic invoice. Only `search` has the logo, and a turn cannot query it, so this

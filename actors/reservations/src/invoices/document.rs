@@ -1,6 +1,5 @@
 //! The text of an invoice, and its PDF/A-3 file with the XML inside (Factur-X, ZUGFeRD). The file is drawn from the stored text.
 
-use contracts::payments::HotelMethod;
 use contracts::pdf::{self, RenderDocument};
 use contracts::privacy::ERASED_NAME;
 use contracts::reservations::{
@@ -153,9 +152,9 @@ pub(super) fn vat_text(content: &InvoiceContent, vat: &VatAmount) -> String {
 pub(super) fn method_text(locale: Locale, method: PaymentKind) -> String {
     match method {
         PaymentKind::Online => text!(locale, "method-card"),
-        PaymentKind::AtHotel(HotelMethod::CardTerminal) => text!(locale, "method-card-at-hotel"),
-        PaymentKind::AtHotel(HotelMethod::Cash) => text!(locale, "method-cash"),
-        PaymentKind::AtHotel(HotelMethod::BankTransfer) => text!(locale, "method-bank-transfer"),
+        PaymentKind::AtHotel(method) => {
+            method.message().map_or_else(|| method.label().to_owned(), |key| text!(locale, key))
+        }
         PaymentKind::Elsewhere => text!(locale, "folio-paid-elsewhere"),
     }
 }

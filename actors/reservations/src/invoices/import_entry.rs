@@ -4,14 +4,15 @@
 
 use contracts::reservations::InvalidField::{RecordChanged, RecordOutOfOrder};
 use contracts::reservations::{
-    AccountEntry, Allocation, CompanyInvoiced, InvalidField, Invoice, InvoiceContent, TransferredEntry,
+    AccountEntry, AccountItem, Allocation, CompanyInvoiced, InvalidField, Invoice, InvoiceContent,
+    TransferredEntry,
 };
 use domain::{CompanyId, Hotel};
 use group::Turn;
 
 use super::account::{item, mark_cancelled};
 use crate::Reservations;
-use crate::booking::{find, save};
+use crate::booking::{find, save, settlements};
 use crate::companies::ledger::{Ledger, last_entry};
 use crate::state::{ACCOUNT_ENTRIES, ENTRIES_BY_INVOICE, INVOICES, INVOICES_BY_CHANGE};
 
@@ -38,6 +39,7 @@ pub(crate) fn insert(
         // From now on, it is indexed through its entry.
         turn.remove(&INVOICES_BY_CHANGE, &(hotel.id, content.issued_at, content.sequence));
     }
+    settlements::follow(turn, &entry);
     let allocations = std::mem::take(&mut entry.allocations);
     entry.cancelled_by = None;
     if let Some(cancelled) = entry.cancels {
@@ -56,7 +58,15 @@ pub(crate) fn insert(
     }
     match &invoice {
         Some(invoice) => take_charges(turn, ledger, company, invoice, folio_lines)?,
-        None => require(entry.amount != 0)?,
+        None => match &entry.item {
+            AccountItem::Settlement { bookings } => {
+                let is_known = |id| find(turn, id).is_some_and(|found| found.hotel == hotel.id);
+                if !bookings.iter().all(|item| is_known(item.reservation)) {
+                    return Err(RecordOutOfOrder);
+                }
+            }
+            _ => require(entry.amount != 0)?,
+        },
     }
     for Allocation { entry: earlier, amount, .. } in allocations.into_iter().filter(|one| one.entry < number)
     {

@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::reservations::{FolioItem, Payer, Reservation};
+use contracts::reservations::{FolioItem, InvoicedBy, Payer, Reservation};
 use domain::{HotelId, ReservationId};
 use group::View;
 
 use super::chain::{after, follows, letterhead_hash};
 use super::issued::is_unchanged;
+use crate::indexes::{MISSING_INVOICES, OUTDATED_INVOICES, STAYS_IN_DOUBT};
 use crate::state::{
     INVOICE_SEQUENCE, INVOICES, INVOICES_DUE, ISSUED_INVOICES, LAST_INVOICE, LETTERHEADS, LastInvoice,
 };
@@ -79,6 +80,29 @@ pub(crate) fn a_charge_is_invoiced_once(view: &View<'_>, reservation: &Reservati
 /// The reservations that are due an automatic document at the end of a day.
 pub(crate) fn due_reservations(view: &View<'_>) -> BTreeSet<ReservationId> {
     view.all(&INVOICES_DUE).map(|((.., id), ())| id).collect()
+}
+
+/// The reservations that have a task about an invoice or a stay in doubt, or will have one.
+pub(crate) fn listed_reservations(view: &View<'_>) -> BTreeSet<ReservationId> {
+    let missing = view.all(&MISSING_INVOICES).map(|((.., id), ())| id);
+    let outdated = view.all(&OUTDATED_INVOICES).map(|((_, id), ())| id);
+    let in_doubt = view.all(&STAYS_IN_DOUBT).map(|((_, _, id, _), ())| id);
+    missing.chain(outdated).chain(in_doubt).collect()
+}
+
+/// Unless another system invoices it, as while invoices are off, a guest's charges are on an invoice, or the reservation is `due` one
+/// or `listed` for staff. Those of a company are listed on its account.
+pub(crate) fn revenue_is_invoiced_or_listed(
+    found: &Reservation,
+    due: &BTreeSet<ReservationId>,
+    listed: &BTreeSet<ReservationId>,
+) -> Option<String> {
+    let is_exempt = found.origin.is_discarded || found.billing.invoiced_by == InvoicedBy::OtherSystem;
+    let is_known =
+        listed.contains(&found.id) || (due.contains(&found.id) && found.next_invoice_day().is_some());
+    let is_uninvoiced = !found.uninvoiced_revenue().is_empty();
+    (is_uninvoiced && !is_exempt && !is_known)
+        .then(|| format!("{}: its charges are neither invoiced nor listed", found.id))
 }
 
 /// A reservation that needs an automatic document is in `due`, and a payer's valid invoices exceed their

@@ -23,9 +23,12 @@ pub(crate) fn issue_invoice(
 ) -> Result<InvoiceStatus, Refusal> {
     let mut reservation = find_with_scope(turn, request.reservation, scope::BILLING_WRITE)?;
     require_version(reservation.version, request.expect)?;
-    require_guest(&reservation)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let form = if request.buyer == Buyer::default() { InvoiceForm::Simplified } else { InvoiceForm::Written };
+    // A simplified invoice names nobody, so it can follow an erasure.
+    if form == InvoiceForm::Written {
+        require_guest(&reservation)?;
+    }
     check(&request, &reservation, form).map_err(Refusal::Invalid)?;
     let payer = payer(&request, &reservation)?;
     if form == InvoiceForm::Written {

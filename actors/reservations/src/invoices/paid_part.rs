@@ -63,7 +63,7 @@ fn received(reservation: &Reservation, payer: Payer) -> Vec<Listed> {
     for line in reservation.folio.lines.iter().filter(|line| line.payer == payer && line.item.is_money()) {
         let index = match line.item {
             FolioItem::Payment { payment }
-            | FolioItem::Refund { payment }
+            | FolioItem::Refund { payment, .. }
             | FolioItem::Chargeback { payment } => index_of(reservation, payment),
             _ => None,
         };

@@ -14,10 +14,15 @@ pub(super) fn enter(turn: &mut Turn<'_, Reservations>, content: &InvoiceContent,
     let mut figures = Figures::default();
     let sign = if content.cancels.is_some() { -1 } else { 1 };
     for vat in &content.vat {
-        let tax = LedgerAccount::Tax(TaxKey::new(TaxKind::Vat, "", &vat.name));
-        figures
-            .add(Measure::Posting(Subject::Rounding, LedgerAccount::Rounding, None), sign * vat.difference);
-        figures.add(Measure::Posting(Subject::Rounding, tax, vat.rate), -sign * vat.difference);
+        let tax = LedgerAccount::Tax { tax: TaxKey::new(TaxKind::Vat, "", &vat.name) };
+        figures.add(
+            Measure::Posting { subject: Subject::Rounding, account: LedgerAccount::Rounding, rate: None },
+            sign * vat.difference,
+        );
+        figures.add(
+            Measure::Posting { subject: Subject::Rounding, account: tax, rate: vat.rate },
+            -sign * vat.difference,
+        );
     }
     if figures.is_empty() {
         return;

@@ -203,7 +203,7 @@ fn payment_means(invoice: &Invoice, locale: Locale) -> String {
     let largest = content.payments.iter().max_by_key(|one| one.amount).map(|one| one.method);
     let method = if asks_for_transfer { Some(transfer) } else { largest };
     let code = match method {
-        Some(PaymentKind::AtHotel(HotelMethod::Cash)) => "10",
+        Some(PaymentKind::AtHotel(method)) if method.is_cash() => "10",
         // A credit transfer requires an account (BR-61). Without one, use "payment to bank account".
         Some(PaymentKind::AtHotel(HotelMethod::BankTransfer)) if terms.iban.is_some() => "30",
         Some(PaymentKind::AtHotel(HotelMethod::BankTransfer)) => "42",
@@ -213,7 +213,7 @@ fn payment_means(invoice: &Invoice, locale: Locale) -> String {
         Some(PaymentKind::AtHotel(HotelMethod::CardTerminal)) if is_xrechnung(invoice) => "ZZZ",
         Some(PaymentKind::Online | PaymentKind::AtHotel(HotelMethod::CardTerminal)) => "48",
         // "Not defined", because every document needs a code (BR-DE-1).
-        Some(PaymentKind::Elsewhere) | None => "1",
+        Some(PaymentKind::AtHotel(_) | PaymentKind::Elsewhere) | None => "1",
     };
     let account = terms.iban.as_ref().filter(|_| method == Some(transfer)).map(|iban| {
         let bank = terms.bic.as_ref().map(|bic| leaf("BICID", bic));

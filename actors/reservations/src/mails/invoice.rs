@@ -75,7 +75,7 @@ impl Mails {
         let found = context.read(move |view| InvoiceMail::read(view, id)).await;
         let found = found.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
         let Some(InvoiceMail { document, email, hotel, mut name, link }) = found else { return Ok(None) };
-        let Some(email) = written.map(|own| own.to.clone()).or(email) else { return Ok(None) };
+        let Some(email) = written.map_or(email, |own| own.to.clone()) else { return Ok(None) };
         // Staff can send to any address, so the guest's secret link is left out.
         let link = link.filter(|_| written.is_none());
         let own_text = hotel_texts::lines(written.map(|own| own.text.as_str()));

@@ -21,11 +21,12 @@ impl Mails {
         let erased = || MailError::Permanent("the message was erased".to_owned());
         let written =
             booking.reservation.correspondence.messages.get(usize::from(index)).ok_or_else(erased)?;
+        let to = written.to.as_deref().ok_or_else(erased)?;
         let message = match invoice {
             Some(invoice) => {
                 self.invoice_message(context, invoice, Some(written)).await?.ok_or_else(erased)?
             }
-            None => self.letter(context, &booking, written).await?,
+            None => self.letter(context, &booking, written, to).await?,
         };
         // After a restore, another message can have the same index.
         let message_id = format!("message-{index}-{}.{id}@{}", written.at.seconds(), self.links.host());
@@ -37,8 +38,9 @@ impl Mails {
         context: &EffectContext,
         Booking { reservation, hotel }: &Booking,
         written: &GuestMessage,
+        to: &str,
     ) -> Result<Message, MailError> {
-        let to = Address::new(String::new(), written.to.clone())
+        let to = Address::new(String::new(), to.to_owned())
             .map_err(|_| MailError::Permanent("the recipient's mail address is invalid".to_owned()))?;
         let call = context.call(TIMEOUT).await;
         let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;

@@ -192,6 +192,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
             | Timer::CloseDemoHotels(_)
             | Timer::CreditInvoices(_)
             | Timer::Reindex(_)
+            | Timer::Retax(..)
             | Timer::Midnight(_)
             | Timer::FollowBank(_)
             | Timer::ExpireRegister(_) => {}

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use contracts::reservations::{
     ALIASES_MAX, AccountItem, Block, BookedPart, CHILD_AGE_MAX, Company, Folio, FolioItem, FolioLine, Guest,
     GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MESSAGES_MAX, NOTE_CHARS_MAX, NOTES_MAX, Nights, Quote,
-    Reduction, Reservation, RevenueKind, Share, Source, State, Stay, StayState, TransferredEntry,
+    Reduction, Reservation, Share, Source, State, Stay, StayState, TransferredEntry,
 };
 use domain::{BookedExtra, Date, Penalty, Percent, StayDates, TaxAmount, TimeOfDay};
 use protocol::{Personal, Timestamp};
@@ -71,6 +71,12 @@ pub(super) fn is_entry(TransferredEntry { entry, business_date, .. }: &Transferr
             parts.iter().all(|(rate, _)| rate.is_none_or(is_percent))
                 && crate::companies::invariants::has_its_parts(entry)
         }
+        AccountItem::Settlement { bookings } => {
+            let is_amount = |amount: i64| amount.saturating_abs() <= 1_000 * AMOUNT_MAX;
+            (1..=contracts::reservations::INVOICED_BOOKINGS_MAX).contains(&bookings.len())
+                && bookings.iter().all(|item| is_amount(item.collected) && is_amount(item.commission))
+                && crate::companies::settlements::adds_up(entry)
+        }
         AccountItem::Document { .. } => true,
     };
     has_item
@@ -89,6 +95,31 @@ pub(super) fn is_cash_entry(entry: &contracts::reservations::CashEntry) -> bool 
         && is_time(entry.at)
         && is_exact(entry.amount)
         && is_exact(entry.balance)
+}
+
+pub(super) fn is_sale(sale: &contracts::reservations::Sale) -> bool {
+    use contracts::reservations::{SALE_LINES_MAX, SaleLine, SaleReversal};
+    let is_sold = |line: &SaleLine| {
+        let fits = |tax: &TaxAmount| {
+            is_tax(tax)
+                && line.liability.is_none()
+                && [tax.amount, tax.base].iter().all(|part| (0..=line.amount).contains(part))
+        };
+        is_line(&line.name)
+            && (1..=QUANTITY_MAX).contains(&line.quantity)
+            && (1..=AMOUNT_MAX).contains(&line.amount)
+            && line.tax.as_ref().is_none_or(fits)
+    };
+    let follows = |SaleReversal { at, date, by, reason }: &SaleReversal| {
+        is_time(*at) && is_date(*date) && *date >= sale.date && is_line(by) && is_line(reason)
+    };
+    (1..=SALE_LINES_MAX).contains(&sale.lines.len())
+        && sale.lines.iter().all(is_sold)
+        && (-sale.total()..=AMOUNT_MAX).contains(&sale.rounding)
+        && is_time(sale.at)
+        && is_date(sale.date)
+        && is_line(&sale.by)
+        && sale.reversal.as_ref().is_none_or(follows)
 }
 
 /// Validates a reservation that has been [detached](super::detach).
@@ -258,6 +289,7 @@ fn has_amounts(found: &Reservation) -> bool {
     amounts.extend(found.billing.payments.iter().flat_map(|payment| [payment.captured, payment.unexplained]));
     amounts.push(found.folio.left_to_staff);
     amounts.extend(found.changes.agreed_total);
+    amounts.extend(found.terms.agreed_prices.iter().flat_map(|price| [price.list_total, price.total]));
     amounts.extend(found.payment_request().map(|request| request.amount));
     if let State::Cancelled { refund, charges, .. } = found.state {
         amounts.push(refund);
@@ -268,7 +300,7 @@ fn has_amounts(found: &Reservation) -> bool {
     }
     if let Some(portal) = &found.origin.portal {
         amounts.extend(portal.stays.iter().flat_map(|stay| &stay.gross).chain(&portal.cancellation_fee));
-        amounts.extend([portal.imported_commission, portal.fee_collected]);
+        amounts.extend([portal.money.stated, portal.money.collected, portal.money.commission]);
     }
     amounts.into_iter().map(|amount| i128::from(amount).abs()).sum::<i128>() <= 1_000 * i128::from(AMOUNT_MAX)
 }
@@ -300,7 +332,7 @@ fn has_payments(found: &Reservation) -> bool {
     let ids: BTreeSet<_> = found.billing.payments.iter().map(|payment| payment.id).collect();
     let is_known = |line: &FolioLine| match line.item {
         FolioItem::Payment { payment: id }
-        | FolioItem::Refund { payment: id }
+        | FolioItem::Refund { payment: id, .. }
         | FolioItem::Chargeback { payment: id } => ids.contains(&id),
         _ => true,
     };
@@ -311,7 +343,12 @@ fn has_payments(found: &Reservation) -> bool {
         })
         && ids.len() <= PAYMENTS_MAX
         && ids.iter().all(|id| id.slot() == found.id.slot())
-        && found.billing.payments.iter().all(super::payments::is_valid)
+        && found.billing.paid_out.iter().all(|(id, _)| ids.contains(id))
+        && found
+            .billing
+            .payments
+            .iter()
+            .all(|one| super::payments::is_valid(one, &found.billing.paid_out_of(one.id)))
         && found.folio.lines.iter().all(is_known)
 }
 
@@ -327,6 +364,8 @@ fn is_folio_line(number: u32, line: &FolioLine) -> bool {
         FolioItem::Payment { .. }
         | FolioItem::Refund { .. }
         | FolioItem::Chargeback { .. }
+        | FolioItem::PaidBack { .. }
+        | FolioItem::Collected
         | FolioItem::PaidElsewhere => line.payer.company().is_none(),
     };
     let mut texts = line.by.iter().chain(line.reference.as_ref().map(|reference| &reference.text));
@@ -358,7 +397,7 @@ fn has_reductions(folio: &Folio, number: u32, line: &FolioLine) -> bool {
     line.reduces.iter().all(is_reduction)
         && (line.reduces.is_empty() || line.reduces.iter().map(|one| one.amount).sum::<i64>() == line.amount)
         && line.replaces.is_none_or(|first| (1..number).contains(&first))
-        && !matches!(&line.revenue_kind, Some(RevenueKind::Extra(name)) if !is_line(name))
+        && (line.liability.is_none() || (line.item.is_incidental() && line.taxes.is_empty()))
 }
 
 fn is_tax(tax: &TaxAmount) -> bool {

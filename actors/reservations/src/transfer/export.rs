@@ -15,7 +15,7 @@ use protocol::Principal;
 
 use super::journal;
 use super::names::Names;
-use crate::books::cash_book;
+use crate::books::{cash_book, sales};
 use crate::indexes::{BY_HOTEL, DEADLINES, PAID_TOO_LATE};
 use crate::state::{
     ACCOUNT_ENTRIES, BANK, BLOCKS, BLOCKS_BY_END, COMPANIES, COMPANY_PAYMENTS, GUESTS, HOTELS, INVOICES,
@@ -31,7 +31,8 @@ const OF_CONFIRMED: u8 = 3;
 const OF_OPTIONS: u8 = 4;
 const OF_PAID_TOO_LATE: u8 = 5;
 const OF_ENTRIES: u8 = 6;
-const OF_CASH: u8 = 7;
+const OF_SALES: u8 = 7;
+const OF_CASH: u8 = 8;
 
 /// A page ends once its records have this many folio lines.
 const PAGE_LINES: usize = 10_000;
@@ -44,7 +45,10 @@ pub(crate) fn list(
     access::require(caller, request.hotel, scope::EXPORTS_READ)?;
     let hotel = view.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let limit = (request.limit as usize).clamp(1, MOVED_RECORDS_MAX);
+    let rooms: Vec<_> = view.scan(&ROOMS, &(hotel.id,)).map(|(_, room)| room).collect();
+    let names = Names::of(&hotel, &rooms);
     let mut page = journal::export::page(view, hotel.id, request.after, limit);
+    page.items = page.items.into_iter().map(|original| names.attach(original.record)).collect();
     if page.next.is_some() {
         return Ok(page);
     }
@@ -55,8 +59,6 @@ pub(crate) fn list(
         let after = start.filter(|after| after.0 == list).unwrap_or((list, Date(i32::MIN), 0, 0));
         positions.extend(positions_after(view, hotel.id, after, limit + 1 - positions.len()));
     }
-    let rooms: Vec<_> = view.scan(&ROOMS, &(hotel.id,)).map(|(_, room)| room).collect();
-    let names = Names::of(&hotel, &rooms);
     let mut lines = 0;
     for (index, position) in positions.iter().enumerate() {
         if index == limit || lines >= PAGE_LINES {
@@ -67,6 +69,7 @@ pub(crate) fn list(
         lines += match &record {
             TransferredRecord::Reservation(moved) => moved.reservation.folio.lines.len(),
             TransferredRecord::CashEntry(_) => 1,
+            TransferredRecord::Sale(sale) => sale.lines.len(),
             TransferredRecord::AccountEntry(moved) => moved.folio_lines.iter().map(Vec::len).sum(),
             TransferredRecord::Books(_)
             | TransferredRecord::Company(_)
@@ -112,6 +115,10 @@ fn positions_after(
             .take(limit)
             .map(|((_, id), ())| (list, date, id.0, 0))
             .collect(),
+        OF_SALES => (number..sales::last_number(view, hotel))
+            .take(limit)
+            .map(|before| (list, date, 0, before + 1))
+            .collect(),
         OF_CASH => (number..cash_book::transferred::last_number(view, hotel))
             .take(limit)
             .map(|before| (list, date, 0, before + 1))
@@ -152,6 +159,7 @@ fn read(view: &View<'_>, hotel: HotelId, (list, _, id, number): RecordPosition) 
             block.picked_up = RoomNights::new();
             TransferredRecord::Block(Box::new(block))
         }
+        OF_SALES => TransferredRecord::Sale(Box::new(sales::read(view, hotel, number)?)),
         OF_CASH => TransferredRecord::CashEntry(Box::new(cash_book::transferred::read(view, hotel, number)?)),
         OF_CONFIRMED | OF_OPTIONS | OF_PAID_TOO_LATE => TransferredRecord::Reservation(Box::new(
             reservation(view, view.get(&RESERVATIONS, &ReservationId(id))?),
@@ -171,7 +179,7 @@ fn reservation(view: &View<'_>, mut found: Reservation) -> TransferredReservatio
     let register =
         found.stays.iter().filter(|stay| stay.registered_people > 0).filter_map(registration).collect();
     for payment in &mut found.billing.payments {
-        *payment = super::payments::exported(*payment);
+        *payment = super::payments::exported(payment);
     }
     super::detach(&mut found);
     found.origin.test_bank = discarded(view, found.origin.test_bank);

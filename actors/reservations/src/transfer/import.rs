@@ -3,8 +3,8 @@
 use contracts::reservations::InvalidField::{RecordChanged, RecordConflict, RecordOutOfOrder};
 use contracts::reservations::{
     BankAccount, Block, Company, GuestRecord, ImportRecords, Imported, InvalidField, MOVED_RECORDS_MAX,
-    NUMBERED_ROOMS_MAX, Night, Payer, Refusal, Reservation, Room, TransferredCashEntry, TransferredEntry,
-    TransferredRecord, TransferredReservation,
+    NUMBERED_ROOMS_MAX, Night, Payer, Refusal, Reservation, Room, Sale, TransferredCashEntry,
+    TransferredEntry, TransferredRecord, TransferredReservation,
 };
 use contracts::{scope, staff_may};
 use domain::{CompanyId, Date, Hotel, HotelId, InvoiceId, RoomTypeId};
@@ -49,6 +49,7 @@ pub(crate) fn import_records(
             TransferredRecord::Reservation(moved) => importer.reservation(turn, *moved),
             TransferredRecord::AccountEntry(moved) => importer.entry(turn, *moved),
             TransferredRecord::CashEntry(moved) => importer.cash_entry(turn, *moved),
+            TransferredRecord::Sale(sale) => importer.sale(turn, &sale),
         };
         if is_new.map_err(|why| Refusal::InvalidItem { index, why })? {
             imported.created += 1;
@@ -175,8 +176,9 @@ impl Importer {
         require(nights.all(has_types), InvalidField::UnknownRoomType)?;
         let routing = new.folio.routing;
         let payers = new.folio.balances().into_keys().filter_map(Payer::company);
-        let named =
-            [new.billing.company, routing.rooms.company(), routing.others.company()].into_iter().flatten();
+        let named = [new.billing.company, new.portal(), routing.rooms.company(), routing.others.company()]
+            .into_iter()
+            .flatten();
         let has_block = |id| turn.get(&BLOCKS, &id).is_some_and(|block| block.hotel == new.hotel);
         let has_all = payers.chain(named).all(|id| self.has_company(turn, id))
             && new.origin.block.is_none_or(has_block);
@@ -209,6 +211,13 @@ impl Importer {
         require(!journal::import::is_incomplete(turn, self.hotel.id), RecordOutOfOrder)?;
         require(check::is_cash_entry(&moved.entry), RecordChanged)?;
         crate::books::cash_book::transferred::insert(turn, moved)
+    }
+
+    fn sale(&self, turn: &mut Turn<'_, Reservations>, sale: &Sale) -> Result<bool, InvalidField> {
+        require(sale.hotel == self.hotel.id, RecordConflict)?;
+        require(!journal::import::is_incomplete(turn, self.hotel.id), RecordOutOfOrder)?;
+        require(check::is_sale(sale), RecordChanged)?;
+        crate::books::sales::import(turn, sale)
     }
 
     fn require_own(&self, hotel: HotelId, slot: Slot) -> Result<(), InvalidField> {

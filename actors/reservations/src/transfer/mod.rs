@@ -10,7 +10,9 @@ mod journal;
 mod names;
 mod payments;
 
-use contracts::reservations::{Changes, Collection, EmailCheck, LostChange, Owner, Reservation, State};
+use contracts::reservations::{
+    Changes, Collection, EmailCheck, InvoicedBy, LostChange, Owner, Reservation, State,
+};
 
 /// Removes the data that belongs to the server rather than the hotel: user accounts, saved cards and
 /// operations in progress. Company invoices are transferred with their account entries.
@@ -18,8 +20,12 @@ fn detach(reservation: &mut Reservation) {
     for reference in reservation.folio.lines.iter_mut().filter_map(|line| line.reference.as_mut()) {
         reference.is_imported = true;
     }
-    reservation.billing.is_invoiced_by_staff |= matches!(reservation.state, State::Cancelled { .. })
+    // The other server may still issue the invoice, when its day closes.
+    let has_ended = matches!(reservation.state, State::Cancelled { .. })
         || reservation.stays.iter().all(|stay| stay.state.has_ended());
+    if has_ended && reservation.billing.invoiced_by == InvoicedBy::Server {
+        reservation.billing.invoiced_by = InvoicedBy::Staff;
+    }
     for invoiced in &mut reservation.billing.invoices {
         invoiced.is_imported = true;
     }
@@ -41,6 +47,7 @@ fn detach(reservation: &mut Reservation) {
     reservation.booker.owner = Owner::Hotel(reservation.hotel);
     reservation.dues.collection = reservation.payment_request().map(Collection::Requested);
     reservation.billing.company_invoices.clear();
+    reservation.billing.settled.clear();
     // On the other server, a provisional id can belong to another stay.
     reservation.origin.portal.iter_mut().for_each(|record| record.former_sources.clear());
     (reservation.dues.card, reservation.dues.mandate, reservation.dues.open_payment) = (None, None, None);

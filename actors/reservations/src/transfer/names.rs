@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{RecordOriginal, Room, TransferredRecord};
+use contracts::reservations::{Figures, RecordOriginal, Room, TransferredBooks, TransferredRecord};
 use domain::Hotel;
 
 /// The names of a hotel's room types, rate plans and rooms.
@@ -47,6 +47,15 @@ impl Names {
     }
 }
 
+fn each_id_in(figures: &mut Figures, visit: &mut dyn FnMut(&mut u128)) {
+    for (mut measure, amount) in std::mem::take(&mut figures.0) {
+        if let Some(room_type) = measure.room_type_mut() {
+            visit(&mut room_type.0);
+        }
+        figures.add(measure, amount);
+    }
+}
+
 fn each_id(record: &mut TransferredRecord, visit: &mut dyn FnMut(&mut u128)) {
     match record {
         TransferredRecord::Company(company) => {
@@ -81,9 +90,25 @@ fn each_id(record: &mut TransferredRecord, visit: &mut dyn FnMut(&mut u128)) {
                 }
             }
         }
-        TransferredRecord::Books(_)
-        | TransferredRecord::Guest(_)
+        TransferredRecord::Books(part) => match &mut **part {
+            TransferredBooks::Header(header) => {
+                for (room_type, _) in &mut header.rooms_before {
+                    visit(&mut room_type.0);
+                }
+            }
+            TransferredBooks::PastDay(_, figures) => each_id_in(figures, visit),
+            TransferredBooks::Rows(_, rows) => {
+                for row in rows {
+                    each_id_in(&mut row.figures, visit);
+                    each_id_in(&mut row.opening, visit);
+                }
+            }
+            // Its link stays as it was sealed.
+            TransferredBooks::Day(day) => each_id_in(&mut day.figures, visit),
+        },
+        TransferredRecord::Guest(_)
         | TransferredRecord::AccountEntry(_)
+        | TransferredRecord::Sale(_)
         | TransferredRecord::CashEntry(_) => {}
     }
 }

@@ -1,7 +1,7 @@
 //! A reservation's payments are transferred with it. The bank's records are not, so the hotel pays out any
 //! later refunds itself.
 
-use contracts::payments::{ImportPayment, RefundReason, RefundSums};
+use contracts::payments::{ImportPayment, PaidOut, RefundReason, RefundSums};
 use contracts::reservations::{FolioItem, Payer, PaymentOutcome, ReceivedPayment, Reservation};
 use domain::Hotel;
 use group::Turn;
@@ -11,8 +11,8 @@ use crate::folio::receipt;
 
 /// A payment as exported. A refund in progress counts as completed. One that has failed or was only ordered is credit again, which
 /// staff pays out. A rejected payment is on no folio, so its outstanding refund counts as failed instead, unless a dispute blocks it.
-pub(super) fn exported(payment: ReceivedPayment) -> ReceivedPayment {
-    let RefundSums { settled, disputes, .. } = payment.refunds;
+pub(super) fn exported(payment: &ReceivedPayment) -> ReceivedPayment {
+    let disputes = payment.refunds.disputes;
     let refunded = payment.refunds.sent();
     let promised = if payment.is_rejected() { payment.captured } else { 0 };
     let failed = if payment.is_rejected() && disputes.blocks_refunds {
@@ -20,24 +20,24 @@ pub(super) fn exported(payment: ReceivedPayment) -> ReceivedPayment {
     } else {
         (promised - refunded - disputes.lost).max(0)
     };
-    let refunds = RefundSums { refunded, pending: 0, failed, settled, disputes };
-    ReceivedPayment { promised, refunds, ..payment }
+    let refunds = RefundSums { refunded, pending: 0, failed, disputes };
+    ReceivedPayment { promised, refunds, ..*payment }
 }
 
 /// Whether a payment's amounts are consistent, and it is in the form that [`exported`] produces.
-pub(super) fn is_valid(payment: &ReceivedPayment) -> bool {
+pub(super) fn is_valid(payment: &ReceivedPayment, paid_out: &[PaidOut]) -> bool {
     let ReceivedPayment { captured, for_due_at_hotel, unexplained, refunds, .. } = *payment;
-    let RefundSums { refunded, pending, failed, settled, disputes } = refunds;
+    let RefundSums { refunded, pending, failed, disputes } = refunds;
     let can_be_void = payment.method.is_some() && refunds == RefundSums::default();
     captured > 0
         && (0..=captured).contains(&for_due_at_hotel)
         && pending == 0
-        && settled.are_within(refunded.min(captured))
-        && refunded - settled.total() <= captured
+        && PaidOut::are_within(paid_out, refunded.min(captured))
+        && refunded - PaidOut::total(paid_out) <= captured
         && (0..=(captured - refunded).max(0)).contains(&failed)
         && unexplained >= 0
         && disputes.bounded(captured) == disputes
-        && exported(*payment) == *payment
+        && exported(payment) == *payment
         && (payment.outcome != PaymentOutcome::Voided || can_be_void)
         && payment.value_date.is_none_or(super::check::is_date)
         && payment.payer.company().is_none()
@@ -62,6 +62,8 @@ pub(super) fn send(turn: &mut Turn<'_, Reservations>, reservation: &Reservation,
                 reservation.folio.lines.iter().filter(|line| line.item == FolioItem::Payment { payment: id });
             own.find_map(|line| line.reason.clone()).unwrap_or_default()
         });
+        let refund_lines = reservation.folio.lines.iter().filter(|line| line.item.is_refund_of(id));
+        let refunded_at = refund_lines.map(|line| line.posted_at).max();
         let request = ImportPayment {
             payment: id,
             reservation: reservation.id,
@@ -72,10 +74,10 @@ pub(super) fn send(turn: &mut Turn<'_, Reservations>, reservation: &Reservation,
             is_test: reservation.origin.test_bank.is_some(),
             paid_at,
             refunded: refunds.refunded,
-            refunded_at: times(FolioItem::Refund { payment: id }).max().unwrap_or(paid_at),
+            refunded_at: refunded_at.unwrap_or(paid_at),
             owed: refunds.failed,
             reason,
-            settled: refunds.settled,
+            paid_out: reservation.billing.paid_out_of(id),
             disputes: refunds.disputes,
             value_date: received.value_date,
             void_reason,

@@ -12,7 +12,7 @@ use group::Turn;
 use protocol::Timestamp;
 
 use crate::booking::change::pending;
-use crate::booking::dues::{collect, mandate};
+use crate::booking::dues::{cash, collect, mandate};
 use crate::booking::sale::unpaid;
 use crate::booking::{confirm, extend_hold, find, record, save};
 use crate::folio::{Posting, refund};
@@ -87,6 +87,7 @@ pub(super) fn receive(
     if !accept(turn, reservation, &paid, now) {
         return false;
     }
+    cash::round_payment(turn, reservation, &paid, now);
     let PaymentSucceeded { payment, method, by, invoice, value_date, .. } = paid;
     // Staff has collected just the amount that was left to it, such as a voided deposit. The rest is collected as agreed.
     if method.is_some() && due - reservation.booker_totals().due_for_stay == reservation.folio.left_to_staff {
@@ -218,10 +219,12 @@ pub(crate) fn refund_changed(turn: &mut Turn<'_, Reservations>, request: RefundC
         &mut reservation,
         request.payment,
         request.sums,
+        &request.paid_out,
         !request.is_at_bank,
     );
+    cash::round_payout(turn, &mut reservation, &before, &request, now);
     let new_lines = reservation.folio.lines.iter_mut().skip(before.folio.lines.len());
-    for line in new_lines.filter(|line| line.item == FolioItem::Refund { payment: request.payment }) {
+    for line in new_lines.filter(|line| line.item.is_refund_of(request.payment)) {
         line.by.clone_from(&request.by);
     }
     match request.status {

@@ -67,18 +67,17 @@ pub(crate) fn booking_states(view: &View<'_>, request: &GetBookingStates) -> Vec
 fn booking_state(found: &Reservation) -> BookingState {
     let lost_number = match found.dues.lost {
         Some(LostChange::Change { number }) => number,
-        // No change can matter any more.
-        Some(LostChange::Cancellation) => u16::MAX,
-        None => 0,
+        Some(LostChange::Cancellation) | None => 0,
     };
+    let is_cancellation_lost = found.dues.lost == Some(LostChange::Cancellation);
     BookingState {
         status: found.status(),
         was_confirmed: found.was_confirmed(),
-        was_cancelled: found.has_event(TimelineEvent::Cancelled)
-            || found.dues.lost == Some(LostChange::Cancellation),
+        was_cancelled: found.has_event(TimelineEvent::Cancelled) || is_cancellation_lost,
         was_reinstated: found.reinstatements() > 0,
         is_card_since_loss: false,
         change: found.dues.changes_at_bank.max(lost_number),
+        is_cancellation_lost,
         updated_at: found.updated_at,
     }
 }
@@ -262,7 +261,8 @@ fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Opti
     };
     super::dispute::follow(turn, &mut reservation, payment.payment, payment.refunds, now);
     // If a refund was lost here, so was any choice that staff had made for it.
-    Posting::at(turn, &reservation, now).refunds(&mut reservation, payment.payment, payment.refunds, false);
+    let posting = Posting::at(turn, &reservation, now);
+    posting.refunds(&mut reservation, payment.payment, payment.refunds, &payment.paid_out, false);
     if difference == Difference::CancelAgain && reservation.totals().refundable > 0 {
         report(turn, &reservation, payment.payment, FindingKind::CancellationLost, None);
     }

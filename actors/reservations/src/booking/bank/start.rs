@@ -1,8 +1,10 @@
 //! A guest or staff starts a payment. A hold is not extended before the bank has accepted the card.
 
+use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::payments::{self, CheckOpenPayment, InvalidField, NotPayable, Tender};
 use contracts::reservations::{
-    Payer, PaymentOpening, RecordPayment, Refusal, Reservation, StartPayment, Status, UnpaidLimit,
+    self, MoveCredit, Payer, PaymentOpening, RecordPayment, Refusal, Reservation, StartPayment, Status,
+    UnpaidLimit,
 };
 use contracts::{scope, staff_may};
 use domain::{Date, Money};
@@ -10,7 +12,7 @@ use group::Turn;
 
 use crate::booking::dues::open;
 use crate::booking::sale::unpaid;
-use crate::booking::{find, save};
+use crate::booking::{find, find_with_scope, save};
 use crate::hotel::limits::{AMOUNT_MAX, VALUE_DATE_YEARS_MAX, is_value_date};
 use crate::state::HOTELS;
 use crate::{Reservations, access, clock, zone};
@@ -50,6 +52,54 @@ pub(crate) fn at_hotel(
         payer,
         Tender::AtHotel { method, mode, invoice, by, value_date, is_erased },
     ))
+}
+
+/// Opens the payment of the other booking. The credit leaves its own booking when `payments` reports the payout.
+pub(crate) fn with_credit(
+    turn: &mut Turn<'_, Reservations>,
+    request: &MoveCredit,
+) -> Result<PaymentOpening, Refusal> {
+    let from = find_with_scope(turn, request.reservation, scope::REFUNDS_WRITE)?;
+    let source =
+        from.accepted_payments().find(|one| one.id == request.payment).ok_or(Refusal::NoSuchPayment)?;
+    let fits = |to: &Reservation| {
+        to.id != from.id
+            && to.was_confirmed()
+            && !to.origin.is_discarded
+            && (to.hotel, to.currency) == (from.hotel, from.currency)
+            && to.origin.test_bank.is_some() == from.origin.test_bank.is_some()
+    };
+    let Some(to) = find(turn, request.to).filter(fits) else {
+        return Ok(PaymentOpening::NotPayable(NotPayable::NotForCredit));
+    };
+    if source.refunds.disputes.blocks_refunds {
+        return Ok(PaymentOpening::Refused(payments::Refusal::Disputed));
+    }
+    let left = source.left();
+    let max = from.totals_of(source.payer).credit.min(left);
+    let amount = Money::new(request.amount.unwrap_or(max), from.currency);
+    if !(1..=max).contains(&amount.amount) {
+        let increment = from.currency.rounding_increment();
+        return Err(Refusal::Invalid(reservations::InvalidField::Amount { min: increment, max, increment }));
+    }
+    if let Err(field) = check_entry(turn, &to, Some(amount), None) {
+        return Ok(PaymentOpening::Refused(payments::Refusal::Invalid(field)));
+    }
+    let by = turn.caller().effective_subject().to_owned();
+    let others = from.accepted_payments().filter(|one| one.payer == source.payer && one.id != source.id);
+    let others = others.map(|one| (one.id, one.left())).collect();
+    let is_erased = to.booker.erased_at.is_some();
+    let tender = Tender::Credit { source: source.id, left, others, by, is_erased };
+    let opening = start(turn, to, Some(amount), None, tender);
+    if matches!(opening, PaymentOpening::Opened(_)) {
+        let entry = RecordSecurityEntry {
+            hotel: Some(from.hotel),
+            credit: Some((from.id, amount)),
+            ..RecordSecurityEntry::new(SecurityKind::CreditMoved, turn.caller(), turn.now())
+        };
+        turn.audit(entry.key(), entry);
+    }
+    Ok(opening)
 }
 
 /// Refuses only what cannot be true of money that has arrived.

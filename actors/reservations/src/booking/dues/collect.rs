@@ -20,7 +20,7 @@ use crate::booking::{cancel_open_payment, find, find_with_scope, mail, mail_gues
 use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt};
 use crate::state::{HOTELS, POSTPONED, RECONCILED, Timer};
-use crate::{Occasion, Reservations};
+use crate::{Occasion, Reservations, zone};
 
 /// How long a collection waits for another payment to end, and for `payments` to take up its charge, in seconds.
 const WAIT_SECS: i64 = 15 * 60;
@@ -183,6 +183,12 @@ pub(in crate::booking) fn request(
     reason: RequestReason,
     now: Timestamp,
 ) {
+    let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
+    // The guests may never have come. The night audit has a task for it.
+    if reason != RequestReason::Staff && today >= reservation.departure() && reservation.is_in_doubt() {
+        reservation.dues.collection.take_if(|open| matches!(open, Collection::Charging { .. }));
+        return;
+    }
     reservation.dues.collection = Some(Collection::Requested(PaymentRequest { amount, at: now, reason }));
     record(reservation, now, TimelineEvent::PaymentRequested);
     let send = if reason == RequestReason::Staff { mail_guest } else { mail };
@@ -331,8 +337,12 @@ pub(crate) fn waive_fees(
     // No writes above this line, no refusals below it.
     cancel_open_payment(turn, &reservation);
     restart(turn, &mut reservation);
+    let since = reservation.folio.lines.len();
     for (payer, fees) in reservation.unpaid_fees_by_payer().into_iter().filter(|(_, fees)| *fees > 0) {
         Posting::at(turn, &reservation, now).waive(&mut reservation, payer, fees);
+    }
+    for line in reservation.folio.lines[since..].iter_mut().filter(|line| line.item.is_fee()) {
+        line.by = crate::booking::author(turn);
     }
     record(&mut reservation, now, TimelineEvent::FeesWaived);
     collect(turn, &mut reservation, now);

@@ -1,7 +1,7 @@
 //! The choice that staff makes for a refund beyond the payer's credit. Goodwill is a discount, which makes the credit that the refund
 //! then pays out.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
     BeyondCredit, ExplainRefund, FolioLine, InvalidField, Payer, PrepareRefund, ReceivedPayment, Refusal,
@@ -11,6 +11,7 @@ use contracts::scope;
 use domain::{Money, PaymentId};
 use group::Turn;
 
+use super::cash;
 use super::discounts::named_lines;
 use super::postings::{checked_reason, open_for_corrections, sign};
 use crate::booking::{find, find_with_scope};
@@ -45,12 +46,14 @@ pub(crate) fn prepare_refund(
     if !payment.is_accepted() {
         return Err(Refusal::NoSuchPayment);
     }
-    let unreported = (payment.left() - request.left).max(0);
+    let unreported = unreported(&reservation, payment.payer, request);
     let credit = (reservation.totals_of(payment.payer).credit - unreported).max(0);
     let beyond = amount - credit;
+    let hotel = cash::rounding_hotel(turn, &reservation, request.method.or(payment.method));
+    let is_rounded = hotel.is_some_and(|hotel| hotel.in_cash(credit) == amount);
     let choice = request.beyond_credit.or((!named.is_empty()).then_some(BeyondCredit::Discount));
     match choice {
-        _ if beyond <= 0 => Ok(amount),
+        _ if beyond <= 0 || is_rounded => Ok(amount),
         None => Err(Refusal::BeyondCredit { credit: Money::new(credit, reservation.currency) }),
         Some(BeyondCredit::DueAgain) => Ok(amount),
         Some(BeyondCredit::Discount) => {
@@ -98,6 +101,15 @@ pub(crate) fn explain_refund(
         .filter(|own| own.id == payment.id)
         .for_each(|own| own.unexplained = 0);
     Ok(sign(turn, reservation, since, reason, posting).reservation)
+}
+
+/// The refunds and voids of a payer's payments that `payments` has made, and whose reports have not arrived yet.
+fn unreported(reservation: &Reservation, payer: Payer, request: &PrepareRefund) -> i64 {
+    let mut at_payments: BTreeMap<_, _> = request.others.iter().copied().collect();
+    at_payments.insert(request.payment, request.left);
+    let own = reservation.accepted_payments().filter(|payment| payment.payer == payer);
+    own.filter_map(|payment| Some(payment.left() - (*at_payments.get(&payment.id)?).clamp(0, payment.left())))
+        .sum()
 }
 
 fn payment_of(reservation: &Reservation, id: PaymentId) -> Result<ReceivedPayment, Refusal> {

@@ -1,9 +1,11 @@
 //! The amounts that a guest owes after the booking, and their collection.
 
+pub(super) mod cash;
 pub(crate) mod collect;
 pub(crate) mod company;
 pub(crate) mod credit;
 mod discounts;
+mod external;
 pub(crate) mod goodwill;
 pub(super) mod mandate;
 pub(crate) mod open;

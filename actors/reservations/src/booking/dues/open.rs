@@ -1,6 +1,6 @@
 //! Opens a payment of any kind, and sends it to `payments` with its amount.
 
-use contracts::payments::{BeginPayment, HotelMethod, NotPayable, Payable, Tender};
+use contracts::payments::{BeginPayment, NotPayable, Payable, Tender};
 use contracts::reservations::{Payer, Reservation, TimelineEvent};
 use domain::{Money, PaymentId};
 use group::Turn;
@@ -20,8 +20,8 @@ pub(in crate::booking) fn payable(
     tender: &Tender,
 ) -> Result<Payable, NotPayable> {
     let hotel = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed").hotel;
-    if matches!(tender, Tender::AtHotel { method: HotelMethod::Cash, .. }) && !hotel.takes_cash() {
-        return Err(NotPayable::CashTurnedOff);
+    if let Tender::AtHotel { method, .. } = tender {
+        NotPayable::check_method(&hotel, *method)?;
     }
     let payable = receipt::payable(reservation, &hotel, amount, is_at_hotel(tender), payer)?;
     if payable.amount.amount > 0 || payable.saves_card { Ok(payable) } else { Err(NotPayable::NothingDue) }
@@ -54,5 +54,5 @@ pub(in crate::booking) fn open(
 }
 
 fn is_at_hotel(tender: &Tender) -> bool {
-    matches!(tender, Tender::AtHotel { .. })
+    matches!(tender, Tender::AtHotel { .. } | Tender::Credit { .. })
 }

@@ -3,7 +3,7 @@
 use contracts::reservations::{
     DESCRIPTION_CHARS_MAX, DiscountSize, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX,
     LineReference, NewLine, PostLine, PostedLine, REASON_CHARS_MAX, Refusal, Reservation, ReverseLine,
-    Status, StayState, StayStatus, TimelineEvent,
+    Status, StayState, StayStatus,
 };
 use contracts::scope;
 use domain::text::is_blank;
@@ -13,9 +13,9 @@ use group::Turn;
 use super::collect::require_idle;
 use super::discounts;
 use super::payers::require_known;
-use crate::booking::{author, find_with_scope, record, require_guest, save};
+use crate::booking::{author, find_with_scope, require_guest, save};
 use crate::folio::payment::leave_to_staff;
-use crate::folio::{self, Posting, portal};
+use crate::folio::{self, Posting};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::state::HOTELS;
 use crate::{Reservations, access, clock};
@@ -35,10 +35,8 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
         access::require(turn.caller(), reservation.hotel, scope::BILLING_WRITE)?;
         require_known(turn, &reservation, payer)?;
     }
-    if matches!(
-        request.line,
-        NewLine::Discount { .. } | NewLine::TaxWaiver { .. } | NewLine::PortalFee { .. }
-    ) {
+    if matches!(request.line, NewLine::Discount { .. } | NewLine::TaxWaiver { .. } | NewLine::External { .. })
+    {
         access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
         require_idle(&reservation)?;
     } else {
@@ -66,7 +64,7 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
             }
             let amount = check_amount(amount, AMOUNT_MAX)?;
             let tax = included_tax(&hotel, tax)?;
-            let extra = Article { id: ExtraId(0), name: description, amount, tax }.into();
+            let extra = Article { id: ExtraId(0), name: description, amount, tax, liability: None }.into();
             posting.incidental(&mut reservation, &once(extra, 1, posting.today), stay);
         }
         NewLine::Extra { extra, quantity } => {
@@ -78,13 +76,21 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
             }
             posting.incidental(&mut reservation, &once(extra, quantity, posting.today), stay);
         }
+        NewLine::Liability { article, amount } => {
+            let listed = hotel.articles.iter().find(|one| one.id == article && one.liability.is_some());
+            if listed.is_none() && hotel.postable_items().any(|one| one.id == article) {
+                return Err(Refusal::Invalid(InvalidField::FixedPrice));
+            }
+            let listed = listed.ok_or(Refusal::Invalid(InvalidField::UnknownExtra))?.clone();
+            let extra = Article { amount: check_amount(amount, AMOUNT_MAX)?, ..listed }.into();
+            posting.incidental(&mut reservation, &once(extra, 1, posting.today), stay);
+        }
         NewLine::Discount { size, lines, reason } => {
             why = checked_reason(reason.as_deref())?;
             discounts::grant(posting, &mut reservation, &request, size, &lines).map_err(Refusal::Invalid)?;
         }
-        NewLine::PortalFee { amount } => {
-            let fee = if amount == 0 { 0 } else { check_amount(amount, AMOUNT_MAX)? };
-            return set_portal_fee(turn, reservation, fee, posting);
+        NewLine::External { kind, amount } => {
+            return super::external::correct(turn, &hotel, reservation, (kind, amount), posting);
         }
         NewLine::TaxWaiver { persons, reason } => {
             why = Some(checked_reason(Some(&reason))?.ok_or(INVALID_REASON)?);
@@ -94,6 +100,9 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
     let reference = request.reference.filter(|_| reservation.booker.erased_at.is_none());
     // A folio has no lines of 0.
     let line = reservation.folio.lines.get_mut(since).ok_or(Refusal::Invalid(InvalidField::FreeExtra))?;
+    if let FolioItem::Incidental { extra: Some(id), .. } = line.item {
+        line.liability = hotel.liability_of(id);
+    }
     // A discount is for the payer of its charges.
     let payer = request.payer.filter(|_| !line.item.is_discount());
     (line.stay, line.payer) = (line.stay.or(request.stay), payer.unwrap_or(line.payer));
@@ -102,28 +111,6 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
         posting.take_back_overpaid_shares(&mut reservation);
     }
     Ok(sign(turn, reservation, since, why, posting))
-}
-
-/// Its author is in the timeline.
-fn set_portal_fee(
-    turn: &mut Turn<'_, Reservations>,
-    mut reservation: Reservation,
-    fee: i64,
-    posting: Posting,
-) -> Result<PostedLine, Refusal> {
-    let before = reservation.clone();
-    let has_rooms = reservation.cancelled_portal_stays().next().is_some();
-    let own = reservation.origin.portal.take().filter(|_| has_rooms);
-    let mut own = own.ok_or(Refusal::WrongStatus { status: before.status() })?;
-    portal::set_fee(posting, &mut reservation, &mut own, fee);
-    portal::post_collected(posting, &mut reservation, &own);
-    reservation.origin.portal = Some(own);
-    if reservation != before {
-        posting.withhold_overpayment(&mut reservation, &before.totals_by_payer());
-        record(&mut reservation, posting.now, TimelineEvent::Changed);
-        reservation = save(turn, reservation, posting.now);
-    }
-    Ok(PostedLine { number: reservation.folio.lines.len() as u32, reservation })
 }
 
 pub(crate) fn reverse_line(
@@ -281,6 +268,9 @@ fn is_same(line: &FolioLine, new: &NewLine) -> bool {
             NewLine::Extra { extra, quantity },
             FolioItem::Incidental { quantity: count, extra: posted, .. },
         ) => (quantity, Some(*extra)) == (count, *posted),
+        (NewLine::Liability { article, amount }, FolioItem::Incidental { extra, .. }) => {
+            (Some(*article), *amount) == (*extra, line.amount)
+        }
         (NewLine::Discount { size, .. }, FolioItem::Discount) => match size {
             DiscountSize::Amount { amount } => -line.amount == *amount,
             DiscountSize::Percent { .. } => true,
@@ -293,7 +283,8 @@ fn is_same(line: &FolioLine, new: &NewLine) -> bool {
             | NewLine::Extra { .. }
             | NewLine::Discount { .. }
             | NewLine::TaxWaiver { .. }
-            | NewLine::PortalFee { .. },
+            | NewLine::Liability { .. }
+            | NewLine::External { .. },
             _,
         ) => false,
     }

@@ -6,6 +6,7 @@ pub(crate) mod filtered;
 pub(crate) mod folio_lines;
 pub(crate) mod invoices_due;
 pub(crate) mod lookup;
+pub(crate) mod missing_invoices;
 pub(crate) mod of_guest;
 pub(crate) mod pages;
 pub(crate) mod stay_index;

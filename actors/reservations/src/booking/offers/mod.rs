@@ -38,8 +38,9 @@ pub(crate) fn get_offers(
     let now = clock::now_in(view, hotel.id);
     let time_zone = zone::named(&hotel.time_zone);
     let horizon_days = view.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
-    let window =
-        BookingWindow::new(&time_zone, hotel.times, now, horizon_days, access::is_desk(caller, hotel.id));
+    let is_staff = access::is_desk(caller, hotel.id);
+    let window = BookingWindow::new(&time_zone, hotel.times, now, horizon_days, is_staff)
+        .with_late_entries(is_staff && found.is_none());
     let today = hotel.times.business_date(&time_zone, now);
     let pick_up = block::PickUp::of_request(view, caller, hotel, request, found.as_ref())?;
     let typed = request.promo_code.as_deref().unwrap_or_default().trim().to_uppercase();
@@ -65,7 +66,7 @@ pub(crate) fn get_offers(
         pick_up,
         company,
         has_bank: view.get(&BANK, &0) != Some(contracts::payments::BankMode::None),
-        is_overridden: request.overrides_restrictions && found.is_none() && access::is_desk(caller, hotel.id),
+        is_overridden: request.overrides_restrictions && found.is_none() && is_staff,
     };
     let found = found.map(|found| split::for_change(found, request.changed_room)).transpose()?;
     let mut offers = match &found {

@@ -111,9 +111,11 @@ impl<'a> Sale<'a> {
         // Guests who have arrived keep their discounts, as in an early departure.
         let is_fixed = has_fee && own.is_some_and(|own| own.found.status() == Status::CheckedIn);
         // When an overstay is extended, past nights need no availability. This uses the server's clock,
-        // because a hotel with a test clock can return to it.
-        let is_sold =
-            |night: &Date| own.is_none() || *night >= hotel.times.business_date(time_zone, shop.view.now());
+        // because a hotel with a test clock can return to it. Nor do those of a stay that is entered late.
+        let first_sold =
+            if own.is_some() { hotel.times.business_date(time_zone, shop.view.now()) } else { today };
+        let is_sold = |night: &Date| *night >= first_sold;
+        let is_late = own.is_none() && stay.check_in() < today;
         let nights_over = own.map_or(0, |own| kept_nights::count_over(&own.found, stay, today));
         let stock = |room_type: &'a RoomType| {
             // The departure day is not a night of the stay, but can be closed to departure.
@@ -127,6 +129,7 @@ impl<'a> Sale<'a> {
             }
             let pick_up = shop.pick_up.as_ref();
             let is_restricted = !shop.is_overridden
+                && !is_late
                 && !pick_up.is_some_and(|pick_up| pick_up.block.has_rooms(room_type.id, stay));
             if is_restricted {
                 calendar.check_restrictions(None, stay).ok()?;
@@ -219,7 +222,8 @@ impl<'a> Sale<'a> {
                     .obstacles(self.stay, self.shop.window.today)
                     .all(|obstacle| is_waived(obstacle, plan))
         };
-        let people = Occupancy { nights: self.stay.length(), guests, children };
+        let people =
+            Occupancy { check_in: self.stay.check_in(), nights: self.stay.length(), guests, children };
         let quotes = room_type
             .rate_plans
             .iter()
@@ -284,6 +288,7 @@ impl<'a> Sale<'a> {
             combined: Vec::new(),
             part_number: 0,
             is_kept: false,
+            list_total: None,
             changed_room: None,
             company: company.company,
             routing: company.routing,

@@ -146,7 +146,9 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
                 email.take_if(|email| address.matches(email));
             }
             let messages = reservation.correspondence.messages.iter_mut();
-            messages.filter(|message| address.matches(&message.to)).for_each(Personal::erase);
+            messages
+                .filter(|message| message.to.as_ref().is_some_and(|to| address.matches(to)))
+                .for_each(Personal::erase);
         }
         Some(Extent::Rooms(guest)) => erase_rooms(turn, &mut reservation, guest),
         Some(extent) => {
@@ -191,7 +193,8 @@ fn erase_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
     }
     let email = turn.get(&GUESTS, &(hotel, guest)).and_then(|record| record.details.email);
     for message in &mut reservation.correspondence.messages {
-        let is_to_guest = email.as_ref().is_some_and(|email| email.eq_ignore_ascii_case(&message.to));
+        let is_to_guest =
+            email.as_ref().zip(message.to.as_ref()).is_some_and(|(email, to)| email.eq_ignore_ascii_case(to));
         if is_to_guest || message.payer.stay().is_some_and(|stay| rooms.contains(&stay)) {
             message.erase();
         }
@@ -312,6 +315,7 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
         | Reply::RoomingList(_)
         | Reply::AccountEntry(_)
         | Reply::CashEntry(_)
+        | Reply::Sale(_)
         | Reply::Kept(_)
         | Reply::PaymentOpening(_)
         | Reply::Imported(_)

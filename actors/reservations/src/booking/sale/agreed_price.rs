@@ -1,11 +1,27 @@
 //! Prices agreed as a total, at the front desk, on a portal or in another system. Nightly prices and taxes
 //! are derived from the total.
 
-use contracts::reservations::{ExternalCharge, FolioItem, InvalidField, Quote};
-use domain::Hotel;
+use contracts::reservations::{ExternalCharge, FolioItem, InvalidField, PriceAgreement, Quote, Reservation};
 use domain::pricing::{PriceBreakdown, allocate, price_stay};
+use domain::{Date, Hotel};
+use group::Turn;
 
 use crate::hotel::limits::AMOUNT_MAX;
+use crate::{Reservations, clock};
+
+/// Records that the caller has set `total` in place of `list_total`.
+pub(in crate::booking) fn sign(
+    turn: &Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    list_total: i64,
+    total: i64,
+) {
+    if list_total != total {
+        let at = clock::now(turn, reservation.hotel);
+        let by = turn.caller().effective_subject().to_owned();
+        reservation.terms.agreed_prices.push(PriceAgreement { at, by, list_total, total });
+    }
+}
 
 /// The quote with `price` as the total for its rooms, split between its parts in proportion to their current
 /// totals. Extras and compulsory charges are added on top.
@@ -52,7 +68,6 @@ pub(in crate::booking) fn set_total(
     weights: &[i64],
     hotel: &Hotel,
 ) -> Result<(), InvalidField> {
-    let currency = quote.currency;
     let increment = quote.currency.rounding_increment();
     quote.taxes.retain(|tax| tax.rate.is_none());
     let fixed = quote.taxes.iter().map(|tax| tax.amount).fold(0, i64::saturating_add);
@@ -67,31 +82,44 @@ pub(in crate::booking) fn set_total(
         total - fixed
     };
     let equal = vec![1; quote.stay.length() as usize];
-    let price = |steps: i64| {
-        let nightly =
-            allocate(steps * increment, if weights.is_empty() { &equal } else { weights }, increment);
-        price_stay(quote.stay.nights().zip(nightly), 1, quote.meals(), &hotel.taxes, currency)
-    };
-    // Binary search for the highest room price that, with taxes added, does not exceed the total.
-    let mut low = 0;
-    let mut high = rest / increment;
-    if hotel.night_taxes().all(|tax| tax.included) {
-        low = high;
-    }
-    while low < high {
-        let middle = high - (high - low) / 2;
-        (low, high) = if price(middle).total <= rest { (middle, high) } else { (low, middle - 1) };
-    }
-    let PriceBreakdown { nightly, mut taxes, total: reached } = price(low);
-    // Tax rounding makes some totals unreachable. The difference goes into the last added tax.
-    match taxes.iter_mut().rfind(|tax| !tax.included) {
-        Some(tax) => tax.amount += rest - reached,
-        None if reached == rest => {}
-        None => return Err(InvalidField::Total),
-    }
+    let weights = if weights.is_empty() { equal.as_slice() } else { weights };
+    let nights: Vec<_> = quote.stay.nights().collect();
+    let PriceBreakdown { nightly, taxes, .. } =
+        of_total(quote, (nights.as_slice(), weights), rest, hotel).ok_or(InvalidField::Total)?;
     quote.nightly = nightly.into_iter().map(|(_, price)| price).collect();
     quote.taxes.splice(0..0, taxes);
     (quote.total, quote.savings, quote.promo_code) = (total, 0, None);
     quote.room_prices.clear();
     Ok(())
+}
+
+/// The prices of some nights of a quote, in proportion to their weights, that add up to `total` with the percentage taxes. `None` if
+/// there are no such prices.
+pub(in crate::booking) fn of_total(
+    quote: &Quote,
+    (nights, weights): (&[Date], &[i64]),
+    total: i64,
+    hotel: &Hotel,
+) -> Option<PriceBreakdown> {
+    let increment = quote.currency.rounding_increment();
+    let price = |steps: i64| {
+        let nightly = nights.iter().copied().zip(allocate(steps * increment, weights, increment));
+        price_stay(nightly, 1, quote.meals(), &hotel.taxes, quote.currency)
+    };
+    // Binary search for the highest room price that, with taxes added, does not exceed the total.
+    let mut low = 0;
+    let mut high = total / increment;
+    if hotel.night_taxes().all(|tax| tax.included) {
+        low = high;
+    }
+    while low < high {
+        let middle = high - (high - low) / 2;
+        (low, high) = if price(middle).total <= total { (middle, high) } else { (low, middle - 1) };
+    }
+    let mut priced = price(low);
+    // Tax rounding makes some totals unreachable. The difference goes into the last added tax.
+    if priced.total != total {
+        priced.taxes.iter_mut().rfind(|tax| !tax.included)?.amount += total - priced.total;
+    }
+    Some(PriceBreakdown { total, ..priced })
 }

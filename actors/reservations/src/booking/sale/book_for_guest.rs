@@ -1,13 +1,13 @@
 //! Bookings that staff make for a guest. The hotel owns them, not the member of staff who made them. They are
 //! confirmed at once, unless they are options or await a card.
 
-use contracts::payments::{HotelMethod, NotPayable, Tender};
+use contracts::payments::{NotPayable, Tender};
 use contracts::reservations::{
     BookForGuest, DeskPayment, Guest, Hold, InvalidField, Note, Owner, Quote, Refusal, RequestReason,
     Reservation, Room, Stay, TimelineEvent,
 };
 use contracts::scope;
-use domain::{Money, RoomId};
+use domain::{Date, Money, RoomId};
 use group::Turn;
 use protocol::Timestamp;
 
@@ -19,8 +19,8 @@ use crate::booking::{author, record, save};
 use crate::folio::Posting;
 use crate::inventory::room_nights::{self, Rooms};
 use crate::rooms::outages::check_reason;
-use crate::state::{HOTELS, RESERVATIONS, ROOMS};
-use crate::{Reservations, access, clock, guests};
+use crate::state::{HOTELS, RESERVATIONS, ROOM_TYPES, ROOMS};
+use crate::{Reservations, access, clock, guests, zone};
 
 pub(crate) fn book_for_guest(
     turn: &mut Turn<'_, Reservations>,
@@ -43,11 +43,14 @@ pub(crate) fn book_for_guest(
         room,
     } = request;
     access::require(turn.caller(), quote.hotel, scope::DESK_WRITE)?;
+    if agreed_price.is_some() {
+        access::require(turn.caller(), quote.hotel, scope::REFUNDS_WRITE)?;
+    }
     override_reason.as_deref().map_or(Ok(()), check_reason)?;
-    if matches!(payment, DeskPayment::Taken { method: HotelMethod::Cash, .. })
-        && turn.get(&HOTELS, &quote.hotel).is_some_and(|row| !row.hotel.takes_cash())
+    if let DeskPayment::Taken { method, .. } = payment
+        && let Some(row) = turn.get(&HOTELS, &quote.hotel)
     {
-        return Err(Refusal::NotPayable(NotPayable::CashTurnedOff));
+        NotPayable::check_method(&row.hotel, method).map_err(Refusal::NotPayable)?;
     }
     let picked =
         guest_id.map(|id| guests::find(turn, quote.hotel, id).ok_or(Refusal::NoSuchGuest)).transpose()?;
@@ -63,6 +66,7 @@ pub(crate) fn book_for_guest(
         return Err(Refusal::Invalid(InvalidField::DayUse));
     }
     quote = desk_terms::choose(turn, quote, if is_day_use { DeskPayment::AtHotel } else { payment }, &terms)?;
+    let list_total = quote.total;
     let mut day_charge = None;
     if let Some(price) = agreed_price.or(is_day_use.then_some(quote.total)) {
         let hotel = turn.get(&HOTELS, &quote.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
@@ -74,10 +78,18 @@ pub(crate) fn book_for_guest(
             quote = agreed_price::of_booking(quote, price, &hotel).map_err(Refusal::Invalid)?;
         }
     }
+    let total = day_charge.as_ref().map_or(quote.total, |charge| charge.amount);
     if payment == DeskPayment::Link {
         check_link(&quote, &guest)?;
     }
-    let room = room.map(|room| free_room(turn, &quote, room)).transpose()?;
+    let times = turn.get(&ROOM_TYPES, &quote.room_type).ok_or(Refusal::NoSuchRoomType)?.times;
+    let time_zone = zone::in_turn(turn, &quote.time_zone);
+    let today = times.business_date(&time_zone, clock::now(turn, quote.hotel));
+    let is_late = quote.stay.check_in() < today;
+    if is_late && terms.option_until.is_some() {
+        return Err(Refusal::Invalid(InvalidField::OptionDate));
+    }
+    let room = room.map(|room| free_room(turn, &quote, room, today)).transpose()?;
     let owner = Owner::Hotel(quote.hotel);
     let request = Hold {
         quote,
@@ -100,6 +112,9 @@ pub(crate) fn book_for_guest(
         turn.put(&RESERVATIONS, &reservation.id, &reservation);
     }
     let held = reservation.clone();
+    if agreed_price.is_some() && reservation.terms.agreed_prices.is_empty() {
+        agreed_price::sign(turn, &mut reservation, list_total, total);
+    }
     reservation.booker.guest_id = picked.map(|record| record.id).or(held.booker.guest_id);
     if let Some(room) = &room {
         put_into(&mut reservation.stays, room);
@@ -111,6 +126,11 @@ pub(crate) fn book_for_guest(
             now,
         );
         record(&mut reservation, now, TimelineEvent::RoomAssigned);
+    }
+    if is_late {
+        // A hotel with a test clock can return to the server's date.
+        let server_date = times.business_date(&time_zone, turn.now());
+        room_nights::mark_overbooked(turn, &room_nights::of_reservation(&reservation).taken, server_date);
     }
     if let Some(charge) = day_charge {
         reservation.terms.is_day_use = true;
@@ -135,13 +155,13 @@ fn check_link(quote: &Quote, guest: &Guest) -> Result<(), Refusal> {
 
 /// The room, if it is available for the quote's stay. A room of another type also needs availability in that
 /// type.
-fn free_room(turn: &Turn<'_, Reservations>, quote: &Quote, id: RoomId) -> Result<Room, Refusal> {
+fn free_room(turn: &Turn<'_, Reservations>, quote: &Quote, id: RoomId, today: Date) -> Result<Room, Refusal> {
     let room = turn.get(&ROOMS, &(quote.hotel, id)).ok_or(Refusal::NoSuchRoom)?;
     let mut stays = quote.stays(&[], 0);
     let stay = put_into(&mut stays, &room).ok_or(Refusal::NoSuchStay)?;
     assign_room::require_free(turn, &room, stay.check_in(), stay.check_out(), None)?;
     let wanted = room_nights::of_nights(stays.iter().flat_map(|stay| &stay.nights));
-    room_nights::check_exchange(turn, quote.block, &Rooms::default(), &wanted, quote.stay.check_in())?;
+    room_nights::check_exchange(turn, quote.block, &Rooms::default(), &wanted, today)?;
     Ok(room)
 }
 

@@ -60,6 +60,7 @@ pub(crate) fn hold_for(
     super::promotions::require_uses(turn, quote, None)?;
     let agreement = super::company::Agreement::of(turn, quote)?;
     let mut inventory = Vec::new();
+    let mut first_sold = quote.stay.check_in();
     for part in quote.parts() {
         let facts = turn.get(&ROOM_TYPES, &part.room_type).filter(|facts| facts.hotel == quote.hotel);
         let facts = facts.ok_or(Refusal::NoSuchRoomType)?;
@@ -72,18 +73,23 @@ pub(crate) fn hold_for(
         }
         let stay = part.stay;
         let zone = zone::in_turn(turn, &facts.time_zone);
-        BookingWindow::new(&zone, facts.times, now, settings.horizon_days, is_staff).check(stay)?;
+        BookingWindow::new(&zone, facts.times, now, settings.horizon_days, is_staff)
+            .with_late_entries(is_staff && matches!(owner, Owner::Hotel(_)))
+            .check(stay)?;
+        // A guest who has slept here is a fact, so a night that is over needs no free room.
+        first_sold = first_sold.max(facts.times.business_date(&zone, now));
         if quote.block.is_some() {
             continue;
         }
         // An offer guarantees the price, not that the hotel still sells these nights.
         let calendar = Calendar::of_turn(turn, part.room_type, stay.check_in(), stay.check_out());
-        if restrictions == Restrictions::Apply {
+        if restrictions == Restrictions::Apply && stay.check_in() >= first_sold {
             calendar.check_restrictions(Some(part.rate_plan), stay)?;
         }
         let own = facts.inventory();
-        let is_short =
-            |night: &Date| calendar.free(*night, own) < rooms_needed(quote, part.room_type, *night);
+        let is_short = |night: &Date| {
+            *night >= first_sold && calendar.free(*night, own) < rooms_needed(quote, part.room_type, *night)
+        };
         if let Some(night) = stay.nights().find(is_short) {
             return Err(Refusal::SoldOut { night });
         }
@@ -100,7 +106,7 @@ pub(crate) fn hold_for(
         agreement.store_in(&mut reservation);
     }
     super::deposit::defer_if_required(turn, &mut reservation, now);
-    pick_up::check_hold(turn, &reservation, restrictions == Restrictions::Overridden)?;
+    pick_up::check_hold(turn, &reservation, first_sold, restrictions == Restrictions::Overridden)?;
     unpaid::require_possible(turn, &reservation, now)?;
     // No writes above this line, no refusals below it.
     hold_limits::begin(turn, id, counts);

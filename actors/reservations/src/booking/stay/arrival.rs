@@ -57,7 +57,7 @@ pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
     let fee = parts
         .map(|part| reservation.fee_quote_of(part).penalty_at(now))
         .sum::<i64>()
-        .min(reservation.fee_max());
+        .min(reservation.policy_fee_max());
     let final_at = times.end_of_day(&zone, now);
     let lines_before = reservation.folio.lines.len();
     each(&mut reservation, &stays)

@@ -137,5 +137,5 @@ fn fee_of_policy(reservation: &Reservation, stays: &[u16], departure: Date, now:
     }
     let given_up = reservation.folio.discounted_nights_of(stays).nights_from(departure);
     let totals = reservation.totals();
-    fee.min(totals.fee_max).min((given_up - totals.due_for_stay).max(0))
+    fee.min(reservation.policy_fee_max()).min((given_up - totals.due_for_stay).max(0))
 }

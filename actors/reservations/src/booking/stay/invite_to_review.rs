@@ -43,6 +43,9 @@ pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: Reservatio
     if HotelClock::of(turn, reservation.hotel).now < due_at(turn, &reservation) {
         return schedule(turn, &reservation);
     }
+    if reservation.is_in_doubt() {
+        return;
+    }
     // Not a new version: the flag appears in no response.
     reservation.correspondence.invited_to_review = true;
     turn.put(&RESERVATIONS, &reservation.id, &reservation);

@@ -86,7 +86,10 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     successors.into_iter().for_each(|row| assignment::move_to(turn, row, None));
     room_nights::exchange(turn, &reservation, &Rooms::default(), &wanted, now);
     room_nights::mark_overbooked(turn, &closed.taken, server_date);
+    let unrecorded: Vec<_> =
+        stays.iter().copied().filter(|stay| is_return && !was_checked_in(&reservation, *stay)).collect();
     each(&mut reservation, &stays).for_each(|stay| stay.state = before);
+    each(&mut reservation, &unrecorded).for_each(|stay| stay.state = StayState::Expected);
     for (settlement, stays) in settlements.into_values() {
         Posting::on(now, today).restore(&mut reservation, &stays, settlement);
     }
@@ -95,6 +98,15 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
         collect::collect(turn, &mut reservation, now);
     }
     Ok(save(turn, reservation, now))
+}
+
+/// Whether a stay was in house before its check-out. An import brings such stays without the event.
+fn was_checked_in(reservation: &Reservation, stay: u16) -> bool {
+    let own = reservation.timeline.iter().filter(|entry| entry.stay.is_none_or(|own| own == stay));
+    let last = own
+        .map(|entry| entry.event)
+        .rfind(|event| matches!(event, TimelineEvent::CheckedIn | TimelineEvent::CheckInUndone));
+    last.map_or_else(|| reservation.was_imported(), |event| event == TimelineEvent::CheckedIn)
 }
 
 /// These stays, plus any that must be undone with them because their shared settlement changed charges on the

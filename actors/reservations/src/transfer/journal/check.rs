@@ -2,7 +2,7 @@
 //! consistent.
 
 use contracts::reservations::{
-    BooksHeader, Breakdown, Figures, JournalRow, LedgerAccount, Measure, Origin, RevenueKind, Subject,
+    BooksHeader, Breakdown, Figures, JournalRow, LedgerAccount, Measure, Origin, Subject,
 };
 use domain::{Percent, TaxKey};
 use protocol::{Slot, codec};
@@ -26,21 +26,22 @@ pub(super) fn is_header(header: &BooksHeader) -> bool {
         && is_date(header.open_day)
         && (0..=DAYS_MAX).contains(&(header.open_day.0 - header.first_day.0))
         && header.rooms_before.len() <= ROOM_TYPES_MAX
-        && header.rooms_before.iter().all(|(name, rooms)| is_line(name) && *rooms <= ROOMS_MAX)
+        && header.rooms_before.iter().all(|(_, rooms)| *rooms <= ROOMS_MAX)
 }
 
 /// `slot` is the hotel's.
 pub(super) fn is_row(row: &JournalRow, slot: Slot) -> bool {
     // Origins of different kinds must not share a key.
     let is_own = match row.origin {
-        Origin::Reservation(id) => id.0 != 0 && id.slot() == slot,
+        Origin::Reservation(id) => id.0 > 1 && id.slot() == slot,
         Origin::CompanyPayment(id, number) => {
-            id.0 != 0 && id.slot() == slot && (1..u32::MAX).contains(&number)
+            id.0 > 1 && id.slot() == slot && (1..u32::MAX).contains(&number)
         }
-        Origin::Invoice(id) => id.0 != 0 && id.slot() == slot,
+        Origin::Invoice(id) => id.0 > 1 && id.slot() == slot,
         Origin::CashBook(_) => true,
+        Origin::Sale(number) => number > 0,
     };
-    let is_of_row = |measure: &Measure| !measure.is_of_night() && !matches!(measure, Measure::Account(..));
+    let is_of_row = |measure: &Measure| !measure.is_of_night() && !matches!(measure, Measure::Account { .. });
     // Both parts are offset against the origin's figures, so each must balance by itself.
     let is_part = |figures: &Figures| {
         figures.0.keys().all(is_of_row)
@@ -56,7 +57,7 @@ pub(super) fn is_row(row: &JournalRow, slot: Slot) -> bool {
 
 /// Validates a day's figures.
 pub(super) fn is_day(figures: &Figures, slot: Slot) -> bool {
-    is_valid(figures, slot) && !figures.0.keys().any(|measure| matches!(measure, Measure::Posting(..)))
+    is_valid(figures, slot) && !figures.0.keys().any(|measure| matches!(measure, Measure::Posting { .. }))
 }
 
 pub(super) fn is_bounded(figures: &Figures) -> bool {
@@ -74,33 +75,44 @@ fn is_valid(figures: &Figures, slot: Slot) -> bool {
 
 fn is_measure(measure: &Measure, slot: Slot) -> bool {
     match measure {
-        Measure::Posting(subject, account, rate) => {
+        Measure::Posting { subject, account, rate } => {
             is_subject(*subject, slot) && is_account(account, *rate, slot)
         }
-        Measure::Account(account, rate) => is_account(account, *rate, slot),
-        Measure::Ledger(..) => false,
-        Measure::RoomRevenue(group)
-        | Measure::RoomsSold(group)
-        | Measure::RoomsWithoutPrice(group)
-        | Measure::Guests(group)
-        | Measure::Arrivals(group) => match group {
-            Breakdown::RoomType(name) | Breakdown::Source(name) => is_line(name),
-            Breakdown::Country(code) => code.as_deref().is_none_or(|code| code.len() == 2 && is_line(code)),
-        },
-        Measure::Commission(name) | Measure::RoomsAvailable(name) | Measure::RoomsClosed(name) => {
-            is_line(name)
+        Measure::Account { account, rate } => is_account(account, *rate, slot),
+        Measure::Ledger { .. } => false,
+        Measure::RoomRevenue { group }
+        | Measure::RoomsSold { group }
+        | Measure::RoomsWithoutPrice { group }
+        | Measure::Guests { group }
+        | Measure::Arrivals { group } => is_group(group),
+        Measure::Correction { night, group, .. } => is_date(*night) && is_group(group),
+        Measure::Commission { source } => is_line(source),
+        Measure::TaxBase { tax, rate } => is_tax(tax) && rate.is_none_or(is_percent),
+        Measure::TaxableNights { tax } | Measure::WaivedNights { tax } => is_tax(tax),
+        Measure::PickUp { day: date } => is_date(*date),
+        Measure::RoomsAvailable { .. }
+        | Measure::RoomsClosed { .. }
+        | Measure::PersonNights
+        | Measure::Received { .. }
+        | Measure::Refunded { .. } => true,
+    }
+}
+
+fn is_group(group: &Breakdown) -> bool {
+    match group {
+        Breakdown::RoomType { .. } => true,
+        Breakdown::Source { source } => is_line(source),
+        Breakdown::Country { country } => {
+            country.as_deref().is_none_or(|code| code.len() == 2 && is_line(code))
         }
-        Measure::TaxBase(tax, rate, name) => is_tax(tax) && rate.is_none_or(is_percent) && is_line(name),
-        Measure::TaxableNights(tax) => is_tax(tax),
-        Measure::WaivedNights(tax, name) => is_tax(tax) && is_line(name),
-        Measure::PickUp(date) => is_date(*date),
-        Measure::PersonNights | Measure::Received(_) | Measure::Refunded(_) => true,
     }
 }
 
 fn is_subject(subject: Subject, slot: Slot) -> bool {
     match subject {
-        Subject::Payment(id) | Subject::Refund(id) | Subject::Dispute(id) => id.slot() == slot,
+        Subject::Payment { payment: id }
+        | Subject::Refund { payment: id }
+        | Subject::Dispute { payment: id } => id.slot() == slot,
         _ => true,
     }
 }
@@ -108,9 +120,9 @@ fn is_subject(subject: Subject, slot: Slot) -> bool {
 fn is_account(account: &LedgerAccount, rate: Option<Percent>, slot: Slot) -> bool {
     rate.is_none_or(is_percent)
         && match account {
-            LedgerAccount::Revenue(RevenueKind::Extra(name)) | LedgerAccount::Portal(name) => is_line(name),
-            LedgerAccount::Tax(tax) => is_tax(tax),
-            LedgerAccount::Company(id) | LedgerAccount::Agent(id) => id.slot() == slot,
+            LedgerAccount::Tax { tax } => is_tax(tax),
+            LedgerAccount::Company { company: id } => id.slot() == slot,
+            LedgerAccount::Clearing { method } => is_line(method),
             _ => true,
         }
 }

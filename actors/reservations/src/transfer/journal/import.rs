@@ -14,8 +14,9 @@ use domain::{Date, Hotel, HotelId};
 use group::Turn;
 
 use super::{ROWS_MAX, check};
-use crate::books::Books;
-use crate::books::state::{BALANCES, BOOKS, CARRIED, CLOSED_DAYS, JOURNAL, JournalKey, OPEN_DAYS, PAST_DAYS};
+use crate::books::posted::PostedFigures;
+use crate::books::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, JournalKey, OPEN_DAYS, PAST_DAYS, POSTED};
+use crate::books::{AT_ONCE, Books, corrections};
 use crate::state::RESERVATIONS;
 use crate::transfer::check::is_date;
 use crate::transfer::import::require;
@@ -95,6 +96,8 @@ fn add_past_day(
     require(books.is_restored, mismatch(books))?;
     let is_past = is_date(date) && date <= books.restoring.unwrap_or(books.open_day).max(today);
     require(is_past && check::is_day(figures, books.hotel.slot()), RecordChanged)?;
+    let is_sealed = turn.has(&CLOSED_DAYS, &key);
+    require(!is_sealed || corrections::made_on(date, figures.clone()).is_empty(), RecordChanged)?;
     turn.put(&PAST_DAYS, &key, figures);
     Ok(true)
 }
@@ -122,11 +125,12 @@ fn add_rows(
         require(row.origin.reservation().is_none_or(|id| !turn.has(&RESERVATIONS, &id)), RecordConflict)?;
         let (id, number) = row.origin.key();
         let key = (books.hotel, books.series, id, number);
-        let mut carried = turn.get(&CARRIED, &key).unwrap_or_default();
-        carried.add_all(row.figures.clone());
-        carried.add_all(row.opening.clone());
-        require(check::is_bounded(&carried), RecordChanged)?;
-        turn.put(&CARRIED, &key, &carried);
+        let mut posted = turn.get(&POSTED, &key).unwrap_or_default().dated();
+        let past = posted.entry(AT_ONCE).or_default();
+        past.add_all(row.figures.clone());
+        past.add_all(row.opening.clone());
+        require(check::is_bounded(past), RecordChanged)?;
+        turn.put(&POSTED, &key, &PostedFigures::of(&posted));
         turn.put(&JOURNAL, &row_key(&books, date, row), row);
         sums.add_all(row.posted().by_account());
     }
@@ -155,6 +159,9 @@ fn add_day(
     require(check::is_day(&day.figures, books.hotel.slot()), RecordChanged)?;
     let sums = turn.get(&OPEN_DAYS, &key).unwrap_or_default();
     require(day.figures.0.iter().filter(|(measure, _)| !measure.is_of_night()).eq(&sums.0), RecordChanged)?;
+    let [sealed, known] = [day.figures.clone(), turn.get(&PAST_DAYS, &key).unwrap_or_default()]
+        .map(|figures| corrections::made_on(day.seal.date, figures));
+    require(sealed == known, RecordChanged)?;
     books.seal_rows(turn, &[]);
     require(books.sealing.ends_with(&day), RecordChanged)?;
     books.seal_day(turn, &day);

@@ -1,7 +1,7 @@
 //! Transfers the closed days of the books. An import seals them again, and matching hashes prove that they
 //! are unchanged.
 //!
-//! Each origin's rows are also summed in [`CARRIED`](crate::books::state::CARRIED). When the origin itself is
+//! Each origin's rows are also summed in [`POSTED`](crate::books::state::POSTED). When the origin itself is
 //! imported, only the remainder is posted: its figures from the days that were still open.
 
 mod check;
