@@ -41,11 +41,9 @@ pub(crate) async fn booking(
         }
     };
     match bank.retrieve_with_booking(intent).await {
-        Ok((_, booking)) if details.is_erased => Ok(booking.map(|booking| Booking {
-            guest_name: String::new(),
-            guest_email: String::new(),
-            ..booking
-        })),
+        Ok((_, booking)) if details.is_erased => {
+            Ok(booking.map(|booking| Booking { guest_name: String::new(), guest_email: None, ..booking }))
+        }
         Ok((_, booking)) => Ok(booking),
         Err(unavailable @ BankError::Unavailable(_)) => Err(unavailable.to_string()),
         Err(BankError::Declined { .. } | BankError::Refused { .. }) => Ok(None),

@@ -5,9 +5,7 @@ use contracts::reservations::BookingNumber;
 use group::View;
 use serde_json::{Value, json};
 
-use crate::receipt::{
-    hotel, hotel_method_key, instant, invoice_address, method_key, reason_key, reason_text, stored_text,
-};
+use crate::receipt::{hotel, instant, invoice_address, method_key, reason_key, reason_text, stored_text};
 use crate::state::{CreditNoteRow, Record, credit_note_number, receipt_number};
 
 /// The credit note with this number.
@@ -21,8 +19,6 @@ pub(crate) fn credit_note(view: &View<'_>, record: &Record, number: &str) -> Res
         number: number.to_owned(),
         data_json: data.to_string(),
         text: stored_text(view, record, nth),
-        guest_name: payable.guest_name.clone(),
-        guest_email: payable.guest_email.clone(),
         hotel: payable.hotel,
     })
 }
@@ -53,7 +49,7 @@ pub(crate) fn data(record: &Record, note: &CreditNoteRow) -> Option<Value> {
         "reason_key": refund.map(|refund| reason_key(&refund.reason)).unwrap_or_default(),
         "credit": {"amount": note.amount, "currency": currency},
         "method": method.unwrap_or_else(|| "Card".to_owned()),
-        "method_key": paid_out.map_or_else(|| method_key(record), hotel_method_key),
+        "method_key": paid_out.map_or_else(|| method_key(record), |method| method.message().unwrap_or_default()),
         "test": record.mode.is_none_or(BankMode::is_test),
         "issued_at": instant(note.issued_at),
         "time_zone": payable.time_zone,

@@ -9,7 +9,7 @@ use crate::state::PAYMENTS;
 pub(crate) fn describe(view: &View<'_>, effect: &Effect) -> EffectDescription {
     let mail = |payment: &PaymentId| {
         let payable = view.get(&PAYMENTS, payment).and_then(|record| record.payable);
-        EffectDescription::mail(effect, payable.as_ref().map(|payable| payable.guest_email.as_str()))
+        EffectDescription::mail(effect, payable.and_then(|payable| payable.guest_email).as_deref())
     };
     let bank = || EffectDescription::named(EffectKind::Bank, effect);
     match effect {

@@ -39,19 +39,19 @@ fn refunds_never_exceed_what_was_captured(id: PaymentId, record: &Record) -> Opt
     // amounts again.
     let has_foreign =
         record.is_imported || record.refunds.iter().any(|refund| refund.reason == RefundReason::AtBank);
-    let settled = if has_foreign { record.refund_sums().settled.total() } else { 0 };
+    let settled = if has_foreign { contracts::payments::PaidOut::total(&record.paid_out()) } else { 0 };
     let total = record.refunds_total() - settled;
     (total > record.captured)
         .then(|| format!("{id}: refunds of {total} exceed the {} captured", record.captured))
 }
 
 fn a_void_moves_no_money(id: PaymentId, record: &Record) -> Option<String> {
-    let is_wrong = record.is_voided() && (record.hotel_method().is_none() || !record.refunds.is_empty());
+    let is_wrong = record.is_voided() && (record.hotel_method.is_none() || record.refunds_total() > 0);
     is_wrong.then(|| format!("{id}: voided, although it is at the bank or has a refund"))
 }
 
 fn success_has_an_intent_and_a_receipt(id: PaymentId, record: &Record) -> Option<String> {
-    let paid = record.intent.is_some() || record.hotel_method().is_some();
+    let paid = record.intent.is_some() || record.hotel_method.is_some();
     let proof = (record.is_imported || (paid && record.receipt.is_some())) && record.captured > 0;
     // A mismatched capture has no receipt.
     if record.stage == Stage::Mismatched {

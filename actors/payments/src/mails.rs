@@ -242,17 +242,13 @@ async fn contact(context: &EffectContext, record: &Record) -> Result<Option<Cont
     let reservation = record.reservation;
     match context.client.call(&call, GetGuestContact { reservation }).await {
         // Staff can book for guests who have no mail address.
-        Ok(GuestContact { email, .. }) if email.is_empty() => Ok(None),
         Ok(GuestContact { name, email, link, details }) => {
-            Ok(Some(Contact { name, email, link: Some(link), details }))
-        }
-        Err(Failure::Refused(reservations::Refusal::NoSuchReservation)) if payable.guest_email.is_empty() => {
-            Ok(None)
+            Ok(email.map(|email| Contact { name, email, link: Some(link), details }))
         }
         Err(Failure::Refused(reservations::Refusal::NoSuchReservation)) => {
             let name = payable.guest_name.clone();
             let email = payable.guest_email.clone();
-            Ok(Some(Contact { name, email, link: None, details: GuestDetails::default() }))
+            Ok(email.map(|email| Contact { name, email, link: None, details: GuestDetails::default() }))
         }
         Err(failure) => Err(failed(failure)),
     }

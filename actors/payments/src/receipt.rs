@@ -1,6 +1,6 @@
 //! The data of a receipt, for the PDF document and the mail. It states no tax: only invoices do.
 
-use contracts::payments::{BankMode, HotelMethod, Payable, Receipt, RefundReason, Refusal};
+use contracts::payments::{BankMode, Payable, Receipt, RefundReason, Refusal};
 use contracts::reservations::BookingNumber;
 use group::View;
 use guest_texts::Locale;
@@ -23,8 +23,6 @@ pub(crate) fn receipt(view: &View<'_>, record: &Record) -> Result<Receipt, Refus
         number: receipt_number(number),
         data_json: data.to_string(),
         text: stored_text(view, record, 0),
-        guest_name: payable.guest_name.clone(),
-        guest_email: payable.guest_email.clone(),
         hotel: payable.hotel,
     })
 }
@@ -78,20 +76,12 @@ pub(crate) fn instant(at: Timestamp) -> String {
     jiff::Timestamp::from_millisecond(at.millis()).unwrap_or_default().to_string()
 }
 
-/// The translation key for the payment method; empty for a card label, which needs no translation.
+/// The translation key for the payment method; empty for a card label or a name of the hotel, which need no translation.
 pub(crate) fn method_key(record: &Record) -> &'static str {
-    match record.hotel_method() {
-        Some(method) => hotel_method_key(method),
+    match record.hotel_method {
+        Some(method) => method.message().unwrap_or_default(),
         None if record.method.is_none() => "method-card",
         None => "",
-    }
-}
-
-pub(crate) const fn hotel_method_key(method: HotelMethod) -> &'static str {
-    match method {
-        HotelMethod::Cash => "method-cash",
-        HotelMethod::CardTerminal => "method-card-at-hotel",
-        HotelMethod::BankTransfer => "method-bank-transfer",
     }
 }
 

@@ -1,8 +1,10 @@
 //! Methods of a stored payment: its status, its refund sums, and its conversion for callers.
 
+use std::collections::BTreeMap;
+
 use contracts::payments::{
-    Attention, BankMode, CapturedPayment, CreditNote, DisputeStatus, DisputeSums, EnteredPayment,
-    HotelMethod, Payment, PaymentStatus, Refund, RefundReason, RefundStatus, RefundSums, SettledRefunds,
+    Attention, BankMode, CapturedPayment, CreditNote, DisputeStatus, DisputeSums, EnteredPayment, PaidOut,
+    Payment, PaymentStatus, Refund, RefundReason, RefundStatus, RefundSums,
 };
 use contracts::reservations::BookingLink;
 use contracts::scope;
@@ -61,6 +63,9 @@ impl Record {
             account: None,
             value_date: None,
             void_reason: None,
+            hotel_method: None,
+            moved_from: None,
+            replaced_with: None,
         }
     }
 
@@ -74,8 +79,9 @@ impl Record {
             reservation: self.reservation,
             captured,
             refunds: self.refund_sums(),
+            paid_out: self.paid_out(),
             cancelled: self.refunds.iter().any(cancelled),
-            entered: self.hotel_method().map(|method| EnteredPayment {
+            entered: self.hotel_method.map(|method| EnteredPayment {
                 method,
                 by: self.recorded_by.clone(),
                 invoice: self.invoice,
@@ -97,19 +103,14 @@ impl Record {
         self.stage == Stage::Succeeded && !self.unmatched && !self.surplus
     }
 
-    /// How the guest paid at the hotel; `None` for payments at the bank.
-    pub fn hotel_method(&self) -> Option<HotelMethod> {
-        HotelMethod::named(&self.payment_method)
-    }
-
     /// Whether the hotel pays out its refunds, because the payment is not at this server's bank.
     pub fn is_refunded_by_hotel(&self) -> bool {
-        self.is_imported || self.hotel_method().is_some()
+        self.is_imported || self.hotel_method.is_some()
     }
 
     /// The payment method as shown to guests: `Visa •••• 4242`, `Cash`.
     pub fn method_name(&self) -> Option<String> {
-        self.hotel_method().map(|method| method.label().to_owned()).or_else(|| self.method.clone())
+        self.hotel_method.map(|method| method.label().to_owned()).or_else(|| self.method.clone())
     }
 
     pub fn hotel(&self) -> Option<HotelId> {
@@ -118,8 +119,8 @@ impl Record {
 
     /// Whether it was made under this address.
     pub fn has_address(&self, address: contracts::privacy::AddressHash) -> bool {
-        self.address_at_bank == Some(address)
-            || self.payable.as_ref().is_some_and(|payable| address.matches(&payable.guest_email))
+        let own = self.payable.as_ref().and_then(|payable| payable.guest_email.as_deref());
+        self.address_at_bank == Some(address) || own.is_some_and(|email| address.matches(email))
     }
 
     pub fn amount(&self) -> Option<Money> {
@@ -196,16 +197,19 @@ impl Record {
             refunded: self.refunded(),
             pending: self.pending(),
             failed: self.unresolved(),
-            settled: SettledRefunds::new(|method| self.settled_with(method)),
             disputes: self.dispute_sums(),
         }
     }
 
-    /// The sum of refunds that staff paid out by `method`; 0 if that is also the payment's own method.
-    fn settled_with(&self, method: HotelMethod) -> i64 {
-        let method = Some(method).filter(|method| Some(*method) != self.hotel_method());
-        let refunds = self.refunds.iter().filter(|refund| method.is_some() && refund.settled_with == method);
-        refunds.map(|refund| refund.amount).sum()
+    /// The refunds that staff has paid out by other methods than the payment's own.
+    pub fn paid_out(&self) -> Vec<PaidOut> {
+        let mut sums = BTreeMap::<_, i64>::new();
+        for refund in self.refunds.iter().filter(|refund| refund.status == RefundStatus::Succeeded) {
+            if let Some(method) = refund.settled_with.filter(|method| Some(*method) != self.hotel_method) {
+                *sums.entry(method).or_default() += refund.amount;
+            }
+        }
+        sums.into_iter().map(|(method, amount)| PaidOut { method, amount }).collect()
     }
 
     /// Whether refunds and lost disputes have returned the whole amount to the guest.
@@ -278,7 +282,7 @@ impl Record {
             }),
             attention: self.attention(),
             cancelling: self.stage.is_open() && self.cancelling.is_some(),
-            hotel_method: self.hotel_method(),
+            hotel_method: self.hotel_method,
             invoice: self.invoice,
             payer: self.payer,
             bank_reference: self.intent.clone(),
@@ -375,10 +379,7 @@ impl RefundRow {
             retried_as: self.retried_as,
             settled_with: self.settled_with,
             is_withdrawn: self.is_withdrawn,
-            settled_otherwise: self.settled_otherwise.as_ref().map(|note| match HotelMethod::named(note) {
-                Some(method) => method.label().to_owned(),
-                None => note.clone(),
-            }),
+            settled_otherwise: self.settled_otherwise.clone(),
         }
     }
 }

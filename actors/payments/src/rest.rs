@@ -5,6 +5,7 @@ mod applied;
 mod card_form;
 mod create;
 mod disputes;
+mod documents;
 mod findings;
 mod problems;
 mod types;
@@ -14,16 +15,14 @@ use std::sync::Arc;
 
 use api_types::scope;
 use contracts::payments::{
-    self, BankEventReply, CancelPayment, GetCreditNote, GetPayment, GetReceipt, HotelMethod,
-    ListChangedPayments, ListPayments, ListReservationPayments, PaymentCursor, PaymentPage, RequestRefund,
-    RetryRefund, SettleRefund,
+    self, BankEventReply, CancelPayment, GetPayment, ListChangedPayments, ListPayments,
+    ListReservationPayments, PaymentCursor, PaymentPage, RequestRefund, RetryRefund, SettleRefund,
 };
-use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{RecordPayment, StartPayment};
 use domain::{PaymentId, ReservationId};
 use edge::{
-    ApiError, Caller, Created, Cursor, Cursors, IfMatch, Json, Limit, OptionalLimit, Page, Paging, Prefer,
-    PreferenceApplied, Problem, SignedIn, WithETag,
+    ApiError, Caller, Created, Cursor, Cursors, IfMatch, Json, Limit, Page, Prefer, PreferenceApplied,
+    SignedIn, WithETag,
 };
 use group::{Call, Client, Credentials, Failure};
 use poem_openapi::param::{Header, Path, Query};
@@ -36,6 +35,7 @@ use crate::flow;
 pub use account::AccountApi;
 pub use card_form::CardFormApi;
 pub use disputes::{Dispute, DisputeDecision, DisputeOutcome, DisputeStatus};
+pub use documents::DocumentsApi;
 pub use findings::{Finding, FindingKind, FindingOutcome, FindingResolve, FindingsApi};
 pub use problems::ALL;
 use problems::{payment_failure_problem, payment_problem};
@@ -78,13 +78,17 @@ pub struct Api {
 }
 
 /// The API of payments.
-pub fn api(client: Client, settings: ApiSettings) -> (Api, VoidApi, FindingsApi, CardFormApi, AccountApi) {
+pub fn api(
+    client: Client,
+    settings: ApiSettings,
+) -> (Api, DocumentsApi, VoidApi, FindingsApi, CardFormApi, AccountApi) {
     let findings = FindingsApi { client: client.clone(), settings: settings.clone() };
     let plain = || Api { client: client.clone(), settings: settings.clone() };
     let card_form = CardFormApi(plain());
     let account = AccountApi(plain());
     let void = VoidApi(plain());
-    (Api { client, settings }, void, findings, card_form, account)
+    let documents = DocumentsApi(plain());
+    (Api { client, settings }, documents, void, findings, card_form, account)
 }
 
 #[derive(Tags)]
@@ -188,8 +192,9 @@ impl Api {
     ///
     /// A confirmed reservation can have any number of payments, each by card up to the amount that is due.
     ///
-    /// Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal` or `bank_transfer`: any
-    /// amount, also after a cancellation. It confirms a held reservation, and an excess is credit.
+    /// Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal`, `bank_transfer` or the
+    /// id of one of the property's `payment_methods`: any amount, also after a cancellation. It confirms a held reservation, and an excess
+    /// is credit. Cash that settles the balance to the property's `cash_step_amount` has its difference written off.
     #[oai(path = "/payments", method = "post", operation_id = "createPayment")]
     async fn create(
         &self,
@@ -210,7 +215,7 @@ impl Api {
         let reservation: ReservationId = api_types::id_in_body(&reservation_id, "/reservation_id")?;
         let unkeyed = caller.call();
         let call = caller.call().part(&reservation_id);
-        let method = HotelMethod::named(&payment_method);
+        let method = self.entered_method(&unkeyed, reservation, &payment_method).await?;
         if value_date.is_some() && method.is_none() {
             return Err(ApiError::invalid("/value_date", "only for the payment methods of staff"));
         }
@@ -251,10 +256,7 @@ impl Api {
             let start = StartPayment { reservation, payment_method, return_url, amount, payer };
             pay_by_card(client, &call, limits, start).await
         };
-        let payment = opened.map_err(|failure| match failure {
-            StartFailure::Reservations(failure) => edge::api_error(failure, problems::reservation_problem),
-            StartFailure::Payments(failure) => failed(failure),
-        })?;
+        let payment = opened.map_err(not_started)?;
         let started = flow::wait_for(client, &call, payment, wait.unwrap_or(flow::WAIT_MAX)).await;
         let payment = self.once_applied(&call, started.map_err(failed)?).await;
         // The reservation may have changed since it was checked.
@@ -327,10 +329,10 @@ impl Api {
         let call = caller.call();
         let amount = new.0.amount.map(|amount| amount.amount);
         let reason = new.0.reason.unwrap_or_default();
-        let method = types::hotel_method(new.0.payment_method, "/payment_method")?;
-        let request = RequestRefund { payment, amount, reason, method, expect };
+        let method = self.hotel_method(&call, payment, new.0.payment_method, "/payment_method").await?;
+        let request = RequestRefund { payment, amount, reason, method, expect: None };
         let beyond_credit = new.0.beyond_credit.map(|choice| choice.0);
-        let choice = RefundChoice { beyond_credit, lines: new.0.lines.unwrap_or_default() };
+        let choice = RefundChoice { beyond_credit, lines: new.0.lines.unwrap_or_default(), expect };
         let id = use_cases::payments::refund(&self.client, &call, request, choice).await.map_err(not_made)?;
         let (paid, refund) = flow::refund_settled(&self.client, &call, payment, id).await.map_err(failed)?;
         Ok(Created::new(format!("/v1/payments/{payment}"), paid.version, Refund::new(payment, refund)))
@@ -388,7 +390,7 @@ impl Api {
         let request = SettleRefund {
             payment,
             refund: api_types::id_in_path(&refund_id)?,
-            method: types::hotel_method(settlement.0.method, "/method")?,
+            method: self.hotel_method(&caller.call(), payment, settlement.0.method, "/method").await?,
             note: settlement.0.note,
             expect,
         };
@@ -425,67 +427,6 @@ impl Api {
         Ok(WithETag::new(payment.version, payment.into()))
     }
 
-    /// Get the receipt as PDF
-    ///
-    /// A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts state no tax: invoices do.
-    /// The receipt of a voided payment is marked void.
-    #[oai(path = "/payments/:payment_id/receipt.pdf", method = "get", operation_id = "getReceipt")]
-    async fn receipt(
-        &self,
-        #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
-        /// The payment
-        payment_id: Path<String>,
-    ) -> Result<edge::Pdf, ApiError> {
-        let id = api_types::id_in_path(&payment_id)?;
-        let call = caller.call();
-        let receipt = self.call(&call, GetReceipt { payment: id }).await?;
-        let bytes = self.rendered(call, pdf::RECEIPT, &receipt).await?;
-        Ok(edge::Pdf { name: format!("receipt-{}.pdf", receipt.number), bytes })
-    }
-
-    /// List the refund receipts of a payment
-    ///
-    /// A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank returns the
-    /// money of a refund later, another refund receipt `reverses` the first one.
-    #[oai(path = "/payments/:payment_id/credit-notes", method = "get", operation_id = "listCreditNotes")]
-    async fn credit_notes(
-        &self,
-        #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
-        /// The payment
-        payment_id: Path<String>,
-        limit: Query<OptionalLimit>,
-        #[oai(name = "cursor")] paging: Paging,
-    ) -> Result<Json<Page<CreditNote>>, ApiError> {
-        let payment =
-            self.call(&caller.call(), GetPayment { payment: api_types::id_in_path(&payment_id)? }).await?;
-        let notes = payment.credit_notes.into_iter().map(CreditNote::from).collect();
-        paging.page(&self.settings.cursors, limit.0, notes, |note: &CreditNote| note.number.clone()).map(Json)
-    }
-
-    /// Get a refund receipt as PDF
-    ///
-    /// The document that the guest got with the mail about the refund.
-    #[oai(
-        path = "/payments/:payment_id/credit-notes/:number/credit-note.pdf",
-        method = "get",
-        operation_id = "getCreditNote"
-    )]
-    async fn credit_note(
-        &self,
-        #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
-        /// The payment
-        payment_id: Path<String>,
-        /// The number of the refund receipt: `CN-000123`
-        #[oai(validator(max_length = 32))]
-        number: Path<String>,
-    ) -> Result<edge::Pdf, ApiError> {
-        let payment = api_types::id_in_path(&payment_id)?;
-        let call = caller.call();
-        let note = self.call(&call, GetCreditNote { payment, number: number.0 }).await?;
-        let bytes = self.rendered(call, pdf::CREDIT_NOTE, &note).await?;
-        Ok(edge::Pdf { name: format!("refund-receipt-{}.pdf", note.number), bytes })
-    }
-
     /// Receive a bank event
     ///
     /// For the bank only: the signature is over the raw body. Returns 200 once the event is durable, also for unknown events.
@@ -514,26 +455,6 @@ impl Api {
         M: Variant<Contract = payments::Payments>,
     {
         self.client.call(call, request).await.map_err(failed)
-    }
-
-    /// Renders a document with this service's token. The caller has already checked access to its data.
-    async fn rendered(
-        &self,
-        call: Call,
-        template: &str,
-        document: &payments::Receipt,
-    ) -> Result<Vec<u8>, ApiError> {
-        let own = Call { token: Some(self.own_token().await?), ..call };
-        let brand = guest_texts::brand(&self.client, &own, document.hotel).await;
-        let data_json = guest_texts::with_brand(&document.data_json, brand);
-        let request =
-            RenderDocument { template: template.to_owned(), data_json, issued: document.text.clone() };
-        self.client.call(&own, request).await.map_err(|failure| {
-            edge::api_error(failure, |refusal| {
-                tracing::error!(%refusal, template, "the template does not fit its data");
-                Problem::new(&edge::problem_types::INTERNAL)
-            })
-        })
     }
 
     async fn own_token(&self) -> Result<Arc<str>, ApiError> {
@@ -568,5 +489,12 @@ fn not_made(failure: RefundFailure) -> ApiError {
     match failure {
         RefundFailure::Reservations(failure) => edge::api_error(failure, problems::reservation_problem),
         RefundFailure::Payments(failure) => failed(failure),
+    }
+}
+
+fn not_started(failure: StartFailure) -> ApiError {
+    match failure {
+        StartFailure::Reservations(failure) => edge::api_error(failure, problems::reservation_problem),
+        StartFailure::Payments(failure) => failed(failure),
     }
 }

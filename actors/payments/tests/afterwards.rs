@@ -135,6 +135,7 @@ fn a_cancelled_reservation_is_refunded_and_notified() {
             status,
             sums: RefundSums { refunded, pending, failed, ..RefundSums::default() },
             by: None,
+            paid_out: Vec::new(),
             is_at_bank: false,
         }
         .into()
@@ -323,10 +324,8 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
     assert_eq!(note(&guest(), payment, "CN-000002"), Err(Refusal::NoSuchCreditNote));
     assert_eq!(note(&guest(), open, "CN-000001"), Err(Refusal::NoSuchCreditNote));
     assert_eq!(note(&stranger(), payment, "CN-000001"), Err(Refusal::NoSuchPayment));
-    let Ok(Receipt { number, data_json, guest_email, .. }) = note(&guest(), payment, "CN-000001") else {
-        panic!()
-    };
-    assert_eq!((number.as_str(), guest_email.as_str()), ("CN-000001", "guest@example.org"));
+    let Ok(Receipt { number, data_json, .. }) = note(&guest(), payment, "CN-000001") else { panic!() };
+    assert_eq!(number, "CN-000001");
     let data: serde_json::Value = serde_json::from_str(&data_json).expect("JSON");
     assert_eq!(data["receipt"]["number"], "R-000001");
     assert_eq!(data["hotel"]["vat_id"], "DE111111111");

@@ -193,6 +193,12 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
     assert_eq!(served.send(&other, "POST", &refunds, None, Some(json!({}))).await.0, 404);
     let dollars = json!({"amount": {"amount": 1, "currency": "USD"}});
     assert_eq!(served.send(&admin(), "POST", &refunds, None, Some(dollars)).await.0, 422);
+    let in_euros = json!({"amount": -1, "currency": "EUR"});
+    for (amount, pointer) in [(json!(0), "/amount"), (json!(-1), "/amount"), (in_euros, "/amount/amount")] {
+        let (status, problem) =
+            served.send(&admin(), "POST", &refunds, None, Some(json!({"amount": amount}))).await;
+        assert_eq!((status, &problem["errors"][0]["pointer"]), (400, &json!(pointer)), "{problem}");
+    }
     let much = json!({"amount": 10_701});
     let (_, problem) = served.send(&admin(), "POST", &refunds, None, Some(much)).await;
     assert!(is(&problem, "refund-too-large"), "{problem}");

@@ -26,8 +26,14 @@ fn paid(bench: &PaymentBench) -> domain::PaymentId {
 #[test]
 fn it_succeeds_with_a_receipt_and_without_the_bank() {
     let bench = bench();
-    for (method, label) in [(HotelMethod::Cash, "Cash"), (HotelMethod::CardTerminal, "Card, at the hotel")] {
-        let n = method as u64 + 1;
+    let kind = domain::MethodKind::Clearing;
+    let named = domain::NamedMethod { id: "mb_way".into(), name: "MB WAY".into(), kind, active: true };
+    let methods = [
+        (HotelMethod::Cash, "Cash"),
+        (HotelMethod::CardTerminal, "Card, at the hotel"),
+        (named.to_method().unwrap(), "MB WAY"),
+    ];
+    for (n, (method, label)) in (1..).zip(methods) {
         let payment = deliver(&bench, BeginPayment { reservation: reservation(n), ..record(method) });
         let succeeded = PaymentSucceeded {
             reservation: reservation(n),
@@ -66,9 +72,9 @@ fn payout(payment: domain::PaymentId, amount: Option<i64>, method: Option<HotelM
 }
 
 /// The last report to reservations.
-fn sums(bench: &PaymentBench) -> RefundSums {
+fn sums(bench: &PaymentBench) -> (RefundSums, Vec<PaidOut>) {
     match bench.sent::<Reservations>().pop() {
-        Some(contracts::reservations::Command::RefundChanged(changed)) => changed.sums,
+        Some(contracts::reservations::Command::RefundChanged(changed)) => (changed.sums, changed.paid_out),
         other => panic!("{other:?}"),
     }
 }
@@ -79,7 +85,7 @@ fn staff_pays_out_at_once_and_an_order_makes_nothing() {
     let payment = paid(&bench);
     let read = || bench.call(&desk, GetPayment { payment }).unwrap();
     bench.call(&desk, payout(payment, Some(5_000), None)).unwrap();
-    assert_eq!(sums(&bench), RefundSums { refunded: 5_000, ..RefundSums::default() });
+    assert_eq!(sums(&bench), (RefundSums { refunded: 5_000, ..RefundSums::default() }, vec![]));
     let before = read();
     assert_eq!((before.status, before.credit_notes.len()), (PaymentStatus::PartiallyRefunded, 1));
     let (amount, reason) = (euros(20_000), RefundReason::Cancelled);
@@ -88,8 +94,8 @@ fn staff_pays_out_at_once_and_an_order_makes_nothing() {
     assert_eq!((read(), bench.sent::<Reservations>()), (before, vec![]));
 
     bench.call(&desk, payout(payment, None, Some(HotelMethod::BankTransfer))).unwrap();
-    let settled = SettledRefunds { bank_transfer: 15_000, ..SettledRefunds::default() };
-    assert_eq!(sums(&bench), RefundSums { refunded: 20_000, settled, ..RefundSums::default() });
+    let paid_out = vec![PaidOut { method: HotelMethod::BankTransfer, amount: 15_000 }];
+    assert_eq!(sums(&bench), (RefundSums { refunded: 20_000, ..RefundSums::default() }, paid_out));
     assert_eq!((read().status, read().attention), (PaymentStatus::Refunded, vec![]));
     let note = bench.call(&desk, GetCreditNote { payment, number: "CN-000002".into() }).unwrap();
     assert!(note.data_json.contains("method-bank-transfer"), "{}", note.data_json);
@@ -123,7 +129,8 @@ fn the_payment_of_an_erased_guest_has_no_personal_data_and_no_mail() {
     assert_eq!(bench.effects(), []);
     bench.call(&desk, void(payment, None)).unwrap();
     let receipt = bench.call(&desk, GetReceipt { payment }).unwrap();
-    assert_eq!((receipt.guest_name.as_str(), receipt.text), (contracts::privacy::ERASED_NAME, None));
+    assert!(receipt.data_json.contains(contracts::privacy::ERASED_NAME), "{}", receipt.data_json);
+    assert_eq!(receipt.text, None);
     assert_eq!(bench.call(&desk, GetPayment { payment }).unwrap().void_reason.as_deref(), Some(""));
     assert_invariants(&bench);
 }
@@ -143,6 +150,8 @@ fn a_void_marks_the_receipt_and_moves_no_money() {
     for _ in 0..2 {
         assert_eq!(bench.call(&colleague, void(payment, Some(HotelMethod::CardTerminal))), Ok(()));
     }
+    let another = void(payment, Some(HotelMethod::BankTransfer));
+    assert_eq!(bench.call(&colleague, another), Err(Refusal::AlreadyVoided));
     let (method, mode) = (HotelMethod::CardTerminal, BankMode::Live);
     let voided = PaymentVoided {
         reservation: reservation(1),
@@ -180,6 +189,81 @@ fn only_an_entered_payment_without_refunds_is_voided() {
     for payment in [payment, succeeded(&bench, 2, 1_000)] {
         assert_eq!(bench.call(&desk, void(payment, None)), Err(Refusal::NotVoidable));
     }
+}
+
+/// Moves 5,000 of an untouched payment of 20,000 to the second booking.
+fn moved(source: domain::PaymentId, others: Vec<(domain::PaymentId, i64)>) -> BeginPayment {
+    let tender = Tender::Credit { source, left: 20_000, others, by: "usr_staff".into(), is_erased: false };
+    BeginPayment { tender, ..by_card(&guest(), 2, 5_000) }
+}
+
+#[test]
+fn two_payments_of_a_booking_do_not_pay_out_the_same_credit() {
+    let (bench, desk) = (bench(), staff(hotel()));
+    let (first, second) = (paid(&bench), paid(&bench));
+    let checked = |payment| {
+        let check = CheckRefund { payment, amount: Some(600), method: None, expect: None };
+        let expect = Some(bench.call(&desk, check).unwrap());
+        RequestRefund { expect, ..payout(payment, Some(600), None) }
+    };
+    let (one, other) = (checked(first), checked(second));
+    bench.call(&desk, one).unwrap();
+    assert_eq!(bench.call(&desk, other), Err(Refusal::Changed));
+    assert_eq!(checked(second).expect.unwrap().others, [(first, 19_400)]);
+    for (seen, status) in [(20_000, PaymentStatus::Failed), (19_400, PaymentStatus::Succeeded)] {
+        let payment = deliver(&bench, moved(second, vec![(first, seen)]));
+        assert_eq!(bench.call(&desk, GetPayment { payment }).unwrap().status, status);
+    }
+    assert_eq!(bench.call(&desk, GetPayment { payment: second }).unwrap().refunded, 5_000);
+    assert_invariants(&bench);
+}
+
+#[test]
+fn credit_moves_in_one_turn_without_the_bank_and_a_void_takes_it_back() {
+    use contracts::reservations::Command;
+    let (bench, desk) = (bench(), staff(hotel()));
+    let source = succeeded(&bench, 1, 20_000);
+    let read = |payment| bench.call(&desk, GetPayment { payment }).unwrap();
+    let move_credit = || deliver(&bench, moved(source, Vec::new()));
+    bench.effects();
+    bench.sent::<Reservations>();
+    let begin = moved(source, Vec::new());
+    let payment = deliver(&bench, begin.clone());
+    // The outbox repeats it after a crash.
+    deliver(&bench, begin);
+    let method = HotelMethod::MovedCredit;
+    let sent = bench.sent::<Reservations>();
+    let paid_out = [PaidOut { method, amount: 5_000 }];
+    assert!(sent.iter().any(|one| matches!(one, Command::RefundChanged(out) if out.paid_out == paid_out)));
+    assert!(
+        sent.iter().any(|one| matches!(one, Command::PaymentSucceeded(new) if new.method == Some(method)))
+    );
+    assert_eq!((bench.effects(), read(source).refunded), (vec![Effect::MailReceipt { payment }], 5_000));
+    // The reservation has not seen the first move yet.
+    let second = move_credit();
+    assert_eq!((read(second).status, read(source).refunded), (PaymentStatus::Failed, 5_000));
+
+    assert_eq!(bench.call(&desk, void(payment, Some(HotelMethod::Cash))), Err(Refusal::NotVoidable));
+    let mut onward = moved(payment, Vec::new());
+    let Tender::Credit { left, .. } = &mut onward.tender else { panic!() };
+    *left = 5_000;
+    let onward = deliver(&bench, onward);
+    assert_eq!(bench.call(&desk, void(payment, None)), Err(Refusal::CreditMovedOn));
+    bench.call(&desk, void(onward, None)).unwrap();
+    bench.sent::<Reservations>();
+    bench.call(&desk, void(payment, None)).unwrap();
+    let sent = bench.sent::<Reservations>();
+    assert!(
+        sent.iter()
+            .any(|one| matches!(one, Command::RefundChanged(back) if back.sums == RefundSums::default()))
+    );
+    let found = read(source);
+    assert_eq!((found.refunded, found.attention, found.credit_notes.len()), (0, vec![], 2));
+
+    let third = move_credit();
+    bench.call(&desk, payout(third, None, None)).unwrap();
+    assert_eq!(read(third).refunds[0].settled_with, Some(HotelMethod::BankTransfer));
+    assert_invariants(&bench);
 }
 
 #[test]
@@ -224,7 +308,7 @@ fn an_imported_payment_has_no_receipt_and_staff_pays_out_its_refunds() {
             refunded_at: bench.now(),
             owed: 4_000,
             reason: RefundReason::Changed,
-            settled: SettledRefunds::default(),
+            paid_out: Vec::new(),
             disputes: DisputeSums::default(),
         };
         for owed in [19_001, 4_000, 5_000] {
@@ -269,7 +353,7 @@ fn the_refund_of_an_imported_payment_waits_until_staff_decides_its_dispute() {
             refunded_at: bench.now(),
             owed: 0,
             reason: RefundReason::Changed,
-            settled: SettledRefunds::default(),
+            paid_out: Vec::new(),
             disputes: open,
         };
         bench.call(&from_reservations(), request).unwrap();
@@ -278,7 +362,7 @@ fn the_refund_of_an_imported_payment_waits_until_staff_decides_its_dispute() {
         assert_eq!(bench.call(&desk, GetPayment { payment }).unwrap().attention, [Attention::Disputed]);
         let decide = |is_won| bench.call(&desk, DecideDispute { payment, is_won, expect: None });
         assert_eq!((decide(is_won), decide(is_won)), (Ok(()), Ok(())));
-        let disputes = sums(&bench).disputes;
+        let disputes = sums(&bench).0.disputes;
         assert_eq!((disputes.withheld, disputes.lost, pay_out()), (0, lost, paid_out));
         assert_eq!(decide(!is_won).is_ok(), !is_won, "only a loss can be reversed");
         assert_invariants(&bench);

@@ -177,8 +177,12 @@ async fn a_refund_that_staff_settles_has_its_method() {
         let request = SettleRefund { payment, refund, note: "Paid".into(), method, expect: None };
         client.call(&world.call(&admin()), request).await.expect("it is settled");
         world.services.settle().await;
-        let settled = sums(&world).settled;
-        assert_eq!((settled.of(expected), settled.total()), (30_000, 30_000));
+        assert_eq!(sums(&world).refunded, 30_000);
+        let paid_out = world.reservations.state().received.iter().rev().find_map(|command| match command {
+            reservations::Command::RefundChanged(changed) => Some(changed.paid_out.clone()),
+            _ => None,
+        });
+        assert_eq!(paid_out, Some(vec![contracts::payments::PaidOut { method: expected, amount: 30_000 }]));
     }
 }
 

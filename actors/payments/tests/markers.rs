@@ -74,7 +74,7 @@ fn enter(bench: &PaymentBench) {
         refunded: 1_000,
         refunded_at: bench.now(),
         owed: 0,
-        settled: SettledRefunds::default(),
+        paid_out: Vec::new(),
         disputes: DisputeSums::default(),
         reason: marked(RefundReason::Requested("Goodwill".into())),
     };

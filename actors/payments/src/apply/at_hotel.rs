@@ -1,6 +1,6 @@
 //! Refunds that a hotel pays out itself. The bank is not involved.
 
-use contracts::payments::{HotelMethod, RefundStatus};
+use contracts::payments::RefundStatus;
 use contracts::reservations::RefundChanged;
 use domain::Money;
 
@@ -12,19 +12,13 @@ use crate::state::{Record, RefundRow, TimelineEvent};
 pub(super) fn pay_out(turn: &mut T<'_>, mut record: Record, row: RefundRow, amount: Money) -> RefundChanged {
     let now = turn.now();
     let id = row.id;
-    // The method's code, which is translated for display.
     let how = if bank_mode::is_of_earlier_test(turn, &record) {
-        Some("TEST")
+        Some("TEST".to_owned())
     } else {
-        row.settled_with.or(record.hotel_method()).map(HotelMethod::as_str)
+        row.settled_with.or(record.hotel_method).map(|method| method.label().to_owned())
     };
     let status = RefundStatus::Succeeded;
-    record.refunds.push(RefundRow {
-        status,
-        settled_at: Some(now),
-        settled_otherwise: how.map(str::to_owned),
-        ..row
-    });
+    record.refunds.push(RefundRow { status, settled_at: Some(now), settled_otherwise: how, ..row });
     record.record(now, TimelineEvent::RefundStarted { amount });
     record.record(now, TimelineEvent::RefundSettledOtherwise { amount });
     credit_note::issue_if_due(turn, &mut record, id);

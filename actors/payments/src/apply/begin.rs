@@ -3,7 +3,7 @@
 use contracts::payments::{BeginPayment, CheckOpenPayment, Tender};
 use contracts::reservations::PaymentFailed;
 
-use super::{T, account, fail, pass, save, saved_card, succeed};
+use super::{T, account, fail, moved_credit, pass, save, saved_card, succeed};
 use crate::state::{OPEN, PAYMENTS, Record, Stage, TimelineEvent};
 use crate::{Effect, Timer, limits};
 
@@ -35,7 +35,7 @@ pub(super) fn begin(turn: &mut T<'_>, request: BeginPayment) {
             charge
         }
         Tender::AtHotel { method, mode, invoice, by, value_date, is_erased } => Record {
-            payment_method: method.as_str().to_owned(),
+            hotel_method: Some(method),
             mode: Some(mode),
             recorded_by: Some(by),
             invoice,
@@ -43,10 +43,14 @@ pub(super) fn begin(turn: &mut T<'_>, request: BeginPayment) {
             is_erased,
             ..new
         },
+        Tender::Credit { source, left, others, by, is_erased } => {
+            let record = Record { recorded_by: Some(by), is_erased, ..new };
+            return moved_credit::begin(turn, record, amount, (source, left), &others);
+        }
     };
     record.record(now, TimelineEvent::Started);
     // The hotel has the money already.
-    if record.hotel_method().is_some() {
+    if record.hotel_method.is_some() {
         return succeed::succeed(turn, record, amount);
     }
     // Another payment is still open here: `reservations` has either lost it, or abandoned it and the bank has

@@ -97,7 +97,7 @@ fn of_payment(kind: EventType, record: &Record, reservation: ReservationId) -> C
         failure: record.failure.as_ref().map(|failure| failure.code.clone()),
         owners: owners(record),
         created_at: record.created_at,
-        hotel_method: record.hotel_method(),
+        hotel_method: record.hotel_method,
         invoice: record.invoice,
         bank_reference: record.intent.clone(),
     };

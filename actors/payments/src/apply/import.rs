@@ -3,7 +3,7 @@
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::payments::{
-    BankMode, DecideDispute, Dispute, DisputeState, DisputeStatus, DisputeSums, HotelMethod, ImportPayment,
+    BankMode, DecideDispute, Dispute, DisputeState, DisputeStatus, DisputeSums, ImportPayment, PaidOut,
     RefundStatus, Refusal,
 };
 use domain::{Money, RefundId};
@@ -16,12 +16,13 @@ use crate::state::{PAYMENTS, Record, RefundRow, Stage};
 const CAPTURED_MAX: i64 = 1_000_000_000_000_000;
 
 pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
-    let ImportPayment { payment, reservation, paid_at, refunded, refunded_at, owed, settled, .. } = request;
+    let ImportPayment { payment, reservation, paid_at, refunded, refunded_at, owed, .. } = request;
+    let paid_out = PaidOut::total(&request.paid_out);
     let captured = request.payable.amount.amount;
     let now = turn.now();
     let is_valid = (1..=CAPTURED_MAX).contains(&captured)
-        && settled.are_within(refunded.min(captured))
-        && refunded - settled.total() <= captured
+        && PaidOut::are_within(&request.paid_out, refunded.min(captured))
+        && refunded - paid_out <= captured
         && (0..=(captured - refunded).max(0)).contains(&owed)
         && (request.void_reason.is_none() || (request.method.is_some() && refunded == 0 && owed == 0));
     if !is_valid || turn.has(&PAYMENTS, &payment) {
@@ -31,7 +32,7 @@ pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
     let paid_at = paid_at.min(now);
     let (disputes, imported_disputes) = disputes_of(request.disputes, request.payable.amount, now);
     let mut record = Record {
-        payment_method: request.method.map(|method| method.as_str().to_owned()).unwrap_or_default(),
+        hotel_method: request.method,
         payable: Some(request.payable),
         stage: Stage::Succeeded,
         // Independent of this store's mode: a real payment must stay real when the sandbox is replaced.
@@ -49,8 +50,8 @@ pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
         ..Record::new(payment, reservation, owner, paid_at)
     };
     let made = |amount: i64, method| (amount, RefundStatus::Succeeded, refunded_at.min(now), method);
-    let mut refunds = vec![made(refunded - settled.total(), None)];
-    refunds.extend(HotelMethod::ALL.map(|method| made(settled.of(method), Some(method))));
+    let mut refunds = vec![made(refunded - paid_out, None)];
+    refunds.extend(request.paid_out.iter().map(|one| made(one.amount, Some(one.method))));
     refunds.push((owed, RefundStatus::Failed, now, None));
     for (amount, status, at, settled_with) in refunds.into_iter().filter(|(amount, ..)| *amount > 0) {
         let row = RefundRow::new(RefundId(turn.fresh_id(payment.slot())), amount, request.reason.clone(), at);

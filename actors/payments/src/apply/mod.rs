@@ -18,6 +18,7 @@ mod finding;
 mod import;
 mod intent_reported;
 mod mismatch;
+mod moved_credit;
 mod pass;
 mod recovery_record;
 mod refund;

@@ -11,7 +11,7 @@ use domain::text::is_blank;
 use domain::{Money, PaymentId, RefundId};
 
 use super::{T, at_hotel, bank_mode, credit_note, refund_key, require_version, save, within_bounds};
-use crate::state::{PAYMENTS, Record, RefundRow, Stage, TimelineEvent};
+use crate::state::{OF_RESERVATION, PAYMENTS, Record, RefundRow, Stage, TimelineEvent};
 use crate::{Effect, access, limits};
 
 /// Refunds enough for the guest to have received `amount` in total. Succeeded and pending refunds count
@@ -79,13 +79,26 @@ pub(super) fn check_refund(turn: &T<'_>, request: CheckRefund) -> Result<Refunda
         is_booked: record.is_booked(),
         left: record.left(),
         version: record.version,
+        others: others_left(turn, &record),
     })
+}
+
+/// See [`Refundable::others`].
+fn others_left(turn: &T<'_>, record: &Record) -> Vec<(PaymentId, i64)> {
+    let all = turn.scan(&OF_RESERVATION, &record.reservation, usize::MAX);
+    let all = all.into_iter().filter_map(|((_, id), ())| turn.get(&PAYMENTS, &id));
+    let others = all.filter(|other| other.id != record.id && other.is_booked());
+    others.map(|other| (other.id, other.left())).collect()
 }
 
 /// From staff of the hotel or an administrator.
 pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result<RefundId, Refusal> {
     let RequestRefund { payment, amount, reason, method, expect } = request;
-    let (record, amount) = refundable(turn, CheckRefund { payment, amount, method, expect })?;
+    let version = expect.as_ref().map(|seen| seen.version);
+    let (record, amount) = refundable(turn, CheckRefund { payment, amount, method, expect: version })?;
+    if expect.is_some_and(|seen| seen.others != others_left(turn, &record)) {
+        return Err(Refusal::Changed);
+    }
     let reason = RefundReason::Requested(reason);
     if !within_bounds(&reason) {
         return Err(Refusal::Invalid(InvalidField::Reason { chars_max: limits::REASON_CHARS_MAX as u32 }));
@@ -93,6 +106,9 @@ pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result
     // No writes above this line, no refusals below it.
     let id = RefundId(turn.fresh_id(payment.slot()));
     let changed = if record.is_refunded_by_hotel() {
+        // Moved credit only leaves by its own method if it moves again.
+        let is_moved = record.hotel_method == Some(HotelMethod::MovedCredit);
+        let method = method.or(is_moved.then_some(HotelMethod::BankTransfer));
         let row = RefundRow { settled_with: method, ..RefundRow::new(id, amount.amount, reason, turn.now()) };
         at_hotel::pay_out(turn, record, row, amount)
     } else {
@@ -194,7 +210,7 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
     // No writes above this line, no refusals below it.
     let now = turn.now();
     let amount = Money::new(minor, currency);
-    let method = method.or(record.hotel_method()).unwrap_or(HotelMethod::BankTransfer);
+    let method = method.or(record.hotel_method).unwrap_or(HotelMethod::BankTransfer);
     if let Some(row) = record.refunds.iter_mut().find(|row| row.id == refund) {
         row.status = RefundStatus::Succeeded;
         row.settled_at = Some(now);
@@ -277,6 +293,7 @@ pub(super) fn changed(
         amount,
         status,
         sums: record.refund_sums(),
+        paid_out: record.paid_out(),
         by: None,
     }
 }

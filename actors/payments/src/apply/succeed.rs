@@ -14,7 +14,7 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
     let payment = record.id;
     let now = turn.now();
     issue_receipt(turn, &mut record, amount);
-    if record.hotel_method().is_some() || turn.get(&OPEN, &reservation).is_none_or(|open| open == payment) {
+    if record.hotel_method.is_some() || turn.get(&OPEN, &reservation).is_none_or(|open| open == payment) {
         saved_card::report(turn, &mut record, false);
         save(turn, &record);
         // Reservations accepts it, or requests a refund if it is not due any more.
@@ -24,7 +24,7 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
                 reservation,
                 payment,
                 amount,
-                method: record.hotel_method(),
+                method: record.hotel_method,
                 by: record.recorded_by,
                 invoice: record.invoice,
                 payer: record.payer,

@@ -1,11 +1,11 @@
 //! Voids a payment that staff has entered by mistake. Its receipt keeps its number, so the series has no gap.
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
-use contracts::payments::{BankMode, InvalidField, Refusal, RestoreVoid, VoidPayment};
+use contracts::payments::{BankMode, HotelMethod, InvalidField, Refusal, RestoreVoid, VoidPayment};
 use contracts::reservations::{PaymentVoided, RecordPayment, ReplacingPayment};
 use domain::text::is_blank;
 
-use super::{T, refund, save};
+use super::{T, moved_credit, refund, save};
 use crate::limits;
 use crate::state::{OF_RESERVATION, PAYMENTS, Record, TimelineEvent};
 
@@ -17,14 +17,21 @@ pub(super) fn void_payment(turn: &mut T<'_>, request: VoidPayment) -> Result<(),
             chars_max: limits::REASON_CHARS_MAX as u32,
         }));
     }
-    // A retry, because the first reply was lost.
     if record.is_voided() {
-        return Ok(());
+        let is_done = replace_with.is_none() || replace_with == record.replaced_with;
+        return if is_done { Ok(()) } else { Err(Refusal::AlreadyVoided) };
     }
-    if !is_voidable(&record) {
+    let has_moved_on = record
+        .refunds
+        .iter()
+        .any(|row| row.settled_with == Some(HotelMethod::MovedCredit) && !row.is_withdrawn);
+    if has_moved_on && record.hotel_method.is_some() {
+        return Err(Refusal::CreditMovedOn);
+    }
+    if !is_voidable(&record) || (replace_with.is_some() && record.moved_from.is_some()) {
         return Err(Refusal::NotVoidable);
     }
-    if replace_with == record.hotel_method() {
+    if replace_with == record.hotel_method {
         return Err(Refusal::Invalid(InvalidField::SameMethod));
     }
     let max = RecordPayment::PAYMENTS_MAX;
@@ -46,7 +53,7 @@ pub(super) fn void_payment(turn: &mut T<'_>, request: VoidPayment) -> Result<(),
     let entry = RecordSecurityEntry::new(SecurityKind::PaymentVoided, turn.caller(), turn.now());
     let credit = record.captured_amount().map(|amount| (reservation, amount));
     turn.audit(payment.0, RecordSecurityEntry { hotel: record.hotel(), credit, ..entry });
-    mark(turn, record, reason.clone());
+    mark(turn, Record { replaced_with: replace_with, ..record }, reason.clone());
     turn.emit(reservation.0, PaymentVoided { reservation, payment, by, reason, replacement });
     Ok(())
 }
@@ -59,11 +66,17 @@ pub(super) fn restore_void(turn: &mut T<'_>, request: RestoreVoid) {
 }
 
 fn is_voidable(record: &Record) -> bool {
-    record.hotel_method().is_some() && record.is_booked() && record.refunds.is_empty() && !record.is_voided()
+    // An import does not link the two halves of a move, and voiding one would leave the other.
+    let is_half = record.hotel_method == Some(HotelMethod::MovedCredit) && record.moved_from.is_none();
+    let is_untouched = record.refunds_total() == 0 && record.unresolved() == 0 && !record.is_voided();
+    record.hotel_method.is_some() && record.is_booked() && is_untouched && !is_half
 }
 
 fn mark(turn: &mut T<'_>, mut record: Record, reason: String) {
     record.void_reason = Some(reason);
     record.record(turn.now(), TimelineEvent::Voided);
     save(turn, &record);
+    if let Some((source, payout)) = record.moved_from {
+        moved_credit::take_back(turn, source, payout);
+    }
 }

@@ -13,14 +13,14 @@ use token::Seal;
 /// The longest value of metadata that the bank accepts, in characters.
 const VALUE_CHARS_MAX: usize = 500;
 
-/// The stay that a payment is for, and its guest. Texts that are not known are empty.
+/// The stay that a payment is for, and its guest. Names and a language that are not known are empty.
 pub(crate) struct Booking {
     pub hotel: HotelId,
     pub hotel_name: String,
     pub check_in: Date,
     pub check_out: Date,
     pub guest_name: String,
-    pub guest_email: String,
+    pub guest_email: Option<String>,
     pub guest_language: String,
 }
 
@@ -43,7 +43,7 @@ impl Booking {
             ("metadata[check_in]", self.check_in.to_string()),
             ("metadata[check_out]", self.check_out.to_string()),
             ("metadata[guest_name]", sealed(&self.guest_name)),
-            ("metadata[guest_email]", sealed(&self.guest_email)),
+            ("metadata[guest_email]", self.guest_email.as_deref().map(sealed).unwrap_or_default()),
             ("metadata[guest_language]", self.guest_language.clone()),
         ];
         form.retain(|(_, value)| (1..=VALUE_CHARS_MAX).contains(&value.chars().count()));
@@ -61,7 +61,7 @@ impl Booking {
             check_in: plain("check_in").parse().ok()?,
             check_out: plain("check_out").parse().ok()?,
             guest_name: opened("guest_name").unwrap_or_default(),
-            guest_email: opened("guest_email").unwrap_or_default(),
+            guest_email: opened("guest_email"),
             guest_language: plain("guest_language"),
         })
     }

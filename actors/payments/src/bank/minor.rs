@@ -1,8 +1,7 @@
 //! Converts between ISO 4217 minor units and the bank's, which differ for three currencies.
 //!
 //! Source: <https://docs.stripe.com/currencies#special-cases>, `#zero-decimal` and `#three-decimal`. The bank
-//! accepts only multiples of `Currency::rounding_increment`, and offers are already rounded to it. HUF and
-//! TWD are special cases only for payouts to the merchant.
+//! accepts only multiples of `Currency::rounding_increment`, and offers are already rounded to it.
 
 use domain::Money;
 
@@ -57,8 +56,8 @@ mod tests {
             ("ISK", 500, 50_000),
             ("UGX", 1, 100),
             ("MGA", 500, 5),
-            ("HUF", 12_345, 12_345),
-            ("TWD", 12_345, 12_345),
+            ("HUF", 12_300, 12_300),
+            ("TWD", 12_300, 12_300),
         ] {
             assert_eq!(to_bank(money(ours, code)), Some(banks), "{code}");
             assert_eq!(from_bank(banks, code), Some(ours), "{code}");
@@ -75,6 +74,7 @@ mod tests {
             ("OMR", 1),
             ("TND", 9),
             ("MGA", 5),
+            ("HUF", 12_345),
             ("ISK", i64::MAX),
         ] {
             assert_eq!(to_bank(money(amount, code)), None, "{code}");

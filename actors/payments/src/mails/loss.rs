@@ -39,7 +39,8 @@ impl Mails {
         };
         let booking = affected_booking::booking(&context.client, &call, Some(bank), &details).await;
         let booking = booking.map_err(MailError::Transient)?;
-        let Some(booking) = booking.filter(|booking| !booking.guest_email.is_empty()) else { return Ok(()) };
+        let Some(booking) = booking else { return Ok(()) };
+        let Some(email) = booking.guest_email else { return Ok(()) };
         let (refunded, message_id) = match refund {
             Some((id, amount)) => (Some(amount), format!("{id}.refund@{}", self.domain)),
             None => (
@@ -62,7 +63,7 @@ impl Mails {
             "test": bank.mode().is_test(),
         });
         let details = GuestDetails { language: booking.guest_language, ..GuestDetails::default() };
-        let contact = Contact { name: booking.guest_name, email: booking.guest_email, link: None, details };
+        let contact = Contact { name: booking.guest_name, email, link: None, details };
         let locale = contact.locale();
         let hotel = booking.hotel_name.as_str();
         let parts = self.templates.of_mail(locale, &data);

@@ -1,8 +1,9 @@
 //! The checks around the creation of a payment.
 
-use contracts::payments::ListReservationPayments;
-use contracts::reservations::{GetReservation, Reservation};
-use domain::{Money, ReservationId};
+use api_types::PaymentMethodCode;
+use contracts::payments::{GetPayment, ListReservationPayments};
+use contracts::reservations::{GetHotel, GetReservation, Reservation};
+use domain::{Hotel, HotelId, HotelMethod, Money, PaymentId, ReservationId};
 use edge::{ApiError, Problem};
 use group::Call;
 
@@ -17,6 +18,45 @@ impl Api {
     ) -> Result<Reservation, ApiError> {
         let found = self.client.call(call, GetReservation { reservation }).await;
         found.map_err(|failure| edge::api_error(failure, reservation_problem))
+    }
+
+    async fn hotel(&self, call: &Call, hotel: HotelId) -> Result<Hotel, ApiError> {
+        let found = self.client.call(&call.preliminary(), GetHotel { hotel }).await;
+        found.map_err(|failure| edge::api_error(failure, reservation_problem))
+    }
+
+    /// The method of a new payment; `None` for a card, and for anything that cannot be the id of a method.
+    pub(super) async fn entered_method(
+        &self,
+        call: &Call,
+        reservation: ReservationId,
+        code: &str,
+    ) -> Result<Option<HotelMethod>, ApiError> {
+        let code = PaymentMethodCode(code.to_owned());
+        let is_id =
+            code.0.starts_with(|first: char| first.is_ascii_lowercase()) && !code.0.starts_with("pm_");
+        if !is_id || code.built_in().is_some() {
+            return Ok(code.built_in());
+        }
+        let hotel = self.hotel(call, self.reservation(call, reservation).await?.hotel).await?;
+        code.of(&hotel, "/payment_method").map(Some)
+    }
+
+    /// A method of a payment's hotel, in the member of a body at `pointer`.
+    pub(super) async fn hotel_method(
+        &self,
+        call: &Call,
+        payment: PaymentId,
+        code: Option<PaymentMethodCode>,
+        pointer: &'static str,
+    ) -> Result<Option<HotelMethod>, ApiError> {
+        let Some(code) = code else { return Ok(None) };
+        if let Some(method) = code.built_in() {
+            return Ok(Some(method));
+        }
+        let hotel = self.call(&call.preliminary(), GetPayment { payment }).await?.hotel;
+        let hotel = hotel.ok_or_else(|| ApiError::unprocessable(pointer, "the payment has no property"))?;
+        code.of(&self.hotel(call, hotel).await?, pointer).map(Some)
     }
 
     /// The amount in a request. The currency defaults to the reservation's.

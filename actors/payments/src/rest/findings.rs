@@ -219,7 +219,7 @@ impl FindingsApi {
         let call = caller.call();
         let details = self.client.call(&call, GetFinding { payment }).await.map_err(failed)?;
         let booking = self.booking(&details, Instant::now() + FETCH_MAX).await?;
-        if booking.as_ref().is_none_or(|booking| booking.guest_email.is_empty()) {
+        if booking.as_ref().is_none_or(|booking| booking.guest_email.is_none()) {
             let detail = "No email was sent: the guest's address is not known.";
             return Err(Problem::new(&problem_types::CONFLICT).detail(detail).into());
         }
@@ -299,7 +299,7 @@ impl Finding {
             check_in: booking.map(|booking| api_types::date(booking.check_in)),
             check_out: booking.map(|booking| api_types::date(booking.check_out)),
             guest_name: booking.and_then(|booking| known(&booking.guest_name)),
-            guest_email: booking.and_then(|booking| known(&booking.guest_email)),
+            guest_email: booking.and_then(|booking| booking.guest_email.clone()),
         }
     }
 }

@@ -13,7 +13,7 @@ edge::problems! {
     NOT_PAYABLE = "not-payable", "The reservation cannot be paid now", 409;
     /// Only a captured payment can be refunded.
     NOT_REFUNDABLE = "not-refundable", "Only a payment that succeeded can be refunded", 409;
-    /// The payment is at the bank, or has a refund.
+    /// The payment is at the bank, has a refund, or is voided already.
     NOT_VOIDABLE = "not-voidable", "The payment cannot be voided", 409;
     /// A chargeback of the payment is open.
     PAYMENT_DISPUTED = "payment-disputed", "The payment is disputed", 409;
@@ -51,7 +51,7 @@ pub(super) fn payment_problem(refusal: Refusal) -> Problem {
             | InvalidField::TooManyPayments { .. }
             | InvalidField::ValueDate { .. },
         ) => of(&problem_types::UNPROCESSABLE),
-        Refusal::NotVoidable => of(&NOT_VOIDABLE),
+        Refusal::NotVoidable | Refusal::CreditMovedOn | Refusal::AlreadyVoided => of(&NOT_VOIDABLE),
         Refusal::Invalid(_) | Refusal::KeyLacks { .. } => of(&problem_types::INVALID),
         Refusal::NotYourHotel => of(&problem_types::FORBIDDEN),
         Refusal::Changed => of(&problem_types::PRECONDITION_FAILED),
@@ -77,12 +77,16 @@ pub(super) fn reservation_problem(refusal: reservations::Refusal) -> Problem {
     let kind = match &refusal {
         reservations::Refusal::NotPayable(why) => match why {
             NotPayable::NoSuchReservation => &problem_types::NOT_FOUND,
-            NotPayable::NotHeld | NotPayable::NothingDue | NotPayable::CashTurnedOff => &NOT_PAYABLE,
+            NotPayable::NotHeld
+            | NotPayable::NothingDue
+            | NotPayable::CashTurnedOff
+            | NotPayable::NoSuchMethod
+            | NotPayable::NotForCredit => &NOT_PAYABLE,
             NotPayable::PaymentOpen => &PAYMENT_OPEN,
             NotPayable::Paid => &ALREADY_PAID,
-            NotPayable::WrongAmount { .. } | NotPayable::BeyondBankLimits { .. } => {
-                &problem_types::UNPROCESSABLE
-            }
+            NotPayable::InvalidAmount { .. }
+            | NotPayable::WrongAmount { .. }
+            | NotPayable::BeyondBankLimits { .. } => &problem_types::UNPROCESSABLE,
         },
         reservations::Refusal::NoSuchReservation | reservations::Refusal::NoSuchPayment => {
             &problem_types::NOT_FOUND

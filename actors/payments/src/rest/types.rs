@@ -4,7 +4,7 @@ use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
 
 use api_types::{Money, PaymentMethodCode, TimelineEntry};
-use contracts::payments::{self, HotelMethod, RefundReason};
+use contracts::payments::{self, RefundReason};
 use contracts::reservations::BeyondCredit;
 use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::{ParseError, ParseFromJSON, ParseResult, ToJSON, Type};
@@ -103,23 +103,6 @@ pub struct RefundSettle {
     pub method: Option<PaymentMethodCode>,
 }
 
-/// A method of staff in the member of a body at `pointer`.
-pub(super) fn hotel_method(
-    code: Option<PaymentMethodCode>,
-    pointer: &'static str,
-) -> Result<Option<HotelMethod>, edge::ApiError> {
-    Ok(match code {
-        None => None,
-        Some(PaymentMethodCode::Cash) => Some(HotelMethod::Cash),
-        Some(PaymentMethodCode::CardTerminal) => Some(HotelMethod::CardTerminal),
-        Some(PaymentMethodCode::BankTransfer) => Some(HotelMethod::BankTransfer),
-        Some(PaymentMethodCode::Card) => {
-            let why = "must be `cash`, `card_terminal` or `bank_transfer`";
-            return Err(edge::ApiError::unprocessable(pointer, why));
-        }
-    })
-}
-
 /// A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct CreditNote {
@@ -168,7 +151,8 @@ pub struct Payment {
     pub failure: Option<PaymentFailure>,
     /// The action that the guest has to take, while `requires_action`.
     pub next_action: Option<NextAction>,
-    /// How it is paid.
+    /// How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the property's
+    /// `payment_methods`.
     pub method: PaymentMethodCode,
     /// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.
     pub method_name: Option<String>,
@@ -256,9 +240,9 @@ edge::__string_type!(
     PaymentMethod,
     "string",
     MetaSchema {
-        min_length: Some(4),
+        min_length: Some(2),
         max_length: Some(255),
-        pattern: Some("^(pm_[A-Za-z0-9_]+|cash|card_terminal|bank_transfer)$".to_owned()),
+        pattern: Some("^(pm_[A-Za-z0-9_]+|[a-z][a-z0-9_]{1,19})$".to_owned()),
         ..MetaSchema::new("string")
     }
 );

@@ -1,15 +1,15 @@
-//! Voiding a payment.
+//! Voiding a payment, and moving its credit.
 
-use api_types::{PaymentMethodCode, scope};
-use contracts::payments::{GetPayment, VoidPayment};
-use edge::{ApiError, IfMatch, Json, SignedIn, WithETag};
+use api_types::{Money, PaymentMethodCode, scope};
+use contracts::payments::{CheckRefund, GetPayment, VoidPayment};
+use contracts::reservations::MoveCredit;
+use edge::{ApiError, Created, IfMatch, Json, SignedIn, WithETag};
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
 
-use super::types::hotel_method;
-use super::{Api, Payment, Tag, not_made};
+use super::{Api, Payment, Tag, not_made, not_started};
 
-/// The operation.
+/// The operations.
 pub struct VoidApi(pub(super) Api);
 
 /// Why a payment is voided.
@@ -23,13 +23,23 @@ struct PaymentVoid {
     payment_method: Option<PaymentMethodCode>,
 }
 
+/// Credit that moves to another reservation.
+#[derive(Debug, Clone, Object)]
+struct CreditMove {
+    /// The reservation that gets it: another one of the property, in the same currency, that has been confirmed.
+    #[oai(validator(max_length = 64))]
+    reservation_id: String,
+    /// In the payment's currency. By default the payer's credit, as far as the payment reaches.
+    amount: Option<Money>,
+}
+
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Payments")]
 impl VoidApi {
     /// Void a payment
     ///
-    /// For staff of the hotel and administrators. Takes back a payment that was entered by mistake with the method `cash`,
-    /// `card_terminal` or `bank_transfer`, and that has no refund. No money moves: the amount is due again, the receipt is marked void,
-    /// and no refund receipt is made. A payment that is voided already is returned as it is.
+    /// For staff of the hotel and administrators. Takes back a payment that was entered by mistake and has no refund, with
+    /// its rounding. No money moves: the amount is due again, the receipt is marked void, and no refund receipt is made. Moved credit
+    /// returns to the booking that it came from. A payment that is voided already is returned as it is; giving it another method is refused.
     #[oai(path = "/payments/:payment_id/void", method = "post", operation_id = "voidPayment")]
     async fn void(
         &self,
@@ -41,11 +51,45 @@ impl VoidApi {
     ) -> Result<WithETag<Payment>, ApiError> {
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment = api_types::id_in_path(&payment_id)?;
-        let replace_with = hotel_method(body.0.payment_method, "/payment_method")?;
+        let replace_with =
+            self.0.hotel_method(&caller.call(), payment, body.0.payment_method, "/payment_method").await?;
         let request = VoidPayment { payment, reason: body.0.reason, replace_with, expect };
         let call = caller.call();
         use_cases::payments::void(&self.0.client, &call, request).await.map_err(not_made)?;
         let payment = self.0.call(&call, GetPayment { payment }).await?;
         Ok(WithETag::new(payment.version, payment.into()))
+    }
+
+    /// Move credit to another reservation
+    ///
+    /// For staff of the hotel. The amount is paid out of this payment and into a new one, both with the method `moved_credit`, or
+    /// neither is done. The bank is not involved, even for a card payment. Only staff refunds the new payment, and voiding it takes the
+    /// move back. It is `failed` with `credit_changed` if a payment of the same payer was refunded at the same time.
+    #[oai(path = "/payments/:payment_id/move-credit", method = "post", operation_id = "moveCredit")]
+    async fn move_credit(
+        &self,
+        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The payment that the credit came from
+        payment_id: Path<String>,
+        body: Json<CreditMove>,
+    ) -> Result<Created<Payment>, ApiError> {
+        let payment = api_types::id_in_path(&payment_id)?;
+        let to = api_types::id_in_body(&body.0.reservation_id, "/reservation_id")?;
+        let call = caller.call();
+        if let expect @ Some(_) = edge::expected_version(if_match.0.as_ref())? {
+            // A command, so that a retry with the same key passes again although the version has changed.
+            self.0
+                .call(&call.part("check"), CheckRefund { payment, amount: None, method: None, expect })
+                .await?;
+        }
+        let source = self.0.call(&call.preliminary(), GetPayment { payment }).await?;
+        let amount = body.0.amount.zip(source.amount);
+        let amount = amount.map(|(amount, paid)| amount.amount_in(paid.currency, "/amount")).transpose()?;
+        let request = MoveCredit { reservation: source.reservation, payment, amount, to };
+        let new =
+            use_cases::payments::move_credit(&self.0.client, &call, request).await.map_err(not_started)?;
+        let new = self.0.call(&call.preliminary(), GetPayment { payment: new }).await?;
+        Ok(Created::new(format!("/v1/payments/{}", new.id), new.version, new.into()))
     }
 }

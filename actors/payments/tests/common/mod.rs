@@ -77,7 +77,7 @@ pub fn payable(amount: Money) -> Payable {
         hotel_country: "DE".into(),
         time_zone: "Europe/Berlin".into(),
         guest_name: "Łukasz <Żółć>".into(),
-        guest_email: "guest@example.org".into(),
+        guest_email: Some("guest@example.org".into()),
         guest_language: "de".into(),
         rooms: 2,
         room_name: "Double".into(),
@@ -289,7 +289,7 @@ impl Service for FakeReservations {
                     && !self.state().lost.contains(&reservation) =>
             {
                 let state = self.state();
-                let email = state.email.clone().unwrap_or_else(|| "guest@example.org".into());
+                let email = state.email.clone().or_else(|| Some("guest@example.org".into()));
                 let link = BookingLink { reservation, number: state.link + 1 };
                 Ok(GuestContact {
                     name: "Łukasz <Żółć>".into(), email, link, details: state.details.clone()

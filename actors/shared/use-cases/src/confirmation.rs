@@ -1,6 +1,6 @@
 //! Confirms a hold for which nothing is due now.
 
-use contracts::reservations::{Confirm, EmailCode, GetGuestContact, Refusal, Reservation};
+use contracts::reservations::{Confirm, EmailCode, GetGuestContact, GuestContact, Refusal, Reservation};
 use domain::ReservationId;
 use group::{Call, Client, Failure};
 
@@ -21,8 +21,10 @@ pub async fn confirm(
 ) -> Result<Reservation, Failure<Refusal>> {
     let has_verified_account = booking::is_user(account)
         && match client.call(&call.preliminary(), GetGuestContact { reservation }).await {
-            Ok(guest) => booking::has_verified_account(client, account, &guest.email).await,
-            Err(_) => false,
+            Ok(GuestContact { email: Some(email), .. }) => {
+                booking::has_verified_account(client, account, &email).await
+            }
+            _ => false,
         };
     client.call(call, Confirm { reservation, code, has_verified_account, by_transfer, expect }).await
 }

@@ -1,8 +1,10 @@
 //! Lists, creates and changes hotels, for imports, REST and the desk.
 
-use contracts::reservations::{AddRoomType, GetManagedHotel, ManagedHotel, Precondition, PutHotel, Refusal};
+use contracts::reservations::{
+    AddRoomType, GetManagedHotel, ManagedHotel, Precondition, PreviewTaxes, PutHotel, Refusal, TaxPreview,
+};
 use domain::input::{HotelInput, ImportLine, RoomTypeInput};
-use domain::{HotelId, RoomTypeId};
+use domain::{Hotel, HotelId, RoomTypeId};
 use group::{Call, Client, Failure, Partial, Replayed};
 use input::Faults;
 use protocol::{Contract, Slot, Variant};
@@ -84,6 +86,24 @@ pub async fn save(
     let room = |(number, at): (String, usize)| Some((number, hotel.room_types.get(at)?.id));
     let rooms = edit.rooms.into_iter().filter_map(room).collect();
     Ok(client.call(call, PutHotel { hotel, expect: precondition(stored), rooms }).await?)
+}
+
+/// The hotel as [`save`] would store it, and the reservations that would get other taxes.
+///
+/// # Errors
+/// All faults of the input.
+pub async fn preview(
+    client: &Client,
+    call: &Call,
+    stored: &Hotel,
+    edit: &Edit,
+) -> Result<(Hotel, TaxPreview), Rejected> {
+    let hotel = edit.input.clone().resolve(Some(stored), edit.faults.clone())?;
+    if !hotel.changes_taxes_of(stored) {
+        return Ok((hotel, TaxPreview::default()));
+    }
+    let preview = client.call(call, PreviewTaxes { hotel: Box::new(hotel.clone()) }).await?;
+    Ok((hotel, preview))
 }
 
 /// Changes a hotel. `edit` is applied to the stored one, and again if another change comes in between, unless the hotel must have the

@@ -4,6 +4,7 @@
 //! Deliberately absent: HTTP, words, and rules that a turn can check.
 
 pub mod accounts;
+pub mod authors;
 pub mod booking;
 pub mod books;
 pub mod changes;

@@ -1,19 +1,19 @@
 //! Starts payments and refunds, and voids payments.
 
 use contracts::payments::{
-    self, CheckRefund, GetPayment, HotelMethod, Refundable, RequestRefund, RetryRefund, SettleRefund,
-    VoidPayment,
+    self, AwaitPayment, CheckRefund, GetPayment, HotelMethod, Milestone, NotPayable, RefundStatus,
+    Refundable, RequestRefund, RetryRefund, SettleRefund, VoidPayment,
 };
 use contracts::reservations::{
-    AwaitPaymentApplied, BeyondCredit, CashRefusal, GetHotel, PaymentOpening, PrepareRefund, RecordPayment,
-    Refusal, StartPayment,
+    AwaitPaymentApplied, BeyondCredit, CashRefusal, GetHotel, MoveCredit, PaymentOpening, PrepareRefund,
+    RecordPayment, Refusal, StartPayment,
 };
 use domain::{PaymentId, RefundId, ReservationId};
 use edge::ClientAddress;
 use group::{Call, Client, Failure};
 use visitor::limits::VisitorLimits;
 
-/// How often a refund begins anew, because its payment has changed meanwhile.
+/// How often a refund begins anew, because a payment of its booking has changed meanwhile.
 const REFUND_ATTEMPTS_MAX: u32 = 10;
 
 /// Why no payment was started, by the service whose refusal it is.
@@ -50,6 +50,30 @@ pub async fn pay_at_hotel(
     opened(client.call(call, taken).await)
 }
 
+/// Moves credit to another booking, and waits until both folios show it. Returns the new payment, which may have failed.
+///
+/// # Errors
+/// Those of [`MoveCredit`].
+pub async fn move_credit(
+    client: &Client,
+    call: &Call,
+    request: MoveCredit,
+) -> Result<PaymentId, StartFailure> {
+    let MoveCredit { reservation, payment: source, to, .. } = request;
+    let payment = opened(client.call(call, request).await)?;
+    // The command has succeeded, so a failure to wait is no error.
+    let call = &call.preliminary();
+    let _ = client.call(call, AwaitPayment { payment, until: Milestone::Outcome }).await;
+    let _ = client.call(call, AwaitPaymentApplied { reservation: to, payment, left: None }).await;
+    if let Ok(found) = client.call(call, GetPayment { payment: source }).await {
+        let made = found.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
+        let made: i64 = made.map(|refund| refund.amount.amount).sum();
+        await_folio(client, call, reservation, source, found.amount.map_or(0, |paid| paid.amount) - made)
+            .await;
+    }
+    Ok(payment)
+}
+
 fn opened(reply: Result<PaymentOpening, Failure<Refusal>>) -> Result<PaymentId, StartFailure> {
     match reply.map_err(StartFailure::Reservations)? {
         PaymentOpening::Opened(payment) => Ok(payment),
@@ -71,6 +95,8 @@ pub enum RefundFailure {
 pub struct RefundChoice {
     pub beyond_credit: Option<BeyondCredit>,
     pub lines: Vec<u32>,
+    /// The version of the payment that the choice was made for.
+    pub expect: Option<u64>,
 }
 
 /// Makes a refund for staff, after the discount for any goodwill, and waits until the folio shows it. Each step is a command under the
@@ -84,13 +110,13 @@ pub async fn refund(
     request: RequestRefund,
     choice: RefundChoice,
 ) -> Result<RefundId, RefundFailure> {
-    check_cash(client, call, request.payment, request.method).await?;
+    check_method(client, call, request.payment, request.method).await?;
     let mut attempt = 1;
     loop {
         let own = call.part(&format!("attempt {attempt}"));
         match try_refund(client, &own, request.clone(), choice.clone()).await {
             Err(RefundFailure::Payments(Failure::Refused(payments::Refusal::Changed)))
-                if request.expect.is_none() && attempt < REFUND_ATTEMPTS_MAX =>
+                if choice.expect.is_none() && attempt < REFUND_ATTEMPTS_MAX =>
             {
                 attempt += 1;
             }
@@ -99,24 +125,29 @@ pub async fn refund(
     }
 }
 
-/// Refused if the payment changes between the steps. Otherwise two refunds at once would both find a credit of 6, and pay out 12.
+/// Only `reservations` has the credit, and only `payments` has the latest refunds. Suppose a booking has a credit of 6 and two payments,
+/// and staff refunds 6 of each at once. If the first refund is made before the second is checked, `reservations` deducts it from the
+/// credit, even without its report. If it is made later, `payments` refuses the second one, which begins anew and finds no credit.
 async fn try_refund(
     client: &Client,
     call: &Call,
     request: RequestRefund,
     choice: RefundChoice,
 ) -> Result<RefundId, RefundFailure> {
-    let RequestRefund { payment, amount, method, expect, .. } = request;
+    let RequestRefund { payment, amount, method, .. } = request;
+    let RefundChoice { beyond_credit, lines, expect } = choice;
     let checked = client.call(&call.part("check"), CheckRefund { payment, amount, method, expect }).await;
-    let Refundable { reservation, is_booked, left, version } = checked.map_err(RefundFailure::Payments)?;
+    let checked = checked.map_err(RefundFailure::Payments)?;
+    let Refundable { reservation, is_booked, left, others, .. } = checked.clone();
+    let request = RequestRefund { expect: Some(checked), ..request };
     if !is_booked {
         return client.call(call, request).await.map_err(RefundFailure::Payments);
     }
-    let RefundChoice { beyond_credit, lines } = choice;
     let reason = Some(request.reason.clone()).filter(|reason| !reason.trim().is_empty());
-    let prepare = PrepareRefund { reservation, payment, amount, left, beyond_credit, lines, reason };
+    let prepare =
+        PrepareRefund { reservation, payment, amount, left, others, method, beyond_credit, lines, reason };
     let amount = client.call(call, prepare).await.map_err(RefundFailure::Reservations)?;
-    let request = RequestRefund { amount: Some(amount), expect: Some(version), ..request };
+    let request = RequestRefund { amount: Some(amount), ..request };
     let refund = client.call(call, request).await.map_err(RefundFailure::Payments)?;
     await_folio(client, call, reservation, payment, left - amount).await;
     Ok(refund)
@@ -140,7 +171,7 @@ pub async fn retry_refund(
 /// # Errors
 /// Those of [`SettleRefund`], [`payments::Refusal::MoreThanCredit`] and [`CashRefusal::TurnedOff`].
 pub async fn settle_refund(client: &Client, call: &Call, request: SettleRefund) -> Result<(), RefundFailure> {
-    check_cash(client, call, request.payment, request.method).await?;
+    check_method(client, call, request.payment, request.method).await?;
     check_owed(client, call, request.payment, request.refund).await?;
     client.call(call, request).await.map_err(RefundFailure::Payments)
 }
@@ -151,7 +182,7 @@ pub async fn settle_refund(client: &Client, call: &Call, request: SettleRefund) 
 /// Those of [`VoidPayment`], and [`CashRefusal::TurnedOff`].
 pub async fn void(client: &Client, call: &Call, request: VoidPayment) -> Result<(), RefundFailure> {
     let payment = request.payment;
-    check_cash(client, call, payment, request.replace_with).await?;
+    check_method(client, call, payment, request.replace_with).await?;
     client.call(call, request).await.map_err(RefundFailure::Payments)?;
     if let Ok(found) = client.call(&call.preliminary(), GetPayment { payment }).await {
         await_folio(client, call, found.reservation, payment, 0).await;
@@ -159,27 +190,31 @@ pub async fn void(client: &Client, call: &Call, request: VoidPayment) -> Result<
     Ok(())
 }
 
-/// Refuses cash at a hotel that has turned it off, unless the payment was in cash too.
-async fn check_cash(
+/// Refuses a method that staff cannot choose, such as cash at a hotel that has turned it off, unless it is the payment's own.
+async fn check_method(
     client: &Client,
     call: &Call,
     payment: PaymentId,
     method: Option<HotelMethod>,
 ) -> Result<(), RefundFailure> {
-    if method != Some(HotelMethod::Cash) {
+    let Some(method) =
+        method.filter(|one| !matches!(one, HotelMethod::CardTerminal | HotelMethod::BankTransfer))
+    else {
         return Ok(());
-    }
+    };
     let call = &call.preliminary();
     // The command reports a payment that cannot be read.
     let found = client.call(call, GetPayment { payment }).await.ok();
-    let Some(hotel) = found.filter(|found| found.hotel_method != method).and_then(|found| found.hotel) else {
+    let is_other = |own: Option<HotelMethod>| own != Some(method) || method == HotelMethod::MovedCredit;
+    let Some(hotel) = found.filter(|found| is_other(found.hotel_method)).and_then(|found| found.hotel) else {
         return Ok(());
     };
-    if client.call(call, GetHotel { hotel }).await.map_err(RefundFailure::Reservations)?.takes_cash() {
-        Ok(())
-    } else {
-        Err(RefundFailure::Reservations(Failure::Refused(CashRefusal::TurnedOff.into())))
-    }
+    let hotel = client.call(call, GetHotel { hotel }).await.map_err(RefundFailure::Reservations)?;
+    NotPayable::check_method(&hotel, method).map_err(|why| {
+        let is_cash = why == NotPayable::CashTurnedOff;
+        let refusal = if is_cash { CashRefusal::TurnedOff.into() } else { Refusal::NotPayable(why) };
+        RefundFailure::Reservations(Failure::Refused(refusal))
+    })
 }
 
 /// Refuses a failed refund that exceeds the payer's credit. For example, a refund of 107 has failed and the guest has dined for 50
@@ -197,8 +232,8 @@ async fn check_owed(
         return Ok(());
     };
     let check = CheckRefund { payment, amount: None, method: None, expect: None };
-    let (reservation, left) = match client.call(call, check).await {
-        Ok(Refundable { reservation, is_booked: true, left, .. }) => (reservation, left),
+    let (reservation, left, others) = match client.call(call, check).await {
+        Ok(Refundable { reservation, is_booked: true, left, others, .. }) => (reservation, left, others),
         Ok(_) | Err(Failure::Refused(_)) => return Ok(()),
         Err(failure) => return Err(RefundFailure::Payments(failure)),
     };
@@ -208,6 +243,8 @@ async fn check_owed(
         payment,
         amount,
         left,
+        others,
+        method: None,
         beyond_credit: None,
         lines: Vec::new(),
         reason: None,

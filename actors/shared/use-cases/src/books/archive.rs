@@ -18,11 +18,12 @@ use super::output::{self, Output};
 use super::source::{Pages, Source, failed};
 use super::zip::Zip;
 use super::{Download, Rejected, Wanted};
+use crate::authors::Authors;
 
 /// Each has three files, and its link is kept in memory until all are read.
 const INVOICES_MAX: u64 = 20_000;
 const PAGE_INVOICES: u32 = 100;
-/// A DATEV batch with more rows ends with its day, which leaves room for the rest of that day.
+/// A DATEV batch with more rows ends with its day, which leaves room for the rest of that day, and for the debtors.
 const FULL_BATCH_ROWS: usize = Batch::ROWS_MAX * 4 / 5;
 
 /// Writes the files of invoices, which only `reservations` can.
@@ -89,6 +90,7 @@ async fn write_batches(source: &mut Source, output: &mut Output) -> io::Result<(
             for entry in &entries {
                 if batch.rows > FULL_BATCH_ROWS && batch.last_day < Some(entry.date) {
                     let days = Nights { from, to: entry.date.plus_days(-1) };
+                    source.add_debtors(&mut batch, days).await.map_err(failed)?;
                     let (name, bytes) = source.files.datev_file(std::mem::take(&mut batch), days, now);
                     output.file(&name, &bytes).await?;
                     from = entry.date;
@@ -96,6 +98,7 @@ async fn write_batches(source: &mut Source, output: &mut Output) -> io::Result<(
                 source.files.add_to_batch(&mut batch, entry);
             }
         }
+        source.add_debtors(&mut batch, Nights { from, to }).await.map_err(failed)?;
         let (name, bytes) = source.files.datev_file(batch, Nights { from, to }, now);
         output.file(&name, &bytes).await?;
         if to == last {
@@ -114,7 +117,13 @@ async fn write_cash_book(source: &Source, output: &mut Output) -> io::Result<()>
         let request =
             GetCashDay { hotel: source.hotel, date: Some(date), after, limit: CASH_PAGE_MAX as u32 };
         let entries = source.client.call(&source.call(), request).await.map_err(failed)?.entries;
-        let rows: Vec<u8> = entries.iter().flat_map(|entry| files.cash_row(entry)).collect();
+        let subjects: Vec<&str> = entries.iter().filter_map(|entry| entry.by.as_deref()).collect();
+        let authors = Authors::read(&source.client, &source.call(), source.hotel, subjects).await;
+        let authors = authors.map_err(|failure| io::Error::other(failure.to_string()))?;
+        let mut rows = Vec::new();
+        for entry in &entries {
+            rows.extend(files.cash_row(entry, entry.by.as_ref().and_then(|by| authors.name(by)).as_deref()));
+        }
         output.write(&rows).await?;
         after = entries.last().map_or(after, |last| last.number);
         if entries.len() < CASH_PAGE_MAX {

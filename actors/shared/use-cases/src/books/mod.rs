@@ -10,8 +10,8 @@ mod zip;
 
 use std::io;
 
-use contracts::reservations::{Nights, Refusal};
-use domain::HotelId;
+use contracts::reservations::{ADJUSTMENT_PAGE_MAX, Balances, GetBalances, ListAdjustments, Nights, Refusal};
+use domain::{Date, HotelId};
 use futures::StreamExt;
 use futures::stream::{self, BoxStream};
 use group::{Call, Client, Failure};
@@ -22,6 +22,7 @@ use spreadsheets::journal::{Batch, Unfit};
 pub use self::archive::{InvoiceFiles, archive};
 use self::output::Output;
 use self::source::{Pages, Source};
+use crate::authors::Authors;
 
 /// The books that a user asks for.
 #[derive(Debug, Clone, Copy)]
@@ -90,6 +91,51 @@ pub async fn journal(
     Ok(Download { name, media_type, body: output::body(receiver, task) })
 }
 
+/// Leaves only the revenue and expenses since `start`, the first day of a fiscal year, in the balances of a later day.
+///
+/// # Errors
+/// If the caller may not read the books.
+pub async fn open_year(
+    client: &Client,
+    call: &Call,
+    hotel: HotelId,
+    start: Date,
+    balances: &mut Balances,
+) -> Result<(), Failure<Refusal>> {
+    let request = GetBalances { hotel, date: start.plus_days(-1), ledger: None, after: None, limit: 1 };
+    balances.carry_forward(client.call(call, request).await?.accounts);
+    Ok(())
+}
+
+/// The name and the content of a CSV file with the adjustments of a period: those of the person `by`, or else all. While `users` is
+/// unavailable, it has only the ids of people.
+///
+/// # Errors
+/// If the caller may not read the books, or the period is too long.
+pub async fn adjustments(
+    client: &Client,
+    call: &Call,
+    wanted: Wanted,
+    by: Option<String>,
+) -> Result<(String, Vec<u8>), Failure<Refusal>> {
+    let Wanted { hotel, days, .. } = wanted;
+    let source = Source::open(client, call, wanted).await?;
+    let mut bytes = source.files.adjustments_head();
+    let mut request =
+        ListAdjustments { hotel, days, by, after: None, limit: ADJUSTMENT_PAGE_MAX, with_totals: false };
+    loop {
+        let page = client.call(&source.call(), request.clone()).await?;
+        let authors = Authors::read(client, &source.call(), hotel, page.authors()).await.unwrap_or_default();
+        for listed in &page.items {
+            bytes.extend(source.files.adjustment_row(listed, authors.name(&listed.adjustment.by).as_deref()));
+        }
+        request.after = page.next;
+        if request.after.is_none() {
+            return Ok((source.files.name_for(days, "adjustments", "csv"), bytes));
+        }
+    }
+}
+
 /// The size of a batch is limited, and is known only at its end. So it is written before it is sent.
 async fn datev(mut source: Source) -> Result<Download, Rejected> {
     source.files.check_datev().map_err(Rejected::Unfit)?;
@@ -99,6 +145,7 @@ async fn datev(mut source: Source) -> Result<Download, Rejected> {
         return Err(Rejected::Unfit(Unfit::FiscalYears(last)));
     }
     let mut batch = Batch::default();
+    source.add_debtors(&mut batch, days).await?;
     let mut pages = Pages::of(days);
     while let Some(entries) = source.next(&mut pages).await? {
         for entry in &entries {

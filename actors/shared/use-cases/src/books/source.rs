@@ -4,12 +4,12 @@ use std::io;
 use std::time::Duration;
 
 use contracts::reservations::{
-    GetBalances, GetJournal, GetManagedHotel, JournalEntry, JournalPosition, JournalPosting, ListCompanies,
-    Nights, Refusal,
+    GetBalances, GetJournal, GetManagedHotel, JournalEntry, JournalPosition, JournalPosting,
+    ListAccountEntries, ListCompanies, Nights, Refusal,
 };
 use domain::{Date, HotelId};
 use group::{Call, Client, Failure};
-use spreadsheets::journal::Files;
+use spreadsheets::journal::{Batch, Files};
 
 use super::Wanted;
 use super::output::Output;
@@ -45,8 +45,10 @@ impl Source {
         let books = client.call(call, first).await?.books;
         let settings = client.call(call, GetManagedHotel { hotel }).await?.hotel;
         let companies = client.call(call, ListCompanies { hotel }).await?;
+        let debtors = companies.iter().filter_map(|one| Some((one.id, one.details.debtor_number?))).collect();
         let names = companies.into_iter().map(|company| (company.id, company.details.name)).collect();
-        let files = Files::new(settings, books, days, names, locale);
+        let mut files = Files::new(settings, books, days, names, locale);
+        files.debtors = debtors;
         Ok(Self { client: client.clone(), hotel, files, call: call.clone() })
     }
 
@@ -68,6 +70,22 @@ impl Source {
         Ok(Some(page.items))
     }
 
+    /// Adds the invoices and payments of companies to the batch of these days.
+    pub async fn add_debtors(&self, batch: &mut Batch, days: Nights) -> Result<(), Failure<Refusal>> {
+        let mut after = None;
+        loop {
+            let request = ListAccountEntries { hotel: self.hotel, days, after };
+            let page = self.client.call(&self.call(), request).await?;
+            for entry in &page.items {
+                self.files.add_debtor_rows(batch, entry);
+            }
+            after = page.next;
+            if after.is_none() {
+                return Ok(());
+            }
+        }
+    }
+
     pub async fn write_csv(&mut self, output: &mut Output) -> io::Result<()> {
         output.write(&self.files.csv_head()).await?;
         let mut pages = Pages::of(self.files.days);
@@ -87,7 +105,7 @@ impl Source {
         output.write(self.files.beancount_end(&closing).as_bytes()).await
     }
 
-    /// The trial balances before the first day and after the last.
+    /// The trial balances before the first day and after the last, with the revenue and expenses since the first day's fiscal year began.
     pub async fn balances(&self) -> io::Result<(Vec<JournalPosting>, Vec<JournalPosting>)> {
         let Nights { from, to } = self.files.days;
         Ok((self.balances_after(from.plus_days(-1)).await?, self.balances_after(to).await?))
@@ -95,7 +113,11 @@ impl Source {
 
     async fn balances_after(&self, date: Date) -> io::Result<Vec<JournalPosting>> {
         let request = GetBalances { hotel: self.hotel, date, ledger: None, after: None, limit: 1 };
-        Ok(self.client.call(&self.call(), request).await.map_err(failed)?.accounts)
+        let call = self.call();
+        let mut found = self.client.call(&call, request).await.map_err(failed)?;
+        let start = self.files.fiscal_year(self.files.days.from).from;
+        super::open_year(&self.client, &call, self.hotel, start, &mut found).await.map_err(failed)?;
+        Ok(found.accounts)
     }
 }
 
