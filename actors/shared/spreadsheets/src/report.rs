@@ -232,8 +232,10 @@ fn table(locale: Locale, comparison: &Comparison, subject: Subject) -> Table {
         }
         Subject::Payments => compared(&["method", "received", "refunded"], &|report| {
             let rows = report.payments.iter();
-            rows.map(|one| (say(method_name(one.method)), vec![Amount(one.received), Amount(one.refunded)]))
-                .collect()
+            rows.map(|one| {
+                (method_name(locale, one.method), vec![Amount(one.received), Amount(one.refunded)])
+            })
+            .collect()
         }),
         Subject::Countries => compared(&["country", "guest_nights", "arrivals"], &|report| {
             let rows = report.countries.iter().map(|one| {
@@ -326,14 +328,17 @@ pub(crate) fn source_name(locale: Locale, name: &str) -> String {
     word(locale, key)
 }
 
-const fn method_name(method: PaymentKind) -> &'static str {
-    match method {
+fn method_name(locale: Locale, method: PaymentKind) -> String {
+    let key = match method {
+        PaymentKind::AtHotel(HotelMethod::Named { name, .. }) => return name.into(),
+        PaymentKind::AtHotel(HotelMethod::MovedCredit) => "moved-credit",
         PaymentKind::Online => "card-online",
         PaymentKind::AtHotel(HotelMethod::CardTerminal) => "card-terminal",
         PaymentKind::AtHotel(HotelMethod::Cash) => "cash",
         PaymentKind::AtHotel(HotelMethod::BankTransfer) => "bank-transfer",
         PaymentKind::Elsewhere => "paid-elsewhere",
-    }
+    };
+    word(locale, key)
 }
 
 #[cfg(test)]

@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{JournalPosting, LedgerAccount, RevenueKind, WriteOffKind};
-use domain::{Hotel, Percent, PricePart, TaxKey, TaxKind, TaxRule, TouristTax, slug};
+use domain::{Hotel, Percent, PricePart, TaxKey, TaxKind, TaxRule, TouristTax};
 use language::Locale;
 
 use super::MESSAGES;
 
 /// The accounts that do not depend on a hotel's settings.
 const COMMON: [LedgerAccount; 18] = [
-    LedgerAccount::Revenue(RevenueKind::Other),
-    LedgerAccount::Revenue(RevenueKind::Fees),
+    LedgerAccount::Revenue { kind: RevenueKind::Other },
+    LedgerAccount::Revenue { kind: RevenueKind::Fees },
     LedgerAccount::Deposits,
     LedgerAccount::Guests,
     LedgerAccount::Commission,
@@ -25,9 +25,9 @@ const COMMON: [LedgerAccount; 18] = [
     LedgerAccount::PaidOuts,
     LedgerAccount::CashInTransit,
     LedgerAccount::CashDifferences,
-    LedgerAccount::WriteOff(WriteOffKind::BadDebt),
-    LedgerAccount::WriteOff(WriteOffKind::BankFee),
-    LedgerAccount::WriteOff(WriteOffKind::Rounding),
+    LedgerAccount::WriteOff { kind: WriteOffKind::BadDebt },
+    LedgerAccount::WriteOff { kind: WriteOffKind::BankFee },
+    LedgerAccount::WriteOff { kind: WriteOffKind::Rounding },
 ];
 
 /// An account for people, by its [name](JournalPosting::account_name).
@@ -37,12 +37,14 @@ pub fn account_title(locale: Locale, hotel: &Hotel, account: &str) -> String {
     let last = parts.next().unwrap_or_default();
     let name = if key == "tax-vat" {
         format!("{} %", last.replace('.', &language::decimal_separator(locale).to_string()))
+    } else if key == "clearing-method" {
+        let method = hotel.payment_methods.iter().find(|method| method.id == last);
+        method.map_or_else(|| last.to_owned(), |method| method.name.clone())
     } else {
         let taxes = hotel.taxes.iter().map(|tax| (TaxKey::new(tax.kind, &tax.id, &tax.name).id, &tax.name));
         let tourist = hotel.tourist_taxes.iter().map(|tax| (tourist_key(tax).id, &tax.name));
-        let articles = hotel.articles.iter().map(|article| &article.name);
-        let extras =
-            hotel.extras.iter().map(|extra| &extra.name).chain(articles).map(|name| (slug(name), name));
+        let articles = hotel.articles.iter().map(|article| (article.id.to_string(), &article.name));
+        let extras = hotel.extras.iter().map(|extra| (extra.id.to_string(), &extra.name)).chain(articles);
         let mut named: Vec<_> =
             if key == "revenue-extras" { extras.collect() } else { taxes.chain(tourist).collect() };
         named.retain(|(id, _)| id == last);
@@ -59,8 +61,8 @@ pub fn account_title(locale: Locale, hotel: &Hotel, account: &str) -> String {
 /// listed for each rate of VAT. Revenue comes first, and then the taxes.
 pub fn accounts_of(hotel: &Hotel, balances: &[JournalPosting]) -> Vec<(String, Option<Percent>)> {
     let mut all: Vec<_> = COMMON.into_iter().map(|account| (account, None)).collect();
-    let revenue = LedgerAccount::Revenue;
-    let tax_account = |tax: &TaxRule| LedgerAccount::Tax(TaxKey::new(tax.kind, &tax.id, &tax.name));
+    let revenue = |kind| LedgerAccount::Revenue { kind };
+    let tax_account = |tax: &TaxRule| LedgerAccount::Tax { tax: TaxKey::new(tax.kind, &tax.id, &tax.name) };
     for tax in &hotel.taxes {
         all.push(match tax.kind {
             TaxKind::ServiceCharge => (revenue(RevenueKind::ServiceCharges), None),
@@ -77,16 +79,23 @@ pub fn accounts_of(hotel: &Hotel, balances: &[JournalPosting]) -> Vec<(String, O
         }
         all.extend(rates.into_iter().map(|rate| (revenue(kind.clone()), rate)));
     }
-    all.extend(hotel.tourist_taxes.iter().map(|tax| (LedgerAccount::Tax(tourist_key(tax)), None)));
+    all.extend(hotel.tourist_taxes.iter().map(|tax| (LedgerAccount::Tax { tax: tourist_key(tax) }, None)));
+    let liabilities = hotel.articles.iter().filter_map(|article| article.liability);
+    all.extend(liabilities.map(|kind| (LedgerAccount::Liability { kind }, None)));
+    let methods = hotel.payment_methods.iter().filter_map(domain::NamedMethod::to_method);
+    all.extend(methods.map(|method| (LedgerAccount::of_method(Some(method)), None)));
     for extra in &hotel.extras {
         let vat = extra.tax.as_ref().filter(|tax| tax.kind == TaxKind::Vat);
-        all.push((revenue(RevenueKind::Extra(extra.name.clone())), vat.map(|tax| tax.rate)));
+        all.push((revenue(RevenueKind::Extra { extra: extra.id }), vat.map(|tax| tax.rate)));
     }
     let postings = all.into_iter().map(|(account, rate)| JournalPosting { account, rate, amount: 0 });
     let named = postings.chain(balances.iter().cloned()).map(|posting| {
-        (posting.account_name(), posting.rate.filter(|_| !matches!(posting.account, LedgerAccount::Tax(_))))
+        (
+            posting.account_name(),
+            posting.rate.filter(|_| !matches!(posting.account, LedgerAccount::Tax { .. })),
+        )
     });
-    let shared = ["companies", "portals", "agents"].map(|name| (name.to_owned(), None));
+    let shared = [("companies".to_owned(), None)];
     let numbered = hotel.accounting.account_numbers.iter().map(|own| (own.account.clone(), own.rate));
     let mut accounts = Vec::from_iter(named.chain(shared).chain(numbered).collect::<BTreeSet<_>>());
     accounts.sort_by_key(|(name, _)| (!name.starts_with("revenue:"), !name.starts_with("tax:")));

@@ -70,9 +70,9 @@ impl Files {
 pub(super) fn account_name(name: &str) -> String {
     let root = match name.split(':').next().unwrap_or_default() {
         "revenue" => "Income",
-        "tax" | "deposits" | "agents" => "Liabilities",
-        "commission" | "rounding" | "paid_outs" | "cash_differences" | "write_offs" => "Expenses",
-        "opening" => "Equity",
+        "tax" | "commission" | "deposits" | "liabilities" => "Liabilities",
+        "rounding" | "paid_outs" | "cash_differences" | "write_offs" => "Expenses",
+        "opening" | "retained_earnings" => "Equity",
         _ => "Assets",
     };
     name.splitn(3, ':').fold(root.to_owned(), |all, part| format!("{all}:{}", component(part)))

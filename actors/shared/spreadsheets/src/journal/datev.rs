@@ -1,11 +1,20 @@
 //! The journal as a batch of postings for DATEV: the format EXTF 700, category 21 (Buchungsstapel), version 13.
 //!
 //! A row of it has one account and one contra account. So each posting of an entry is written against one other, usually the payer's.
-//! Revenue is net, and VAT has rows of its own: DATEV's own calculation would round differently than the invoices.
+//!
+//! DATEV fills the VAT return from automatic accounts, whose rows are gross. So revenue on such an account gets its VAT, which then has no
+//! row. Deposits are gross in the journal already. DATEV rounds the VAT of each row, and can differ from the journal by a few cents.
+//!
+//! The journal debits a company each night, long before its invoice has a number. These rows go to the account that all companies share.
+//! Each entry of a company's own account then moves its amount from there to the debtor, with the invoice's number, by which DATEV matches
+//! payments to invoices.
 
-use contracts::reservations::{JournalEntry, JournalPosting, LedgerAccount, Nights, Origin};
-use domain::{Date, Hotel, Percent};
-use jiff::civil;
+use std::cmp::Reverse;
+
+use contracts::reservations::{
+    AccountEntry, AccountItem, JournalEntry, JournalPosting, LedgerAccount, Nights, Origin, Subject,
+};
+use domain::{Date, DatevVat, Hotel, Percent, TaxKind};
 use language::{Language, Locale};
 use protocol::Timestamp;
 
@@ -17,6 +26,7 @@ const GERMAN: Locale = Locale { language: Language::German, american: false };
 /// The posting key that keeps DATEV from adding VAT on an automatic account (Aufhebung der Automatik).
 const WITHOUT_AUTOMATIC_VAT: &str = "40";
 const TEXT_CHARS_MAX: usize = 60;
+const VOUCHER_CHARS_MAX: usize = 36;
 
 /// The columns 1 to 20, 37 to 47, and 88 to 125. Those between them are numbered pairs.
 const COLUMNS: [&str; 3] = [
@@ -50,17 +60,30 @@ impl Batch {
 
 pub(super) struct Account {
     number: String,
-    is_automatic: bool,
+    vat: DatevVat,
     /// The company or portal, or else the account.
     title: String,
 }
 
 impl Account {
     pub(super) fn new(hotel: &Hotel, name: &str, rate: Option<Percent>, party: &str) -> Self {
-        let (number, is_automatic) = hotel.accounting.datev_number(name, rate);
+        let (number, vat) = hotel.accounting.datev_number(name, rate);
         let title = if party.is_empty() { account_title(GERMAN, hotel, name) } else { party.to_owned() };
-        Self { number, is_automatic, title }
+        Self { number, vat, title }
     }
+}
+
+/// A row of a batch.
+struct Row<'a> {
+    /// Positive if it debits `account`.
+    amount: i64,
+    account: &'a str,
+    contra: &'a str,
+    key: &'a str,
+    date: Date,
+    /// Belegfeld 1.
+    voucher: &'a str,
+    text: &'a str,
 }
 
 impl Files {
@@ -78,60 +101,156 @@ impl Files {
         let is_valid = |number: &str| {
             number.len() <= usize::from(digits) && number.bytes().all(|byte| byte.is_ascii_digit())
         };
-        let invalid = self.hotel.accounting.account_numbers.iter().find(|own| !is_valid(&own.number));
-        invalid.map_or(Ok(()), |own| Err(Unfit::Number(own.number.clone(), digits)))
+        let own = self.hotel.accounting.account_numbers.iter().map(|own| own.number.clone());
+        let invalid = own.chain(self.debtors.values().map(u32::to_string)).find(|number| !is_valid(number));
+        invalid.map_or(Ok(()), |number| Err(Unfit::Number(number, digits)))
     }
 
     /// The fiscal year that has a date.
     pub fn fiscal_year(&self, date: Date) -> Nights {
-        let date = date.civil();
-        let month = self.hotel.accounting.fiscal_year_month.clamp(1, 12) as i8;
-        let year = date.year() - i16::from(date.month() < month);
-        let first = |year| Date::from(civil::Date::new(year, month, 1).unwrap_or(civil::Date::MAX));
-        Nights { from: first(year), to: first(year + 1).plus_days(-1) }
+        let from = self.hotel.accounting.fiscal_year_start(date);
+        Nights { from, to: self.hotel.accounting.fiscal_year_start(from.plus_days(366)).plus_days(-1) }
     }
 
-    /// Adds the rows of an entry. They give each account the same sum as its postings.
+    /// Adds the rows of an entry.
     pub fn add_to_batch(&mut self, batch: &mut Batch, entry: &JournalEntry) {
         let accounts: Vec<_> = entry.postings.iter().map(|posting| self.account(posting)).collect();
-        // The posting key counts for one account of a row, so the contra account is never an automatic one.
-        let plain = entry.postings.iter().zip(&accounts).filter(|(_, account)| !account.datev.is_automatic);
-        let rank = |account: &LedgerAccount| (!account.is_of_payer(), *account == LedgerAccount::Deposits);
-        let contra = match plain.min_by_key(|(posting, _)| rank(&posting.account)) {
-            Some((_, account)) => account.clone(),
+        let vats: Vec<_> = accounts.iter().map(|account| account.datev.vat).collect();
+        let amounts = self.gross_amounts(entry, &vats);
+        let posted = || (0..amounts.len()).filter(|index| amounts[*index] != 0);
+        // The posting key and the calculation of VAT are for one account of a row, so the contra account is never an automatic one.
+        // Without a payer, as in a sale, the largest amount is the money.
+        let rank = |index: &usize| {
+            let account = &entry.postings[*index].account;
+            let is_last = matches!(account, LedgerAccount::Deposits | LedgerAccount::Tax { .. });
+            (is_last, !account.is_of_payer(), Reverse(amounts[*index].unsigned_abs()))
+        };
+        let contra = match posted().filter(|index| vats[*index] == DatevVat::None).min_by_key(rank) {
+            Some(index) => accounts[index].clone(),
             None => self.account(&JournalPosting { account: LedgerAccount::Guests, rate: None, amount: 0 }),
         };
         let kind = kind_title(GERMAN, entry.kind());
-        let date = entry.date.civil();
         let voucher = match entry.origin {
+            Origin::Sale(number) => format!("V{number}"),
             // An opening balance has no number in the cash book.
             Origin::CashBook(number) if number > 0 => number.to_string(),
             _ => booking_number(entry).unwrap_or_else(|| entry_id(self.hotel.id, entry)),
         };
-        let currency = self.books.currency;
-        let scale = 10_i64.pow(2_u32.saturating_sub(self.digits));
-        for (posting, account) in entry.postings.iter().zip(&accounts) {
-            let Account { number, is_automatic, title } = &account.datev;
-            if *number == contra.datev.number {
-                continue;
-            }
-            let size = decimal(posting.amount.saturating_abs().saturating_mul(scale), 2).replace('.', ",");
-            let side = if posting.amount < 0 { 'H' } else { 'S' };
-            let key = if *is_automatic { WITHOUT_AUTOMATIC_VAT } else { "" };
-            let text = posting_text(&format!("{kind}: {title} / {}", contra.datev.title));
-            // The 0 in column 114 leaves it to the accountant to lock the row.
-            let row = format!(
-                "{size};\"{side}\";\"{currency}\";;;\"\";{number};{};\"{key}\";{:02}{:02};\"{voucher}\";\"\";;\"{text}\"{:;<100}0{:;<11}\r\n",
-                contra.datev.number,
-                date.day(),
-                date.month(),
-                "",
-                "",
-            );
-            batch.bytes.extend(row.chars().map(windows_1252));
-            batch.rows += 1;
+        for index in posted().filter(|index| accounts[*index].datev.number != contra.datev.number) {
+            let Account { number, vat, title } = &accounts[index].datev;
+            let is_suppressed = match vat {
+                DatevVat::None => false,
+                // The earlier books have declared the VAT of their deposits.
+                DatevVat::Automatic => entry.subject == Subject::Opening,
+                DatevVat::Suppressed => true,
+            };
+            let row = Row {
+                amount: amounts[index],
+                account: number,
+                contra: &contra.datev.number,
+                key: if is_suppressed { WITHOUT_AUTOMATIC_VAT } else { "" },
+                date: entry.date,
+                voucher: &voucher,
+                text: &format!("{kind}: {title} / {}", contra.datev.title),
+            };
+            self.add_row(batch, &row);
         }
         batch.last_day = Some(entry.date);
+    }
+
+    /// The amount of each posting, after VAT has moved to the revenue on automatic accounts.
+    ///
+    /// An entry has one sum of VAT for each rate. Each revenue takes the rate times its amount, and the largest also takes what is left
+    /// by rounding. But that rest stays VAT if it is closer to the VAT on the entry's other taxes and other revenue than to 0. For
+    /// example, with a room for 100.00, a tourist tax of 5.00 and VAT of 7.35, the room has 107.00 and 0.35 stays.
+    fn gross_amounts(&self, entry: &JournalEntry, vats: &[DatevVat]) -> Vec<i64> {
+        let postings = &entry.postings;
+        let is_vat = |posting: &JournalPosting| matches!(&posting.account, LedgerAccount::Tax { tax } if tax.kind == TaxKind::Vat);
+        let mut amounts: Vec<i64> = postings.iter().map(|posting| posting.amount).collect();
+        for (index, vat) in postings.iter().enumerate().filter(|(_, posting)| is_vat(posting)) {
+            // The invoice's rounding does not apply where DATEV calculates the VAT.
+            if entry.subject == Subject::Rounding
+                && self.hotel.accounting.datev_number("revenue:rooms", vat.rate).1 == DatevVat::Automatic
+            {
+                amounts[index] = 0;
+            }
+            let vat_on = |net: i64| {
+                let exact = i128::from(net) * vat.rate.map_or(0, Percent::millionths);
+                ((exact + exact.signum() * Percent::WHOLE / 2) / Percent::WHOLE) as i64
+            };
+            let mut automatic = Vec::new();
+            let mut on_others = 0_i64;
+            for (own, posting) in postings.iter().enumerate().filter(|(_, posting)| !is_vat(posting)) {
+                let is_revenue =
+                    matches!(posting.account, LedgerAccount::Revenue { .. }) && posting.rate == vat.rate;
+                let share = vat_on(posting.amount);
+                if is_revenue && vats[own] == DatevVat::Automatic {
+                    amounts[own] += share;
+                    amounts[index] -= share;
+                    automatic.push(own);
+                } else if is_revenue || matches!(posting.account, LedgerAccount::Tax { .. }) {
+                    on_others += share;
+                }
+            }
+            let rest = amounts[index];
+            let largest = automatic.into_iter().max_by_key(|own| postings[*own].amount.unsigned_abs());
+            if let Some(largest) = largest.filter(|_| rest.unsigned_abs() <= rest.abs_diff(on_others)) {
+                amounts[largest] += rest;
+                amounts[index] = 0;
+            }
+        }
+        amounts
+    }
+
+    /// Adds the rows of an entry of a company's account: one for each item that it settles, and one for the rest.
+    pub fn add_debtor_rows(&self, batch: &mut Batch, entry: &AccountEntry) {
+        let Some(debtor) = self.debtors.get(&entry.company) else { return };
+        let mut parts: Vec<(String, i64)> = Vec::new();
+        let company = self.companies.get(&entry.company).map_or("", String::as_str);
+        let mut text = format!("Debitor: {company}");
+        let own = if let AccountItem::Document { document, counterpart, .. } = &entry.item {
+            text = format!("Beleg {}: {company}", document.number);
+            // A credit note settles its invoice.
+            counterpart.as_ref().filter(|_| entry.cancels.is_some()).unwrap_or(document).number.clone()
+        } else {
+            // An item without an invoice, such as a settlement with a portal, has the number of its entry.
+            for one in entry.allocations.iter().filter(|one| entry.amount < 0 || one.invoice.is_some()) {
+                let number =
+                    one.invoice.as_ref().map_or_else(|| one.entry.to_string(), |own| own.number.clone());
+                parts.push((number, one.amount * entry.amount.signum()));
+            }
+            entry.cancels.unwrap_or(entry.number).to_string()
+        };
+        let rest = entry.amount - parts.iter().map(|(_, amount)| amount).sum::<i64>();
+        parts.push((own, rest));
+        let account = &self.hotel.accounting.datev_debtor(*debtor);
+        let contra = &self.hotel.accounting.datev_number("companies", None).0;
+        for (voucher, amount) in parts.iter().filter(|(_, amount)| *amount != 0) {
+            let row =
+                Row { amount: *amount, account, contra, key: "", date: entry.date, voucher, text: &text };
+            self.add_row(batch, &row);
+        }
+    }
+
+    fn add_row(&self, batch: &mut Batch, row: &Row<'_>) {
+        let Row { amount, account, contra, key, date, voucher, text } = *row;
+        let scale = 10_i64.pow(2_u32.saturating_sub(self.digits));
+        let size = decimal(amount.saturating_abs().saturating_mul(scale), 2).replace('.', ",");
+        let side = if amount < 0 { 'H' } else { 'S' };
+        let currency = self.books.currency;
+        let is_allowed = |letter: &char| letter.is_ascii_alphanumeric() || "$&%*+-/".contains(*letter);
+        let voucher: String = voucher.chars().filter(is_allowed).take(VOUCHER_CHARS_MAX).collect();
+        let text = posting_text(text);
+        // The 0 in column 114 leaves it to the accountant to lock the row.
+        let line = format!(
+            "{size};\"{side}\";\"{currency}\";;;\"\";{account};{contra};\"{key}\";{:02}{:02};\"{voucher}\";\"\";;\"{text}\"{:;<100}0{:;<11}\r\n",
+            date.civil().day(),
+            date.civil().month(),
+            "",
+            "",
+        );
+        batch.bytes.extend(line.chars().map(windows_1252));
+        batch.rows += 1;
     }
 
     /// The name and the content of the file of a batch, whose `days` are in one fiscal year.

@@ -78,6 +78,8 @@ pub struct Files {
     /// The closed days of the period. If it has none, `to` is the day before `from`.
     pub days: Nights,
     pub books: BooksStatus,
+    /// The debtor's number of each company.
+    pub debtors: BTreeMap<CompanyId, u32>,
     hotel: Hotel,
     locale: Locale,
     /// The decimals of the currency.
@@ -109,6 +111,7 @@ impl Files {
         Self {
             days: Nights { from, to },
             books,
+            debtors: BTreeMap::new(),
             hotel,
             locale: locale.among(&[Language::English, Language::German]),
             digits: crate::minor_digits(books.currency),
@@ -140,10 +143,9 @@ impl Files {
         }
         let name = posting.account_name();
         let party = match &posting.account {
-            LedgerAccount::Company(id) | LedgerAccount::Agent(id) => {
+            LedgerAccount::Company { company: id } => {
                 self.companies.get(id).cloned().unwrap_or_else(|| id.to_string())
             }
-            LedgerAccount::Portal(portal) => portal.clone(),
             _ => String::new(),
         };
         let account = Arc::new(Account {

@@ -1,6 +1,7 @@
-//! The tables that explain the journal, which has neither the numbers of invoices nor texts: the invoices, and the cash book.
+//! The tables that explain the journal, which has neither the numbers of invoices nor texts: the invoices, the cash book and the
+//! adjustments.
 
-use contracts::reservations::{BookingNumber, CashEntry, Invoice, Origin};
+use contracts::reservations::{BookingNumber, CashEntry, Invoice, ListedAdjustment, Origin};
 
 use super::Files;
 use crate::formula::harmless;
@@ -40,12 +41,12 @@ impl Files {
     pub fn cash_head(&self) -> Vec<u8> {
         self.head(&[
             &["date", "cash-number", "kind", "reason", "booking", "party", "cancels"],
-            &["amount", "cash-balance", "currency"],
+            &["amount", "cash-balance", "currency", "person"],
         ])
     }
 
     /// Cash that left the drawer is negative.
-    pub fn cash_row(&self, entry: &CashEntry) -> Vec<u8> {
+    pub fn cash_row(&self, entry: &CashEntry, person: Option<&str>) -> Vec<u8> {
         let booking = entry.origin.and_then(Origin::reservation);
         let company = match entry.origin {
             Some(Origin::CompanyPayment(company, _)) => self.companies.get(&company),
@@ -62,6 +63,35 @@ impl Files {
             self.amount(entry.amount),
             self.amount(entry.balance),
             entry.currency.to_string(),
+            person.or(entry.by.as_deref()).map(harmless).unwrap_or_default(),
+        ])
+    }
+
+    /// The first line of the list of adjustments.
+    pub fn adjustments_head(&self) -> Vec<u8> {
+        self.head(&[
+            &["date", "person", "person-id", "kind", "booking", "party", "reason"],
+            &["list-price", "amount", "currency"],
+        ])
+    }
+
+    pub fn adjustment_row(&self, listed: &ListedAdjustment, person: Option<&str>) -> Vec<u8> {
+        let own = &listed.adjustment;
+        let company = match listed.origin {
+            Origin::CompanyPayment(company, _) => self.companies.get(&company),
+            _ => None,
+        };
+        self.line(&[
+            listed.position.date.to_string(),
+            person.map(harmless).unwrap_or_default(),
+            harmless(&own.by),
+            super::kind_title(self.locale, own.kind.as_str()),
+            listed.origin.reservation().map(|id| BookingNumber::from(id).to_string()).unwrap_or_default(),
+            company.map(|name| harmless(name)).unwrap_or_default(),
+            own.reason.as_deref().map(harmless).unwrap_or_default(),
+            own.list_total.map(|total| self.amount(total)).unwrap_or_default(),
+            self.amount(own.amount),
+            self.books.currency.to_string(),
         ])
     }
 }
