@@ -9,7 +9,9 @@ use protocol::Principal;
 
 use crate::query;
 use crate::service::{Effect, Users};
-use crate::state::{ACCOUNTS, ADDRESSES, ERASURES, INVITATIONS, PENDING_ADDRESSES, address_key, user_of};
+use crate::state::{
+    ACCOUNTS, ADDRESSES, ERASURES, INVITATIONS, PENDING_ADDRESSES, STAFF_NAMES, address_key, user_of,
+};
 
 /// An app gets a user's export only if it could read each part of it.
 const OWN_SCOPES: [&str; 3] = [scope::PROFILE, scope::RESERVATIONS_READ, scope::PAYMENTS_READ];
@@ -64,6 +66,11 @@ fn subject(view: &View<'_>, email: Option<&str>, user: Option<UserId>) -> DataSu
             .map(|stored| stored.passkey.name)
             .collect(),
         invitations: invitations.map(|((_, hotel), invitation)| (hotel, invitation)).collect(),
+        staff_names: user
+            .into_iter()
+            .flat_map(|user| view.scan(&STAFF_NAMES, &(user,)))
+            .map(|(_, kept)| kept.name)
+            .collect(),
         is_pending_address: email.is_some_and(|email| {
             view.scan(&PENDING_ADDRESSES, &(AddressHash::of(email).0,)).next().is_some()
         }),

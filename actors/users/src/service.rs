@@ -177,6 +177,7 @@ impl Service for Users {
             Command::JoinStaff(request) => apply::join(turn, request).map(Reply::from),
             Command::RemoveStaff(request) => apply::staff::remove(turn, &request).map(Reply::from),
             Command::SetStaffRole(request) => apply::staff::set_role(turn, &request).map(Reply::from),
+            Command::SetStaffName(request) => apply::staff_names::set(turn, request).map(Reply::from),
             Command::WithdrawInvitations(request) => {
                 let inviter = &request.inviter;
                 apply::staff::withdraw_invitations(turn, &inviter.subject, |hotel| {

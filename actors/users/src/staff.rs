@@ -1,30 +1,39 @@
 //! Queries about the staff of a hotel.
 
+use std::collections::BTreeMap;
+
 use contracts::users::{
     GetStaffNames, Invitation, InvitationLink, ListStaff, NAMES_MAX, OpenInvitation, Refusal, Staff,
     StaffMember,
 };
-use contracts::{role_at, scope, staff_may};
+use contracts::{may_at_all_hotels, role_at, scope, staff_may};
 use domain::{HotelId, UserId};
 use group::View;
 use protocol::{Principal, Timestamp};
 
-use crate::state::{ACCOUNTS, ADDRESSES, INVITATIONS, STAFF, address_key};
+use crate::state::{
+    ACCOUNTS, ADDRESSES, EVERY_HOTEL, INVITATIONS, NAMES_BY_HOTEL, STAFF, STAFF_NAMES, address_key,
+};
 
 pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListStaff) -> Result<Staff, Refusal> {
     let hotel = request.hotel;
     require_manager(caller, hotel)?;
+    let mut names = BTreeMap::new();
+    for of in may_at_all_hotels(caller, scope::STAFF_READ).then_some(EVERY_HOTEL).into_iter().chain([hotel]) {
+        names.extend(view.scan(&NAMES_BY_HOTEL, &(of,)).map(|((_, user), name)| (user, name)));
+    }
     let member = |user: UserId| {
         let account = view.get(&ACCOUNTS, &user).filter(|account| !account.closed)?;
         let role = *account.roles.hotels.get(&hotel)?;
         let two_step = account.second_factor.is_some();
-        Some(StaffMember { user, name: account.name, email: account.email, two_step, role })
+        Some(StaffMember { user, name: names.get(&user)?.clone(), email: account.email, two_step, role })
     };
     let mut members: Vec<_> =
         view.scan(&STAFF, &(hotel,)).filter_map(|((_, user), ())| member(user)).collect();
     members.sort_by(|one, other| (&one.name, one.user).cmp(&(&other.name, other.user)));
     let open = view.all(&INVITATIONS).filter(|((_, of), one)| *of == hotel && one.expires_at > view.now());
-    Ok(Staff { members, invitations: open.map(|(_, invitation)| invitation).collect() })
+    let invitations = open.map(|(_, invitation)| invitation).collect();
+    Ok(Staff { members, invitations, names: names.into_iter().collect() })
 }
 
 pub(crate) fn names(
@@ -36,10 +45,8 @@ pub(crate) fn names(
         return Err(Refusal::NotYourHotel);
     }
     let found = request.users.iter().take(NAMES_MAX).filter_map(|user| {
-        let account = view.get(&ACCOUNTS, user)?;
-        let roles = &account.roles;
-        let is_staff = roles.administrator || roles.all_hotels || roles.hotels.contains_key(&request.hotel);
-        is_staff.then_some((*user, account.name))
+        let kept = |hotel: HotelId| view.get(&STAFF_NAMES, &(*user, hotel));
+        Some((*user, kept(request.hotel).or_else(|| kept(EVERY_HOTEL))?.name))
     });
     Ok(found.collect())
 }

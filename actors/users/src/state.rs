@@ -2,7 +2,7 @@
 
 use contracts::privacy::{AddressHash, Retention};
 use contracts::users::{Account, Erasure, Invitation, Passkey, Refusal, Roles};
-use domain::{HotelId, UserId};
+use domain::{Date, HotelId, UserId};
 use group::{Index, Tree};
 use protocol::{Principal, Timestamp, codec};
 use serde::{Deserialize, Serialize};
@@ -31,6 +31,21 @@ group::trees!(
         }),
     );
 
+    /// The names that hotels keep for their staff. See [`crate::apply::staff_names`].
+    pub(crate) const STAFF_NAMES: Tree<(UserId, HotelId), StaffName> = Tree::new(41, "names of staff");
+    /// The same names by hotel.
+    pub(crate) const NAMES_BY_HOTEL: Index<(HotelId, UserId), String> = Index::new(
+        42,
+        "names of staff by hotel",
+        &STAFF_NAMES.entries(|&(user, hotel), kept| [((hotel, user), kept.name.clone())]),
+    );
+    /// The names of former staff, by the day on which they left.
+    pub(crate) const FORMER_STAFF: Index<(Date, UserId, HotelId)> = Index::new(
+        43,
+        "former staff",
+        &STAFF_NAMES.keys(|&(user, hotel), kept| kept.left_on.map(|day| (day, user, hotel))),
+    );
+
     /// Passkeys by [`passkey_key`].
     pub(crate) const PASSKEYS: Tree<u128, PasskeyRecord> = Tree::new(34, "passkeys");
     /// Passkeys by user.
@@ -45,6 +60,17 @@ group::trees!(
     /// the row stays after the last administrator has lost the role.
     pub(crate) const HAD_ADMINISTRATOR: Tree<u8, ()> = Tree::new(39, "had an administrator");
 );
+
+/// The hotel in [`STAFF_NAMES`] of administrators and of the staff of all hotels. A single hotel's name for them takes precedence.
+pub(crate) const EVERY_HOTEL: HotelId = HotelId(0);
+
+/// The name that a hotel keeps for a colleague.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct StaffName {
+    pub name: String,
+    /// The day on which the role ended, in UTC.
+    pub left_on: Option<Date>,
+}
 
 /// The key of a passkey: ids have different lengths.
 pub(crate) fn passkey_key(credential: &[u8]) -> u128 {

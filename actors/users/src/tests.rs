@@ -667,7 +667,7 @@ fn staff_invites_and_removes_colleagues() {
     let remove = |caller: &Principal, user| fixture.bench.call(caller, RemoveStaff { hotel: inn, user });
     assert_eq!(remove(&Principal { subject: id.to_string(), ..clerk.clone() }, id), Err(Refusal::OwnRole));
     remove(&clerk, id).unwrap();
-    assert_eq!((list().members, names(vec![id])), (vec![], vec![]));
+    assert_eq!((list().members, names(vec![id])), (vec![], vec![(id, "Łucja".to_owned())]));
 
     // An invitation can be taken back, and expires.
     let revoke = RevokeInvitation { hotel: inn, email: "Nobody@inn.example".into() };
@@ -686,6 +686,68 @@ fn staff_invites_and_removes_colleagues() {
     assert_eq!(list().invitations, []);
     assert_eq!(fixture.bench.call(&me, AcceptInvitations { expect: None }), Err(Refusal::NotInvited));
     assert_eq!(fixture.bench.violations(), Vec::<String>::new());
+}
+
+#[test]
+fn only_a_manager_changes_the_name_of_a_colleague_and_it_outlives_the_account() {
+    use contracts::users::{ApplyRetention, SetStaffName};
+
+    let fixture = Fixture::new();
+    let (bench, hotel) = (&fixture.bench, HotelId::of_reference("inn"));
+    let manager = Principal { resources: vec![hotel.to_string()], ..user(UserId(1), &scope::OF_HOTEL) };
+    let id = fixture.registered();
+    fixture.anonymous(VerifyEmail { link: fixture.verification(id, 60, EMAIL) }).unwrap();
+    let role = HotelRole::Receptionist;
+    bench.call(&manager, InviteStaff { hotel, email: EMAIL.into(), role }).unwrap();
+    let me = user(id, &[scope::PROFILE]);
+    bench.call(&me, AcceptInvitations { expect: None }).unwrap();
+    let name = || {
+        let mut names = bench.call(&manager, GetStaffNames { hotel, users: vec![id] }).unwrap();
+        names.pop().map(|(_, name)| name)
+    };
+    bench
+        .call(&me, UpdateProfile { name: Some("Eve".into()), language: None, expected_version: None })
+        .unwrap();
+    assert_eq!(name().as_deref(), Some("Łucja"));
+
+    let rename = SetStaffName { hotel, user: id, name: "Łucja K.".into() };
+    let at_desk = Principal { resources: vec![role.in_token(hotel)], ..user(id, &scope::OF_HOTEL) };
+    assert_eq!(bench.call(&at_desk, rename.clone()), Err(Refusal::NotYourHotel));
+    bench.call(&manager, rename).unwrap();
+
+    bench.call(&Principal::service("ui"), CloseAccount { user: id, expected_version: None }).unwrap();
+    let name_after = |years: i64| {
+        bench.advance_secs(years * 365 * 86_400);
+        let request = ApplyRetention { retention: Default::default(), accounts: Vec::new() };
+        bench.call(&Principal::service("users"), request).unwrap();
+        name()
+    };
+    assert_eq!([9, 3].map(name_after), [Some("Łucja K.".to_owned()), None]);
+    assert_eq!(bench.violations(), Vec::<String>::new());
+}
+
+#[test]
+fn a_name_in_use_at_the_hotel_gets_a_number() {
+    use contracts::users::SetStaffName;
+
+    let fixture = Fixture::new();
+    let (bench, hotel) = (&fixture.bench, HotelId::of_reference("inn"));
+    let manager = Principal { resources: vec![hotel.to_string()], ..user(UserId(1), &scope::OF_HOTEL) };
+    let name = |user| bench.call(&manager, GetStaffNames { hotel, users: vec![user] }).unwrap().remove(0).1;
+    let rename = |user, wanted: &str| {
+        bench.call(&manager, SetStaffName { hotel, user, name: wanted.into() }).unwrap();
+        name(user)
+    };
+    assert_eq!(rename(UserId(1), "Łucja"), "Łucja");
+
+    let id = fixture.registered();
+    fixture.anonymous(VerifyEmail { link: fixture.verification(id, 60, EMAIL) }).unwrap();
+    bench.call(&manager, InviteStaff { hotel, email: EMAIL.into(), role: HotelRole::Receptionist }).unwrap();
+    bench.call(&user(id, &[scope::PROFILE]), AcceptInvitations { expect: None }).unwrap();
+    assert_eq!(name(id), "Łucja(2)");
+    assert_eq!(rename(UserId(2), "ŁU CJA"), "ŁU CJA(3)");
+    assert_eq!(rename(UserId(1), "Łucja"), "Łucja");
+    assert_eq!(bench.violations(), Vec::<String>::new());
 }
 
 #[test]

@@ -110,6 +110,7 @@ pub(crate) fn apply_retention(turn: &mut Turn<'_, Users>, request: &ApplyRetenti
             turn.request_vacuum();
         }
     }
+    super::staff_names::apply_retention(turn, request.retention);
     if !closed.is_empty() {
         remember(turn, None, closed);
     }

@@ -11,6 +11,7 @@ mod reset;
 pub(crate) mod second_factor;
 pub(crate) mod security_log;
 pub(crate) mod staff;
+pub(crate) mod staff_names;
 mod verify;
 
 pub(crate) use account::{change_password, close, set_roles, update_profile};
@@ -48,6 +49,7 @@ fn save(turn: &mut Turn<'_, Users>, user: UserId, account: &AccountRecord) {
     if account.roles.administrator {
         turn.put(&HAD_ADMINISTRATOR, &0, &());
     }
+    staff_names::follow_roles(turn, user, account);
     turn.put(&ACCOUNTS, &user, account);
 }
 

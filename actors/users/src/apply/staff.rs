@@ -151,6 +151,6 @@ fn revoke(turn: &mut Turn<'_, Users>, key: &(String, HotelId), invitation: &Invi
     );
 }
 
-fn require_manager(turn: &Turn<'_, Users>, hotel: HotelId) -> Result<(), Refusal> {
+pub(super) fn require_manager(turn: &Turn<'_, Users>, hotel: HotelId) -> Result<(), Refusal> {
     if staff_may(turn.caller(), hotel, scope::STAFF_WRITE) { Ok(()) } else { Err(Refusal::NotYourHotel) }
 }

@@ -3,8 +3,8 @@
 use api_types::{Creation, Schema, scope};
 use contracts::HotelRole;
 use contracts::users::{
-    AcceptInvitations, InviteStaff, ListStaff, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffRole,
-    check_email,
+    AcceptInvitations, InviteStaff, ListStaff, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffName,
+    SetStaffRole, check_email,
 };
 use domain::HotelId;
 use edge::{ApiError, IfMatch, Json, MergePatch, NoContent, SignedIn, Unchecked};
@@ -31,7 +31,7 @@ struct StaffMemberUpdate {
 struct StaffMember {
     /// The user
     user_id: String,
-    /// The user's name
+    /// The name that the property keeps
     name: String,
     /// The email address
     email: String,
@@ -39,6 +39,23 @@ struct StaffMember {
     two_step: bool,
     /// The role
     role: Schema<HotelRole>,
+}
+
+/// The name that a property keeps for a colleague.
+#[derive(Debug, Clone, Object)]
+struct StaffName {
+    /// The user, as in the member `by` of postings
+    user_id: String,
+    /// The name
+    name: String,
+}
+
+/// The new name of a colleague.
+#[derive(Object)]
+struct StaffNameCreate {
+    /// The name
+    #[oai(validator(min_length = 1, max_length = 120))]
+    name: String,
 }
 
 /// An invitation to the staff of a property.
@@ -59,6 +76,8 @@ struct Staff {
     members: Vec<StaffMember>,
     /// Invitations that are not accepted yet
     invitations: Vec<Invitation>,
+    /// The names of the authors of postings, also of those who have left
+    names: Vec<StaffName>,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Users")]
@@ -90,6 +109,11 @@ impl StaffApi {
         Ok(Json(Staff {
             members: staff.members.into_iter().map(member).collect(),
             invitations: staff.invitations.into_iter().map(invitation).collect(),
+            names: staff
+                .names
+                .into_iter()
+                .map(|(user, name)| StaffName { user_id: user.to_string(), name })
+                .collect(),
         }))
     }
 
@@ -175,6 +199,28 @@ impl StaffApi {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let user = api_types::id_in_path(&user_id)?;
         let request = SetStaffRole { hotel, user, role: change.0.role.0 };
+        self.client.call(&caller.call(), request).await.map_err(failed)?;
+        Ok(NoContent)
+    }
+
+    /// Set the name of a colleague
+    ///
+    /// All postings of this user at the property show it. It begins as the name of the account, does not follow changes of the account,
+    /// and is kept for as long as invoices are. The user can be one of another server, whose postings were imported.
+    /// A name that a colleague has gets a number, as in `Ada King(2)`.
+    #[oai(path = "/properties/:hotel_id/staff/:user_id/name", method = "put", operation_id = "setStaffName")]
+    async fn set_name(
+        &self,
+        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The user
+        user_id: Path<String>,
+        new: Json<StaffNameCreate>,
+    ) -> Result<NoContent, ApiError> {
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
+        let user = api_types::id_in_path(&user_id)?;
+        let request = SetStaffName { hotel, user, name: new.0.name };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(NoContent)
     }
