@@ -38,9 +38,9 @@ pub struct EventData {
 #[oai(skip_serializing_if_is_none)]
 pub struct EventObject {
     /// The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`, `availability`, `rates`, `hotel`, `user`,
-    /// `company`, `company_payment`, `business_day`, `webhook_endpoint` or `feed`.
+    /// `company`, `company_payment`, `sale`, `business_day`, `webhook_endpoint` or `feed`.
     pub object: String,
-    /// The id of the resource; absent for `folio`, `company_payment`, `business_day`, `availability`, `rates` and `feed`.
+    /// The id of the resource; absent for `folio`, `company_payment`, `sale`, `business_day`, `availability`, `rates` and `feed`.
     pub id: Option<String>,
     /// The version of the resource, as in its `ETag`; for a stay, that of its reservation.
     pub version: Option<u64>,
@@ -74,7 +74,7 @@ pub struct EventObject {
     pub payment_requested: Option<Money>,
     /// The type of each room of a reservation; absent if all are of `room_type_id`.
     pub room_type_ids: Option<Vec<String>>,
-    /// The amount of a payment or refund.
+    /// The amount of a payment, a refund or a sale.
     pub amount: Option<Money>,
     /// The refunded amount of a payment; absent if nothing was refunded.
     pub refunded: Option<Money>,
@@ -107,7 +107,7 @@ pub struct EventObject {
     /// The number of an invoice or a room.
     pub number: Option<String>,
     /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`, `refund_reversal`,
-    /// `write_off` or `write_off_reversal`.
+    /// `write_off`, `write_off_reversal`, `settlement` or `settlement_reversal`.
     pub kind: Option<String>,
     /// The date of an invoice.
     pub issued_on: Option<Date>,
@@ -133,6 +133,8 @@ pub struct EventObject {
     pub company_id: Option<String>,
     /// The number of a `company_payment` in the company's account.
     pub entry_number: Option<u32>,
+    /// The number of a `sale`.
+    pub sale_number: Option<u32>,
     /// The part of a `company_payment` that settles no invoice.
     pub credit: Option<Money>,
     /// The invoices that a `company_payment` settles.
@@ -237,6 +239,14 @@ impl From<&events::EventObject> for EventObject {
                 entry_count: Some(seal.entries),
                 hash: Some(data_encoding::HEXLOWER.encode(&seal.hash)),
                 ..Self::of("business_day")
+            },
+            events::EventObject::Sale { hotel, number, date, paid, method } => Self {
+                hotel_id: Some(hotel.to_string()),
+                sale_number: Some(*number),
+                date: Some(api_types::date(*date)),
+                amount: Some(Money::new(paid.amount, paid.currency)),
+                method: Some(Some(*method).into()),
+                ..Self::of("sale")
             },
             events::EventObject::User(user) => Self { id: Some(user.to_string()), ..Self::of("user") },
             events::EventObject::Endpoint(endpoint) => {

@@ -8,14 +8,15 @@ use contracts::reservations::{
 use edge::{ApiError, CreatedUnversioned, Cursor, Json, Limit, Page, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
+use use_cases::authors::Authors;
 
 use crate::reservation::operations::line;
 use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
-/// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, and a
-/// `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a company.
+/// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, a
+/// `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund` follows that of a reservation, a company or a sale.
 #[derive(Debug, Clone, Copy, Enum)]
 #[oai(rename_all = "snake_case", remote = "CashKind")]
 enum CashEntryKind {
@@ -26,12 +27,13 @@ enum CashEntryKind {
     Reversal,
     Payment,
     Refund,
+    TipPayout,
 }
 
 /// An entry that staff makes.
 #[derive(Object)]
 struct CashEntryCreate {
-    /// `cash_in`, `cash_out`, `payout` or `count`.
+    /// `cash_in`, `cash_out`, `payout`, `tip_payout` or `count`.
     kind: CashEntryKind,
     /// In the currency of the property. For a `count`, all cash in the drawer.
     amount: Money,
@@ -60,12 +62,16 @@ struct CashEntry {
     expected_amount: Option<i64>,
     /// The user or client that has handled the cash, if that is known.
     by: Option<String>,
+    /// The name that the property keeps for that user.
+    by_name: Option<String>,
     /// The text that staff has given.
     reason: Option<String>,
     /// The reservation of a payment or a refund.
     reservation_id: Option<String>,
     /// The company of a payment or a refund.
     company_id: Option<String>,
+    /// The sale of a payment.
+    sale_number: Option<u32>,
     /// The `number` of the entry that it reverses.
     reverses: Option<u32>,
     /// The `number` of its reversal.
@@ -104,6 +110,8 @@ struct CashDayMethod {
 struct CashDayPerson {
     /// The user or client, if that is known.
     by: Option<String>,
+    /// The name that the property keeps for that user.
+    by_name: Option<String>,
     /// The payments, in minor units.
     received_amount: i64,
     /// The refunds, in minor units.
@@ -114,8 +122,8 @@ struct CashDayPerson {
     difference_amount: i64,
 }
 
-impl From<contract::CashEntry> for CashEntry {
-    fn from(entry: contract::CashEntry) -> Self {
+impl CashEntry {
+    fn new(entry: contract::CashEntry, authors: &Authors) -> Self {
         Self {
             number: entry.number,
             at: entry.at.into(),
@@ -124,6 +132,7 @@ impl From<contract::CashEntry> for CashEntry {
             amount: entry.amount,
             balance: Balance::new(entry.balance, entry.currency),
             expected_amount: entry.expected(),
+            by_name: entry.by.as_ref().and_then(|by| authors.name(by)),
             by: entry.by,
             reason: entry.reason,
             reservation_id: entry.origin.and_then(Origin::reservation).map(|id| id.to_string()),
@@ -131,9 +140,17 @@ impl From<contract::CashEntry> for CashEntry {
                 Some(Origin::CompanyPayment(company, _)) => Some(company.to_string()),
                 _ => None,
             },
+            sale_number: entry.origin.and_then(Origin::sale),
             reverses: entry.reverses,
             reversed_by: entry.reversed_by,
         }
+    }
+}
+
+impl Api {
+    async fn named(&self, caller: &SignedIn, entry: contract::CashEntry) -> CashEntry {
+        let authors = self.0.authors(&caller.call(), entry.hotel, Vec::from_iter(entry.by.as_deref())).await;
+        CashEntry::new(entry, &authors)
     }
 }
 
@@ -152,15 +169,18 @@ impl Api {
         #[oai(name = "date")]
         day: Parameter<Option<edge::Date>>,
     ) -> Result<Json<CashDay>, ApiError> {
-        let request =
-            GetCashDay { hotel: id_in_path(&hotel_id)?, date: day.0.map(contract_date), after: 0, limit: 0 };
+        let hotel = id_in_path(&hotel_id)?;
+        let request = GetCashDay { hotel, date: day.0.map(contract_date), after: 0, limit: 0 };
         let found = self.0.call(&caller.call(), request).await?;
+        let subjects: Vec<&str> = found.people.iter().filter_map(|sums| sums.by.as_deref()).collect();
+        let authors = self.0.authors(&caller.call(), hotel, subjects).await;
         let method = |sums: PaymentFigures| CashDayMethod {
             paid_by: sums.method.as_str().to_owned(),
             received_amount: sums.received,
             refunded_amount: sums.refunded,
         };
         let person = |sums: CashOfPerson| CashDayPerson {
+            by_name: sums.by.as_ref().and_then(|by| authors.name(by)),
             by: sums.by,
             received_amount: sums.received,
             refunded_amount: sums.refunded,
@@ -200,7 +220,10 @@ impl Api {
         let (date, after) = position.map_or((wanted, 0), |(date, number)| (Some(date), number));
         let request = GetCashDay { hotel, date, after, limit: limit.0.get() as u32 + 1 };
         let found = self.0.call(&caller.call(), request).await?.entries;
-        Ok(Json(cursors.page(found, limit.0, &list, |entry| (entry.date, entry.number)).map(CashEntry::from)))
+        let subjects: Vec<&str> = found.iter().filter_map(|entry| entry.by.as_deref()).collect();
+        let authors = self.0.authors(&caller.call(), hotel, subjects).await;
+        let page = cursors.page(found, limit.0, &list, |entry| (entry.date, entry.number));
+        Ok(Json(page.map(|entry| CashEntry::new(entry, &authors))))
     }
 
     /// Add an entry to the cash book
@@ -226,7 +249,7 @@ impl Api {
         let request = RecordCash { hotel, kind: kind.into(), amount, reason };
         let entry = self.0.call(&caller.call(), request).await?;
         let location = format!("/v1/properties/{hotel}/cash-book/entries/{}", entry.number);
-        Ok(CreatedUnversioned { location, value: entry.into() })
+        Ok(CreatedUnversioned { location, value: self.named(&caller, entry).await })
     }
 
     /// Get an entry of the cash book
@@ -252,7 +275,8 @@ impl Api {
         let request = GetCashDay { hotel, date: Some(day), after: number.saturating_sub(1), limit: 1 };
         let found = self.0.call(&caller.call(), request).await?.entries.pop();
         let entry = found.filter(|entry| entry.number == number);
-        Ok(Json(entry.ok_or_else(|| ApiError::not_found("The cash book has no such entry."))?.into()))
+        let entry = entry.ok_or_else(|| ApiError::not_found("The cash book has no such entry."))?;
+        Ok(Json(self.named(&caller, entry).await))
     }
 
     /// Reverse an entry of the cash book
@@ -273,6 +297,7 @@ impl Api {
         entry_number: Path<u32>,
     ) -> Result<Json<CashEntry>, ApiError> {
         let request = ReverseCashEntry { hotel: id_in_path(&hotel_id)?, entry: entry_number.0 };
-        Ok(Json(self.0.call(&caller.call(), request).await?.into()))
+        let entry = self.0.call(&caller.call(), request).await?;
+        Ok(Json(self.named(&caller, entry).await))
     }
 }

@@ -13,6 +13,7 @@ mod properties;
 mod reports;
 mod reservation;
 mod rooms;
+mod sales;
 mod test_clocks;
 mod transfer;
 
@@ -36,6 +37,7 @@ use visitor::limits::VisitorLimits;
 use self::reservation::response::ReservationResponse;
 use reservations::documents::booking_links::BookingLinks;
 use reservations::documents::hotel_time;
+use use_cases::authors::Authors;
 
 pub use books::InvoiceWriter;
 pub use problems::ALL as PROBLEMS;
@@ -123,7 +125,7 @@ enum Tag {
     Invoices,
     /// Firms, travel agents and tour operators with their accounts, for staff
     Companies,
-    /// The cash in the drawer and the takings of a day, for staff
+    /// The cash in the drawer, the takings of a day, and sales without a booking, for staff
     #[oai(rename = "Cash book")]
     CashBook,
     /// Reports and the night audit, for staff
@@ -179,7 +181,7 @@ pub fn api(
         (
             money::postings::Api(shared.clone()),
             money::corrections::Api(shared.clone()),
-            money::invoices::Api(shared.clone()),
+            (money::invoices::Api(shared.clone()), money::missing_invoices::Api(shared.clone())),
             money::folio_lines::Api(shared.clone()),
             companies::operations::Api(shared.clone()),
             companies::accounts::Api(shared.clone()),
@@ -187,6 +189,7 @@ pub fn api(
             front_desk::notes::Api(shared.clone()),
             front_desk::messages::Api(shared.clone()),
             cash_book::Api(shared.clone()),
+            sales::Api(shared.clone()),
         ),
         (
             transfer::spreadsheet::Api(shared.clone()),
@@ -201,6 +204,7 @@ pub fn api(
             blocks::Api(shared.clone()),
             books::journal::Api(shared.clone()),
             books::balances::Api(shared.clone()),
+            books::adjustments::Api(shared.clone()),
             reports::Api(shared.clone()),
         ),
         test_clocks::Api(shared),
@@ -222,6 +226,11 @@ impl Shared {
         use_cases::hotels::list_for_staff(&self.client, call, contracts::scope::HOTEL_READ, request)
             .await
             .map_err(|failure| edge::api_error(failure, problem))
+    }
+
+    /// The names of the authors of postings. A response goes without them while `users` is unavailable.
+    async fn authors(&self, call: &Call, hotel: domain::HotelId, subjects: Vec<&str>) -> Authors {
+        Authors::read(&self.client, call, hotel, subjects).await.unwrap_or_default()
     }
 
     /// A call in the name of this service, for data that a guest's token cannot access: documents, and a hotel's mail address.
@@ -301,6 +310,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::NoSuchGuest
         | Refusal::NoSuchBlock
         | Refusal::Cash(contracts::reservations::CashRefusal::NoSuchEntry)
+        | Refusal::Sale(contracts::reservations::SaleRefusal::NoSuchSale)
         | Refusal::NoSuchChange => of(&problem_types::NOT_FOUND),
         Refusal::Invalid(_)
         | Refusal::InvalidItem { .. }
@@ -314,11 +324,14 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::BeyondCredit { .. }
         | Refusal::SameGuest
         | Refusal::Cash(_)
+        | Refusal::Sale(_)
         | Refusal::Message(_)
         | Refusal::TooManyToMerge { .. }
-        | Refusal::NotPayable(NotPayable::WrongAmount { .. } | NotPayable::BeyondBankLimits { .. }) => {
-            of(&problem_types::UNPROCESSABLE)
-        }
+        | Refusal::NotPayable(
+            NotPayable::InvalidAmount { .. }
+            | NotPayable::WrongAmount { .. }
+            | NotPayable::BeyondBankLimits { .. },
+        ) => of(&problem_types::UNPROCESSABLE),
         Refusal::SoldOut { night } => of(&problems::SOLD_OUT).with("night", &night.to_string()),
         Refusal::StopSell { night } => of(&problems::STOP_SELL).with("night", &night.to_string()),
         Refusal::RoomTaken { night } => of(&problems::ROOM_TAKEN).with("night", &night.to_string()),

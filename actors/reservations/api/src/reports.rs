@@ -72,6 +72,9 @@ enum NightAuditTaskKind {
     Dispute,
     OutdatedInvoice,
     UnexplainedRefund,
+    PortalAmount,
+    VirtualCard,
+    MissingInvoice,
 }
 
 /// A night on which more rooms of a type are taken than exist.
@@ -142,7 +145,8 @@ impl Api {
     /// Get the sums of a period
     ///
     /// Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against last year. A night
-    /// counts on its date. Any other line of a folio, and any correction of a closed day, counts on the business date of its posting.
+    /// counts on its date. Any other line of a folio counts on the business date of its posting. When a closed night changes, its
+    /// rooms, guests and room revenue are corrected, and its other revenue and taxes count on the day of the change.
     /// With `Accept: text/csv` it is the one table that `table` names.
     #[oai(path = "/properties/:hotel_id/reports/summary", method = "get", operation_id = "getSummaryReport")]
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
@@ -207,7 +211,7 @@ impl Api {
     /// Get the night audit
     ///
     /// A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left: guests who have neither
-    /// arrived nor left, stays without a room, unpaid amounts and overbooked nights.
+    /// arrived nor left, stays without a room, unpaid amounts, missing invoices and overbooked nights.
     #[oai(path = "/properties/:hotel_id/night-audit", method = "get", operation_id = "getNightAudit")]
     async fn night_audit(
         &self,

@@ -1,25 +1,60 @@
 //! The method of a payment.
 
-use contracts::payments::HotelMethod;
-use poem_openapi::Enum;
+use std::fmt::{self, Display, Formatter};
+use std::str::FromStr;
 
-/// How a payment is made: by `card` through the bank, or to the hotel directly.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
-pub enum PaymentMethodCode {
-    Card,
-    Cash,
-    CardTerminal,
-    BankTransfer,
+use domain::{Hotel, HotelMethod};
+use edge::ApiError;
+use poem_openapi::registry::MetaSchema;
+
+/// How a payment is made: by `card` through the bank, or to the hotel by the method with this [code](HotelMethod::as_str).
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PaymentMethodCode(pub String);
+
+impl PaymentMethodCode {
+    /// The method, if every hotel has it.
+    pub fn built_in(&self) -> Option<HotelMethod> {
+        HotelMethod::BUILT_IN.into_iter().find(|method| method.as_str() == self.0)
+    }
+
+    /// The method of a hotel, in the member of a body at `pointer`.
+    ///
+    /// # Errors
+    /// If the hotel has no such active method.
+    pub fn of(&self, hotel: &Hotel, pointer: &'static str) -> Result<HotelMethod, ApiError> {
+        let why = "must be `cash`, `card_terminal`, `bank_transfer` or the id of an active one of the property's `payment_methods`";
+        hotel.method(&self.0).ok_or_else(|| ApiError::unprocessable(pointer, why))
+    }
 }
 
 impl From<Option<HotelMethod>> for PaymentMethodCode {
     fn from(method: Option<HotelMethod>) -> Self {
-        match method {
-            None => Self::Card,
-            Some(HotelMethod::Cash) => Self::Cash,
-            Some(HotelMethod::CardTerminal) => Self::CardTerminal,
-            Some(HotelMethod::BankTransfer) => Self::BankTransfer,
-        }
+        Self(method.as_ref().map_or("card", HotelMethod::as_str).to_owned())
     }
 }
+
+impl FromStr for PaymentMethodCode {
+    type Err = std::convert::Infallible;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        Ok(Self(text.to_owned()))
+    }
+}
+
+impl Display for PaymentMethodCode {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+edge::__string_type!(
+    PaymentMethodCode,
+    "string",
+    MetaSchema {
+        min_length: Some(2),
+        max_length: Some(20),
+        pattern: Some("^[a-z][a-z0-9_]+$".to_owned()),
+        example: Some("cash".into()),
+        ..MetaSchema::new("string")
+    }
+);

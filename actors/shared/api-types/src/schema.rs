@@ -95,7 +95,7 @@ impl<T: Input + Send + Sync, const USE: u8> ParseFromJSON for Schema<T, USE> {
 fn differs(shape: &Shape) -> bool {
     match shape {
         Shape::Record { members, .. } => {
-            members.iter().any(|member| member.is_read_only || differs(&member.shape))
+            members.iter().any(|member| member.is_read_only || member.is_shown || differs(&member.shape))
         }
         Shape::List { item, .. } => differs(item),
         _ => false,

@@ -31,6 +31,7 @@ impl Coded for CompanyRefusal {
             Self::PaymentReference { chars_max: max } => code!(locale, "invalid-line", max),
             Self::InvoiceNotOpen => Code::new("refused-company-invoice-not-open"),
             Self::NothingToAllocate => Code::new("refused-nothing-to-allocate"),
+            Self::NothingToSettle { max } => code!(locale, "refused-nothing-to-settle", max),
             Self::EntryClosed => Code::new("refused-entry-closed"),
             Self::PeriodTooLong { rows_max: max } => code!(locale, "refused-statement-too-long", max),
         }

@@ -3,7 +3,7 @@
 use contracts::payments::NotPayable;
 use contracts::reservations::{
     CASH_REASON_CHARS_MAX, CancelledBy, CashRefusal, CurrencyUse, InvalidField, MESSAGES_MAX, MessageRefusal,
-    NotReinstatable, REINSTATEMENTS_MAX, Refusal, Restriction,
+    NotReinstatable, REINSTATEMENTS_MAX, Refusal, Restriction, SALE_LINES_MAX, SaleRefusal,
 };
 use domain::party::{PartyError, ROOMS_MAX};
 use domain::{Money, StayDates, StayError};
@@ -132,7 +132,17 @@ impl Coded for Refusal {
             Self::InLine { why, .. } => why.code(locale),
             Self::Company(why) => why.code(locale),
             Self::NotPayable(NotPayable::CashTurnedOff) => CashRefusal::TurnedOff.code(locale),
+            Self::NotPayable(NotPayable::NoSuchMethod) => Code::new("refused-no-such-method"),
+            Self::NotPayable(NotPayable::InvalidAmount { currency }) => {
+                code!(locale, "refused-invalid-amount", currency)
+            }
+            Self::NotPayable(NotPayable::NotForCredit) => Code::new("refused-not-for-credit"),
             Self::Cash(why) => why.code(locale),
+            Self::Sale(SaleRefusal::NoSuchSale) => Code::new("refused-no-such-sale"),
+            Self::Sale(SaleRefusal::LineCount) => {
+                code!(locale, "invalid-sale-lines", max = SALE_LINES_MAX as u32)
+            }
+            Self::Sale(SaleRefusal::Line { number }) => code!(locale, "invalid-sale-line", number),
             Self::Message(MessageRefusal::NoAddress) => Code::new("invalid-message-address"),
             Self::Message(MessageRefusal::Empty) => Code::new("invalid-message-empty"),
             Self::Message(MessageRefusal::TooLong) => Code::new("invalid-message-length"),
@@ -159,9 +169,11 @@ impl Coded for Refusal {
             Self::NoSuchRatePlan => "prices",
             Self::InThePast { .. } => "check_in",
             Self::BeyondHorizon { .. } => "check_out",
-            Self::NotPayable(NotPayable::WrongAmount { .. } | NotPayable::BeyondBankLimits { .. }) => {
-                "amount"
-            }
+            Self::NotPayable(
+                NotPayable::InvalidAmount { .. }
+                | NotPayable::WrongAmount { .. }
+                | NotPayable::BeyondBankLimits { .. },
+            ) => "amount",
             Self::NothingChanges => "offer",
             Self::BeyondCredit { .. } => "beyond_credit",
             Self::NoSuchPayment => "payment_id",
@@ -172,6 +184,7 @@ impl Coded for Refusal {
             Self::Message(_) => "text",
             Self::Cash(CashRefusal::Amount) => "amount",
             Self::Cash(CashRefusal::Reason) => "reason",
+            Self::Sale(SaleRefusal::LineCount | SaleRefusal::Line { .. }) => "lines",
             Self::TestClockIsLater { .. } => "now",
             Self::CurrencyInUse { .. } => "currency",
             _ => return None,
@@ -259,6 +272,8 @@ impl Coded for InvalidField {
             Self::TestClockTooFar { days_max: max } => code!(locale, "invalid-test-clock-too-far", max),
             Self::OfferOfOtherHotel => Code::new("invalid-offer-of-other-hotel"),
             Self::LineReference { chars_max: max } => code!(locale, "invalid-line-reference", max),
+            Self::FixedPrice => Code::new("invalid-fixed-price"),
+            Self::CollectedAboveCharges { max } => code!(locale, "invalid-collected-above-charges", max),
             Self::FreeExtra => Code::new("invalid-free-extra"),
             Self::LineNotMovable { number } => code!(locale, "invalid-line-not-movable", number),
             Self::LineInvoiced { number } => code!(locale, "invalid-line-invoiced", number),
@@ -280,7 +295,6 @@ impl Coded for InvalidField {
             Self::Note { chars_max: max } => code!(locale, "invalid-note", max),
             Self::TooManyNotes { max } => code!(locale, "invalid-too-many-notes", max),
             Self::Language => Code::new("invalid-language"),
-            Self::ArrivalTime => Code::new("invalid-arrival-time"),
             Self::InvoiceName { chars_max: max } => code!(locale, "invalid-invoice-name", max),
             Self::InvoiceAddress { chars_max: max } => code!(locale, "invalid-invoice-address", max),
             Self::VatId { chars_max: max } => code!(locale, "invalid-vat-id", max),
@@ -301,7 +315,6 @@ impl Coded for InvalidField {
             Self::RoomNumberTaken => Code::new("invalid-room-number-taken"),
             Self::TooManyNumberedRooms { max } => code!(locale, "invalid-too-many-numbered-rooms", max),
             Self::UnknownRatePlan => Code::new("refused-no-such-rate-plan"),
-            Self::UnknownRoom => Code::new("invalid-unknown-room"),
             Self::FirstNight => Code::new("invalid-first-night"),
             Self::NightOver => Code::new("invalid-night-over"),
             Self::Reason { chars_max: max } => code!(locale, "invalid-reason", max),

@@ -31,12 +31,10 @@ struct TrialBalance {
 struct LedgerBalance {
     /// In the ledgers `deposits` and `guests`.
     reservation_id: Option<String>,
-    /// In the ledgers `companies` and `agents`.
+    /// In the ledger `companies`, which includes portals and agents.
     company_id: Option<String>,
     /// The present name of that company.
     company_name: Option<String>,
-    /// In the ledger `portals`: the name of the portal.
-    portal: Option<String>,
     /// Positive if it is owed to the property. A deposit is negative.
     balance: Balance,
     /// Its parts. A deposit has one for each rate of VAT.
@@ -47,7 +45,8 @@ struct LedgerBalance {
 impl Api {
     /// Get the trial balance
     ///
-    /// The balances since the first day of the books. Those of `deposits` are the prepayments by their rate of VAT.
+    /// Revenue and expenses are those of the fiscal year, and earlier ones are in `retained_earnings`. The balances of `deposits`
+    /// are the prepayments by their rate of VAT.
     #[oai(path = "/properties/:hotel_id/trial-balance", method = "get", operation_id = "getTrialBalance")]
     async fn trial_balance(
         &self,
@@ -61,8 +60,12 @@ impl Api {
         let date = day(date.0);
         let call = caller.call();
         let request = GetBalances { hotel, date, ledger: None, after: None, limit: 1 };
-        let Balances { books, accounts, .. } = self.0.call(&call, request).await?;
+        let mut found = self.0.call(&call, request).await?;
         let settings = self.0.hotel(&call, hotel).await?.accounting;
+        let start = settings.fiscal_year_start(date.min(found.books.open_day));
+        let opened = use_cases::books::open_year(&self.0.client, &call, hotel, start, &mut found).await;
+        opened.map_err(|failure| edge::api_error(failure, crate::problem))?;
+        let Balances { books, accounts, .. } = found;
         Ok(Json(TrialBalance {
             date: api_types::date(date.min(books.open_day)),
             preview: date >= books.open_day,
@@ -84,7 +87,7 @@ impl Api {
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
-        /// `deposits`, `guests`, `companies`, `portals` or `agents`
+        /// `deposits`, `guests` or `companies`, which also has portals and agents
         ledger: Path<String>,
         /// The day at whose end the balances are taken; by default the open day so far
         date: Parameter<Option<edge::Date>>,
@@ -99,11 +102,9 @@ impl Api {
         let ledger = match name {
             "deposits" => Some(LedgerAccount::Deposits),
             "guests" => Some(LedgerAccount::Guests),
-            "companies" | "portals" | "agents" => None,
+            "companies" => None,
             _ => {
-                return Err(ApiError::not_found(
-                    "The ledgers are deposits, guests, companies, portals and agents.",
-                ));
+                return Err(ApiError::not_found("The ledgers are deposits, guests and companies."));
             }
         };
         // A position is the last reservation of a page, or else its last account.
@@ -116,17 +117,13 @@ impl Api {
         let settings = self.0.hotel(&call, hotel).await?.accounting;
         let item = |reservation: Option<ReservationId>, parts: &[reservations::JournalPosting]| {
             let accounts = JournalPosting::all(parts, &settings);
-            let (company_id, portal) = accounts
-                .first()
-                .map(|first| (first.company_id.clone(), first.portal.clone()))
-                .unwrap_or_default();
+            let company_id = accounts.first().and_then(|first| first.company_id.clone());
             let company = found.companies.iter().find(|(id, _)| Some(id.to_string()) == company_id);
             let sum = parts.iter().fold(0_i64, |sum, part| sum.wrapping_add(part.amount));
             LedgerBalance {
                 reservation_id: reservation.map(|id| id.to_string()),
                 company_name: company.map(|(_, name)| name.clone()),
                 company_id,
-                portal,
                 balance: Balance::new(sum, found.books.currency),
                 accounts,
             }

@@ -36,6 +36,8 @@ struct JournalEntry {
     kind: String,
     /// The reservation that it comes from.
     reservation_id: Option<String>,
+    /// The sale without a booking that it comes from.
+    sale_number: Option<u32>,
     /// The currency of its amounts (ISO 4217).
     currency: String,
     /// The debits, and then the credits.
@@ -131,6 +133,7 @@ impl Api {
             date: api_types::date(entry.date),
             kind: entry.kind().to_owned(),
             reservation_id: entry.origin.reservation().map(|id| id.to_string()),
+            sale_number: entry.origin.sale(),
             currency: page.books.currency.to_string(),
             postings: JournalPosting::all(&entry.postings, &settings),
             preview: (entry.date >= page.books.open_day).then_some(true),
@@ -211,7 +214,7 @@ impl Api {
     }
 }
 
-fn wanted(
+pub(super) fn wanted(
     hotel: &str,
     from: edge::Date,
     to: edge::Date,

@@ -1,5 +1,6 @@
 //! The books: the journal, its closed days, balances, and the files for the accountant.
 
+pub(crate) mod adjustments;
 pub(crate) mod balances;
 mod files;
 pub(crate) mod journal;
@@ -20,20 +21,17 @@ struct JournalPosting {
     amount: i64,
     /// The rate of a tax. For revenue and deposits, that of their VAT.
     tax_percent: Option<f64>,
-    /// With the accounts `companies` and `agents`.
+    /// With the account `companies`, which includes portals and agents.
     company_id: Option<String>,
-    /// With the account `portals`: the name of the portal.
-    portal: Option<String>,
     /// By the property's present `accounting`.
     account_number: Option<String>,
 }
 
 impl JournalPosting {
     fn new(posting: &reservations::JournalPosting, settings: &Accounting) -> Self {
-        let (company_id, portal) = match &posting.account {
-            LedgerAccount::Company(id) | LedgerAccount::Agent(id) => (Some(id.to_string()), None),
-            LedgerAccount::Portal(name) => (None, Some(name.clone())),
-            _ => (None, None),
+        let company_id = match &posting.account {
+            LedgerAccount::Company { company: id } => Some(id.to_string()),
+            _ => None,
         };
         let account = posting.account_name();
         Self {
@@ -42,7 +40,6 @@ impl JournalPosting {
             amount: posting.amount,
             tax_percent: posting.rate.map(Percent::to_f64),
             company_id,
-            portal,
         }
     }
 

@@ -4,8 +4,8 @@ use api_types::{Money, PaymentMethodCode, Schema, contract_date, id_in_body, id_
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
     AccountEntry, AllocateCompanyPayment, GetAccount, GetAccountEntry, GetCommission, GetReceivables,
-    GetStatement, InvoiceCompany, Nights, RecordCompanyPayment, ReverseCompanyPayment, WriteOffCompanyItem,
-    WriteOffKind,
+    GetStatement, InvoiceCompany, Nights, Payout, RecordCompanyPayment, ReverseCompanyPayment,
+    SettleBookings, WriteOffCompanyItem, WriteOffKind,
 };
 use domain::{CompanyId, HotelId, InvoiceId};
 use edge::{ApiError, Created, CreatedUnversioned, Json, SignedIn};
@@ -34,7 +34,7 @@ struct CompanyInvoiceCreate {
 struct CompanyPaymentCreate {
     /// In the currency of the property.
     amount: Money,
-    /// By default `bank_transfer`; not `card`.
+    /// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
     method: Option<PaymentMethodCode>,
     /// The text of the transfer.
     #[oai(validator(min_length = 1, max_length = 100))]
@@ -45,6 +45,35 @@ struct CompanyPaymentCreate {
     #[oai(validator(max_items = 200, max_length = 64))]
     invoice_ids: Option<Vec<String>>,
     /// Records a refund instead: the property has paid this much of the company's credit back to it.
+    #[oai(default)]
+    pay_out: bool,
+}
+
+/// The reservations to settle with a portal or an agent.
+#[derive(Object)]
+#[oai(deny_unknown_fields)]
+struct CompanySettlementCreate {
+    /// Some of the account's `unsettled_reservations`.
+    #[oai(validator(min_items = 1, max_items = 1000, max_length = 64))]
+    reservation_ids: Vec<String>,
+    /// The money that has moved for them, if any.
+    payout: Option<CompanyPayoutCreate>,
+}
+
+/// A portal's payout, a payment net of commission, or commission that the property has paid.
+#[derive(Object)]
+#[oai(deny_unknown_fields)]
+struct CompanyPayoutCreate {
+    /// In the currency of the property.
+    amount: Money,
+    /// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
+    method: Option<PaymentMethodCode>,
+    /// The text of the transfer.
+    #[oai(validator(min_length = 1, max_length = 100))]
+    reference: Option<String>,
+    /// The day on which the money moved, today at the latest.
+    value_date: Option<edge::Date>,
+    /// The property has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
     #[oai(default)]
     pay_out: bool,
 }
@@ -135,17 +164,11 @@ impl Api {
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
         let (hotel, company) = ids(&hotel_id, &company_id)?;
         let CompanyPaymentCreate { amount, method, reference, value_date, invoice_ids, pay_out } = new.0;
-        let method = match method {
-            Some(PaymentMethodCode::BankTransfer) | None => HotelMethod::BankTransfer,
-            Some(PaymentMethodCode::Cash) => HotelMethod::Cash,
-            Some(PaymentMethodCode::CardTerminal) => HotelMethod::CardTerminal,
-            Some(PaymentMethodCode::Card) => {
-                return Err(ApiError::unprocessable("/method", "a company pays the property directly"));
-            }
-        };
         let reference = line(reference, "/reference")?;
         let invoices = invoices(invoice_ids)?;
-        let amount = amount.amount_in(self.0.hotel(&caller.call(), hotel).await?.currency, "/amount")?;
+        let property = self.0.hotel(&caller.call(), hotel).await?;
+        let method = method.map_or(Ok(HotelMethod::BankTransfer), |code| code.of(&property, "/method"))?;
+        let amount = amount.amount_in(property.currency, "/amount")?;
         let amount = if pay_out { -amount } else { amount };
         let request = RecordCompanyPayment {
             hotel,
@@ -157,6 +180,46 @@ impl Api {
             invoices,
             refuses_excess: false,
         };
+        Ok(posted(hotel, self.0.call(&caller.call(), request).await?))
+    }
+
+    /// Settle reservations with a portal or an agent
+    ///
+    /// Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It is offset against
+    /// the account's other open items, and then against the `payout`. A difference stays open until it is paid or written off.
+    /// `reverseCompanyPayment` takes the entry back. If a reservation changes later, the difference is unsettled again.
+    #[oai(
+        path = "/properties/:hotel_id/companies/:company_id/settlements",
+        method = "post",
+        operation_id = "createCompanySettlement"
+    )]
+    async fn settle(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+        new: Json<CompanySettlementCreate>,
+    ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
+        let (hotel, company) = ids(&hotel_id, &company_id)?;
+        let CompanySettlementCreate { reservation_ids, payout } = new.0;
+        let named = reservation_ids.iter().enumerate();
+        let reservations = named
+            .map(|(index, id)| id_in_body(id, &format!("/reservation_ids/{index}")))
+            .collect::<Result<_, _>>()?;
+        let mut request = SettleBookings { hotel, company, reservations, payout: None };
+        if let Some(CompanyPayoutCreate { amount, method, reference, value_date, pay_out }) = payout {
+            let property = self.0.hotel(&caller.call(), hotel).await?;
+            let amount = amount.amount_in(property.currency, "/payout/amount")?;
+            request.payout = Some(Payout {
+                amount: if pay_out { -amount } else { amount },
+                method: method
+                    .map_or(Ok(HotelMethod::BankTransfer), |code| code.of(&property, "/payout/method"))?,
+                reference: line(reference, "/payout/reference")?,
+                value_date: value_date.map(contract_date),
+            });
+        }
         Ok(posted(hotel, self.0.call(&caller.call(), request).await?))
     }
 

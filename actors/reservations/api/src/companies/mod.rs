@@ -32,6 +32,7 @@ pub(super) fn problem_type(refusal: CompanyRefusal) -> &'static ProblemType {
         | CompanyRefusal::Excess
         | CompanyRefusal::WriteOffAmount
         | CompanyRefusal::WriteOffOfCredit
+        | CompanyRefusal::NothingToSettle { .. }
         | CompanyRefusal::PeriodTooLong { .. } => &problem_types::UNPROCESSABLE,
     }
 }

@@ -2,14 +2,14 @@
 
 use api_types::{Balance, Money, PaymentMethodCode, Schema, date};
 use contracts::reservations::{
-    Account, AccountEntry, AccountItem, Ages, Allocation, BookingCommission, Commission, Company, EntryKind,
-    Nights, Receivables, Statement, Uninvoiced, WriteOffKind,
+    Account, AccountEntry, AccountItem, Ages, Allocation, BookingCommission, BookingItem, Commission,
+    Company, EntryKind, Nights, Receivables, Statement, Uninvoiced, WriteOffKind,
 };
 use domain::Currency;
 use poem_openapi::{Enum, Object};
 
 /// The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, a `refund_reversal`
-/// a refund, and a `write_off_reversal` a write-off.
+/// a refund, a `write_off_reversal` a write-off, and a `settlement_reversal` a settlement.
 #[derive(Debug, Clone, Copy, Enum)]
 #[oai(rename_all = "snake_case")]
 enum CompanyEntryKind {
@@ -21,6 +21,8 @@ enum CompanyEntryKind {
     RefundReversal,
     WriteOff,
     WriteOffReversal,
+    Settlement,
+    SettlementReversal,
 }
 
 /// An entry of a company's account.
@@ -51,6 +53,8 @@ pub(super) struct CompanyEntry {
     value_date: Option<edge::Date>,
     /// The expense of a write-off.
     write_off_kind: Option<Schema<WriteOffKind>>,
+    /// The reservations of a settlement.
+    reservations: Option<Vec<CompanyReservationItem>>,
     /// Why it was written off or reversed.
     reason: Option<String>,
     /// The entries that it settles, or that settle it.
@@ -107,6 +111,31 @@ pub(super) struct CompanyAccount {
     uninvoiced_reservations: Vec<UninvoicedReservation>,
     /// The sum of all charges that are on no invoice, also of nights to come.
     uninvoiced_total: Balance,
+    /// The reservations with a collected amount or commission that no settlement has; the 1,000 that end first.
+    unsettled_reservations: Vec<CompanyReservationItem>,
+    /// The collected amounts less the commission of all such reservations, also of stays to come.
+    unsettled_total: Balance,
+}
+
+/// The amounts between the property and a portal or an agent for one reservation.
+#[derive(Object)]
+struct CompanyReservationItem {
+    /// The reservation.
+    reservation_id: String,
+    /// The amount that the portal collects. It is negative if that has fallen since a settlement.
+    collected: Balance,
+    /// The commission that the property owes.
+    commission: Balance,
+}
+
+impl CompanyReservationItem {
+    fn new(item: &BookingItem, currency: Currency) -> Self {
+        Self {
+            reservation_id: item.reservation.to_string(),
+            collected: Balance::new(item.collected, currency),
+            commission: Balance::new(item.commission, currency),
+        }
+    }
 }
 
 /// The charges of a reservation that are on no invoice.
@@ -198,7 +227,14 @@ impl From<AccountEntry> for CompanyEntry {
             AccountItem::Payment { method, reference, value_date } => {
                 (Some(Some(*method).into()), reference.clone(), value_date.map(date))
             }
-            AccountItem::Document { .. } | AccountItem::WriteOff { .. } => (None, None, None),
+            AccountItem::Document { .. } | AccountItem::WriteOff { .. } | AccountItem::Settlement { .. } => {
+                (None, None, None)
+            }
+        };
+        let reservations = if let AccountItem::Settlement { bookings } = &entry.item {
+            Some(bookings.iter().map(|item| CompanyReservationItem::new(item, currency)).collect())
+        } else {
+            None
         };
         let write_off_kind =
             if let AccountItem::WriteOff { kind, .. } = entry.item { Some(kind.into()) } else { None };
@@ -218,6 +254,8 @@ impl From<AccountEntry> for CompanyEntry {
                 EntryKind::RefundReversal => CompanyEntryKind::RefundReversal,
                 EntryKind::WriteOff => CompanyEntryKind::WriteOff,
                 EntryKind::WriteOffReversal => CompanyEntryKind::WriteOffReversal,
+                EntryKind::Settlement => CompanyEntryKind::Settlement,
+                EntryKind::SettlementReversal => CompanyEntryKind::SettlementReversal,
             },
             date: date(entry.date),
             amount: Balance::new(entry.amount, currency),
@@ -229,6 +267,7 @@ impl From<AccountEntry> for CompanyEntry {
             reference,
             value_date,
             write_off_kind,
+            reservations,
             reason: entry.reason,
             allocations: entry.allocations.iter().map(allocation).collect(),
             cancels_entry_number: entry.cancels,
@@ -261,7 +300,16 @@ impl OpenAmounts {
 
 impl From<Account> for CompanyAccount {
     fn from(account: Account) -> Self {
-        let Account { today, currency, ages, open_items, uninvoiced, uninvoiced_total } = account;
+        let Account {
+            today,
+            currency,
+            ages,
+            open_items,
+            uninvoiced,
+            uninvoiced_total,
+            unsettled,
+            unsettled_total,
+        } = account;
         let reservation = |one: Uninvoiced| UninvoicedReservation {
             reservation_id: one.reservation.to_string(),
             from: date(one.dates.0),
@@ -274,6 +322,11 @@ impl From<Account> for CompanyAccount {
             open_items: open_items.into_iter().map(CompanyEntry::from).collect(),
             uninvoiced_reservations: uninvoiced.into_iter().map(reservation).collect(),
             uninvoiced_total: Balance::new(uninvoiced_total, currency),
+            unsettled_reservations: unsettled
+                .iter()
+                .map(|(_, item)| CompanyReservationItem::new(item, currency))
+                .collect(),
+            unsettled_total: Balance::new(unsettled_total, currency),
         }
     }
 }

@@ -97,7 +97,7 @@ impl Api {
 
     /// Undo a check-out
     ///
-    /// Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again. Nights that an early departure released are taken
+    /// Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again, or expected if there was no check-in. Nights that an early departure released are taken
     /// again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
     #[oai(path = "/reservations/:reservation_id/check-out", method = "delete", operation_id = "undoCheckOut")]
     async fn undo_check_out(

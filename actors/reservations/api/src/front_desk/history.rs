@@ -1,5 +1,6 @@
 //! The entries in the history of a reservation.
 
+use api_types::Balance;
 use contracts::reservations::{FolioLine, Note, Reservation, TimelineEntry};
 use poem_openapi::Object;
 
@@ -12,10 +13,16 @@ pub(super) struct HistoryEntry {
     /// When it happened.
     pub at: edge::Instant,
     /// The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
-    /// `restrictions_overridden`, `line_posted`, `line_moved` and `line_split`.
+    /// `restrictions_overridden`, `price_agreed`, `line_posted`, `line_moved` and `line_split`.
     pub what: String,
     /// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
-    by: Option<String>,
+    pub by: Option<String>,
+    /// The name that the property keeps for that user.
+    pub by_name: Option<String>,
+    /// The total that staff has agreed.
+    total: Option<Balance>,
+    /// The total that the reservation would have had without that agreement.
+    list_total: Option<Balance>,
     /// The text of a note, the reason for an override, or the description of a line.
     text: Option<String>,
     /// The room, if it happened to one of several, or if a line was posted to one.
@@ -25,6 +32,18 @@ pub(super) struct HistoryEntry {
 }
 
 pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<HistoryEntry> {
+    let currency = reservation.currency;
+    let prices = reservation.terms.agreed_prices.into_iter().map(|price| HistoryEntry {
+        at: price.at.into(),
+        what: "price_agreed".to_owned(),
+        by: Some(price.by),
+        by_name: None,
+        total: Some(Balance::new(price.total, currency)),
+        list_total: Some(Balance::new(price.list_total, currency)),
+        text: None,
+        stay_id: None,
+        sent_message: None,
+    });
     let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by, stay }| HistoryEntry {
         stay_id: stay.map(|stay| stay.to_string()),
         at: at.into(),
@@ -32,6 +51,9 @@ pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<History
         by,
         text: None,
         sent_message: None,
+        by_name: None,
+        total: None,
+        list_total: None,
     });
     let notes = notes.into_iter().map(|Note { at, by, text, is_override, .. }| HistoryEntry {
         at: at.into(),
@@ -40,6 +62,9 @@ pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<History
         text: Some(text),
         stay_id: None,
         sent_message: None,
+        by_name: None,
+        total: None,
+        list_total: None,
     });
     let messages =
         reservation.correspondence.messages.into_iter().enumerate().map(|(index, message)| HistoryEntry {
@@ -49,6 +74,9 @@ pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<History
             text: None,
             stay_id: None,
             sent_message: Some(ReservationMessage::of(index, message)),
+            by_name: None,
+            total: None,
+            list_total: None,
         });
     // The copy of a line that has moved, and the parts of one that was split, have the author of the first posting.
     let is_copy = |line: &FolioLine| line.reverses.is_none() && line.moved_from.or(line.split_from).is_some();
@@ -66,9 +94,12 @@ pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<History
         text: Some(guest_texts::folio_text(guest_texts::Locale::DEFAULT, &line.item, line.amount)),
         by: line.by,
         sent_message: None,
+        by_name: None,
+        total: None,
+        list_total: None,
         stay_id: line.stay.map(|stay| stay.to_string()),
     });
-    let mut entries: Vec<_> = events.chain(notes).chain(messages).chain(lines).collect();
+    let mut entries: Vec<_> = events.chain(prices).chain(notes).chain(messages).chain(lines).collect();
     // Stable: events of one instant keep their order.
     entries.sort_by_key(|entry| entry.at);
     entries

@@ -59,7 +59,7 @@ impl ReservationMessage {
     pub(super) fn of(index: usize, message: GuestMessage) -> Self {
         Self {
             id: (index + 1).to_string(),
-            email: Some(message.to).filter(|to| !to.is_empty()),
+            email: message.to,
             subject: Some(message.subject).filter(|subject| !subject.is_empty()),
             text: message.text,
             invoice_number: message.invoice,

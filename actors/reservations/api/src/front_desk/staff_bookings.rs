@@ -95,7 +95,7 @@ struct DeskReservationCreate {
     /// Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest is mailed an
     /// offer, and accepts it as `payment` says. A reservation for 0 is confirmed all the same.
     option_until: Option<edge::Date>,
-    /// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
+    /// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it. It needs `refunds:write`.
     agreed_price: Option<api_types::Money>,
     /// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
     #[oai(validator(min_length = 1, max_length = 200))]
@@ -154,6 +154,9 @@ impl Api {
     /// For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of its rate plan
     /// unless the request names others. Record a payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
     /// reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
+    ///
+    /// Staff also gets offers for a stay that began up to seven days ago, and may be over. Its past nights need no free room, and the
+    /// calendar's restrictions do not apply. It can be cancelled for at least seven days, unless it is checked in or out.
     #[oai(path = "/properties/:hotel_id/reservations", method = "post", operation_id = "bookForGuest")]
     async fn book(
         &self,
@@ -277,8 +280,15 @@ impl Api {
         let call = caller.call();
         let notes = self.0.call(&call, ListNotes { reservation }).await?;
         let found = self.0.call(&call, GetReservation { reservation }).await?;
+        let hotel = found.hotel;
+        let mut entries = entries(found, notes);
+        let subjects: Vec<&str> = entries.iter().filter_map(|entry| entry.by.as_deref()).collect();
+        let authors = self.0.authors(&call, hotel, subjects).await;
+        for entry in &mut entries {
+            entry.by_name = entry.by.as_ref().and_then(|by| authors.name(by));
+        }
         let key = |entry: &HistoryEntry| (entry.at.0, entry.what.clone());
-        paging.page(&self.0.cursors, limit.0, entries(found, notes), key).map(Json)
+        paging.page(&self.0.cursors, limit.0, entries, key).map(Json)
     }
 
     /// List the latest changes of the calendars

@@ -1,10 +1,13 @@
 //! Staff puts a bill right: write-offs, split charges, explained refunds, and reinstated cancellations.
 
 use api_types::{Money, Payer, Schema, scope};
-use contracts::reservations::{BeyondCredit, ExplainRefund, Reinstate, SplitLine, WriteOff, WriteOffKind};
+use contracts::reservations::{
+    BeyondCredit, ExplainRefund, ExternalAmount, NewLine, PostLine, Reinstate, SplitLine, WriteOff,
+    WriteOffKind,
+};
 use edge::{ApiError, Created, IfMatch, Json, OptionalJson, SignedIn, WithETag};
 use poem_openapi::param::{Header, Path};
-use poem_openapi::{Object, OpenApi};
+use poem_openapi::{Enum, Object, OpenApi};
 
 use super::postings::{problem_at, versioned};
 use crate::reservation::folio::{Folio, FolioLine};
@@ -52,6 +55,30 @@ struct RefundExplain {
     /// The reason of the discount.
     #[oai(validator(min_length = 1, max_length = 200))]
     reason: Option<String>,
+}
+
+/// An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given up, the amount that it has
+/// `collected`, its `commission`, the money that was `paid_before` in a former system, or the part of that which the property has paid back.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case", remote = "ExternalAmount")]
+enum ExternalAmountKind {
+    Collected,
+    Fee,
+    Commission,
+    PaidBefore,
+    PaidBackInCash,
+    PaidBackByTransfer,
+}
+
+/// The right value of an amount from another system.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct ExternalAmountCorrect {
+    /// The amount to correct.
+    kind: ExternalAmountKind,
+    /// Its whole new value in minor units, and not the difference. It can be 0.
+    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
+    amount: i64,
 }
 
 /// Why a cancellation is taken back.
@@ -159,6 +186,35 @@ impl Api {
         let found =
             self.0.client.call(&call, request).await.map_err(|failure| edge::api_error(failure, refused))?;
         Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await))
+    }
+
+    /// Correct an amount of a portal or a former system
+    ///
+    /// Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be paid back. A `fee`
+    /// or a `collected` amount closes the task `portal_amount`, and stands until the portal states another. No card is charged or
+    /// refunded. A reservation without such an amount gets 409. For the money of a former system, people need a recent sign-in.
+    /// Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
+    #[oai(
+        path = "/reservations/:reservation_id/correct-external-amount",
+        method = "post",
+        operation_id = "correctExternalAmount"
+    )]
+    async fn correct_external_amount(
+        &self,
+        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        new: Json<ExternalAmountCorrect>,
+    ) -> Result<WithETag<Folio>, ApiError> {
+        let ExternalAmountCorrect { kind, amount } = new.0;
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let request = PostLine {
+            expect: expected_version(if_match.0.as_ref())?,
+            ..PostLine::new(reservation, NewLine::External { kind: kind.into(), amount })
+        };
+        let changed = self.0.call(&caller.call(), request).await?.reservation;
+        Ok(WithETag::new(changed.version.into(), changed.into()))
     }
 
     /// Reinstate a cancelled reservation

@@ -24,8 +24,8 @@ pub(crate) struct Api(pub Shared);
 /// An invoice to issue.
 #[derive(Object)]
 struct InvoiceCreate {
-    /// The company or person that it is addressed to.
-    buyer: Buyer,
+    /// The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an erasure.
+    buyer: Option<Buyer>,
     /// The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The charges of a company
     /// are invoiced on its account.
     payer: Option<Payer>,
@@ -246,7 +246,7 @@ impl Api {
         let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
         let InvoiceCreate { buyer, payer, lines, paid, payment_days, language } = new.0;
-        let buyer = buyer.into_contract()?;
+        let buyer = buyer.map(Buyer::into_contract).transpose()?.unwrap_or_default();
         let reservations::Reservation { hotel, currency, .. } =
             self.0.call(&caller.call(), GetReservation { reservation }).await?;
         let paid = paid.map(|paid| paid.amount_in(currency, "/paid")).transpose()?;

@@ -4,4 +4,5 @@ pub(super) mod collection;
 pub(super) mod corrections;
 pub(super) mod folio_lines;
 pub(super) mod invoices;
+pub(super) mod missing_invoices;
 pub(super) mod postings;

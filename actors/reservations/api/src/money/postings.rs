@@ -25,7 +25,7 @@ struct FolioLineCreate {
     /// The text on the folio and on receipts.
     #[oai(validator(min_length = 1, max_length = 100))]
     description: Option<String>,
-    /// With its tax, in minor units.
+    /// With its tax, in minor units. With `extra_id`, only for an article that is a `liability`, such as a tip.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
     amount: Option<i64>,
     /// The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the property's `taxes`; one
@@ -103,6 +103,9 @@ impl FolioLineCreate {
         match (self.discount, self.discount_percent) {
             (None, None) => Ok(None),
             (Some(amount), None) => Ok(Some(DiscountSize::Amount { amount })),
+            (None, Some(value)) if value <= 0.0 => {
+                Err(ApiError::unprocessable("/discount_percent", "must be a percentage above 0"))
+            }
             (None, Some(value)) => {
                 Ok(Some(DiscountSize::Percent { percent: percent(value, "/discount_percent")? }))
             }
@@ -132,6 +135,12 @@ impl FolioLineCreate {
         if reason.is_some() && discount.is_none() {
             return Err(ApiError::invalid("/reason", "only with a discount or `exempt_persons`"));
         }
+        let is_plain = self.description.is_none() && self.tax_percent.is_none() && self.quantity.is_none();
+        if let (Some(article), Some(amount), true) =
+            (&self.extra_id, self.amount, is_plain && discount.is_none())
+        {
+            return Ok(NewLine::Liability { article: api_types::id_in_body(article, "/extra_id")?, amount });
+        }
         match (self.extra_id, self.quantity, discount) {
             (None, None, None) => Ok(NewLine::Charge {
                 description: line(self.description, "/description")?
@@ -159,7 +168,7 @@ impl FolioLineCreate {
             }
             (Some(_), ..) => Err(ApiError::invalid(
                 "/extra_id",
-                "not together with `description`, `amount` or `tax_percent`",
+                "not together with `description` or `tax_percent`, nor with both `amount` and `quantity`",
             )),
             (None, ..) => Err(ApiError::invalid("/quantity", "only with `extra_id`")),
         }

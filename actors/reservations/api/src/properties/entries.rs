@@ -238,7 +238,7 @@ impl<'a> Entries<'a> {
             })
             .await?;
         match (self.entry_of::<T>(&stored, id), changed) {
-            // The ids of extras and codes follow from their names.
+            // A promotion code is its own id.
             (Err(_), Some(renamed)) => {
                 Ok(WithETag::new(stored.version.into(), body(self.namesake(&stored, &renamed)?)))
             }
@@ -270,7 +270,7 @@ impl<'a> Entries<'a> {
             let at = edit(T::list(&mut input, room_type), &mut faults)?;
             let parent = self.room_type.map(|_| format!("/room_types/{room_type}")).unwrap_or_default();
             entry = format!("{parent}/{}/{at}", T::MEMBER);
-            // It derives the ids of extras. A repetition would be reported twice.
+            // A repetition would be reported twice.
             if faults.is_empty() {
                 input.check(&mut faults);
             }

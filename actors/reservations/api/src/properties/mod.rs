@@ -7,4 +7,5 @@ pub(super) mod import;
 pub(super) mod import_items;
 pub(super) mod operations;
 pub(super) mod price_list;
+mod tax_change;
 pub(super) mod warnings;

@@ -1,7 +1,7 @@
 //! Operations on hotels and their room types, for staff. The API calls hotels properties.
 
 use api_types::{Creation, Members, Schema, Update, scope};
-use contracts::reservations::{GetManagedHotel, ListManagedHotels, ManagedHotel};
+use contracts::reservations::{GetManagedHotel, GetTaxProgress, ListManagedHotels, ManagedHotel, Refusal};
 use domain::HotelId;
 use domain::input::{HotelInput, RoomTypeInput};
 use edge::{
@@ -18,6 +18,7 @@ use use_cases::hotels::{self, Edit, Rejected};
 use super::entries::{Entries, Entry};
 use super::import::{ImportResults, import};
 use super::import_items::ImportItems;
+use super::tax_change::{TaxChange, TaxChangePreview};
 use super::warnings::{self, PropertyWarning};
 use crate::{Shared, Tag, expected_version, problem};
 
@@ -31,6 +32,8 @@ struct HotelResponse {
     updated_at: edge::Instant,
     /// Values of the location that do not fit the coordinates. Omitted if there are none.
     warnings: Option<Vec<PropertyWarning>>,
+    /// Only in the response to a change with `dry_run`.
+    tax_change: Option<TaxChangePreview>,
 }
 
 impl From<ManagedHotel> for HotelResponse {
@@ -39,6 +42,7 @@ impl From<ManagedHotel> for HotelResponse {
             hotel: HotelInput::shown(&hotel).into(),
             updated_at: updated_at.into(),
             warnings: warnings::of(&hotel),
+            tax_change: None,
         }
     }
 }
@@ -150,7 +154,8 @@ impl Api {
 
     /// Change a property
     ///
-    /// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
+    /// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New taxes also apply to the
+    /// open nights and extras of existing reservations, within about a minute: see `getTaxChange`.
     #[oai(path = "/properties/:hotel_id", method = "patch", operation_id = "updateProperty")]
     async fn update(
         &self,
@@ -158,17 +163,48 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         hotel_id: Path<String>,
+        /// If true, nothing changes: the response shows the property as it would be, and the reservations that would get other taxes
+        #[oai(default)]
+        dry_run: Parameter<bool>,
         change: Unchecked<Update<HotelInput>, true>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let hotel = api_types::id_in_path(&hotel_id)?;
         let call = caller.call();
-        let changed = hotels::change(&self.0.client, &call, (hotel, expect), |found| {
+        let edit = |found: &ManagedHotel| {
             let mut edit = Edit::from(HotelInput::of(&found.hotel));
             input::patch(&mut edit.input, &change.0, &mut edit.faults);
-            Ok::<_, ApiError>(edit)
-        });
+            edit
+        };
+        if dry_run.0 {
+            let found = self.0.call(&call, GetManagedHotel { hotel }).await?;
+            if expect.is_some_and(|version| version != found.version) {
+                return Err(rejection(group::Failure::Refused(Refusal::Changed).into(), ""));
+            }
+            let preview = hotels::preview(&self.0.client, &call, &found.hotel, &edit(&found)).await;
+            let (hotel, preview) = preview.map_err(|why| rejection(why, ""))?;
+            let tax_change = Some(TaxChangePreview::new(preview, hotel.currency));
+            let mut response = with_etag(ManagedHotel { hotel, ..found });
+            response.value.tax_change = tax_change;
+            return Ok(response);
+        }
+        let changed =
+            hotels::change(&self.0.client, &call, (hotel, expect), |found| Ok::<_, ApiError>(edit(found)));
         changed.await?.map(with_etag).map_err(|why| rejection(why, ""))
+    }
+
+    /// Get the progress of a change of taxes
+    ///
+    /// After a property's taxes have changed, its reservations get the new rates in batches. Each one that changes has its usual events.
+    #[oai(path = "/properties/:hotel_id/tax-change", method = "get", operation_id = "getTaxChange")]
+    async fn get_tax_change(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+    ) -> Result<Json<TaxChange>, ApiError> {
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        Ok(Json(self.0.call(&caller.call(), GetTaxProgress { hotel }).await?.into()))
     }
 
     /// List the room types

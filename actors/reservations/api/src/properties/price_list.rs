@@ -187,7 +187,7 @@ impl Api {
 
     /// Change an extra
     ///
-    /// With another name it gets another id. Reservations keep the price that they have booked.
+    /// It keeps its id under another name. Reservations keep the price that they have booked.
     #[oai(path = "/properties/:hotel_id/extras/:extra_id", method = "patch", operation_id = "updateExtra")]
     async fn update_extra(
         &self,

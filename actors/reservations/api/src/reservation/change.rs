@@ -28,7 +28,7 @@ struct ReservationChange {
     /// nothing.
     penalty: Option<Money>,
     /// Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for the
-    /// difference. Tourist taxes follow the new stay.
+    /// difference. Tourist taxes follow the new stay. It needs `refunds:write`.
     #[oai(default)]
     keep_price: bool,
 }

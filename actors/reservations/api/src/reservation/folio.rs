@@ -108,6 +108,8 @@ pub struct FolioLine {
     pub reservation_id: Option<String>,
     /// The currency of its amounts. Only in the list of a property's lines.
     pub currency: Option<String>,
+    /// Of a gift voucher or a tip, which is no revenue.
+    pub liability: Option<api_types::Schema<domain::Liability>>,
 }
 
 /// The share of one charge in a discount.
@@ -179,7 +181,9 @@ impl FolioLine {
             FolioItem::Payment { .. } => FolioLineKind::Payment,
             FolioItem::Refund { .. } => FolioLineKind::Refund,
             FolioItem::Incidental { .. } => FolioLineKind::Incidental,
-            FolioItem::PaidElsewhere => FolioLineKind::PaidElsewhere,
+            FolioItem::PaidElsewhere | FolioItem::PaidBack { .. } | FolioItem::Collected => {
+                FolioLineKind::PaidElsewhere
+            }
             FolioItem::Chargeback { .. } => FolioLineKind::Chargeback,
         };
         let share =
@@ -197,7 +201,7 @@ impl FolioLine {
             paid_at_hotel: (kind == FolioLineKind::Tax).then(|| line.item.is_tax_at_hotel()),
             payment_id: match line.item {
                 FolioItem::Payment { payment }
-                | FolioItem::Refund { payment }
+                | FolioItem::Refund { payment, .. }
                 | FolioItem::Chargeback { payment } => Some(payment.to_string()),
                 _ => None,
             },
@@ -206,6 +210,7 @@ impl FolioLine {
             payer: line.payer.into(),
             moved_from: line.moved_from,
             split_from: line.split_from,
+            liability: line.liability.map(api_types::Schema),
             write_off_kind: if let FolioItem::WriteOff { kind } = line.item {
                 Some(kind.into())
             } else {

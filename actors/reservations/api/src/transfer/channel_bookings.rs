@@ -59,16 +59,18 @@ struct ChannelReservation {
     /// Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
     #[oai(default)]
     paid_at_channel: bool,
+    /// The amount that the portal collects, if it is not the total. It overrides `paid_at_channel`, and the guest pays the rest.
+    collected: Option<Money>,
     /// Whether the hotel charges a virtual card of the portal, and not the guest. It overrides `paid_at_channel`. Never send its number.
     #[oai(default)]
     virtual_card: bool,
     /// `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays it to the authority,
     /// and the totals do not contain it. By default it is as in the property's own prices.
     tourist_tax: Option<ChannelTouristTax>,
-    /// The portal's commission, for reports.
+    /// The portal's commission. It is credited to the portal's account.
     commission: Option<Money>,
-    /// The fee for all rooms that are cancelled or dropped so far. Without it, the hotel keeps the money that it or the portal has received,
-    /// as far as the rate plan's policy allows.
+    /// The fee for all rooms that are cancelled or dropped so far. Without it there is none, and staff gets a task if the
+    /// rate plan's policy has one.
     cancellation_fee: Option<Money>,
 }
 
@@ -127,6 +129,7 @@ impl ChannelReservation {
             self.stays.iter().map(|stay| api_types::contract_date(stay.check_in)).min().unwrap_or(Date(0));
         let stays = self.stays.into_iter().enumerate().map(|(nth, stay)| stay.into_contract(nth, start));
         let ChannelGuest { name, email, phone, country, .. } = self.guest;
+        let collects_all = self.paid_at_channel && self.collected.is_none();
         let booking = ChannelBooking {
             channel,
             id,
@@ -141,7 +144,8 @@ impl ChannelReservation {
                 .map(|fee| fee.into_contract("/cancellation_fee"))
                 .transpose()?,
             commission: self.commission.map(|money| money.into_contract("/commission")).transpose()?,
-            payment: match (self.virtual_card, self.paid_at_channel) {
+            collected: self.collected.map(|money| money.into_contract("/collected")).transpose()?,
+            payment: match (self.virtual_card, collects_all) {
                 (true, _) => ChannelPayment::VirtualCard,
                 (false, true) => ChannelPayment::AtChannel,
                 (false, false) => ChannelPayment::AtHotel,

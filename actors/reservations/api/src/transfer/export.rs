@@ -35,6 +35,7 @@ enum OriginalRecordKind {
     Reservation,
     AccountEntry,
     CashEntry,
+    Sale,
 }
 
 /// A record of a property, in the form that an import takes over.
@@ -213,6 +214,7 @@ impl Api {
                 TransferredRecord::Reservation(_) => OriginalRecordKind::Reservation,
                 TransferredRecord::AccountEntry(_) => OriginalRecordKind::AccountEntry,
                 TransferredRecord::CashEntry(_) => OriginalRecordKind::CashEntry,
+                TransferredRecord::Sale(_) => OriginalRecordKind::Sale,
             };
             items.push(OriginalRecord { kind, original: archive::encode(&original) });
         }

@@ -151,6 +151,8 @@ fn charge(line: &FolioLine) -> Option<RecordCharge> {
         | FolioItem::Payment { .. }
         | FolioItem::Refund { .. }
         | FolioItem::Chargeback { .. }
+        | FolioItem::PaidBack { .. }
+        | FolioItem::Collected
         | FolioItem::PaidElsewhere => return None,
     };
     let description = match &line.item {
@@ -174,7 +176,7 @@ fn charge(line: &FolioLine) -> Option<RecordCharge> {
 fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
     let kind = match line.item {
         FolioItem::Payment { payment: id }
-        | FolioItem::Refund { payment: id }
+        | FolioItem::Refund { payment: id, .. }
         | FolioItem::Chargeback { payment: id } => {
             let method = found
                 .billing
@@ -184,7 +186,8 @@ fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
                 .and_then(|payment| payment.method);
             method.map_or(PaymentKind::Online, PaymentKind::AtHotel)
         }
-        FolioItem::PaidElsewhere => PaymentKind::Elsewhere,
+        FolioItem::PaidElsewhere | FolioItem::Collected => PaymentKind::Elsewhere,
+        FolioItem::PaidBack { method } => PaymentKind::AtHotel(method),
         _ => return None,
     };
     Some(RecordPayment {

@@ -1,0 +1,243 @@
+//! Operations on sales without a booking.
+
+use api_types::{Money, PaymentMethodCode, Schema, date, id_in_body, id_in_path, scope};
+use contracts::reservations::{self as contract, GetSale, ListSales, NewSaleLine, RecordSale, ReverseSale};
+use domain::{Liability, Percent};
+use edge::{ApiError, CreatedUnversioned, Cursor, Json, Limit, Page, SignedIn};
+use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
+
+use crate::reservation::folio::FolioTax;
+use crate::{Shared, Tag};
+
+pub(crate) struct Api(pub Shared);
+
+/// A sale without a booking, with its payment.
+#[derive(Object)]
+struct SaleCreate {
+    /// The items that are sold.
+    #[oai(validator(min_items = 1, max_items = 50))]
+    lines: Vec<SaleLineCreate>,
+    /// `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the property's `payment_methods`.
+    method: PaymentMethodCode,
+}
+
+/// An article or an extra with `extra_id`, or else a line with `description`, `unit_amount` and `tax_percent`.
+#[derive(Object)]
+struct SaleLineCreate {
+    /// One of the property's articles or extras, at its present price and with its tax.
+    #[oai(validator(max_length = 40))]
+    extra_id: Option<String>,
+    /// The text on the receipt. An erasure keeps it, so it must not name a guest.
+    #[oai(validator(min_length = 1, max_length = 100))]
+    description: Option<String>,
+    /// How many; 1 by default.
+    #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
+    quantity: Option<u32>,
+    /// The price of one with its tax, in minor units. With `extra_id`, only for an article that is a `liability`.
+    #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
+    unit_amount: Option<i64>,
+    /// The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the property's `taxes`.
+    #[oai(validator(minimum(value = "0"), maximum(value = "100")))]
+    tax_percent: Option<f64>,
+}
+
+/// Why a sale is reversed.
+#[derive(Object)]
+struct SaleReverse {
+    /// An erasure keeps it, so it must not name a guest.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    reason: String,
+}
+
+/// A sale without a booking. It was charged and paid in one step.
+#[derive(Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct Sale {
+    /// From 1, without gaps.
+    number: u32,
+    /// When it was made.
+    created_at: edge::Instant,
+    /// The business date.
+    date: edge::Date,
+    /// The items that were sold.
+    lines: Vec<SaleLine>,
+    /// The taxes in its lines, by rate.
+    taxes: Vec<FolioTax>,
+    /// The sum of its lines.
+    total: Money,
+    /// The money that was taken. It differs from `total` if cash was rounded.
+    paid: Money,
+    /// The code of its payment method.
+    method: PaymentMethodCode,
+    /// The user or client that has made it.
+    by: String,
+    /// Whether the server's bank was one for tests.
+    test: bool,
+    /// Present once it is reversed.
+    reversal: Option<SaleReversal>,
+}
+
+/// A line of a sale.
+#[derive(Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct SaleLine {
+    /// The text on the receipt.
+    description: String,
+    /// The article or extra, if it is from the price list.
+    extra_id: Option<String>,
+    /// Of a gift voucher or a tip, which is no revenue.
+    liability: Option<Schema<Liability>>,
+    /// How many.
+    quantity: u32,
+    /// The price of all of them with their tax, in minor units.
+    amount: i64,
+    /// The taxes in `amount`.
+    taxes: Vec<FolioTax>,
+}
+
+/// The reversal of a sale and its payment.
+#[derive(Clone, Object)]
+struct SaleReversal {
+    /// When it was made.
+    created_at: edge::Instant,
+    /// The business date.
+    date: edge::Date,
+    /// The user or client that has made it.
+    by: String,
+    /// The text that staff has given.
+    reason: String,
+}
+
+impl SaleLineCreate {
+    fn into_contract(self, index: usize) -> Result<NewSaleLine, ApiError> {
+        let extra =
+            self.extra_id.map(|id| id_in_body(&id, &format!("/lines/{index}/extra_id"))).transpose()?;
+        let inexact = || ApiError::invalid(format!("/lines/{index}/tax_percent"), "at most four decimals");
+        let tax = self.tax_percent.map(|value| Percent::from_f64(value).ok_or_else(inexact)).transpose()?;
+        Ok(NewSaleLine {
+            extra,
+            description: self.description,
+            quantity: self.quantity,
+            unit_amount: self.unit_amount,
+            tax,
+        })
+    }
+}
+
+impl From<contract::Sale> for Sale {
+    fn from(sale: contract::Sale) -> Self {
+        let line = |line: contract::SaleLine| SaleLine {
+            description: line.name,
+            extra_id: line.extra.map(|id| id.to_string()),
+            liability: line.liability.map(Schema),
+            quantity: line.quantity,
+            amount: line.amount,
+            taxes: line.tax.into_iter().map(FolioTax::from).collect(),
+        };
+        let reversal = |reversal: contract::SaleReversal| SaleReversal {
+            created_at: reversal.at.into(),
+            date: date(reversal.date),
+            by: reversal.by,
+            reason: reversal.reason,
+        };
+        Self {
+            number: sale.number,
+            created_at: sale.at.into(),
+            date: date(sale.date),
+            taxes: sale.taxes().into_iter().map(FolioTax::from).collect(),
+            total: Money::new(sale.total(), sale.currency),
+            paid: Money::new(sale.paid(), sale.currency),
+            lines: sale.lines.into_iter().map(line).collect(),
+            method: Some(sale.method).into(),
+            by: sale.by,
+            test: sale.is_test,
+            reversal: sale.reversal.map(reversal),
+        }
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::CashBook")]
+impl Api {
+    /// List the sales without a booking
+    ///
+    /// The latest first, including those that were reversed.
+    #[oai(path = "/properties/:hotel_id/sales", method = "get", operation_id = "listSales")]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::PAYMENTS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<Sale>>, ApiError> {
+        let hotel = id_in_path(&hotel_id)?;
+        let cursors = self.0.cursors.of(&caller);
+        let list = ("listSales", hotel);
+        let before: Option<u32> = cursors.decode(&list, cursor.0)?;
+        let request = ListSales { hotel, before, limit: limit.0.get() as u32 + 1 };
+        let found = self.0.call(&caller.call(), request).await?;
+        Ok(Json(cursors.page(found, limit.0, &list, |sale| sale.number).map(Sale::from)))
+    }
+
+    /// Record a sale without a booking
+    ///
+    /// It is charged and paid in one step, and counts on the present business day. Cash is rounded to the property's `cash_step_amount`, and
+    /// goes into the cash book. Send an `Idempotency-Key`, so that a retry makes no second sale.
+    #[oai(path = "/properties/:hotel_id/sales", method = "post", operation_id = "createSale")]
+    async fn create(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        new: Json<SaleCreate>,
+    ) -> Result<CreatedUnversioned<Sale>, ApiError> {
+        let hotel = id_in_path(&hotel_id)?;
+        let SaleCreate { lines, method } = new.0;
+        let lines = lines.into_iter().enumerate().map(|(index, line)| line.into_contract(index));
+        let lines = lines.collect::<Result<Vec<_>, _>>()?;
+        let method = method.of(&self.0.hotel(&caller.call(), hotel).await?, "/method")?;
+        let sale = self.0.call(&caller.call(), RecordSale { hotel, lines, method }).await?;
+        let location = format!("/v1/properties/{hotel}/sales/{}", sale.number);
+        Ok(CreatedUnversioned { location, value: sale.into() })
+    }
+
+    /// Get a sale without a booking
+    ///
+    /// With its lines and taxes, from which a till can print a receipt.
+    #[oai(path = "/properties/:hotel_id/sales/:sale_number", method = "get", operation_id = "getSale")]
+    async fn sale(
+        &self,
+        #[oai(scope = "scope::PAYMENTS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The `number` of the sale
+        sale_number: Path<u32>,
+    ) -> Result<Json<Sale>, ApiError> {
+        let request = GetSale { hotel: id_in_path(&hotel_id)?, number: sale_number.0 };
+        Ok(Json(self.0.call(&caller.call(), request).await?.into()))
+    }
+
+    /// Reverse a sale without a booking
+    ///
+    /// Takes back all its lines and its payment on the present business day. Staff returns any money by hand. Repeating it changes
+    /// nothing.
+    #[oai(
+        path = "/properties/:hotel_id/sales/:sale_number/reverse",
+        method = "post",
+        operation_id = "reverseSale"
+    )]
+    async fn reverse(
+        &self,
+        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The `number` of the sale
+        sale_number: Path<u32>,
+        why: Json<SaleReverse>,
+    ) -> Result<Json<Sale>, ApiError> {
+        let request =
+            ReverseSale { hotel: id_in_path(&hotel_id)?, number: sale_number.0, reason: why.0.reason };
+        Ok(Json(self.0.call(&caller.call(), request).await?.into()))
+    }
+}
