@@ -10,7 +10,7 @@ use contracts::reservations::{
 };
 use contracts::{HotelRole, scope};
 use domain::{Date, Money, PaymentId, Percent, PricePart, ReservationId, TaxRule, TimeOfDay};
-use protocol::Principal;
+use protocol::{Principal, codec};
 use store::{Batch, State};
 
 use crate::change_stay::check;
@@ -22,7 +22,9 @@ use crate::postings::write_off;
 use crate::rooms::clerk;
 use crate::transfer::{import, successor};
 
-/// The first byte of the journal's keys.
+/// The first bytes of the keys of trees.
+const RESERVATIONS: u8 = 35;
+const BOOKS: u8 = 180;
 const JOURNAL: u8 = 181;
 
 fn days() -> Nights {
@@ -40,7 +42,7 @@ fn entries(bench: &ReservationBench) -> Vec<JournalEntry> {
 /// An entry as `11-23 payment: cash 500, deposits@7 -500`.
 fn text(entry: &JournalEntry) -> String {
     let posting = |one: &JournalPosting| {
-        let rate = one.rate.filter(|_| !matches!(one.account, LedgerAccount::Tax(_)));
+        let rate = one.rate.filter(|_| !matches!(one.account, LedgerAccount::Tax { .. }));
         let rate = rate.map(|rate| format!("@{}", rate.to_f64())).unwrap_or_default();
         format!("{}{rate} {}", one.account_name(), one.amount)
     };
@@ -114,7 +116,7 @@ fn portal(id: i32) -> Source {
 }
 
 #[test]
-fn a_prepayment_is_a_deposit_by_rate_until_the_guest_arrives() {
+fn a_prepayment_is_a_deposit_by_rate_until_its_night() {
     let vat = |name: &str, rate, applies_to| TaxRule {
         applies_to,
         ..TaxRule::new(name, Percent::from_basis_points(rate), true)
@@ -133,15 +135,17 @@ fn a_prepayment_is_a_deposit_by_rate_until_the_guest_arrives() {
         &[
             "11-23 payment: card_clearing 26160, deposits@7 -21400, deposits@19 -4760",
             &format!("11-25 {night}"),
-            "11-25 deposit_transfer: deposits@7 21400, deposits@19 4760, guests -26160",
+            "11-25 deposit_transfer: deposits@7 10700, deposits@19 2380, guests -13080",
             &format!("11-26 {night}"),
+            "11-26 deposit_transfer: deposits@7 10700, deposits@19 2380, guests -13080",
         ],
     );
     for (day, account, expected) in [
         ("2026-11-24", LedgerAccount::Deposits, vec![-21_400, -4_760]),
         ("2026-11-24", LedgerAccount::Guests, vec![]),
-        ("2026-11-25", LedgerAccount::Deposits, vec![]),
-        ("2026-11-25", LedgerAccount::Guests, vec![-13_080]),
+        ("2026-11-25", LedgerAccount::Deposits, vec![-10_700, -2_380]),
+        ("2026-11-25", LedgerAccount::Guests, vec![]),
+        ("2026-11-26", LedgerAccount::Deposits, vec![]),
         ("2026-11-26", LedgerAccount::Guests, vec![]),
     ] {
         let ledger = balances(&bench, date(day), Some(account)).ledger;
@@ -149,7 +153,7 @@ fn a_prepayment_is_a_deposit_by_rate_until_the_guest_arrives() {
         assert_eq!(amounts, expected, "{day}");
     }
     let seals = closed(&bench).items;
-    assert_eq!(seals.iter().map(|seal| seal.entries).collect::<Vec<_>>(), [1, 0, 2, 1, 0, 0]);
+    assert_eq!(seals.iter().map(|seal| seal.entries).collect::<Vec<_>>(), [1, 0, 2, 2, 0, 0]);
     assert_eq!(announced(&bench), seals);
 }
 
@@ -165,6 +169,65 @@ fn a_deposit_pays_for_the_stay_before_the_taxes_that_are_due_at_the_hotel() {
     wait_until(&bench, "11-24T12:00");
     pay_cash(&bench, id, 300);
     assert_journal(&bench, &[card, "11-24 payment: cash 300, deposits -300"]);
+}
+
+#[test]
+fn a_part_payment_is_a_deposit_for_the_first_nights() {
+    let (bench, _) = with_company();
+    let id = unpaid(&bench, "2026-11-24", 3);
+    pay_cash(&bench, id, 15_000);
+    stay(&bench, id, "11-24", "11-27");
+    let night = "charges: guests 10700, revenue:rooms@7 -10000, tax:vat:7 -700";
+    assert_journal(
+        &bench,
+        &[
+            "11-23 payment: cash 15000, deposits@7 -15000",
+            &format!("11-24 {night}"),
+            "11-24 deposit_transfer: deposits@7 10700, guests -10700",
+            &format!("11-25 {night}"),
+            "11-25 deposit_transfer: deposits@7 4300, guests -4300",
+            &format!("11-26 {night}"),
+        ],
+    );
+}
+
+/// Changes the stored value of the only row of a tree.
+fn rewrite(bench: &ReservationBench, tree: u8, change: impl FnOnce(&mut Vec<u8>)) {
+    let (key, value) = bench.rows().into_iter().find(|(key, _)| key[0] == tree).unwrap();
+    let mut value = Vec::from(&value[..]);
+    change(&mut value);
+    bench.memory().commit(Batch { rows: [(key, Some(value))].into_iter().collect() }).unwrap();
+}
+
+#[test]
+fn a_release_with_another_derivation_posts_the_differences_on_the_open_day() {
+    let (bench, _) = with_company();
+    let id = unpaid(&bench, "2026-11-24", 1);
+    stay(&bench, id, "11-24", "11-25");
+    wait_until(&bench, "11-27T12:00");
+    let seals = closed(&bench).items;
+    // This stands in for another derivation: the night has other figures, although no turn has written it.
+    rewrite(&bench, RESERVATIONS, |value| {
+        let mut row: contracts::reservations::Reservation = codec::decode(value).unwrap();
+        row.folio.lines[0].revenue_kind = Some(contracts::reservations::RevenueKind::Other);
+        *value = codec::encode(&row);
+    });
+    assert_eq!(
+        bench.violations(),
+        [format!("{id}: the figures of its folio are not those that were posted")]
+    );
+    // The number of the derivation follows the format's version and the count of fields.
+    rewrite(&bench, BOOKS, |value| value[2] -= 1);
+    let night = "11-24 charges: guests 10700, revenue:rooms@7 -10000, tax:vat:7 -700";
+    assert_journal(&bench, &[night]);
+
+    wait_until(&bench, "11-28T12:00");
+    for _ in 0..3 {
+        check(&bench);
+        bench.advance_secs(1);
+    }
+    assert_journal(&bench, &[night, "11-28 charges: revenue:rooms@7 10000, revenue:other@7 -10000"]);
+    assert_eq!(closed(&bench).items[..seals.len()], seals);
 }
 
 #[test]
@@ -259,8 +322,8 @@ fn a_company_owes_its_nights_and_earns_its_commission_at_departure() {
         &bench,
         &[
             "11-24 charges: companies 10700, revenue:rooms@7 -10000, tax:vat:7 -700",
-            "11-25 commission: commission 1000, agents -1000",
-            "11-27 company_payment: bank 10700, companies -10700",
+            "11-25 commission: commission 1000, companies -1000",
+            "11-27 company_payment: transfers 10700, companies -10700",
         ],
     );
     assert_eq!(balances(&bench, date("2026-11-24"), None).companies, [(company, of.details.name)]);
@@ -274,10 +337,9 @@ fn a_portal_owes_its_takings_less_its_commission() {
     assert_journal(
         &bench,
         &[
-            "11-23 payment: portals 10700, deposits@7 -10700",
             "11-24 charges: guests 10700, revenue:rooms@7 -10000, tax:vat:7 -700",
-            "11-24 deposit_transfer: deposits@7 10700, guests -10700",
-            "11-24 commission: commission 1500, portals -1500",
+            "11-24 portal_transfer: companies 10700, guests -10700",
+            "11-24 commission: commission 1500, companies -1500",
         ],
     );
 }
@@ -326,7 +388,8 @@ fn a_large_day_is_sealed_in_several_turns_while_postings_go_on() {
     for batch in 0..3 {
         let sold = |number: i32| {
             let dates = nights(&date(DAY).plus_days(number % 100).to_string(), 1);
-            let mut one = external(portal(number), ExternalStatus::Confirmed, dates, 10_700, 10_700);
+            let source = Source::Import { id: number.to_string(), name: None };
+            let mut one = external(source, ExternalStatus::Confirmed, dates, 10_700, 10_700);
             one.stays[0].room_type = hotel().room_types[0].id;
             one.guest.email = Some(format!("guest{number}@example.org"));
             one
@@ -399,10 +462,13 @@ fn the_balances_of_any_date_are_the_sums_of_the_journal() {
     for day in (0..16).map(|days| date("2026-11-21").plus_days(days)) {
         let mut rest = Figures::default();
         for posting in all.iter().filter(|entry| entry.date <= day).flat_map(|entry| &entry.postings) {
-            rest.add(Measure::Account(posting.account.clone(), posting.rate), posting.amount);
+            rest.add(
+                Measure::Account { account: posting.account.clone(), rate: posting.rate },
+                posting.amount,
+            );
         }
         for balance in balances(&bench, day, None).accounts {
-            rest.add(Measure::Account(balance.account, balance.rate), -balance.amount);
+            rest.add(Measure::Account { account: balance.account, rate: balance.rate }, -balance.amount);
         }
         assert_eq!(rest, Figures::default(), "{day}");
     }

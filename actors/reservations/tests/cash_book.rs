@@ -81,6 +81,7 @@ fn take_and_refund(bench: &ReservationBench) -> Reservation {
         status: RefundStatus::Succeeded,
         sums: RefundSums { refunded: 700, ..RefundSums::default() },
         by: Some("usr_uma".to_owned()),
+        paid_out: Vec::new(),
         is_at_bank: false,
     };
     bench.call(&payments(), changed).unwrap();

@@ -71,35 +71,13 @@ fn nights_that_are_over_keep_their_taxes_when_the_hotel_changes_them() {
     let stays = in_house(&bench);
     bench.set_now(at("2026-12-27T09:00:00Z"));
     change_hotel(&bench, |hotel| hotel.taxes[1].rate = Percent::from_basis_points(2_000)).unwrap();
-    // Four nights of 100 with 5 %, and one with 20 %.
+    // Three nights of 100 with 5 %, and two with 20 %.
     let longer = change(&bench, &desk, &stays, nights(DAY, 5), 1).unwrap().reservation;
-    assert_eq!(longer.booked_total(), 42_000 + 12_000);
+    assert_eq!(longer.booked_total(), 31_500 + 24_000);
     bench.set_now(at("2026-12-28T09:00:00Z"));
     change_hotel(&bench, |hotel| hotel.taxes.clear()).unwrap();
     let longest = change(&bench, &desk, &stays, nights(DAY, 6), 1).unwrap().reservation;
-    assert_eq!(longest.booked_total(), 42_000 + 12_000 + 10_000);
-    check(&bench);
-}
-
-#[test]
-fn a_new_tax_rate_applies_only_to_the_nights_that_a_change_touches() {
-    let (bench, desk) = (open(), staff(hotel().id));
-    let paid = confirmed(&bench, &user("ann"), nights(DAY, 4));
-    change_hotel(&bench, |hotel| hotel.taxes[1].rate = Percent::from_basis_points(2_000)).unwrap();
-    let total_of = |length, guests| {
-        let request = GetOffers {
-            change_of: Some(paid.id),
-            ..GetOffers::new(hotel().id, nights(DAY, length), guests, 1)
-        };
-        bench.call(&desk, request).unwrap().offers[0].quote.total
-    };
-    assert_eq!(
-        [total_of(4, 2), total_of(4, 1), total_of(3, 2), total_of(5, 2)],
-        [42_000, 42_000, 31_500, 54_000]
-    );
-    let longer = change(&bench, &desk, &paid, nights(DAY, 5), 1).unwrap().reservation;
-    let posted = &longer.folio.lines[paid.folio.lines.len()..];
-    assert_eq!(posted.iter().map(|line| line.amount).collect::<Vec<_>>(), [12_000]);
+    assert_eq!(longest.booked_total(), 31_500 + 12_000 + 20_000);
     check(&bench);
 }
 
@@ -112,6 +90,8 @@ fn a_guest_who_joins_owes_tourist_tax_from_that_night_on() {
         exempt_below_age: None,
         nights_max: Some(3),
         due: TaxDue::AtHotel,
+        valid_from: None,
+        valid_until: None,
     };
     let (bench, desk) = (open_with(Hotel { tourist_taxes: vec![tax], ..hotel() }), staff(hotel().id));
     let stays = in_house(&bench);

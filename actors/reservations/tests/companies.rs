@@ -1,10 +1,11 @@
 //! Companies: their records, their private rates, and the charges that go to their accounts.
 
 use contracts::HotelRole;
+use contracts::payments::NotPayable;
 use contracts::reservations::{
     Account, BookForGuest, Cancel, Company, CompanyDetails, CompanyPays, CompanyRefusal, Confirm,
-    CreateCompany, DeskPayment, GetAccount, GetHotel, GetOffers, InvalidField, NewLine, PostLine, Quote,
-    Refusal, Reservation, SetCompany, Status, UpdateCompany,
+    CreateCompany, DeskPayment, GetAccount, GetHotel, GetOffers, GetPayable, InvalidField, NewLine, PostLine,
+    Quote, Refusal, Reservation, SetCompany, Status, UpdateCompany,
 };
 use domain::{CompanyId, Days, Money, Percent, PriceChange, Promotion, RatePlan, RatePlanId};
 use protocol::Principal;
@@ -196,6 +197,8 @@ fn a_code_charges_the_account_only_if_the_company_allows_it() {
     update(&bench, &company, CompanyDetails { code_bills_account: true, ..details() }).unwrap();
     let (held, kept) = (hold(&bench, &partner, by_code()).unwrap(), by_code());
     assert_eq!((held.due_now(), held.company_total()), (0, 17_120));
+    let ask = GetPayable { reservation: held.id, amount: None, at_hotel: false, payer: None };
+    assert_eq!(bench.call(&partner, ask), Err(Refusal::NotPayable(NotPayable::NothingDue)));
     let confirm = Confirm {
         reservation: held.id,
         code: None,

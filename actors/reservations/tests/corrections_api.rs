@@ -76,8 +76,17 @@ async fn a_refund_in_the_dashboard_is_due_again_until_staff_explains_it() {
     let call = || group::Call::bearer(api.services.token(&payments()), Duration::from_secs(60));
     let amount = Money::new(500, Currency::EUR);
     let (refund, status, sums) = (RefundId(1), RefundStatus::Succeeded, refunded(500));
-    let in_dashboard =
-        RefundChanged { reservation, payment, refund, amount, status, sums, by: None, is_at_bank: true };
+    let in_dashboard = RefundChanged {
+        reservation,
+        payment,
+        refund,
+        amount,
+        status,
+        sums,
+        paid_out: Vec::new(),
+        by: None,
+        is_at_bank: true,
+    };
     api.services.client().call(&call(), in_dashboard).await.unwrap();
     assert_eq!(api.get(&clerk(), &booking).await.json["balance"], euros(500));
     let explain = async |payment: PaymentId| {

@@ -24,7 +24,9 @@ pub fn plain() -> Hotel {
 /// The same with 3 for each guest and night.
 pub fn taxed(due: TaxDue) -> Hotel {
     let (id, name) = (String::new(), "Kurtaxe".into());
-    let tax = TouristTax { id, name, amount: 300, exempt_below_age: None, nights_max: None, due };
+    let (exempt_below_age, nights_max, valid_from, valid_until) = (None, None, None, None);
+    let tax =
+        TouristTax { id, name, amount: 300, exempt_below_age, nights_max, due, valid_from, valid_until };
     Hotel { tourist_taxes: vec![tax], ..plain() }
 }
 

@@ -1,8 +1,6 @@
 //! Disputes and refunds that are paid out in another way: the folio, the journal, the night audit and the hotel's mail.
 
-use contracts::payments::{
-    DisputeState, DisputeStatus, DisputeSums, RefundReason, RefundSums, SettledRefunds,
-};
+use contracts::payments::{DisputeState, DisputeStatus, DisputeSums, HotelMethod, RefundReason, RefundSums};
 use contracts::reservations::{
     AuditTask, FolioItem, GetBalances, GetNightAudit, LedgerAccount, RefundStatus, Reservation,
 };
@@ -144,6 +142,16 @@ fn a_loss_that_is_reversed_is_refunded_as_far_as_the_guest_owes_nothing() {
 }
 
 #[test]
+fn a_lost_payment_of_the_tourist_tax_leaves_the_stay_paid() {
+    let bench = open_with(crate::discounts::taxed(domain::TaxDue::AtHotel));
+    let booked = confirmed(&bench, &user("ann"), nights(DAY, 1));
+    pay_sum(&bench, &booked, 2, Money::new(600, booked.currency));
+    report_refunds(&bench, &booked, 2, disputed(&booked, 600, DisputeStatus::Lost));
+    let totals = now(&bench, &booked).totals();
+    assert_eq!((totals.due, totals.due_for_stay), (600, 0));
+}
+
+#[test]
 fn a_saved_card_is_not_charged_for_a_chargeback() {
     let (bench, booked) = booked_with(DEPOSIT);
     report_refunds(&bench, &booked, 1, disputed(&booked, 6_300, DisputeStatus::Lost));
@@ -157,8 +165,7 @@ fn a_refund_that_is_paid_out_in_cash_leaves_card_clearing_alone() {
     let bench = open();
     let booked = confirmed(&bench, &user("ann"), nights(DAY, 2));
     cancel(&bench, &user("ann"), booked.id).unwrap();
-    let settled = SettledRefunds { cash: 21_000, ..SettledRefunds::default() };
-    report_refunds(&bench, &booked, booked.id.0, RefundSums { settled, ..refunded(21_000) });
+    report_payouts(&bench, &booked, booked.id.0, refunded(21_000), &[(HotelMethod::Cash, 21_000)]);
     assert_eq!((books(&bench), balance(&bench, &LedgerAccount::Cash)), ((21_000, 0, false), -21_000));
 }
 
@@ -167,9 +174,8 @@ fn a_payout_that_is_repeated_in_the_dashboard_is_due_from_the_guest() {
     let bench = open();
     let booked = confirmed(&bench, &user("ann"), nights(DAY, 2));
     cancel(&bench, &user("ann"), booked.id).unwrap();
-    let settled = SettledRefunds { cash: 21_000, ..SettledRefunds::default() };
     for total in [21_000, 42_000] {
-        report_refunds(&bench, &booked, booked.id.0, RefundSums { settled, ..refunded(total) });
+        report_payouts(&bench, &booked, booked.id.0, refunded(total), &[(HotelMethod::Cash, 21_000)]);
     }
     let other = transfer::successor(&bench);
     transfer::import(&bench, &other);
@@ -208,6 +214,7 @@ fn the_hotel_is_told_of_a_refund_in_the_dashboard() {
             status,
             sums: refunded(1_000),
             by: None,
+            paid_out: Vec::new(),
             is_at_bank,
         };
         bench.call(&payments(), changed).unwrap();

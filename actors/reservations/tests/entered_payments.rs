@@ -20,13 +20,13 @@ fn held(bench: &ReservationBench) -> Reservation {
     hold(bench, &user("ann"), quote(bench, nights(DAY, 1), 1)).unwrap()
 }
 
-fn now(bench: &ReservationBench, of: &Reservation) -> Reservation {
+pub fn now(bench: &ReservationBench, of: &Reservation) -> Reservation {
     assert_eq!(bench.violations(), [] as [String; 0]);
     read(bench, &payments(), of.id).unwrap()
 }
 
 /// Reports the success of the one payment that was opened since the last call.
-fn succeed(bench: &ReservationBench) -> BeginPayment {
+pub fn succeed(bench: &ReservationBench) -> BeginPayment {
     let sent = sent_except_recovery_records(bench);
     let [bank::Command::BeginPayment(begun)] = &sent[..] else { panic!("{sent:?}") };
     let Tender::AtHotel { method, invoice, by, value_date, .. } = begun.tender.clone() else { panic!() };
@@ -165,6 +165,7 @@ fn both_sides_agree_after_one_has_lost_a_payment_or_its_void() {
         captured: Money::new(11_000, booked.currency),
         refunds: RefundSums::default(),
         cancelled: false,
+        paid_out: Vec::new(),
         entered: Some(EnteredPayment {
             method,
             by: None,

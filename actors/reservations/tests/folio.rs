@@ -28,6 +28,8 @@ fn spa() -> Hotel {
         exempt_below_age: None,
         nights_max: None,
         due: TaxDue::AtHotel,
+        valid_from: None,
+        valid_until: None,
     };
     Hotel { taxes: hotel().taxes[..1].to_vec(), tourist_taxes: vec![tax], ..hotel() }
 }
@@ -146,8 +148,9 @@ fn part_payments_by_card_never_exceed_the_balance() {
     let first = payable(&bench, &booked, Some(15_000), true).unwrap();
     assert_eq!((first.amount, first.remaining), (money(15_000), 16_800), "with the tax at the hotel");
     pay_sum(&bench, &booked, 1, money(15_000));
-    for wrong in [0, -1, 16_801] {
-        let why = NotPayable::WrongAmount { due: money(16_800), in_full: false };
+    let invalid = NotPayable::InvalidAmount { currency: booked.currency };
+    let too_much = NotPayable::WrongAmount { due: money(16_800), in_full: false };
+    for (wrong, why) in [(0, invalid.clone()), (-1, invalid), (16_801, too_much)] {
         assert_eq!(payable(&bench, &booked, Some(wrong), false), Err(Refusal::NotPayable(why)));
     }
     let rest = payable(&bench, &booked, None, true).unwrap();

@@ -187,7 +187,7 @@ fn a_check_out_without_a_check_in_is_undone() {
     let booked = confirmed(&bench, &user("ann"), nights(DAYS[0], 1));
     bench.set_now(at("2026-11-26T12:00:00Z"));
     desk(&bench, CheckOut::all(booked.id)).unwrap();
-    assert_eq!(undo(&bench, booked.id, DeskAction::CheckOut).unwrap().status(), Status::CheckedIn);
+    assert_eq!(undo(&bench, booked.id, DeskAction::CheckOut).unwrap().status(), Status::Confirmed);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 
@@ -355,8 +355,9 @@ fn staff_sell_the_running_night_until_the_hotel_s_day_ends() {
     assert_eq!(taken_on(&bench, DAYS), [1, 0, 0]);
 
     bench.set_now(at("2026-11-25T05:00:00+01:00"));
-    assert_eq!(bench.call(&desk_clerk(), request.clone()), Err(past));
+    let quote = bench.call(&desk_clerk(), request).unwrap().offers.remove(0).quote;
+    assert_eq!(hold(&bench, &desk_clerk(), quote.clone()), Err(past));
     change_hotel(&bench, |hotel| hotel.times.day_end = "06:30".parse().unwrap()).unwrap();
-    assert!(bench.call(&desk_clerk(), request).is_ok());
+    assert!(hold(&bench, &desk_clerk(), quote).is_ok());
     assert_eq!(bench.violations(), [] as [String; 0]);
 }

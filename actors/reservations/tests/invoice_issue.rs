@@ -3,8 +3,8 @@
 use contracts::payments::{BankMode, HotelMethod};
 use contracts::reservations::InvoiceForm::{Automatic, Simplified, Written};
 use contracts::reservations::{
-    AdvanceTestClock, AuditTask, BookForGuest, Cancel, CreateTestClock, DetailsChange, GetNightAudit,
-    Invoice, InvoiceAddress, InvoiceCompany, InvoiceForm, IssueCreditNote, IssueInvoice,
+    AdvanceTestClock, AuditTask, BookForGuest, Cancel, CheckIn, CreateTestClock, DetailsChange,
+    GetNightAudit, Invoice, InvoiceAddress, InvoiceCompany, InvoiceForm, IssueCreditNote, IssueInvoice,
     ListReservationInvoices, PaidBy, Refusal, Reservation, ReverseLine, Routing, SetBankMode, SetRouting,
     UpdateReservation,
 };
@@ -16,12 +16,21 @@ use crate::collection::go_to;
 use crate::common::*;
 use crate::companies::{DAY, book, booking, with_company};
 use crate::invoices::{open_inn, receive, to_company, unpaid, with_minibar};
+use crate::night_audit::tasks;
 use crate::rooms::clerk;
 use crate::transfer::{import, successor};
 
 /// The end of the day of departure of [`unpaid`].
 const CLOSE: &str = "2026-12-27T04:00:00Z";
 const NEXT_CLOSE: &str = "2026-12-28T04:00:00Z";
+
+/// An invoice needs a guest who has come, or has paid.
+fn arrive<'a>(bench: &ReservationBench, booked: impl IntoIterator<Item = &'a Reservation>) {
+    go_to(bench, "2026-12-24T16:00:00Z");
+    for one in booked {
+        bench.call(&clerk(), CheckIn::all(one.id)).unwrap();
+    }
+}
 
 fn documents(bench: &ReservationBench, of: &Reservation) -> Vec<Invoice> {
     check(bench);
@@ -39,8 +48,8 @@ fn totals(bench: &ReservationBench, of: &Reservation) -> Vec<(InvoiceForm, i64)>
 
 fn has_task(bench: &ReservationBench, of: &Reservation) -> bool {
     check(bench);
-    let tasks = bench.call(&clerk(), GetNightAudit { hotel: of.hotel }).unwrap().tasks;
-    tasks.contains(&(AuditTask::OutdatedInvoice, of.id, None))
+    let audit = bench.call(&clerk(), GetNightAudit { hotel: of.hotel }).unwrap();
+    audit.tasks.contains(&(AuditTask::OutdatedInvoice, of.id, None))
 }
 
 fn mails(bench: &ReservationBench) -> usize {
@@ -66,6 +75,7 @@ fn reverse_minibar(bench: &ReservationBench, of: &Reservation) {
 fn a_stay_is_invoiced_when_its_last_day_closes_and_a_late_charge_on_its_own_day() {
     let bench = open_inn();
     let booked = unpaid(&bench);
+    arrive(&bench, [&booked]);
     go_to(&bench, "2026-12-27T03:59:59Z");
     assert_eq!(totals(&bench, &booked), []);
     go_to(&bench, CLOSE);
@@ -89,6 +99,7 @@ fn a_test_clock_invoices_more_stays_than_one_turn_does() {
     let (bench, hotel) = (open_with(inn), hotel().id);
     let booked: Vec<_> =
         (0..60).map(|_| bench.call(&clerk(), booking(&bench, None, DAY, 2)).unwrap()).collect();
+    arrive(&bench, &booked);
     bench.call(&clerk(), CreateTestClock { hotel, to: None }).unwrap();
     let to = at("2026-12-27T12:00:00Z");
     while bench.call(&clerk(), AdvanceTestClock { hotel, to }).unwrap().now < to {}
@@ -105,6 +116,7 @@ fn each_guest_who_pays_gets_an_invoice_and_a_company_none() {
     bench
         .call(&clerk(), SetRouting { reservation: party.id, routing, moves_lines: true, expect: None })
         .unwrap();
+    arrive(&bench, [&party, &billed]);
     go_to(&bench, CLOSE);
     assert_eq!(totals(&bench, &party), [(Simplified, party.total().amount / 2); 2]);
     assert_eq!(totals(&bench, &billed), []);
@@ -114,6 +126,7 @@ fn each_guest_who_pays_gets_an_invoice_and_a_company_none() {
 fn a_simplified_invoice_is_replaced_by_staff_or_by_an_address_of_the_guest() {
     let bench = open_inn();
     let [by_staff, by_guest] = [0, 1].map(|_| unpaid(&bench));
+    arrive(&bench, [&by_staff, &by_guest]);
     go_to(&bench, CLOSE);
     assert!(bench.call(&clerk(), to_company(&by_staff, Some(&[1, 99]))).is_err());
     assert_eq!(totals(&bench, &by_staff), [(Simplified, 22_190)], "a refusal cancels nothing");
@@ -137,6 +150,7 @@ fn an_automatic_invoice_follows_its_charges_and_one_of_staff_becomes_a_task() {
     let bench = open_inn();
     let [automatic, written] = [0, 1].map(|_| unpaid(&bench));
     bench.call(&clerk(), to_company(&written, None)).unwrap();
+    arrive(&bench, [&automatic, &written]);
     go_to(&bench, CLOSE);
     reverse_minibar(&bench, &automatic);
     reverse_minibar(&bench, &written);
@@ -145,6 +159,12 @@ fn an_automatic_invoice_follows_its_charges_and_one_of_staff_becomes_a_task() {
     assert_eq!(totals(&bench, &automatic)[2..], [(Simplified, 21_000)]);
     assert_eq!(totals(&bench, &written), [(Written, 22_190)]);
     assert_eq!((has_task(&bench, &automatic), has_task(&bench, &written)), (false, true));
+
+    let first = documents(&bench, &written).remove(0);
+    bench.call(&clerk(), IssueCreditNote { invoice: first.content.id, expect: None }).unwrap();
+    go_to(&bench, "2026-12-29T04:00:00Z");
+    assert_eq!(totals(&bench, &written)[2..], [(Automatic, 21_000)]);
+    assert!(documents(&bench, &written)[2].buyer() == first.buyer(), "the replacement keeps the buyer");
 }
 
 #[test]
@@ -198,6 +218,7 @@ fn tests_use_up_no_real_number() {
         ["TEST-RE-000001", "RE-000041", "TEST-RE-000002"]
     );
     set_bank(BankMode::Live);
+    arrive(&bench, [&booked]);
     go_to(&bench, CLOSE);
     assert_eq!(documents(&bench, &booked)[3].content.number, "RE-000042");
 }
@@ -215,11 +236,13 @@ fn stays_that_end_while_invoices_are_off_never_get_one() {
     let booked = unpaid(&bench);
     change_hotel(&bench, |hotel| hotel.invoicing.disabled = true).unwrap();
     assert_eq!(bench.call(&clerk(), to_company(&booked, None)), Err(Refusal::InvoicesDisabled));
+    arrive(&bench, [&booked]);
     go_to(&bench, CLOSE);
     change_hotel(&bench, |hotel| hotel.invoicing.disabled = false).unwrap();
     with_minibar(&bench, &booked);
     go_to(&bench, NEXT_CLOSE);
     assert_eq!(totals(&bench, &booked), []);
+    assert!(!tasks(&bench, &booked).contains(&AuditTask::MissingInvoice));
 }
 
 #[test]
@@ -229,6 +252,7 @@ fn after_an_import_only_stays_that_had_not_ended_get_an_invoice() {
     cancel(&old, &clerk(), ended.id).unwrap();
     let new = successor(&old);
     import(&old, &new);
+    arrive(&new, [&coming]);
     go_to(&new, CLOSE);
     assert_eq!((totals(&new, &ended), totals(&new, &coming)), (vec![], vec![(Simplified, 22_190)]));
 }
@@ -237,6 +261,7 @@ fn after_an_import_only_stays_that_had_not_ended_get_an_invoice() {
 fn the_line_of_the_nights_ends_on_the_day_of_departure() {
     let bench = open_inn();
     let booked = unpaid(&bench);
+    arrive(&bench, [&booked]);
     go_to(&bench, CLOSE);
     let content = documents(&bench, &booked).remove(0).content;
     assert_eq!(content.lines[0].dates, (booked.dates().check_in(), booked.dates().check_out()));

@@ -64,7 +64,7 @@ fn a_link_opens_bookings_of_every_kind_of_owner_and_grants_no_other_rights() {
         assert_eq!(fixture.open(held.id, 1), Ok(1), "{owner:?}");
         assert_eq!(read(&fixture.bench, &with_link, held.id), Ok(held.clone()), "{owner:?}");
         let contact = fixture.bench.call(&with_link, GetGuestContact { reservation: held.id }).unwrap();
-        assert_eq!((contact.email.as_str(), contact.link), ("guest@example.org", held.link()));
+        assert_eq!((contact.email.as_deref(), contact.link), (Some("guest@example.org"), held.link()));
         // Not the rights of the owner: neither to another reservation, nor to a list, nor to a new one.
         assert_eq!(read(&fixture.bench, &with_link, other.id), Err(Refusal::NoSuchReservation));
         assert_eq!(cancel(&fixture.bench, &with_link, other.id), Err(Refusal::NoSuchReservation));

@@ -36,11 +36,11 @@ const NOT_SENT: [(&str, &str); 3] = [
     (
         "they have only the hotel's own texts, and the ids of callers",
         "AddOutage AddRoomType AddRooms ChangeStay Configure DismissChannelBooking ImportHotels InvoiceCompany KeepReply \
-         PaymentSucceeded PutHotel ReconcilePayment RecordCash RefundChanged ReportFeed UpdateRoom",
+         PaymentSucceeded PutHotel ReconcilePayment RecordCash RecordSale ReverseSale RefundChanged ReportFeed UpdateRoom",
     ),
     (
         "an erasure lists companies and blocks as kept",
-        "CreateCompany PutBlock RecordCompanyPayment ReverseCompanyPayment UpdateCompany WriteOffCompanyItem",
+        "CreateCompany PutBlock RecordCompanyPayment ReverseCompanyPayment SettleBookings UpdateCompany WriteOffCompanyItem",
     ),
 ];
 
@@ -204,6 +204,8 @@ fn correct(marking: &mut Marking, reservation: ReservationId) {
         payment,
         amount: Some(100),
         left: booked.billing.payments[0].captured,
+        others: Vec::new(),
+        method: None,
         beyond_credit: Some(beyond_credit),
         lines: Vec::new(),
         reason: reason(),
@@ -216,6 +218,7 @@ fn correct(marking: &mut Marking, reservation: ReservationId) {
         amount: amount(100),
         status: RefundStatus::Succeeded,
         sums: refunded(100),
+        paid_out: Vec::new(),
         by: None,
         is_at_bank: true,
     };

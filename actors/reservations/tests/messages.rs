@@ -39,10 +39,7 @@ fn a_message_stays_on_record_with_its_result_and_moves_with_the_hotel() {
         .call(&Principal::service("reservations"), MessageHandled { reservation, index: 0, status })
         .unwrap();
     let kept = messages(&bench, reservation).remove(0);
-    assert_eq!(
-        (&kept.to, &kept.invoice, kept.status),
-        (&guest().email.unwrap(), &Some(content.number), status)
-    );
+    assert_eq!((&kept.to, &kept.invoice, kept.status), (&guest().email, &Some(content.number), status));
 
     let moved = successor(&bench);
     import(&bench, &moved);
@@ -81,8 +78,11 @@ fn the_erasure_of_a_former_address_empties_only_the_messages_to_it() {
     bench.call(&clerk(), letter(id)).unwrap();
     go_to(&bench, "2027-01-10T12:00:00Z");
     erase_person(&bench, guest().email.as_deref(), None);
-    let left: Vec<_> = messages(&bench, id).into_iter().map(|one| one.to + &one.text).collect();
-    assert_eq!(left, ["", "new@guest.exampleWe have found it."]);
+    let left: Vec<_> = messages(&bench, id).into_iter().map(|one| (one.to, one.text)).collect();
+    assert_eq!(
+        left,
+        [(None, String::new()), (Some("new@guest.example".to_owned()), "We have found it.".to_owned())]
+    );
     erase_person(&bench, Some("new@guest.example"), None);
     assert_eq!(messages(&bench, id), []);
     assert_eq!(bench.call(&clerk(), letter(id)), Err(Refusal::GuestErased));

@@ -2,7 +2,7 @@
 
 use contracts::payments::{self as bank, BankMode, CheckOpenPayment, HotelMethod, NotPayable, Payments};
 use contracts::reservations::PaymentOpening::{self, Opened, Refused};
-use contracts::reservations::{PaymentFailed, RecordPayment, Refusal, Reservation, StartPayment};
+use contracts::reservations::{Payer, PaymentFailed, RecordPayment, Refusal, Reservation, StartPayment};
 use domain::{HotelId, Money, PaymentId};
 
 use crate::common::*;
@@ -55,13 +55,43 @@ fn callers_choose_no_amount_and_pay_no_reservation_of_others() {
     assert_eq!(bench.call(&user("bob"), by_card(held.id)), Err(Refusal::NoSuchReservation));
     let of_other_hotel = staff(HotelId::of_reference("other"));
     assert_eq!(bench.call(&of_other_hotel, in_cash(&held, None)), Err(Refusal::NoSuchReservation));
-    for amount in [-1, 0, 10_499, 10_501].map(|amount| Some(Money::new(amount, held.currency))) {
+    for amount in [Money::new(-1, held.currency), Money::new(10_500, "USD".parse().unwrap())].map(Some) {
+        let invalid = PaymentOpening::NotPayable(NotPayable::InvalidAmount { currency: held.currency });
+        assert_eq!(start(&bench, StartPayment { amount, ..by_card(held.id) }), invalid);
+    }
+    for amount in [0, 10_499, 10_501].map(|amount| Some(Money::new(amount, held.currency))) {
         let wrong = PaymentOpening::NotPayable(NotPayable::WrongAmount { due: held.total(), in_full: true });
         assert_eq!(start(&bench, StartPayment { amount, ..by_card(held.id) }), wrong);
     }
     bench.advance_secs(900);
     assert_eq!(start(&bench, by_card(held.id)), PaymentOpening::NotPayable(NotPayable::NotHeld));
     assert_eq!(bench.sent::<Payments>(), []);
+}
+
+#[test]
+fn a_change_is_paid_only_in_full() {
+    let (bench, held) = with_hold();
+    pay(&bench, &held, 1);
+    crate::change_stay::change(&bench, &user("ann"), &held, nights("2026-12-24", 2), 1).unwrap();
+    let due = Money::new(10_500, held.currency);
+    let of = |amount| StartPayment { amount: Some(Money::new(amount, held.currency)), ..by_card(held.id) };
+    for amount in [10_499, 10_501] {
+        let wrong = PaymentOpening::NotPayable(NotPayable::WrongAmount { due, in_full: true });
+        assert_eq!(start(&bench, of(amount)), wrong);
+    }
+    assert!(matches!(start(&bench, of(10_500)), Opened(_)));
+}
+
+#[test]
+fn staff_enters_no_payment_for_a_guest_who_has_no_room() {
+    let (bench, held) = with_hold();
+    pay(&bench, &held, 1);
+    let payer = Some(Payer::Guest(2));
+    let request = RecordPayment { payer, ..in_cash(&held, Some(Money::new(100, held.currency))) };
+    assert_eq!(
+        bench.call(&staff(held.hotel), request),
+        Ok(PaymentOpening::NotPayable(NotPayable::NothingDue))
+    );
 }
 
 #[test]

@@ -40,6 +40,8 @@ fn party() -> (ReservationBench, Reservation) {
         exempt_below_age: Some(12),
         nights_max: None,
         due: TaxDue::Online,
+        valid_from: None,
+        valid_until: None,
     }];
     let bench = open_with(hotel.clone());
     let extras = Some(vec![ExtraChoice { extra: id, quantity: None }]);

@@ -125,6 +125,7 @@ fn refund_changed(
         status,
         sums: RefundSums { refunded, pending, failed, ..RefundSums::default() },
         by: None,
+        paid_out: Vec::new(),
         is_at_bank: false,
     };
     bench.call(&payments(), changed).unwrap();

@@ -112,6 +112,8 @@ fn the_folio_follows_who_collects_the_price_and_the_tourist_tax() {
         exempt_below_age: None,
         nights_max: None,
         due: TaxDue::AtHotel,
+        valid_from: None,
+        valid_until: None,
     };
     let bench = open_with(Hotel { tourist_taxes: vec![tax], ..hotel() });
     let cases = [

@@ -1,7 +1,9 @@
 //! The fees of a portal's cancelled rooms, and the money that the portal owes for them.
 
 use contracts::channels::{ChannelBooking, ChannelPayment, ChannelStay};
-use contracts::reservations::{Cancel, CancelRoom, NewLine, PostLine, Refusal, Reservation, Status};
+use contracts::reservations::{
+    AuditTask, Cancel, CancelRoom, ExternalAmount, NewLine, PostLine, Refusal, Reservation, Status,
+};
 use domain::Money;
 
 use crate::common::portal::*;
@@ -33,27 +35,31 @@ fn money(found: &Reservation) -> [i64; 3] {
 }
 
 fn correct(bench: &ReservationBench, found: &Reservation, amount: i64) -> Result<Reservation, Refusal> {
-    let posted = bench.call(&staff(hotel().id), PostLine::new(found.id, NewLine::PortalFee { amount }))?;
+    let line = NewLine::External { kind: ExternalAmount::Fee, amount };
+    let posted = bench.call(&staff(hotel().id), PostLine::new(found.id, line))?;
     assert_eq!((bench.violations(), refunds_ordered(bench)), (vec![], vec![]));
     Ok(posted.reservation)
 }
 
+/// Whether staff is asked what the portal will pay.
+pub fn is_asked(bench: &ReservationBench) -> bool {
+    audit(bench).tasks.iter().any(|(task, ..)| *task == AuditTask::PortalAmount)
+}
+
 #[test]
-fn money_at_the_portal_pays_the_fee_of_the_policy_until_the_rooms_come_back() {
+fn the_policy_makes_no_fee_from_a_portal_s_money_but_a_task() {
     let bench = open();
-    for (message, expected) in [
-        (prepaid(1, &[20_000, 18_000]), [0, 38_000, 0]),
-        (prepaid(2, &[18_000]), [20_000, 38_000, 0]),
-        (prepaid(3, &[18_000]), [20_000, 38_000, 0]),
-        (prepaid(4, &[]), [38_000, 38_000, 0]),
-        (cancellation(5, None), [38_000, 38_000, 0]),
-        (prepaid(6, &[18_000]), [20_000, 38_000, 0]),
-        (prepaid(7, &[20_000, 18_000]), [0, 38_000, 0]),
-        (cancellation(8, None), [38_000, 38_000, 0]),
-        (stating(0, prepaid(9, &[])), [0, 0, 0]),
+    for (message, expected, asks) in [
+        (prepaid(1, &[20_000, 18_000]), [0, 38_000, 0], false),
+        (prepaid(2, &[18_000]), [0, 18_000, 0], true),
+        (prepaid(3, &[18_000]), [0, 18_000, 0], true),
+        (stating(9_000, prepaid(4, &[18_000])), [9_000, 27_000, 0], false),
+        (cancellation(5, None), [9_000, 9_000, 0], true),
+        (prepaid(6, &[20_000, 18_000]), [0, 38_000, 0], false),
+        (stating(0, prepaid(7, &[])), [0, 0, 0], false),
     ] {
         let revision = message.revision;
-        assert_eq!(money(&applied(&bench, message)), expected, "{revision}");
+        assert_eq!((money(&applied(&bench, message)), is_asked(&bench)), (expected, asks), "{revision}");
     }
 }
 
@@ -75,7 +81,7 @@ fn a_dropped_room_has_the_stated_fee() {
 fn a_room_that_comes_back_is_owed_once() {
     let bench = open();
     pay_all(&bench, &applied(&bench, at_hotel(prepaid(1, &[20_000, 18_000]))));
-    assert_eq!(money(&applied(&bench, at_hotel(prepaid(2, &[18_000])))), [20_000, 0, 0]);
+    assert_eq!(money(&applied(&bench, at_hotel(stating(20_000, prepaid(2, &[18_000]))))), [20_000, 0, 0]);
     assert_eq!(money(&applied(&bench, at_hotel(prepaid(3, &[20_000, 18_000])))), [0, 0, 0]);
 }
 
@@ -119,9 +125,9 @@ fn the_hotel_does_not_owe_the_portal_s_money_when_it_cancels() {
         assert_eq!(money(&changed.reservation), [fee, 18_000 + fee, 0]);
         assert_eq!(applied(&bench, prepaid(2, &both)).folio, changed.reservation.folio);
         let found = bench.call(&clerk, Cancel { reservation, expect: None, penalty }).unwrap();
-        assert_eq!((money(&found), audit(&bench).tasks), ([2 * fee, 2 * fee, 0], vec![]));
-        for message in [prepaid(3, &both), prepaid(4, &[])] {
-            assert_eq!(applied(&bench, message).folio, found.folio);
+        assert_eq!(money(&found), [2 * fee, 2 * fee, 0]);
+        for (message, asks) in [(prepaid(3, &both), true), (prepaid(4, &[]), false)] {
+            assert_eq!((&applied(&bench, message).folio, is_asked(&bench)), (&found.folio, asks));
         }
         assert_eq!(money(&applied(&bench, stating(7_000, prepaid(5, &[])))), [7_000, 7_000, 0]);
     }

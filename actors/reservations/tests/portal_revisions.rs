@@ -57,7 +57,9 @@ fn pick(bench: &ReservationBench, message: ChannelBooking, side: Side) -> Reserv
 #[test]
 fn a_cancellation_keeps_its_fee_and_leaves_the_rest_to_staff() {
     // The second rate plan is not refundable.
-    for (plan, stated, fee) in [(1, None, 30_000), (0, None, 0), (1, Some(0), 0), (0, Some(10_000), 10_000)] {
+    for (plan, stated, fee) in
+        [(1, None, 0), (0, None, 0), (1, Some(30_000), 30_000), (0, Some(10_000), 10_000)]
+    {
         let (bench, mut message) = (open(), stay_of(1, 3));
         message.stays[0].rate_plan = Some(hotel().room_types[0].rate_plans[plan].id);
         pay_all(&bench, &applied(&bench, message));
@@ -67,21 +69,7 @@ fn a_cancellation_keeps_its_fee_and_leaves_the_rest_to_staff() {
             (fee, 30_000 - fee, vec![])
         );
         assert_eq!(audit(&bench).tasks.contains(&(AuditTask::OwedToGuest, found.id, None)), fee < 30_000);
-    }
-}
-
-#[test]
-fn a_dropped_room_has_the_fee_of_its_policy() {
-    for (plan, fee) in [(1, 30_000), (0, 0)] {
-        let (bench, rate_plan) = (open(), Some(hotel().room_types[0].rate_plans[plan].id));
-        let one = ChannelStay { rate_plan, ..room(nights(DAY, 3), 30_000) };
-        pay_all(&bench, &applied(&bench, booking(1, [one.clone(), one.clone()])));
-        for revision in [2, 3] {
-            let found = applied(&bench, booking(revision, [one.clone()]));
-            assert_eq!((found.totals().charges, found.owed_to_guest()), (30_000 + fee, 30_000 - fee));
-        }
-        assert_eq!(applied(&bench, cancellation(4, None)).totals().charges, 2 * fee);
-        assert_eq!(refunds_ordered(&bench), []);
+        assert_eq!(found.has_portal_question(), (plan, stated) == (1, None));
     }
 }
 

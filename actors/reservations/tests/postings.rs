@@ -30,6 +30,8 @@ pub fn refund_of(
         payment: payment.id,
         amount: Some(amount),
         left: payment.left(),
+        others: Vec::new(),
+        method: None,
         beyond_credit,
         lines: Vec::new(),
         reason: None,
@@ -206,6 +208,7 @@ fn a_refund_at_the_bank_beyond_the_credit_is_a_task_and_is_never_collected() {
             status: RefundStatus::Succeeded,
             sums: refunded(5_000),
             by: None,
+            paid_out: Vec::new(),
             is_at_bank: true,
         };
         bench.call(&payments(), changed).unwrap();

@@ -22,6 +22,7 @@ fn captured(reservation: ReservationId, payment: u128) -> CapturedPayment {
         cancelled: false,
         changed_at: Timestamp(1),
         version: 3,
+        paid_out: Vec::new(),
         entered: None,
     }
 }

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
     AddOutage, BookForGuest, CheckIn, CheckOut, Comparison, ExternalStatus, GetCommission, GetOffers,
-    GetReport, NewLine, Nights, NoShow, PaymentKind, PaymentSucceeded, Performance, PostLine, Source,
+    GetReport, ListClosedDays, NewLine, Nights, NoShow, PaymentKind, PaymentSucceeded, Performance, PostLine,
+    Source,
 };
 use domain::{Date, Money, PaymentId, Percent, ReservationId, StayDates, TaxDue, TaxRule, TouristTax};
 use proptest::prelude::*;
@@ -18,6 +19,7 @@ use crate::external::{external, record};
 use crate::price_rules::line;
 use crate::rooms::{clerk, with_rooms};
 use crate::services::test_api;
+use crate::transfer::{import, successor};
 
 fn report_of(bench: &ReservationBench, from: Date, to: Date) -> Comparison {
     bench.call(&clerk(), GetReport { hotel: hotel().id, nights: Nights { from, to } }).unwrap()
@@ -90,6 +92,46 @@ fn february_s_cash_discount_and_rooms_leave_december_as_it_was() {
 }
 
 #[test]
+fn a_late_no_show_corrects_its_night_whose_day_keeps_its_hash() {
+    let (bench, _) = with_company();
+    let id = bench.call(&clerk(), booking(&bench, None, "2026-11-24", 1)).unwrap().id;
+    wait_until(&bench, "2026-11-25T12:00:00Z");
+    let days = Nights { from: date("2026-11-24"), to: date("2026-11-24") };
+    let seals = || bench.call(&clerk(), ListClosedDays { hotel: hotel().id, days }).unwrap().items;
+    let figures = |bench: &ReservationBench| {
+        let days = report(bench, "2026-11-24", "2026-11-25").period.days;
+        days.iter().map(|(_, day)| (day.rooms_sold, day.guest_nights, day.room_revenue)).collect::<Vec<_>>()
+    };
+    let sealed = seals();
+    assert_eq!((sealed.len(), figures(&bench)), (1, vec![(1, 2, 10_000), (0, 0, 0)]));
+    bench.call(&clerk(), NoShow::all(id)).unwrap();
+    // The day of the correction is first open, and then closed.
+    for time in ["2026-11-25T13:00:00Z", "2026-11-26T12:00:00Z"] {
+        wait_until(&bench, time);
+        let new = successor(&bench);
+        import(&bench, &new);
+        for bench in [&bench, &new] {
+            assert_eq!(figures(bench), [(0, 0, 0); 2], "{time}");
+            check(bench);
+        }
+    }
+    let night = report(&bench, "2026-11-24", "2026-11-24").period;
+    assert_eq!((seals(), night.sources.len(), night.taxes[0].amount), (sealed, 0, 700));
+}
+
+#[test]
+fn a_renamed_room_type_keeps_its_row() {
+    let (bench, _) = with_company();
+    bench.call(&clerk(), booking(&bench, None, "2026-11-24", 2)).unwrap();
+    wait_until(&bench, "2026-11-25T12:00:00Z");
+    change_hotel(&bench, |hotel| hotel.room_types[0].name = "Classic".into()).unwrap();
+    let types = report(&bench, "2026-11-24", "2026-11-25").period.room_types;
+    let types: Vec<_> = types.iter().map(|one| (&*one.name, one.sums.rooms_sold)).collect();
+    assert_eq!(types, [("Classic", 2), ("Single", 0)]);
+    check(&bench);
+}
+
+#[test]
 fn the_average_rate_is_without_meals_discounts_and_unknown_prices() {
     let (bench, _) = with_company();
     offer_half_board(&bench);
@@ -130,6 +172,8 @@ fn a_tourist_tax_has_taxable_and_exempt_nights() {
         exempt_below_age: Some(18),
         nights_max: Some(2),
         due: TaxDue::AtHotel,
+        valid_from: None,
+        valid_until: None,
     };
     change_hotel(&bench, |hotel| hotel.tourist_taxes = vec![tax]).unwrap();
     let family = GetOffers { children: Some(vec![5]), ..GetOffers::new(hotel().id, nights(DAY, 3), 2, 1) };
@@ -227,7 +271,19 @@ proptest! {
             act(&bench, &mut booked, step, action);
             let books = report(&bench, DAY, DAY).books;
             for day in (books.first_day.0..books.open_day.0).map(Date) {
-                let found = report_of(&bench, day, day).period;
+                // Corrections change the rooms, guests and room revenue of a night, and names follow the settings.
+                let report = report_of(&bench, day, day).period;
+                let rest = Performance {
+                    rooms_sold: 0,
+                    unpriced_rooms: 0,
+                    guest_nights: 0,
+                    room_revenue: 0,
+                    ..report.days[0].1
+                };
+                let taxes: Vec<_> = report.taxes.iter().map(|tax| (tax.rate, tax.base, tax.amount)).collect();
+                let days = Nights { from: day, to: day };
+                let seal = bench.call(&clerk(), ListClosedDays { hotel: hotel().id, days }).unwrap().items;
+                let found = (seal, rest, taxes, report.untaxed_revenue, report.payments);
                 let first = closed.entry(day).or_insert_with(|| found.clone());
                 prop_assert_eq!(&*first, &found, "step {}", step);
             }

@@ -176,6 +176,8 @@ fn one_of_equal_rooms_takes_its_own_guests_taxes_and_extras_with_it() {
         exempt_below_age: Some(16),
         nights_max: None,
         due: TaxDue::Online,
+        valid_from: None,
+        valid_until: None,
     };
     let id = ExtraId::of_name(hotel().id, "Breakfast");
     let breakfast = Extra {

@@ -12,7 +12,17 @@ use serde_json::{Value, json};
 
 pub fn tax(name: &str, due: TaxDue) -> TouristTax {
     let (id, name) = (String::new(), name.into());
-    TouristTax { id, name, amount: 300, exempt_below_age: Some(10), nights_max: Some(5), due }
+    let (exempt_below_age, nights_max) = (Some(10), Some(5));
+    TouristTax {
+        id,
+        name,
+        amount: 300,
+        exempt_below_age,
+        nights_max,
+        due,
+        valid_from: None,
+        valid_until: None,
+    }
 }
 
 /// A hotel with a tax that is paid online, and one that is paid at the hotel.
@@ -64,7 +74,7 @@ fn an_offer_has_the_tax_that_is_paid_online_and_the_one_at_the_hotel() {
     // Without ages, all guests are adults.
     let adults = hold(&bench, &user("ann"), quote(&bench, nights("2027-01-04", 2), 1)).unwrap();
     assert_eq!(stored_party(&bench, &adults), (vec![], i64::from(adults.guests()) * 2 * 300));
-    // Bookings keep the taxes that they were made with.
+    // A hold keeps the taxes that it was made with.
     change_hotel(&bench, |hotel| hotel.tourist_taxes.clear()).unwrap();
     assert_eq!(stored_party(&bench, &held), (vec![9, 10], 1_800));
     assert_eq!(bench.violations(), [] as [String; 0]);

@@ -9,7 +9,7 @@ use contracts::reservations::{
     InvalidField, InvoiceCompany, InvoiceOriginal, InvoiceStatus, IssueCreditNote, ListInvoices, Nights,
     NoShow, PaidBy, Payer, PaymentOutcome, PaymentSucceeded, PaymentVoided, PutBlock, RecordCompanyPayment,
     RecordOriginal, RecordReservations, RefundStatus, Refusal, Reservation, ReverseCompanyPayment, Routing,
-    SetRouting, Source, Status, StayStatus, TransferredRecord,
+    SetRouting, Source, Status, StayStatus, TransferredBooks, TransferredRecord,
 };
 use domain::{CompanyId, Hotel, PaymentId, RatePlanId, ReservationId, RoomTypeId};
 use protocol::Timestamp;
@@ -206,7 +206,11 @@ fn comparable(bench: &ReservationBench) -> Vec<TransferredRecord> {
     let mut records: Vec<_> = export(bench).into_iter().map(|original| original.record).collect();
     for record in &mut records {
         match record {
-            TransferredRecord::Books(_) => {}
+            TransferredRecord::Books(books) => {
+                if let TransferredBooks::Header(header) = &mut **books {
+                    header.rooms_before.iter_mut().for_each(|(room_type, _)| *room_type = no_type);
+                }
+            }
             TransferredRecord::Company(one) => {
                 one.updated_at = never;
                 one.details.rate_plans.fill(no_plan);
@@ -231,7 +235,7 @@ fn comparable(bench: &ReservationBench) -> Vec<TransferredRecord> {
                 }
             }
             TransferredRecord::AccountEntry(moved) => moved.entry.updated_at = never,
-            TransferredRecord::CashEntry(_) => {}
+            TransferredRecord::CashEntry(_) | TransferredRecord::Sale(_) => {}
         }
     }
     records

@@ -321,7 +321,13 @@ fn the_days_since_the_export_close_after_the_import_with_their_nights() {
     assert_eq!(seals(&new).len(), 2);
     pass_days(&old, 3);
     pass_days(&new, 1);
-    assert_eq!((seals(&new).len(), seals(&new)), (5, seals(&old)));
+    // The hashes of later days cover this server's ids of the room types.
+    assert_eq!((seals(&new).len(), &seals(&new)[..2]), (5, &seals(&old)[..2]));
+    let (hotel, days) = (hotel().id, days());
+    let journal = GetJournal { hotel, days, with_open_day: true, after: None, limit: 5_000 };
+    assert_eq!(new.call(&clerk(), journal.clone()).unwrap(), old.call(&clerk(), journal).unwrap());
+    let report = GetReport { hotel, nights: days };
+    assert_eq!(new.call(&clerk(), report.clone()).unwrap(), old.call(&clerk(), report).unwrap());
     check(&new);
 }
 
@@ -380,7 +386,8 @@ fn part(original: &mut RecordOriginal) -> &mut TransferredBooks {
 
 #[test]
 fn changed_books_are_refused() {
-    const CASH: Measure = Measure::Posting(Subject::Charges, LedgerAccount::Cash, None);
+    const CASH: Measure =
+        Measure::Posting { subject: Subject::Charges, account: LedgerAccount::Cash, rate: None };
     let old = running_stay().bench;
     let (records, new) = (export(&old), successor(&old));
     assert_eq!(send(&new, &records[1]), refused(RecordOutOfOrder));
@@ -390,10 +397,10 @@ fn changed_books_are_refused() {
     let edits: [fn(&mut Vec<JournalRow>); 8] = [
         |rows| rows[0].figures.add(CASH, 1),
         |rows| rows[0].opening.add(CASH, 1),
-        |rows| rows[0].figures.add(Measure::PickUp(Date(1)), 1),
-        |rows| rows[0].figures.add(Measure::Account(LedgerAccount::Cash, None), 1),
-        |rows| rows[0].figures.add(Measure::Commission("x".repeat(301)), 1),
-        |rows| rows[0].figures.add(Measure::Commission("x".into()), i64::MIN),
+        |rows| rows[0].figures.add(Measure::PickUp { day: Date(1) }, 1),
+        |rows| rows[0].figures.add(Measure::Account { account: LedgerAccount::Cash, rate: None }, 1),
+        |rows| rows[0].figures.add(Measure::Commission { source: "x".repeat(301) }, 1),
+        |rows| rows[0].figures.add(Measure::Commission { source: "x".into() }, i64::MIN),
         |rows| rows[0].origin = Origin::Reservation(ReservationId(!rows[0].origin.key().0)),
         |rows| rows.extend_from_within(..),
     ];
@@ -406,6 +413,6 @@ fn changed_books_are_refused() {
     send(&new, &records[1]).unwrap();
     let mut changed = records[2].clone();
     let TransferredBooks::Day(day) = part(&mut changed) else { unreachable!() };
-    day.figures.add(Measure::RoomsAvailable("Double".into()), 1);
+    day.figures.add(Measure::RoomsAvailable { room_type: hotel().room_types[0].id }, 1);
     assert_eq!((send(&new, &changed), send(&new, &records[2])), (refused(RecordChanged), Ok(1)));
 }

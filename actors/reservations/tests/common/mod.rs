@@ -128,6 +128,8 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
         colour: None,
         invoicing: Default::default(),
         card_incidentals_max: None,
+        payment_methods: Vec::new(),
+        cash_step_amount: None,
         articles: Vec::new(),
         ..Default::default()
     }
@@ -312,6 +314,18 @@ pub fn pay_sum(bench: &ReservationBench, reservation: &Reservation, payment: u12
 
 /// Payments reports the sums of a payment's refunds.
 pub fn report_refunds(bench: &ReservationBench, of: &Reservation, payment: u128, sums: RefundSums) {
+    report_payouts(bench, of, payment, sums, &[]);
+}
+
+/// Like [`report_refunds`], with the parts that went out by other methods than the payment's own.
+pub fn report_payouts(
+    bench: &ReservationBench,
+    of: &Reservation,
+    payment: u128,
+    sums: RefundSums,
+    paid_out: &[(domain::HotelMethod, i64)],
+) {
+    let paid_out = paid_out.iter().map(|&(method, amount)| contracts::payments::PaidOut { method, amount });
     let (reservation, payment, amount) = (of.id, PaymentId(payment), Money::new(1, of.currency));
     let status = contracts::payments::RefundStatus::Succeeded;
     let changed = RefundChanged {
@@ -322,6 +336,7 @@ pub fn report_refunds(bench: &ReservationBench, of: &Reservation, payment: u128,
         status,
         sums,
         by: None,
+        paid_out: paid_out.collect(),
         is_at_bank: false,
     };
     bench.call(&payments(), changed).unwrap();

@@ -38,6 +38,7 @@ pub fn booking(revision: u64, stays: impl IntoIterator<Item = ChannelStay>) -> C
         stays: stays.into_iter().collect(),
         cancellation_fee: None,
         commission: None,
+        collected: None,
         payment: Default::default(),
         tourist_tax: Default::default(),
     }

@@ -1,0 +1,153 @@
+//! Stays that get no automatic invoice: those whose guests may never have come, and those that are listed for staff.
+
+use contracts::reservations::{
+    AuditTask, Buyer, CheckIn, CheckOut, ExternalStatus, IssueInvoice, ListMissingInvoices, PaymentFailed,
+    Position, Refusal, Reservation, Source,
+};
+use domain::{Money, PaymentTerms, ReservationId};
+use reservations::{Effect, Occasion};
+
+use crate::collection::{DAY, DEPOSIT, booked_with, charged, go_to, now};
+use crate::common::*;
+use crate::erasure::erase_person;
+use crate::external::{external, record};
+use crate::invoices::{open_inn, to_company, unpaid};
+use crate::night_audit::tasks;
+use crate::rooms::clerk;
+use crate::transfer::{import, successor};
+
+/// The morning of the departure of [`unpaid`], and the end of that day.
+const DEPARTURE: &str = "2026-12-26T08:00:00Z";
+const CLOSE: &str = "2026-12-27T04:00:00Z";
+
+fn invoices(bench: &ReservationBench, of: &Reservation) -> Vec<i64> {
+    now(bench, of).valid_invoices().map(|one| one.total).collect()
+}
+
+fn page(
+    bench: &ReservationBench,
+    after: Option<Position>,
+    limit: u32,
+) -> (Vec<ReservationId>, Option<Position>) {
+    let page = bench.call(&clerk(), ListMissingInvoices { hotel: hotel().id, after, limit }).unwrap();
+    (page.items.iter().map(|(_, found)| found.id).collect(), page.scanned_to)
+}
+
+fn listed(bench: &ReservationBench) -> Vec<ReservationId> {
+    page(bench, None, 100).0
+}
+
+/// The guests of [`unpaid`] have just checked out.
+fn departed(bench: &ReservationBench) -> Reservation {
+    let booked = unpaid(bench);
+    go_to(bench, DEPARTURE);
+    bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();
+    bench.call(&clerk(), CheckOut::all(booked.id)).unwrap()
+}
+
+#[test]
+fn a_stay_that_was_neither_checked_in_nor_paid_is_a_task_until_one_of_them_happens() {
+    let bench = open_inn();
+    let [came, paid] = [0, 1].map(|_| unpaid(&bench));
+    pay_sum(&bench, &paid, 1, Money::new(20_999, paid.currency));
+    bench.effects();
+    go_to(&bench, "2027-04-01T12:00:00Z");
+    let is_about_stay = |effect: &Effect| {
+        matches!(effect, Effect::MailInvoice { .. } | Effect::Mail { occasion: Occasion::ReviewInvited, .. })
+    };
+    assert!(!bench.effects().iter().any(is_about_stay));
+    for booked in [&came, &paid] {
+        assert_eq!(
+            (invoices(&bench, booked), tasks(&bench, booked)),
+            (vec![], vec![AuditTask::OverdueArrival])
+        );
+    }
+    bench.call(&clerk(), CheckOut::all(came.id)).unwrap();
+    pay_sum(&bench, &paid, 2, Money::new(1, paid.currency));
+    go_to(&bench, "2027-04-02T12:00:00Z");
+    assert_eq!([&came, &paid].map(|booked| invoices(&bench, booked)), [[22_190], [22_190]]);
+}
+
+#[test]
+fn a_guest_who_may_not_have_come_gets_no_payment_request_after_the_stay() {
+    for is_checked_in in [false, true] {
+        let (bench, booked) = booked_with(PaymentTerms { charge_days_before: Some(0), ..DEPOSIT });
+        go_to(&bench, "2026-12-24T14:00:00Z");
+        let payment = charged(&bench, 14_700).payment;
+        if is_checked_in {
+            bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();
+        }
+        bench.set_now(at(DEPARTURE));
+        let failure = PaymentFailed { reservation: booked.id, payment, needs_authentication: false };
+        bench.call(&payments(), failure).unwrap();
+        assert_eq!(now(&bench, &booked).payment_request().is_some(), is_checked_in);
+    }
+}
+
+#[test]
+fn an_imported_booking_is_listed_after_its_stay_unless_it_was_over_or_invoices_are_off() {
+    let bench = open_inn();
+    let imported = |id: &str, status, from| {
+        let source = Source::Import { id: id.into(), name: None };
+        let id = record(&bench, external(source, status, nights(from, 1), 7_000, 7_000)).reservation;
+        read(&bench, &clerk(), id).unwrap()
+    };
+    imported("1", ExternalStatus::CheckedOut, "2026-11-01");
+    let first = imported("2", ExternalStatus::Confirmed, DAY);
+    let second = imported("3", ExternalStatus::Confirmed, "2026-12-25");
+    go_to(&bench, "2026-12-26T03:59:59Z");
+    assert_eq!(listed(&bench), []);
+    go_to(&bench, CLOSE);
+    let (one, next) = page(&bench, None, 1);
+    assert_eq!((one, page(&bench, next, 1)), (vec![first.id], (vec![second.id], None)));
+    assert!(tasks(&bench, &first).contains(&AuditTask::MissingInvoice));
+    bench.call(&clerk(), to_company(&first, None)).unwrap();
+    assert_eq!(listed(&bench), [second.id]);
+    change_hotel(&bench, |hotel| hotel.invoicing.disabled = true).unwrap();
+    assert_eq!(listed(&bench), []);
+    assert!(!tasks(&bench, &second).contains(&AuditTask::MissingInvoice));
+}
+
+#[test]
+fn a_tip_alone_needs_no_invoice() {
+    let old = open_inn();
+    let id = domain::ExtraId::of_name(hotel().id, "Tip");
+    let liability = Some(domain::Liability::Tips);
+    let article = domain::Article { id, name: "Tip".into(), amount: 0, tax: None, liability };
+    change_hotel(&old, |hotel| hotel.articles.push(article)).unwrap();
+    let left = departed(&old);
+    old.call(&clerk(), to_company(&left, None)).unwrap();
+    let tip = contracts::reservations::NewLine::Liability { article: id, amount: 500 };
+    crate::discounts::post(&old, &left, tip).unwrap();
+    let new = successor(&old);
+    import(&old, &new);
+    for bench in [&old, &new] {
+        go_to(bench, CLOSE);
+        assert_eq!((invoices(bench, &left), listed(bench)), (vec![22_190], vec![]));
+        crate::change_stay::check(bench);
+    }
+}
+
+#[test]
+fn a_stay_that_ended_on_the_day_of_an_export_is_listed_on_the_new_server() {
+    let old = open_inn();
+    let left = departed(&old);
+    let new = successor(&old);
+    import(&old, &new);
+    go_to(&new, CLOSE);
+    assert_eq!((invoices(&new, &left), listed(&new)), (vec![], vec![left.id]));
+    new.call(&clerk(), to_company(&left, None)).unwrap();
+    assert_eq!((invoices(&new, &left), listed(&new)), (vec![22_190], vec![]));
+}
+
+#[test]
+fn a_guest_who_was_erased_on_the_day_of_departure_is_listed_until_a_simplified_invoice() {
+    let bench = open_inn();
+    let left = departed(&bench);
+    erase_person(&bench, left.booker.guest.email.as_deref(), None);
+    go_to(&bench, CLOSE);
+    assert_eq!((invoices(&bench, &left), listed(&bench)), (vec![], vec![left.id]));
+    assert_eq!(bench.call(&clerk(), to_company(&left, None)), Err(Refusal::GuestErased));
+    bench.call(&clerk(), IssueInvoice { buyer: Buyer::default(), ..to_company(&left, None) }).unwrap();
+    assert_eq!((invoices(&bench, &left), listed(&bench)), (vec![22_190], vec![]));
+}
