@@ -94,7 +94,9 @@ export async function day() {
   await rico.page.waitForURL(desk);
   assert.deepEqual(await rico.page.locator("nav[aria-label='Front desk'] a").allTextContents(),
     ["Today", "Tape chart", "New booking", "Bookings", "Housekeeping", "Breakfast list", "Guests", "Blocks", "Open options", "Guest register",
-      "Channels", "Cash book", "Invoices", "Companies", "Unpaid deposits"]);
+      "Channels", "Sales", "Cash book", "Invoices", "Companies", "Unpaid deposits"]);
+  await rico.page.goto(`${desk}/sales`);
+  await check(rico.page, "sales");
   await rico.page.goto(`${desk}/rates`);
   await rico.notice("Your role does not include this.");
   await hanna.page.reload();

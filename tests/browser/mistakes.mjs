@@ -61,7 +61,7 @@ export async function mistakes() {
   await page.getByLabel("Received on").fill(inDays(-2));
   await press("Paid by bank transfer", "€6.00 more than is due");
   await shoot(page, "mistakes-excess");
-  await press("Record it anyway", "€206.00 recorded as paid.");
+  await press("Record it anyway: Bank transfer", "€206.00 recorded as paid.");
   await page.getByRole("button", { name: "Pay out €6.00" }).waitFor();
   const charge = await unfold("Post a charge", "credit");
   await charge.getByLabel("Description").fill("Parking");

@@ -144,7 +144,7 @@ async function nextMorning(page) {
 
 // Opens the couple's part of the bill.
 async function couplePays(page, amount) {
-  await follow(page, COUPLE, page.getByRole("navigation", { name: "Payers" }));
+  await follow(page, `${COUPLE} ${amount}`, page.getByRole("navigation", { name: "Payers" }));
   await reads(page.locator("#folio .total"), `On the company’s account ${amount}`);
 }
 

@@ -108,8 +108,12 @@ fn profile(index: usize) -> Hotel {
         currency: currency.parse().expect("a currency code"),
         taxes: vec![
             TaxRule::new("VAT", domain::Percent::from_basis_points(1_000), true),
-            TaxRule::new("City tax", domain::Percent::from_basis_points(450), false)
-                .of_kind(domain::TaxKind::Sales),
+            // The tourist tax has the id that follows from this name.
+            TaxRule {
+                id: "city-tax-2".into(),
+                kind: domain::TaxKind::Sales,
+                ..TaxRule::new("City tax", domain::Percent::from_basis_points(450), false)
+            },
         ],
         email: None,
         photos: Vec::new(),
@@ -130,6 +134,8 @@ fn profile(index: usize) -> Hotel {
             exempt_below_age: Some(18),
             nights_max: None,
             due: TaxDue::AtHotel,
+            valid_from: None,
+            valid_until: None,
         }],
         extras: Vec::new(),
         promotions: Vec::new(),
@@ -138,6 +144,8 @@ fn profile(index: usize) -> Hotel {
         colour: None,
         invoicing: domain::Invoicing::default(),
         card_incidentals_max: None,
+        payment_methods: Vec::new(),
+        cash_step_amount: None,
         articles: Vec::new(),
         ..Default::default()
     }

@@ -47,7 +47,7 @@ impl Gallery {
             let path = format!("/desk/{}/bookings/{}{page}", party.hotel, party.id);
             list.push((format!("Desk, booking: {name} (sign in as staff first)"), path));
         }
-        for page in ["options", "deposits", "cash", "housekeeping", "breakfast"] {
+        for page in ["options", "deposits", "missing-invoices", "cash", "housekeeping", "breakfast"] {
             list.push((
                 format!("Desk, {page} (sign in as staff first)"),
                 format!("/desk/{}/{page}", party.hotel),
@@ -60,6 +60,7 @@ impl Gallery {
             ("open items", "receivables".to_owned()),
             ("company's invoice", format!("{company}/invoice")),
             ("company's payment", format!("{company}/payment")),
+            ("company's settlement", format!("{company}/settlement")),
             ("company's refund", format!("{company}/refund")),
             ("company's write-off", format!("{company}/write-off")),
             ("company's statement", format!("{company}/statement")),
@@ -83,7 +84,7 @@ impl Gallery {
             ("ledger of deposits", "books/deposits"),
             ("ledger of guests", "books/guests"),
             ("ledger of companies", "books/companies"),
-            ("ledger of portals", "books/portals"),
+            ("adjustments", "books/adjustments"),
             ("files for the accountant", "books/accountant"),
             ("import", "import"),
             ("inbox", "channels"),

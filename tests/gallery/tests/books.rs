@@ -24,7 +24,7 @@ async fn a_stay_is_in_the_journal_the_ledgers_and_the_files() {
         (format!("{books}/deposits?date={eve}"), vec!["Ada Lovelace", "Deposits (10 % VAT)", number]),
         (format!("{books}/guests?date={arrival}"), vec!["Ada Lovelace"]),
         (format!("{books}/companies"), vec!["no balances", "Preview"]),
-        (format!("{books}/portals"), vec!["no balances"]),
+        (format!("{books}/adjustments"), vec!["By person"]),
         (format!("{books}/accountant"), vec!["Download all files"]),
         (format!("{books}/accountant?from={eve}&to={}", eve.plus_days(30)), vec!["not closed yet"]),
     ] {

@@ -226,3 +226,25 @@ async fn the_desk_says_what_an_invoice_lacks_and_which_one_is_paid() {
     let named = format!("{}</a> <small class=\"soft\">Simplified invoice", party.booker.guest.name);
     assert!(page.has(&named), "{}", page.body);
 }
+
+#[tokio::test]
+async fn last_night_s_walk_in_is_entered_and_checked_out_in_the_afternoon() {
+    let site = Site::start().await;
+    let (party, mut browser) = (site.book_party().await, site.browser());
+    let (desk, night) = (format!("/desk/{}", party.hotel), party.dates().check_in());
+    site.advance_hotel_clock(party.hotel, party.policy().guest_until.plus_secs(15 * 3_600)).await;
+    sign_in(&mut browser, STAFF_EMAIL, &desk).await;
+    let page = open(&mut browser, &format!("{desk}/new?check_in={}", night.plus_days(-7))).await;
+    assert!(page.has("The arrival is more than 7 days ago."), "{}", page.body);
+    let page = open(&mut browser, &format!("{desk}/new?check_in={night}")).await;
+    assert!(page.has("The arrival is in the past."), "{}", page.body);
+    assert!(!page.has(" left</span>"), "{}", page.body);
+    let typed =
+        [("name", "Walt Walker"), ("email", "walt@guest.example"), ("language", "en"), ("payment", "later")];
+    let page = submit(&mut browser, &page.body, "/new", &typed).await;
+    assert!(page.has("Cancel the booking"), "{}", page.body);
+    submit(&mut browser, &page.body, "/check-out", &[]).await;
+    let id = page.body[page.body.find("rsv_").unwrap()..][..30].parse().unwrap();
+    let left = site.reservation(id).await;
+    assert_eq!((left.status(), left.departed_on()), (Status::CheckedOut, Some(night.plus_days(1))));
+}

@@ -25,6 +25,7 @@ pub fn booking(id: &str) -> ChannelBooking {
         stays: Vec::new(),
         cancellation_fee: None,
         commission: None,
+        collected: None,
         payment: ChannelPayment::AtHotel,
         tourist_tax: ChannelTouristTax::InTotal,
     }

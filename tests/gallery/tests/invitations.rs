@@ -10,6 +10,7 @@ use test_support::Mail;
 
 use crate::browser::{Browser, Seen, assert_well_formed};
 use crate::site::{Site, URL};
+use crate::steps::sign_in;
 
 const NEW: &str = "rico@inn.example";
 const CHOSEN: &str = "fresh towels at nine";
@@ -59,6 +60,11 @@ async fn a_new_colleague_chooses_a_password_and_is_at_work() {
     assert!(start.location.ends_with("/housekeeping"), "{}", start.body);
     assert_eq!(browser.follow(&start).await.status, StatusCode::OK);
     assert_eq!(site.browser().get(&link).await.status, StatusCode::GONE);
+
+    let (mut manager, staff) = (site.browser(), format!("/desk/{}/staff", gallery::hotel(0)));
+    sign_in(&mut manager, STAFF_EMAIL, &staff).await;
+    let page = manager.get(&staff).await;
+    assert!(page.has("rico@inn.example · Housekeeper"), "{}", page.body);
 }
 
 #[tokio::test]

@@ -1,6 +1,6 @@
 //! The mails and documents about different rooms and money that is paid later, and the hotel's own words to its guests.
 
-use contracts::reservations::{GetManagedHotel, Precondition, PutHotel};
+use contracts::reservations::{CheckIn, GetManagedHotel, Precondition, PutHotel};
 use gallery::{Gallery, STAFF_EMAIL};
 use test_support::Mail;
 
@@ -172,8 +172,12 @@ async fn the_texts_of_a_hotel_are_previewed_and_sent_and_its_own_mails_are_in_it
     let booked = hotel.unpaid("en").await;
     check(&mail(&site, GUEST, "is confirmed").html, &["Park in the yard."], &["The key"]);
     check(&mail(&site, HOTEL, "Neue Buchung").text, &["Der Gast zahlt", "Anreise: "], &["Park", "Check-in"]);
-    for (days, subject, text) in [(39, "Before you arrive", "The key"), (46, "How was", "Come again.")] {
-        site.advance_hotel_clock(hotel.id, booked.created_at().plus_secs(days * 86_400)).await;
+    let go_to = |days: i64| site.advance_hotel_clock(hotel.id, booked.created_at().plus_secs(days * 86_400));
+    go_to(39).await;
+    go_to(41).await;
+    site.as_administrator(CheckIn::all(booked.id)).await;
+    go_to(46).await;
+    for (subject, text) in [("Before you arrive", "The key"), ("How was", "Come again.")] {
         let sent = mail(&site, GUEST, subject);
         [sent.text, sent.html].iter().for_each(|body| check(body, &[text, "key="], &["Park"]));
     }

@@ -10,11 +10,17 @@ use crate::desk_booking::{open, submit};
 use crate::site::Site;
 use crate::steps::sign_in;
 
-/// Posts a form of the settings with only these fields, given as `name=value&…`.
+/// Posts a form of the settings with only these fields, given as `name=value&…`, and again if it shows bookings whose taxes change.
 pub async fn save(browser: &mut Browser, path: &str, typed: &str) -> Seen {
     let csrf = open(browser, path).await.hidden("csrf");
     let mut fields: Vec<_> = typed.split('&').filter_map(|field| field.split_once('=')).collect();
     fields.push(("csrf", csrf.as_str()));
+    let page = browser.post(path, &fields).await;
+    if !page.has("name=\"reviewed\"") {
+        return page;
+    }
+    let reviewed = page.hidden("reviewed");
+    fields.push(("reviewed", reviewed.as_str()));
     browser.post(path, &fields).await
 }
 
@@ -26,6 +32,10 @@ async fn a_manager_lists_the_taxes_and_staff_chooses_them() {
     let stored = async || site.as_administrator(GetManagedHotel { hotel: party.hotel }).await.hotel;
     sign_in(&mut browser, STAFF_EMAIL, &taxes).await;
     assert!(open(&mut browser, &taxes).await.has("type=\"hidden\" name=\"taxes.0.id\" value=\"vat\""));
+    let csrf = open(&mut browser, &taxes).await.hidden("csrf");
+    let preview = browser.post(&taxes, &[("csrf", csrf.as_str()), ("reviewed", "1")]).await;
+    assert!(preview.has("would get other taxes") && preview.has(&party.id.to_string()), "{}", preview.body);
+    assert!(!stored().await.taxes.is_empty());
     assert_eq!(save(&mut browser, &taxes, "").await.status, StatusCode::SEE_OTHER);
     assert!(open(&mut browser, &taxes).await.has("suggestions for your country"));
     assert!(!stored().await.vat_on_fees);
@@ -35,6 +45,9 @@ async fn a_manager_lists_the_taxes_and_staff_chooses_them() {
     assert!(save(&mut browser, &taxes, &second).await.has("only one VAT"));
     let other = format!("{second}&taxes.1.applies_to=other");
     assert_eq!(save(&mut browser, &taxes, &other).await.status, StatusCode::SEE_OTHER);
+    let form = open(&mut browser, &taxes).await.body;
+    let included = form.split_once("name=\"taxes.2.included\"").unwrap().1.split_once('>').unwrap().0;
+    assert!(included.ends_with(" checked"), "a new row is included like the VAT: {included}");
 
     let dog = "extras.0.name=Dog&extras.0.amount=20&extras.0.per=stay&extras.0.tax.id=standard";
     assert_eq!(save(&mut browser, &extras, dog).await.status, StatusCode::SEE_OTHER);

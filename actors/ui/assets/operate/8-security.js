@@ -14,11 +14,11 @@ const securityKinds = {
   "refund.created": "Refund", "card.charged": "Saved card charged",
   "credit.granted": "Credit granted", "bank_details.changed": "Bank details changed", "stripe_account.changed": "Stripe account changed", "second_factor.reset": "Factors reset",
   "channel_connection.changed": "Channel manager connected or disconnected",
-  "dispute.decided": "Dispute decided", "payment.voided": "Payment voided", "write_off.created": "Write-off",
+  "dispute.decided": "Dispute decided", "payment.voided": "Payment voided", "credit.moved": "Credit moved", "write_off.created": "Write-off", "sale.reversed": "Sale reversed",
   "refund.settled": "Refund paid another way", "hotel.exported": "Hotel exported", "accounts.listed": "Accounts listed",
   "backup.deleted": "Backup deleted", "signing_key.rotated": "Signing keys rotated", "signing_key.withdrawn": "Signing key withdrawn",
   "webhook_endpoint.created": "Webhook endpoint created", "webhook_endpoint.updated": "Webhook endpoint updated", "webhook_endpoint.secret_rotated": "Webhook secret rotated",
-  "template.changed": "Template changed", "settings.tested": "Settings tested", "inbox.read": "Inbox read",
+  "template.changed": "Template changed", "settings.tested": "Settings tested", "inbox.read": "Inbox read", "staff_name.changed": "Staff name changed",
   "upgrade.begun": "Upgrade begun", "upgrade.cancelled": "Upgrade called off", "upgrade.completed": "Upgrade completed",
 };
 

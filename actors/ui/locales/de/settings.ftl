@@ -45,6 +45,16 @@ settings-field-cash-payments = Barzahlungen
 settings-field-cash-payments-hint = Dies ist keine zertifizierte Kasse. Schalten Sie Barzahlungen aus, wo das Gesetz eine verlangt, etwa in Deutschland (TSE) und Österreich (RKSV).
 settings-choice-cash-payments-on = Im Kassenbuch erfassen
 settings-choice-cash-payments-off = Ausgeschaltet
+settings-payment-methods = Zahlungsarten
+settings-payment-methods-intro = Bargeld, Kartenterminal und Überweisung gibt es immer. Ergänzen Sie, wie Gäste sonst bei Ihnen zahlen, etwa mit Twint oder Gutscheinen. Frühere Zahlungen behalten den damaligen Namen ihrer Zahlungsart.
+settings-field-payment-methods = Eigene Zahlungsarten
+settings-field-payment-methods-kind = Gebucht auf
+settings-choice-payment-methods-kind-clearing = Ein eigenes Konto
+settings-choice-payment-methods-kind-cash = Das Kassenbuch
+settings-choice-payment-methods-kind-voucher = Eingelöste Gutscheine
+settings-field-payment-methods-active = An der Rezeption wählbar
+settings-field-cash-step-amount = Bargeld runden auf
+settings-field-cash-step-amount-hint = Zum Beispiel 0,05 in der Schweiz. Die Differenz wird ausgebucht. Lassen Sie das Feld leer, wenn Sie nicht runden.
 
 ## The place
 
@@ -194,6 +204,10 @@ settings-field-excludes-promotions = Aktionscodes gelten nicht
 settings-articles = Artikel
 settings-articles-intro = Getränke aus der Minibar, Wäsche und andere Artikel, die das Team aufbucht. Die ersten zwölf haben in jeder Buchung eine Schaltfläche. Gäste können sie nicht buchen.
 settings-field-articles = Preisliste
+settings-field-articles-liability = Verbindlichkeit
+settings-field-articles-liability-hint = Für Wertgutscheine und Trinkgeld. Das ist kein Umsatz, hat keine Steuer und lässt sich mit jedem Betrag buchen.
+settings-choice-liability-vouchers = Wertgutschein
+settings-choice-liability-tips = Trinkgeld
 settings-extras = Zusatzleistungen
 settings-extras-intro = Gäste wählen sie bei der Buchung oder später. Sie zählen nicht zu Stornogebühren. Buchungen behalten ihre Leistungen und Preise.
 settings-field-extras = Preisliste
@@ -225,7 +239,7 @@ settings-field-book-until = Buchbar bis
 ## Taxes and invoices
 
 settings-taxes = Steuern
-settings-taxes-intro = Steuern, die nicht im Preis enthalten sind, kommen hinzu. Ändert sich ein Satz, geben Sie dem alten eine letzte Nacht und fügen Sie den neuen hinzu. Änderungen gelten für neue Buchungen.
+settings-taxes-intro = Steuern, die nicht im Preis enthalten sind, kommen hinzu. Ändert sich ein Satz, geben Sie dem alten eine letzte Nacht und fügen Sie den neuen hinzu. Änderungen gelten ab heute Nacht auch für bestehende Buchungen. Sie sehen diese, bevor etwas gespeichert wird.
 settings-vat = MwSt.
 settings-field-taxes = Steuern und Gebühren in Prozent
 settings-field-base = Berechnet auf
@@ -242,13 +256,23 @@ settings-choice-taxes-kind-vat = Umsatzsteuer
 settings-choice-taxes-kind-sales = Andere Steuer auf den Preis
 settings-choice-taxes-kind-service-charge = Servicegebühr
 settings-choice-taxes-kind-tourist = Kurtaxe oder Bettensteuer
-settings-field-taxes-hint = Für Zusatzleistungen und gebuchte Posten wählen Sie eine davon. Eine Zusatzleistung folgt dem Satz ihrer Steuer, unabhängig von deren Daten.
+settings-field-taxes-hint = Für Zusatzleistungen und gebuchte Posten wählen Sie eine davon. Nach der letzten Nacht ihrer Steuer hat eine Zusatzleistung die gleichnamige, die am Tag darauf beginnt.
 settings-taxes-suggested = Diese Steuern sind Vorschläge für Ihr Land und noch nicht gespeichert. Prüfen Sie sie, ergänzen Sie örtliche Abgaben, und speichern Sie.
 settings-taxes-german-drinks = Ist Frühstück im Preis enthalten? Für die Getränke gelten 19 %. Stellen Sie dann die 7 % auf „Nur das Zimmer“, und ergänzen Sie 19 %, im Preis enthalten, für „Nur die Verpflegung“. In der Rate tragen Sie als Verpflegungsanteil nur die Getränke ein: Die Speisen bleiben mit dem Zimmer bei 7 %.
 settings-tax-in-use = „{ $extra }“ hat eine Steuer, die Sie entfernt oder zur Kurtaxe gemacht haben. Wählen Sie dafür zuerst unter „Zusatzleistungen“ oder „Artikel“ eine andere.
+settings-field-absorbs-tax-changes = Bestehende Buchungen behalten ihren Gesamtpreis, wenn sich eine Steuer ändert
+settings-field-absorbs-tax-changes-hint = Steigt eine Steuer, die zum Preis hinzukommt, tragen dann Sie die Differenz. Sonst zahlen die Gäste sie im Hotel. Buchungen von Portalen behalten ihren Gesamtpreis immer.
+settings-tax-change = { $count ->
+        [one] 1 Buchung bekäme andere Steuern.
+       *[other] { $count } Buchungen bekämen andere Steuern.
+    } Die Steuern würden sich um { $taxes } ändern, die Gesamtbeträge um { $difference }. Noch ist nichts gespeichert: Speichern Sie erneut, um fortzufahren. Keine Karte wird belastet, und nichts wird erstattet.
+settings-tax-change-bookings = Nächste Buchungen
+settings-tax-change-difference = Differenz
+settings-tax-progress = Die Buchungen erhalten gerade die neuen Steuern. Bisher geändert: { $changed }. Noch zu prüfen: { $remaining }.
 settings-field-vat-on-fees = Storno- und No-Show-Gebühren enthalten Umsatzsteuer
 settings-field-vat-on-fees-hint = Auch Gebühren für Änderungen und vorzeitige Abreisen. Der Betrag bleibt gleich, und schon gebuchte Gebühren ändern sich nicht.
 settings-field-tourist-taxes = Kurtaxen pro Person und Nacht
+settings-field-tourist-taxes-hint = Für eine Saison oder einen neuen Betrag fügen Sie eine Zeile mit demselben Namen und eigenen Nächten hinzu.
 settings-field-tourist-taxes-amount = Betrag
 settings-field-exempt-below-age = Befreit, wenn jünger als
 settings-field-max-nights = Höchstzahl der Nächte

@@ -45,6 +45,16 @@ settings-field-cash-payments = Cash payments
 settings-field-cash-payments-hint = This is not a certified cash register. Turn cash off where the law requires one, as in Germany and Austria.
 settings-choice-cash-payments-on = Recorded in the cash book
 settings-choice-cash-payments-off = Turned off
+settings-payment-methods = Payment methods
+settings-payment-methods-intro = Cash, the card terminal and bank transfers are always there. Add any other way in which guests pay you, such as Twint or gift vouchers. Earlier payments keep the name that their method had.
+settings-field-payment-methods = Your own methods
+settings-field-payment-methods-kind = The money goes to
+settings-choice-payment-methods-kind-clearing = An account of its own
+settings-choice-payment-methods-kind-cash = The cash book
+settings-choice-payment-methods-kind-voucher = Redeemed gift vouchers
+settings-field-payment-methods-active = Offered at the desk
+settings-field-cash-step-amount = Round cash to
+settings-field-cash-step-amount-hint = For example 0.05 in Switzerland. The difference is written off. Leave it empty if you do not round.
 
 ## The place
 
@@ -194,6 +204,10 @@ settings-field-excludes-promotions = Promotion codes do not apply
 settings-articles = Articles
 settings-articles-intro = Drinks from the minibar, laundry and other items that staff posts to a bill. The first twelve have a button on each booking. Guests cannot book them.
 settings-field-articles = Price list
+settings-field-articles-liability = Owed as
+settings-field-articles-liability-hint = For a gift voucher or a tip. It is no revenue, has no tax, and can be posted with any amount.
+settings-choice-liability-vouchers = Gift voucher
+settings-choice-liability-tips = Tip
 settings-extras = Extras
 settings-extras-intro = Guests choose them when they book, or later. They are not part of cancellation fees. Bookings keep their extras and prices.
 settings-field-extras = Price list
@@ -225,7 +239,7 @@ settings-field-book-until = Book by
 ## Taxes and invoices
 
 settings-taxes = Taxes
-settings-taxes-intro = Taxes that are not included are added to the price. If a rate changes, give the old one a last night and add the new one. Changes apply to new bookings.
+settings-taxes-intro = Taxes that are not included are added to the price. If a rate changes, give the old one a last night and add the new one. Changes also apply to existing bookings, from tonight on. You see them before anything is saved.
 settings-vat = VAT
 settings-field-taxes = Taxes and fees in percent
 settings-field-base = Due on
@@ -242,13 +256,23 @@ settings-choice-taxes-kind-vat = VAT or GST
 settings-choice-taxes-kind-sales = Sales or occupancy tax
 settings-choice-taxes-kind-service-charge = Service charge
 settings-choice-taxes-kind-tourist = Tourist tax
-settings-field-taxes-hint = Extras and posted charges choose one of these. An extra follows the rate of its tax, whatever its dates are.
+settings-field-taxes-hint = Extras and posted charges choose one of these. After the last night of its tax, an extra has the one of the same name that begins on the next day.
 settings-taxes-suggested = These taxes are suggestions for your country, and are not saved yet. Check them, add any local taxes, and save them.
 settings-taxes-german-drinks = Do your prices include breakfast? In Germany its drinks are taxed at 19%. Then set the 7% to “The room only”, and add 19%, included, for “The meals only”. In the rate plan, enter only the drinks as the meals’ share: the food stays at 7% with the room.
 settings-tax-in-use = “{ $extra }” has a tax that you have removed or made a tourist tax. Choose another one for it under Extras or Articles first.
+settings-field-absorbs-tax-changes = Existing bookings keep their totals when a tax changes
+settings-field-absorbs-tax-changes-hint = You then bear the increase of a tax that is added to the price. Otherwise guests pay it at the hotel. Bookings from portals always keep their totals.
+settings-tax-change = { $count ->
+        [one] 1 booking would get other taxes.
+       *[other] { $count } bookings would get other taxes.
+    } The taxes would change by { $taxes }, and the total charges by { $difference }. Nothing is saved yet: save again to go ahead. No card is charged or refunded.
+settings-tax-change-bookings = Next bookings
+settings-tax-change-difference = Difference
+settings-tax-progress = The bookings are getting the new taxes. Changed so far: { $changed }. Still to be checked: { $remaining }.
 settings-field-vat-on-fees = Cancellation and no-show fees contain VAT
 settings-field-vat-on-fees-hint = Also fees for changes and early departures. The amount is the same either way, and fees that are posted already do not change.
 settings-field-tourist-taxes = Tourist taxes per person and night
+settings-field-tourist-taxes-hint = For a season or a new amount, add a row with the same name and its own nights.
 settings-field-tourist-taxes-amount = Amount
 settings-field-exempt-below-age = Exempt under the age of
 settings-field-max-nights = Maximum nights

@@ -5,11 +5,12 @@ use contracts::reservations::{
     CheckIn, CheckOut, DeskAction, NoShow, Payer, Refusal, Reservation, RoomStatus, State, Stay, StayState,
     TimelineEvent, Undo,
 };
-use domain::Money;
+use domain::{Date, Money};
 use input::{Input, Text};
 use poem::{Response, handler};
 
 use super::booking::{MinorUnits, Opened, StayNumber, departure, final_invoice};
+use super::frame::Desk;
 use super::words;
 use crate::kit::{Fields, Form, PageContext, PageError, format, text};
 
@@ -158,15 +159,22 @@ pub(super) fn due<'a>(
             (date, time) >= (stay.check_in(), desk.hotel.times.check_in.parts())
         }
         (DeskAction::CheckIn, StayState::Expected) => {
-            date >= stay.check_in() && desk.today <= stay.check_out()
+            date >= stay.check_in() && !is_over(context, desk, stay.check_out())
         }
-        (DeskAction::CheckOut, StayState::Expected) => desk.today > stay.check_out(),
+        (DeskAction::CheckOut, StayState::Expected) => is_over(context, desk, stay.check_out()),
         (DeskAction::CheckOut, StayState::InHouse) => {
             (desk.today..=date).contains(&reservation.last_day_of(stay))
         }
         _ => false,
     };
     reservation.stays.iter().filter(is_due).collect()
+}
+
+/// Whether the time of check-out on this date has come. A stay that is still expected can then only be checked out.
+pub(super) fn is_over(context: &PageContext, desk: &Desk, departure: Date) -> bool {
+    let zone = &desk.hotel.time_zone;
+    let now = (format::today_in(context.hotel_now, zone), format::local_time(context.hotel_now, zone));
+    now >= (departure, desk.hotel.times.check_out.parts())
 }
 
 /// The action that has given a stay its status, if that was on this business date.

@@ -7,6 +7,7 @@ pub(super) mod changes;
 mod collection;
 pub(super) mod company;
 pub(super) mod corrections;
+pub(super) mod credit;
 pub(super) mod departure;
 pub(super) mod final_invoice;
 mod guest;
@@ -156,6 +157,11 @@ fn head(context: &PageContext, opened: &Opened) -> Head {
         text!(locale, "desk-date-range-with-nights", from = from, to = to, nights = nights)
     };
     let can_change_stay = opened.can_change() && !reservation.terms.is_day_use;
+    let booked_on = format::business_date(&desk.hotel, reservation.created_at());
+    let is_cancellable = desk.today <= reservation.dates().check_out()
+        || reservation
+            .late_entry_cancellable_until(booked_on)
+            .is_some_and(|until| context.hotel_now <= until);
     Head {
         status: words::status_of(locale, reservation),
         dates,
@@ -169,8 +175,7 @@ fn head(context: &PageContext, opened: &Opened) -> Head {
         can_change_price: can_change_stay && desk.today < reservation.departure(),
         can_add: can_change_stay && status != Status::Held,
         can_leave_early: departure::is_early(context, reservation, None),
-        can_cancel: status == Status::Held
-            || (status == Status::Confirmed && desk.today <= reservation.dates().check_out()),
+        can_cancel: status == Status::Held || (status == Status::Confirmed && is_cancellable),
     }
 }
 

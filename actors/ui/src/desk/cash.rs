@@ -151,7 +151,7 @@ fn view(
     };
     let method = |one: &PaymentFigures| {
         let label = match one.method {
-            PaymentKind::AtHotel(method) => text!(locale, &format!("desk-method-{}", method.as_str())),
+            PaymentKind::AtHotel(method) => super::methods::method_name(locale, method),
             PaymentKind::Online => text!(locale, "desk-cash-online"),
             PaymentKind::Elsewhere => text!(locale, "desk-cash-elsewhere"),
         };
@@ -202,6 +202,10 @@ fn row(context: &PageContext, desk: &Desk, entry: &CashEntry, by: String) -> Ent
             Some(Origin::CompanyPayment(id, _)) => {
                 Some((desk.href(&format!("/companies/{id}")), text!(locale, "desk-company")))
             }
+            Some(Origin::Sale(number)) => Some((
+                desk.href(&format!("/sales/{number}")),
+                text!(locale, "desk-sale-with-number", number = number.to_string()),
+            )),
             _ => None,
         },
         notes: notes.into_iter().flatten().collect(),
@@ -217,6 +221,7 @@ fn kind_name(context: &PageContext, kind: CashKind) -> String {
         CashKind::CashIn => "desk-cash-in",
         CashKind::CashOut => "desk-cash-out",
         CashKind::Payout => "desk-cash-payout",
+        CashKind::TipPayout => "desk-cash-tip-payout",
         CashKind::Count => "desk-cash-count",
         CashKind::Reversal => "desk-cash-reversal",
         CashKind::Payment => "desk-cash-payment",

@@ -2,6 +2,7 @@
 
 pub(super) mod account;
 pub(super) mod billing;
+pub(super) mod settlement;
 pub(super) mod statement;
 pub(super) mod write_off;
 
@@ -216,7 +217,8 @@ pub(super) async fn choices(
     own: Option<CompanyId>,
 ) -> Result<Vec<Choice>, PageError> {
     let mut all = context.find(&desk.call, ListCompanies { hotel: desk.hotel.id }).await?;
-    all.retain(|company| company.details.active || Some(company.id) == own);
+    let is_bookable = |details: &CompanyDetails| details.active && details.kind != CompanyKind::Portal;
+    all.retain(|company| is_bookable(&company.details) || Some(company.id) == own);
     let named = all.into_iter().map(|company| Choice::new(company.id, company.details.name));
     Ok(std::iter::once(Choice::new("", text!(context.locale, "desk-none"))).chain(named).collect())
 }

@@ -175,9 +175,13 @@ impl Lists<'_> {
         let link = match task {
             None if all_leave && booking.due > 0 => in_panel("#bill", "desk-task-pay-and-check-out"),
             None | Some(AuditTask::OverdueArrival | AuditTask::OverdueDeparture) => return row,
-            Some(AuditTask::OutdatedInvoice) => {
-                let href = format!("{}/correction", row.href);
-                let label = text!(locale, "desk-correct-invoice");
+            Some(kind @ (AuditTask::OutdatedInvoice | AuditTask::MissingInvoice)) => {
+                let (path, label) = if kind == AuditTask::OutdatedInvoice {
+                    ("correction", text!(locale, "desk-correct-invoice"))
+                } else {
+                    ("missing-invoice", text!(locale, "desk-issue-invoice"))
+                };
+                let href = format!("{}/{path}", row.href);
                 let button =
                     RowButton { href, label, kind: "", action: "", stay: None, who: row.name.clone() };
                 return StayRow { buttons: vec![button], word: String::new(), ..row };
@@ -187,7 +191,7 @@ impl Lists<'_> {
                 label: text!(locale, "desk-task-assign-room"),
                 opens_panel: false,
             },
-            Some(AuditTask::PaymentRequested | AuditTask::OpenBalance) => {
+            Some(AuditTask::PaymentRequested | AuditTask::OpenBalance | AuditTask::VirtualCard) => {
                 in_panel("#bill", "desk-task-collect")
             }
             Some(AuditTask::OverdueDeposit) => in_panel("#terms", "desk-task-collect"),
@@ -196,7 +200,9 @@ impl Lists<'_> {
                 label: text!(locale, "desk-pay-out", amount = amount(locale, booking.owed, booking.currency)),
                 opens_panel: true,
             },
-            Some(AuditTask::UnexplainedRefund) => in_panel("#bill", "desk-task-review"),
+            Some(AuditTask::PortalAmount | AuditTask::UnexplainedRefund) => {
+                in_panel("#bill", "desk-task-review")
+            }
             Some(AuditTask::Dispute | AuditTask::CancelledAtPortal) => in_panel("", "desk-task-review"),
         };
         StayRow { link: Some(link), buttons: Vec::new(), word: String::new(), ..row }
@@ -288,8 +294,9 @@ impl Lists<'_> {
     fn next(&self, stay: &ListedStay) -> &'static [DeskAction] {
         use DeskAction::{CheckIn, CheckOut, NoShow};
         let today = self.desk.today;
+        let is_over = || !stay.booking.is_day_use && actions::is_over(self.context, self.desk, stay.last_day);
         match stay.occupant.status {
-            StayStatus::Expected if today > stay.last_day => &[NoShow, CheckOut],
+            StayStatus::Expected if today > stay.last_day || is_over() => &[NoShow, CheckOut],
             StayStatus::Expected if today > stay.check_in => &[NoShow, CheckIn],
             StayStatus::Expected if today == stay.check_in => &[CheckIn],
             StayStatus::InHouse if today >= stay.last_day => &[CheckOut],

@@ -53,10 +53,7 @@ pub(super) async fn deposits(context: PageContext, fields: Fields) -> Result<Res
 
 async fn show(mut context: PageContext, fields: &Fields, deadline: Deadline) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let start = Form::<Start>::new(&context).read(fields).ok_or(PageError::BadRequest)?;
-    let position =
-        |(rank, id): (&str, &str)| Some(Position { rank: rank.parse().ok()?, reservation: id.parse().ok()? });
-    let after = start.after.split_once('.').and_then(position);
+    let after = read_start(&context, fields)?;
     let request =
         ListDeadlines { hotel: desk.hotel.id, deadline, only_overdue: false, after, limit: ROWS_MAX };
     let found = context.find(&desk.call, request).await?;
@@ -82,9 +79,22 @@ async fn show(mut context: PageContext, fields: &Fields, deadline: Deadline) -> 
     let page = DeadlinesPage {
         lists_options,
         rows: found.items.iter().filter_map(row).collect(),
-        next: found.scanned_to.map(|last| format!("{}.{}", last.rank, last.reservation)),
+        next: found.scanned_to.map(start_after),
     };
     let title = text!(locale, if lists_options { "desk-open-options" } else { "desk-unpaid-deposits" });
     let section = if lists_options { Section::Options } else { Section::Deposits };
     desk.show(&mut context, section, &title, &page)
+}
+
+/// The last row of the page before.
+pub(super) fn read_start(context: &PageContext, fields: &Fields) -> Result<Option<Position>, PageError> {
+    let start = Form::<Start>::new(context).read(fields).ok_or(PageError::BadRequest)?;
+    let position =
+        |(rank, id): (&str, &str)| Some(Position { rank: rank.parse().ok()?, reservation: id.parse().ok()? });
+    Ok(start.after.split_once('.').and_then(position))
+}
+
+/// The parameter `after` of the next page.
+pub(super) fn start_after(last: Position) -> String {
+    format!("{}.{}", last.rank, last.reservation)
 }

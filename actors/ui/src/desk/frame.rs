@@ -43,6 +43,7 @@ pub(super) enum Section {
     Housekeeping,
     Breakfast,
     Cash,
+    Sales,
     Options,
     Deposits,
     Reports,

@@ -26,6 +26,8 @@ mod housekeeping;
 mod import;
 mod invoices;
 mod join;
+mod methods;
+mod missing_invoices;
 mod named_bookings;
 mod new;
 mod outcome;
@@ -37,6 +39,7 @@ mod register;
 mod reports;
 mod reviews;
 pub(crate) mod rooms;
+mod sales;
 mod settings;
 mod staff;
 mod start;
@@ -71,6 +74,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/rooms/:room", get(rooms::show).post(rooms::show))
         .at("/desk/:hotel/invoices", get(invoices::list))
         .at("/desk/:hotel/invoices/:document", get(companies::account::invoice_pdf))
+        .at("/desk/:hotel/missing-invoices", get(missing_invoices::list))
         .at("/desk/:hotel/receivables", get(companies::receivables))
         .at("/desk/:hotel/companies", get(companies::list))
         .at("/desk/:hotel/companies/new", get(companies::create).post(companies::create))
@@ -93,6 +97,10 @@ pub(crate) fn add_to(routes: Route) -> Route {
             "/desk/:hotel/companies/:company/write-off",
             get(companies::write_off::write_off).post(companies::write_off::write_off),
         )
+        .at(
+            "/desk/:hotel/companies/:company/settlement",
+            get(companies::settlement::settle).post(companies::settlement::settle),
+        )
         .at("/desk/:hotel/companies/:company/statement", get(companies::statement::statement))
         .at("/desk/:hotel/companies/:company/commission", get(companies::statement::commission))
         .at(
@@ -103,6 +111,8 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/register", get(register::show))
         .at("/desk/:hotel/cash", get(cash::show).post(cash::show))
         .at("/desk/:hotel/cash/reverse", post(cash::reverse))
+        .at("/desk/:hotel/sales", get(sales::show).post(sales::show))
+        .at("/desk/:hotel/sales/:sale", get(sales::receipt).post(sales::receipt))
         .at("/desk/:hotel/breakfast", get(breakfast::show))
         .at("/desk/:hotel/findings/resolve", post(findings::resolve))
         .at("/desk/:hotel/findings/refund", post(findings::refund))
@@ -117,6 +127,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/reports", get(reports::show))
         .at("/desk/:hotel/books", get(books::journal::show))
         .at("/desk/:hotel/books/accountant", get(books::accountant::show))
+        .at("/desk/:hotel/books/adjustments", get(books::adjustments::show))
         .at("/desk/:hotel/books/:sheet", get(books::balances::show))
         .at("/desk/:hotel/import", get(import::show).post(import::upload))
         .at("/desk/:hotel/new", get(new::show).post(new::show))
@@ -135,6 +146,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/staff", get(staff::show).post(staff::show))
         .at("/desk/:hotel/staff/remove", post(staff::remove))
         .at("/desk/:hotel/staff/role", post(staff::change_role))
+        .at("/desk/:hotel/staff/name", post(staff::rename))
         .at("/desk/:hotel/bookings/:reservation", get(booking::show))
         .at(
             "/desk/:hotel/bookings/:reservation/change",
@@ -154,6 +166,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
         )
         .at("/desk/:hotel/bookings/:reservation/credit-note", post(booking::invoice::cancel))
         .at("/desk/:hotel/bookings/:reservation/correction", post(booking::invoice::correct))
+        .at("/desk/:hotel/bookings/:reservation/missing-invoice", post(booking::final_invoice::issue_missing))
         .at("/desk/:hotel/bookings/:reservation/card", get(booking::card::show).post(booking::card::show))
         .at(
             "/desk/:hotel/bookings/:reservation/registration",
@@ -190,6 +203,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/bookings/:reservation/waive", post(booking::waive))
         .at("/desk/:hotel/bookings/:reservation/payments", post(booking::take_payment))
         .at("/desk/:hotel/bookings/:reservation/payments/method", post(booking::void::send))
+        .at("/desk/:hotel/bookings/:reservation/payments/move", post(booking::credit::send))
         .at("/desk/:hotel/bookings/:reservation/payments/void", post(booking::void::send))
         .at("/desk/:hotel/bookings/:reservation/refunds", post(booking::refunds::give_refund))
         .at("/desk/:hotel/bookings/:reservation/refunds/explain", post(booking::refunds::explain))

@@ -13,7 +13,7 @@ use std::time::Duration;
 use contracts::payments::{BankMode, HotelMethod};
 use contracts::reservations::{
     BookForGuest, DeskPayment, DeskTerms, GetOffers, GetReservation, Guest, GuestDetails, InvalidField,
-    Offer, Quote, Refusal, Reservation, Status,
+    LATE_ENTRY_DAYS, Offer, Quote, Refusal, Reservation, Status,
 };
 use contracts::scope;
 use contracts::users::NAME_CHARS_MAX;
@@ -92,6 +92,10 @@ struct NewBookingPage<'a> {
     form: FormView,
     returning: returning::Returning,
     first_day: String,
+    /// Whether the stay has begun before today.
+    is_late: bool,
+    /// Whether all nights are past. They need no free rooms, so the offers have no count.
+    is_over: bool,
     extras: Vec<ExtraField<'a>>,
     /// The id and the number of the room that the tape chart has linked from.
     room: Option<(String, &'a str)>,
@@ -201,7 +205,9 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         stay: stay.view(),
         form: form.view(),
         returning,
-        first_day: desk.today.to_string(),
+        first_day: desk.today.plus_days(-LATE_ENTRY_DAYS).to_string(),
+        is_late: request.as_ref().is_some_and(|request| request.stay.check_in() < desk.today),
+        is_over: request.as_ref().is_some_and(|request| request.stay.check_out() <= desk.today),
         extras: extras.collect(),
         room: room.map(|room| (room.id.to_string(), &*room.number)),
         offers: rows.map(|(request, offer)| row(&context, request, offer, chosen)).collect(),

@@ -1,6 +1,8 @@
 //! The staff of a hotel: members, invitations and removals.
 
-use contracts::users::{InviteStaff, ListStaff, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffRole};
+use contracts::users::{
+    InviteStaff, ListStaff, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffName, SetStaffRole,
+};
 use contracts::{HotelRole, scope};
 use domain::UserId;
 use input::{Input, Text};
@@ -18,6 +20,14 @@ struct NewRole {
     role: HotelRole,
 }
 
+#[derive(Clone, Input)]
+struct NewName {
+    user: UserId,
+    /// The service checks it, so that a mistake gets a notice.
+    #[input(Text<0, 500>, default)]
+    name: String,
+}
+
 /// A member, or else the address of an invitation.
 #[derive(Clone, Input)]
 struct Removal {
@@ -31,6 +41,8 @@ struct StaffPage<'a> {
     form: FormView,
     members: Vec<Colleague<'a>>,
     invitations: Vec<Invited<'a>>,
+    /// The id, the name and a description of each author of postings.
+    names: Vec<(String, &'a str, String)>,
 }
 template!(StaffPage<'_>, "desk/staff.html");
 
@@ -80,21 +92,31 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     }
     form.offer("/role", HotelRole::ALL.map(|role| Choice::new(role.as_str(), label(locale, role))));
     let found = context.client().call(&desk.call, ListStaff { hotel }).await?;
+    let is_own = |user: UserId| context.session.user.as_ref().is_some_and(|own| own.user == user.to_string());
     let members = found.members.iter().map(|member| Colleague {
         user: member.user.to_string(),
         name: &member.name,
         email: &member.email,
         role: member.role.as_str(),
         two_step: member.two_step,
-        own: context.session.user.as_ref().is_some_and(|own| own.user == member.user.to_string()),
+        own: is_own(member.user),
     });
     let invitations = found.invitations.iter().map(|invitation| Invited {
         email: &invitation.email,
         role: label(locale, invitation.role),
         until: format::deadline(locale, invitation.expires_at, &desk.hotel.time_zone, context.now),
     });
-    let page =
-        StaffPage { form: form.view(), members: members.collect(), invitations: invitations.collect() };
+    let who = |user: UserId| match found.members.iter().find(|member| member.user == user) {
+        Some(member) => format!("{} · {}", member.email, label(locale, member.role)),
+        None if is_own(user) => text!(locale, "desk-staff-name-own"),
+        None => text!(locale, "desk-staff-name-other"),
+    };
+    let page = StaffPage {
+        form: form.view(),
+        members: members.collect(),
+        invitations: invitations.collect(),
+        names: found.names.iter().map(|(user, name)| (user.to_string(), name.as_str(), who(*user))).collect(),
+    };
     desk.show(&mut context, Section::Staff, &text!(locale, "desk-staff"), &page)
 }
 
@@ -105,6 +127,16 @@ pub(super) async fn change_role(mut context: PageContext, fields: Fields) -> Res
     let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
     let set = context.client().call(&desk.call, SetStaffRole { hotel: desk.hotel.id, user, role }).await;
     let done = text!(context.locale, "desk-role-changed", label = label(context.locale, role));
+    outcome::redirect(&mut context, set.map(|()| done), &desk.href("/staff"))
+}
+
+/// Sets the name that the postings of a colleague show.
+#[handler]
+pub(super) async fn rename(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let NewName { user, name } = Form::of_button(&context, &fields)?;
+    let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
+    let set = context.client().call(&desk.call, SetStaffName { hotel: desk.hotel.id, user, name }).await;
+    let done = text!(context.locale, "desk-staff-name-changed");
     outcome::redirect(&mut context, set.map(|()| done), &desk.href("/staff"))
 }
 

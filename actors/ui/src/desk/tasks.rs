@@ -21,7 +21,7 @@ use crate::kit::PageError;
 const WAIT_MAX: Duration = Duration::from_secs(1);
 
 /// The tasks about bookings, the most urgent first, each with the id, the title and the hint of its list.
-pub(super) const KINDS: [(AuditTask, &str, &str, &str); 11] = [
+pub(super) const KINDS: [(AuditTask, &str, &str, &str); 14] = [
     (AuditTask::OverdueArrival, "overdue", "desk-overdue-arrivals", "desk-overdue-arrivals-hint"),
     (AuditTask::OverdueDeparture, "overstayed", "desk-overdue-departures", "desk-overdue-departures-hint"),
     (AuditTask::NoRoom, "no-room", "desk-without-room", "desk-without-room-hint"),
@@ -31,8 +31,11 @@ pub(super) const KINDS: [(AuditTask, &str, &str, &str); 11] = [
     (AuditTask::OverdueDeposit, "deposits", "desk-overdue-deposits", "desk-overdue-deposits-hint"),
     (AuditTask::OpenBalance, "balances", "desk-open-balances", "desk-open-balances-hint"),
     (AuditTask::OwedToGuest, "owed", "desk-owed-to-guests", "desk-owed-to-guests-hint"),
+    (AuditTask::VirtualCard, "cards", "desk-virtual-cards", "desk-virtual-cards-hint"),
+    (AuditTask::PortalAmount, "portal-amounts", "desk-portal-amounts", "desk-portal-amounts-hint"),
     (AuditTask::UnexplainedRefund, "unexplained", "desk-refunds-to-explain", "desk-refunds-to-explain-hint"),
     (AuditTask::OutdatedInvoice, "outdated", "desk-outdated-invoices", "desk-outdated-invoices-hint"),
+    (AuditTask::MissingInvoice, "uninvoiced", "desk-missing-invoices", "desk-missing-invoices-hint"),
 ];
 
 /// The tasks that are not in the night audit, because other services have them.

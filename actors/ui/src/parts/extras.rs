@@ -72,9 +72,10 @@ fn typed(fields: &Fields, extra: &Extra) -> Option<u32> {
     fields.one::<input::Int<0, { u32::MAX as i64 }>, u32>(&extra.id.to_string())
 }
 
-/// `€14.00 per person and night`, with a tax that is added.
+/// `€14.00 per person and night`, with the latest rate of a tax that is added.
 pub(crate) fn price(locale: Locale, extra: &Extra, currency: Currency) -> String {
-    let price = format::amount(locale, extra.total_in_room(1, 1, currency), currency);
+    let total = extra.total_in_room(1, domain::tourist_tax::Occupancy::UNDATED, 1, currency);
+    let price = format::amount(locale, total, currency);
     match extra.per {
         ExtraUnit::Stay => text!(locale, "extra-per-stay", price = price),
         ExtraUnit::Night => text!(locale, "extra-per-night", price = price),

@@ -2,7 +2,7 @@
 
 use contracts::reservations::Reservation;
 use domain::party::RoomParty;
-use domain::{Currency, TaxAmount, TaxDue, TouristTax};
+use domain::{Currency, Date, TaxAmount, TaxDue, TouristTax};
 
 use crate::kit::{Locale, format, text};
 use crate::parts::view::StaySummary;
@@ -42,7 +42,7 @@ pub(crate) fn parameter(children: &[u8]) -> String {
 }
 
 /// The tax in words, for the hotel's policies: its amount, when it is paid, and who is exempt.
-pub(crate) fn policy(locale: Locale, tax: &TouristTax, currency: Currency) -> String {
+pub(crate) fn policy(locale: Locale, tax: &TouristTax, currency: Currency, today: Date) -> String {
     let price = format::amount(locale, tax.amount, currency);
     let key = match tax.due {
         TaxDue::Online => "policy-person-tax-in-totals",
@@ -54,6 +54,12 @@ pub(crate) fn policy(locale: Locale, tax: &TouristTax, currency: Currency) -> St
     }
     if let Some(age) = tax.exempt_below_age {
         parts.push(text!(locale, "policy-person-tax-age", age = age));
+    }
+    if let Some(first) = tax.valid_from.filter(|first| *first > today) {
+        parts.push(text!(locale, "policy-tax-from", date = format::day(locale, first)));
+    }
+    if let Some(last) = tax.valid_until {
+        parts.push(text!(locale, "policy-tax-until", date = format::day(locale, last)));
     }
     locale.language.join(parts.iter().map(String::as_str))
 }

@@ -38,7 +38,9 @@ pub(super) fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timesta
     let today = format::today_in(now, &profile.time_zone);
     let current = profile.night_taxes().filter(|tax| tax.valid_until.is_none_or(|last| last >= today));
     let taxes = current.map(|tax| tax_policy(locale, tax, today));
-    let per_person = profile.tourist_taxes.iter().map(|tax| party::policy(locale, tax, profile.currency));
+    let per_person =
+        profile.tourist_taxes.iter().filter(|tax| tax.valid_until.is_none_or(|last| last >= today));
+    let per_person = per_person.map(|tax| party::policy(locale, tax, profile.currency, today));
     let taxes: Vec<_> = taxes.chain(per_person).collect();
     let [from, until] =
         [profile.times.check_in, profile.times.check_out].map(|time| format::time(locale, time));

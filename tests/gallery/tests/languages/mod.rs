@@ -8,6 +8,7 @@ use std::path::Path;
 use std::process::Command;
 use std::sync::Arc;
 
+use contracts::reservations::{NewSaleLine, RecordSale};
 use contracts::users::{RequestPasswordReset, Roles, SetRoles};
 use gallery::{PASSWORD, Unconfigured};
 use language::Language;
@@ -123,6 +124,11 @@ async fn samples(site: &Site) -> Vec<String> {
         urls.extend([format!("/bookings/{id}?key={key}"), format!("/desk/{}/bookings/{id}", inn.id)]);
         unlinked = unlinked.replace(&format!("{{{name}}}"), &id);
     }
+    let (description, tax) = (Some("42".to_owned()), Some(domain::Percent::default()));
+    let lines = vec![NewSaleLine { description, unit_amount: Some(500), tax, ..NewSaleLine::default() }];
+    site.as_administrator(RecordSale { hotel: inn.id, lines, method: domain::HotelMethod::CardTerminal })
+        .await;
+    urls.extend(["", "/1"].map(|page| format!("/desk/{}/sales{page}", inn.id)));
     urls.extend(unlinked.lines().map(str::to_owned));
     urls
 }

@@ -31,6 +31,7 @@ desk-panel-close = Schließen
 desk-panel-full-page = Als Seite öffnen
 desk-no-answer = Der Server hat nicht geantwortet. Prüfen Sie die Verbindung und versuchen Sie es erneut.
 desk-bill-or-percent = Oder in Prozent
+desk-bill-percent-zero = Bitte geben Sie einen Prozentsatz über 0 ein.
 desk-bill-amount-or-percent = Bitte geben Sie entweder einen Betrag oder einen Prozentsatz ein.
 desk-bill-submit-reversal = Posten stornieren
 desk-bill-move-back = Zurückbuchen

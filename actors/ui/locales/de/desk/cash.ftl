@@ -40,4 +40,5 @@ desk-cash-reversed = Der Eintrag ist storniert.
 desk-cash-reversed-by = storniert durch Nr. { $number }
 desk-cash-reverses = zu Nr. { $number }
 desk-cash-time = Uhrzeit
+desk-cash-tip-payout = Trinkgeld an das Team
 desk-cash-turned-off = Barzahlungen sind für dieses Hotel ausgeschaltet. Sie können die Kasse noch zählen und leeren.

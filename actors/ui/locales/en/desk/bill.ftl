@@ -31,6 +31,7 @@ desk-panel-close = Close
 desk-panel-full-page = Open as a page
 desk-no-answer = The server did not answer. Check the connection, and try again.
 desk-bill-or-percent = Or in percent
+desk-bill-percent-zero = Please enter a percentage above 0.
 desk-bill-amount-or-percent = Please enter either an amount or a percentage.
 desk-bill-submit-reversal = Reverse the line
 desk-bill-move-back = Move back

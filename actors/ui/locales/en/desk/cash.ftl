@@ -40,4 +40,5 @@ desk-cash-reversed = The entry is reversed.
 desk-cash-reversed-by = reversed by no. { $number }
 desk-cash-reverses = of no. { $number }
 desk-cash-time = Time
+desk-cash-tip-payout = Tips paid out to staff
 desk-cash-turned-off = Cash is turned off for this hotel. You can still count and empty the drawer.

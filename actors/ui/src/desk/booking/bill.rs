@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::payments::{HotelMethod, ListReservationPayments};
+use contracts::payments::ListReservationPayments;
 use contracts::reservations::{
     Company, FolioItem, FolioLine, GetCompany, Nights, Payer, Reservation, RoomStatus,
 };
@@ -104,7 +104,8 @@ pub(super) struct BillView {
 struct TabLink {
     query: String,
     name: String,
-    due: Option<String>,
+    balance: Option<String>,
+    is_on_account: bool,
     is_current: bool,
 }
 
@@ -168,10 +169,8 @@ pub(super) async fn view(
     let tab = |own: &Payer| TabLink {
         query: query(*own),
         name: bill.name_of(*own),
-        due: balances
-            .get(own)
-            .filter(|sum| **sum != 0 && own.company().is_none())
-            .map(|sum| bill.price(*sum)),
+        balance: balances.get(own).filter(|sum| **sum != 0).map(|sum| bill.price(*sum)),
+        is_on_account: own.company().is_some(),
         is_current: *own == payer,
     };
     let label = match balance {
@@ -227,10 +226,6 @@ impl<'a> Bill<'a> {
     /// Whether the user may refund, void, discount and write off.
     pub fn may_refund(&self) -> bool {
         self.desk.role.may(scope::REFUNDS_WRITE)
-    }
-
-    pub fn takes(&self, method: HotelMethod) -> bool {
-        method != HotelMethod::Cash || self.desk.hotel.takes_cash()
     }
 
     /// A guest is called by the door.

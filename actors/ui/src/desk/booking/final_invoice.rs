@@ -1,14 +1,14 @@
-//! The invoices that a check-out issues without a form: to the address that is known, or else simplified.
+//! The invoices that a check-out or a task issues without a form: to the address that is known, or else simplified.
 
 use std::collections::BTreeMap;
 
 use contracts::reservations::{Buyer, DeskAction, IssueInvoice, Payer, Status, Stay};
-use poem::Response;
+use poem::{Response, handler};
 use serde::Serialize;
 
 use super::{Opened, bill, invoice};
 use crate::desk::{actions, words};
-use crate::kit::{PageContext, PageError, format, text};
+use crate::kit::{Fields, PageContext, PageError, format, text};
 
 /// The highest total of a hotel's invoice without a recipient: the country, its currency, and the amount in minor units.
 const SIMPLIFIED_LIMITS: [(&str, &str, i64); 10] = [
@@ -69,10 +69,7 @@ pub(super) fn payers(Opened { desk, reservation }: &Opened, leaving: &[&Stay]) -
     {
         return BTreeMap::new();
     }
-    let mut sums = BTreeMap::<Payer, i64>::new();
-    for (_, line) in reservation.lines_to_invoice() {
-        *sums.entry(line.payer).or_default() += line.amount;
-    }
+    let mut sums = reservation.uninvoiced_totals();
     sums.retain(|payer, sum| {
         let mut own =
             reservation.stays.iter().filter(|stay| payer.stay().is_none_or(|own| own == stay.number));
@@ -90,13 +87,42 @@ pub(in crate::desk) async fn issue(
     opened: &Opened,
     done: &str,
 ) -> Result<Response, PageError> {
+    let payers: Vec<_> = payers(opened, &[]).into_keys().collect();
+    let Some(first) = payers.first() else { return Ok(context.redirect(done)) };
+    let done = format!("{done}&payer={first}");
+    let failure = text!(context.locale, "desk-checked-out-without-invoice");
+    issue_to(context, opened, &payers, &done, Some(failure)).await
+}
+
+/// The action of the task for a missing invoice.
+#[handler]
+pub(in crate::desk) async fn issue_missing(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    context.check_form(&fields)?;
+    let opened = Opened::of(&mut context).await?;
+    let missing = opened.reservation.missing_invoices().into_iter();
+    let payers: Vec<_> = missing.filter(|one| one.date < opened.desk.today).map(|one| one.payer).collect();
+    let Some(&first) = payers.first() else { return Ok(context.redirect(&opened.href())) };
+    issue_to(&mut context, &opened, &payers, &opened.tab_href(first), None).await
+}
+
+/// `failure` is shown before the reason for a refusal.
+async fn issue_to(
+    context: &mut PageContext,
+    opened: &Opened,
+    payers: &[Payer],
+    done: &str,
+    failure: Option<String>,
+) -> Result<Response, PageError> {
     let Opened { desk, reservation } = opened;
-    let payers = payers(opened, &[]);
+    let is_erased = reservation.booker.erased_at.is_some();
     let mut notices = Vec::new();
-    let Some(&first) = payers.keys().next() else { return Ok(context.redirect(done)) };
     let letterhead = guest_texts::brand(context.client(), &desk.call, desk.hotel.id).await.to_string();
-    for payer in payers.into_keys() {
-        let buyer = invoice::usual_buyer(context, opened, payer).await?;
+    for &payer in payers {
+        let buyer =
+            if is_erased { Buyer::default() } else { invoice::usual_buyer(context, opened, payer).await? };
         let request = IssueInvoice {
             reservation: reservation.id,
             buyer: if buyer.address.street.is_empty() { Buyer::default() } else { buyer },
@@ -115,12 +141,12 @@ pub(in crate::desk) async fn issue(
                 notices.push(text!(context.locale, "desk-invoice-issued", number = number));
             }
             Err(refusal) => {
-                notices.push(text!(context.locale, "desk-checked-out-without-invoice"));
+                notices.extend(failure);
                 notices.push(words::refusal(context, &refusal));
                 let form = format!("{}/invoice{}", opened.href(), bill::query(payer));
                 return Ok(context.redirect_with(&form, "heed", notices.join(" ")));
             }
         }
     }
-    Ok(context.redirect_with(&format!("{done}&payer={first}"), "", notices.join(" ")))
+    Ok(context.redirect_with(done, "", notices.join(" ")))
 }

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::{ListReservationPayments, Payment};
-use contracts::reservations::{CancelledBy, Note, Reservation, RoomStatus, TimelineEntry, TimelineEvent};
+use contracts::reservations::{
+    CancelledBy, Note, PriceAgreement, Reservation, RoomStatus, TimelineEntry, TimelineEvent,
+};
 use contracts::users::GetStaffNames;
 use domain::UserId;
 use protocol::Timestamp;
@@ -26,6 +28,7 @@ pub(super) async fn names(
     let authors = reservation.timeline.iter().filter_map(|entry| entry.by.as_ref());
     let authors = authors.chain(reservation.folio.lines.iter().filter_map(|line| line.by.as_ref()));
     let authors = authors.chain(reservation.correspondence.messages.iter().map(|message| &message.by));
+    let authors = authors.chain(reservation.terms.agreed_prices.iter().map(|price| &price.by));
     let subjects: Vec<_> = authors.chain(notes.iter().map(|note| &note.by)).cloned().collect();
     let users: Vec<UserId> = subjects.iter().filter_map(|subject| subject.parse().ok()).collect();
     let request = GetStaffNames { hotel: desk.hotel.id, users };
@@ -52,6 +55,7 @@ pub(super) struct History {
     notes: Vec<Entry>,
     takes_notes: bool,
     timeline: Vec<Entry>,
+    agreed_prices: Vec<Entry>,
 }
 
 #[derive(Serialize)]
@@ -94,7 +98,13 @@ pub(super) fn view(
         let text = room.unwrap_or_default() + &text!(locale, message(event.event, reservation));
         entry(text, event.at, event.by.as_ref())
     };
+    let price = |price: &PriceAgreement| {
+        let [total, list] = [price.total, price.list_total]
+            .map(|amount| format::amount(locale, amount, reservation.currency));
+        entry(text!(locale, "desk-price-agreed", total = total, list = list), price.at, Some(&price.by))
+    };
     History {
+        agreed_prices: reservation.terms.agreed_prices.iter().rev().map(price).collect(),
         notes: reservation.correspondence.notes.iter().rev().map(note).collect(),
         takes_notes: reservation.booker.erased_at.is_none(),
         timeline: reservation.timeline.iter().rev().map(event).collect(),

@@ -44,7 +44,7 @@ struct Sent {
 #[derive(Serialize)]
 struct Written {
     by: Option<String>,
-    to: String,
+    to: Option<String>,
     text: String,
     invoice: Option<String>,
     status: &'static str,

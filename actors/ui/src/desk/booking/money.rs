@@ -9,9 +9,10 @@ use serde::Serialize;
 use use_cases::payments::{StartFailure, pay_at_hotel};
 
 use super::bill::{Bill, Tab};
-use super::{MinorUnits, Opened, refunds, void};
-use crate::kit::form::{Choice, FormState};
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, text};
+use super::{MinorUnits, Opened, credit, refunds, void};
+use crate::desk::methods::{self, method_name};
+use crate::kit::form::FormState;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
 use crate::parts::card;
 
 pub(super) type PositiveAmount = input::Money<1, 1_000_000_000_000>;
@@ -40,7 +41,13 @@ pub(super) struct MoneyView {
     form: FormView,
     /// Asked before a payment that exceeds the balance is recorded.
     question: Option<String>,
+    /// The name of the method that the question is about.
+    asked_method: Option<String>,
     takes_card: bool,
+    /// The code and the name of each method that the hotel has named.
+    methods: Vec<(String, String)>,
+    /// The balance in cash, if it is rounded.
+    in_cash: Option<String>,
     payout: Option<refunds::Task>,
     counts: Vec<void::Count>,
     payments: Vec<PaymentRow>,
@@ -67,6 +74,7 @@ struct PaymentRow {
     left: String,
     refund: Option<refunds::RefundView>,
     void: Option<void::VoidForms>,
+    move_credit: Option<credit::CreditMoveView>,
     unexplained: Option<refunds::Task>,
 }
 
@@ -114,12 +122,14 @@ pub(super) async fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> Mon
     bill.tab.restore(bill.context, "payment", &mut form);
     let excess = form.typed("/excess").parse::<i64>().ok().filter(|excess| *excess > 0 && form.is_valid());
     let question = excess.map(|excess| text!(locale, "desk-excess-question", excess = bill.price(excess)));
+    let asked = bill.desk.hotel.methods().find(|method| method.as_str() == form.typed("/method"));
     let form = form.view_for("payment");
     let counts = void::counts(bill, payments.as_deref().unwrap_or_default()).await;
     // A payment of 0 only saves a card.
     let is_shown = |payment: &&Payment| {
         payment.payer.unwrap_or_default() == payer && payment.amount.is_some_and(|amount| amount.amount > 0)
     };
+    let named = bill.desk.hotel.methods().filter(|method| matches!(method, HotelMethod::Named { .. }));
     MoneyView {
         is_missing: payments.is_none(),
         due: (due > 0).then(|| bill.price(due)),
@@ -128,8 +138,11 @@ pub(super) async fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> Mon
         subjects,
         form,
         question,
+        asked_method: asked.map(|method| method_name(locale, method)),
         payout: refunds::payout(bill).filter(|_| bill.may_refund()),
         counts,
+        methods: named.map(|method| (method.as_str().to_owned(), method.label().to_owned())).collect(),
+        in_cash: methods::rounded(&bill.desk.hotel, due).map(|rounded| bill.price(rounded)),
         takes_card: payer == Payer::Booker && super::card::payable(reservation).is_some(),
         payments: payments
             .iter()
@@ -161,8 +174,11 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
     let left = amount - sent.map(|refund| refund.amount.amount).sum::<i64>() - disputes.lost;
     let refund_row = |refund: &Refund| {
         let is_unpaid = refund.is_unresolved();
+        let is_moved = refund.settled_with == Some(HotelMethod::MovedCredit);
         let is_to_pay_out = is_unpaid && !disputes.blocks_refunds && (left > 0 || disputes.lost == 0);
         let word = match refund.status {
+            RefundStatus::Succeeded if is_moved => "desk-credit-moved-away",
+            RefundStatus::Failed if is_moved => "desk-credit-taken-back",
             RefundStatus::Succeeded if refund.reason == RefundReason::AtBank => "desk-refund-done-at-bank",
             RefundStatus::Pending => "desk-refund-pending",
             RefundStatus::Succeeded => "desk-refund-done",
@@ -171,7 +187,12 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
             RefundStatus::Failed if refund.is_withdrawn => "desk-refund-withdrawn",
             RefundStatus::Failed => "desk-replaced-by-another-refund",
         };
-        let how = refund.settled_otherwise.clone().map(|how| HotelMethod::named(&how).map_or(how, name));
+        let method = refund.settled_with.or(payment.hotel_method);
+        let how = match (&refund.reason, &refund.settled_otherwise) {
+            (RefundReason::Requested(booking), _) if is_moved => Some(booking.clone()),
+            (_, Some(how)) => Some(method.filter(|one| one.label() == how).map_or_else(|| how.clone(), name)),
+            (_, None) => None,
+        };
         let id = refund.id.to_string();
         let amount = format::money(locale, refund.amount);
         RefundRow { id, amount, status: text!(locale, word), how, is_to_pay_out }
@@ -189,6 +210,7 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
         refund: (is_paid && left > 0 && !disputes.blocks_refunds && bill.may_refund())
             .then(|| refunds::RefundView { form: refunds::form(bill, payment, left) }),
         void: void::forms(bill, payment).filter(|_| bill.may_refund()),
+        move_credit: received.and_then(|own| credit::form(bill, own)).filter(|_| bill.may_refund()),
         unexplained: received.and_then(|own| refunds::unexplained(bill, own)).filter(|_| bill.may_refund()),
         id: payment.id.to_string(),
         amount: bill.price(amount),
@@ -237,21 +259,26 @@ async fn record(
     let client = context.client();
     let call = form.keyed(context, &desk.call);
     let reservation = found.id;
+    let method = desk.hotel.method(&method).ok_or(PageError::BadRequest)?;
+    let owed = owed_by(found, payer);
+    let in_cash = |exact| methods::rounded(&desk.hotel, exact).filter(|_| method.is_cash()).unwrap_or(exact);
+    let due = found.totals_of(payer).due;
+    let amount = if amount == due || amount == owed { in_cash(amount) } else { amount };
     let paid = Money::new(amount, found.currency);
     form.fill("/excess", "");
     let step = found.currency.rounding_increment();
-    if amount % step != 0 && amount != found.totals_of(payer).due {
+    if amount % step != 0 && amount != due {
         form.reject(
             "/amount",
             text!(locale, "desk-amount-step-invalid", step = format::amount(locale, step, found.currency)),
         );
         return Ok(None);
     }
-    if method == HotelMethod::Cash.as_str() && !desk.hotel.takes_cash() {
+    if method.is_cash() && !desk.hotel.takes_cash() {
         form.reject("/amount", text!(locale, "refused-cash-turned-off"));
         return Ok(None);
     }
-    let beyond = amount - owed_by(found, payer);
+    let beyond = if amount == in_cash(owed) { 0 } else { amount - owed };
     if beyond > excess {
         form.fill("/excess", beyond.to_string());
         return Ok(None);
@@ -259,7 +286,6 @@ async fn record(
     // The booker can pay for the other guests too.
     let amount = Some(paid);
     let payer = Some(payer).filter(|payer| *payer != Payer::Booker || invoice.is_some());
-    let method = HotelMethod::named(&method).ok_or(PageError::BadRequest)?;
     let mode = context.site.dependencies.bank.mode;
     let request = RecordPayment { reservation, method, amount, value_date, mode, invoice, payer };
     let payment = match pay_at_hotel(client, &call, request).await {
@@ -286,13 +312,4 @@ fn owed_by(reservation: &Reservation, payer: Payer) -> i64 {
         (reservation.totals_of(payer).due, folio.sum_of(payer, FolioItem::is_write_off))
     };
     due - written_off.min(0)
-}
-
-pub(super) fn method_name(locale: Locale, method: HotelMethod) -> String {
-    text!(locale, &format!("desk-method-{}", method.as_str()))
-}
-
-pub(super) fn methods(bill: &Bill<'_>, is_offered: impl Fn(HotelMethod) -> bool) -> Vec<Choice> {
-    let offered = HotelMethod::ALL.into_iter().filter(|method| is_offered(*method));
-    offered.map(|method| Choice::new(method.as_str(), method_name(bill.context.locale, method))).collect()
 }

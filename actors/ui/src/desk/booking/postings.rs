@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    DESCRIPTION_CHARS_MAX, DiscountSize, MoveLines, NewLine, PaidBy, Payer, PostLine, REASON_CHARS_MAX,
-    Reservation, Routing, SetRouting, StayStatus,
+    DESCRIPTION_CHARS_MAX, DiscountSize, ExternalAmount, MoveLines, NewLine, PaidBy, Payer, PostLine,
+    REASON_CHARS_MAX, Reservation, Routing, SetRouting, StayStatus,
 };
 use domain::input::Amount;
 use domain::{ExtraId, Percent};
@@ -40,6 +40,9 @@ struct NewExtra {
     extra: ExtraId,
     #[input(Int<1, 1_000>, default = 1)]
     quantity: u32,
+    /// Of a gift voucher or a tip. It replaces the quantity.
+    #[input(Option<PositiveAmount>)]
+    amount: Option<i64>,
 }
 
 #[derive(Clone, Input)]
@@ -66,7 +69,7 @@ struct NewWaiver {
 }
 
 #[derive(Clone, Input)]
-struct NewFee {
+struct NewAmount {
     #[input(Amount)]
     amount: i64,
 }
@@ -94,12 +97,23 @@ pub(super) struct Forms {
     articles: Vec<(String, String, String)>,
     discount: Option<FormView>,
     waiver: Option<FormView>,
-    fee: Option<FormView>,
+    external: Vec<ExternalForm>,
     split: Option<corrections::SplitView>,
+    /// Whether an article is a gift voucher or a tip.
+    has_liabilities: bool,
     has_rooms: bool,
     /// The payers to whom lines can move.
     targets: Vec<Choice>,
     routing: FormView,
+}
+
+/// The form that corrects an amount of a portal or a former system.
+#[derive(Serialize)]
+struct ExternalForm {
+    kind: &'static str,
+    title: String,
+    hint: String,
+    form: FormView,
 }
 
 pub(super) fn forms(bill: &Bill<'_>) -> Forms {
@@ -122,13 +136,14 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
     // A folio has no lines of 0, and one currency.
     let items: Vec<_> = hotel
         .postable_items()
-        .filter(|one| one.amount > 0 && hotel.currency == reservation.currency)
+        .filter(|one| one.amount > 0 || hotel.liability_of(one.id).is_some())
+        .filter(|_| hotel.currency == reservation.currency)
         .collect();
     extra.offer(
         "/extra",
         items.iter().map(|one| Choice::new(one.id, format!("{}, {}", one.name, price(one.amount)))),
     );
-    let buttons = items.iter().filter(|one| !one.is_compulsory).take(BUTTONS_MAX);
+    let buttons = items.iter().filter(|one| !one.is_compulsory && one.amount > 0).take(BUTTONS_MAX);
     for (name, form) in [("charge", &mut *charge), ("extra", &mut *extra), ("discount", &mut *discount)] {
         form.offer("/stay", rooms.clone());
         form.fill("/stay", tab.payer.stay().or(tab.post_to).map(|stay| stay.to_string()).unwrap_or_default());
@@ -162,8 +177,9 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
         articles: buttons.map(|one| (one.id.to_string(), one.name.clone(), price(one.amount))).collect(),
         discount: can_discount.then(|| discount.view_for("discount")),
         waiver: waiver(bill).filter(|_| bill.may_refund()),
-        fee: portal_fee(bill).filter(|_| bill.may_refund()),
+        external: ExternalAmount::ALL.into_iter().filter_map(|kind| external(bill, kind)).collect(),
         split: corrections::split_form(bill, payers.clone()),
+        has_liabilities: hotel.articles.iter().any(|article| article.liability.is_some()),
         has_rooms: reservation.stays.len() > 1,
         targets: payers.into_iter().filter(|choice| choice.value != tab.payer.to_string()).collect(),
         routing: routing.view_for("routing"),
@@ -204,13 +220,31 @@ fn waiver(bill: &Bill<'_>) -> Option<FormView> {
     Some(form.view_for("waiver"))
 }
 
-/// The form that corrects the fee of a portal's cancelled rooms, if there are any.
-fn portal_fee(bill: &Bill<'_>) -> Option<FormView> {
+/// `None` if the booking has no such amount. Paying back is offered while there is credit, or an amount to correct.
+fn external(bill: &Bill<'_>, kind: ExternalAmount) -> Option<ExternalForm> {
     let reservation = bill.reservation;
-    reservation.origin.portal.as_ref().and_then(|_| reservation.cancelled_portal_stays().next())?;
-    let mut form = Form::showing(bill.context, NewFee { amount: reservation.portal_fee() });
-    bill.tab.restore(bill.context, "fee", &mut form);
-    Some(form.view_for("fee"))
+    let locale = bill.context.locale;
+    let amount = reservation.external_amount(kind).filter(|_| bill.may_refund())?;
+    if kind.method().is_some() && amount == 0 && reservation.booker_totals().credit == 0 {
+        return None;
+    }
+    let (title, hint) = match kind {
+        ExternalAmount::Fee => ("desk-correct-portal-fee", "desk-portal-fee-hint"),
+        ExternalAmount::Collected => ("desk-correct-collected", "desk-collected-hint"),
+        ExternalAmount::Commission => ("desk-correct-commission", "desk-commission-hint"),
+        ExternalAmount::PaidBefore => ("desk-correct-paid-before", "desk-paid-before-hint"),
+        ExternalAmount::PaidBackInCash => ("desk-pay-back-in-cash", "desk-pay-back-hint"),
+        ExternalAmount::PaidBackByTransfer => ("desk-pay-back-by-transfer", "desk-pay-back-hint"),
+    };
+    let kind = kind.as_str();
+    let mut form = Form::showing(bill.context, NewAmount { amount });
+    bill.tab.restore(bill.context, kind, &mut form);
+    Some(ExternalForm {
+        kind,
+        title: text!(locale, title),
+        hint: text!(locale, hint),
+        form: form.view_for(kind),
+    })
 }
 
 /// The stay and the line. `None` unless there is either an amount or a percentage, which the form then says.
@@ -221,6 +255,10 @@ fn discount_line(
 ) -> Option<(Option<u16>, NewLine)> {
     let size = match (new.amount, new.percent) {
         (Some(amount), None) => DiscountSize::Amount { amount },
+        (None, Some(percent)) if percent.millionths() == 0 => {
+            form.reject("/percent", text!(context.locale, "desk-bill-percent-zero"));
+            return None;
+        }
         (None, Some(percent)) => DiscountSize::Percent { percent },
         _ => {
             form.reject("/amount", text!(context.locale, "desk-bill-amount-or-percent"));
@@ -245,7 +283,7 @@ pub(in crate::desk) async fn post_line(
     let mut extra = Form::<NewExtra>::new(&context);
     let mut discount = Form::<NewDiscount>::new(&context);
     let mut waiver = Form::<NewWaiver>::new(&context);
-    let mut fee = Form::<NewFee>::new(&context);
+    let mut corrected = Form::<NewAmount>::new(&context);
     let (new, form): (_, &mut FormState) = match kind.as_str() {
         "charge" => {
             let new =
@@ -256,10 +294,11 @@ pub(in crate::desk) async fn post_line(
         }
         "extra" => {
             let new = extra.submitted(&context, &fields)?;
-            (
-                new.map(|new| (new.stay, NewLine::Extra { extra: new.extra, quantity: new.quantity })),
-                &mut *extra,
-            )
+            let line = |NewExtra { stay, extra, quantity, amount }| match amount {
+                Some(amount) => (stay, NewLine::Liability { article: extra, amount }),
+                None => (stay, NewLine::Extra { extra, quantity }),
+            };
+            (new.map(line), &mut *extra)
         }
         "discount" => {
             let new = discount.submitted(&context, &fields)?;
@@ -273,11 +312,12 @@ pub(in crate::desk) async fn post_line(
                 &mut *waiver,
             )
         }
-        "fee" => {
-            let new = fee.submitted(&context, &fields)?;
-            (new.map(|NewFee { amount }| (None, NewLine::PortalFee { amount })), &mut *fee)
+        name => {
+            let kind = ExternalAmount::ALL.into_iter().find(|kind| kind.as_str() == name);
+            let kind = kind.ok_or(PageError::NotFound)?;
+            let new = corrected.submitted(&context, &fields)?;
+            (new.map(|NewAmount { amount }| (None, NewLine::External { kind, amount })), &mut *corrected)
         }
-        _ => return Err(PageError::NotFound),
     };
     if let Some((stay, line)) = new {
         let payer = Some(tab.payer).filter(|payer| *payer != Payer::Booker);

@@ -10,7 +10,8 @@ use use_cases::payments::{RefundChoice, RefundFailure};
 
 use super::Opened;
 use super::bill::{Bill, MayBeTicked, Tab, numbers};
-use super::money::{PositiveAmount, method_name, methods};
+use super::money::PositiveAmount;
+use crate::desk::methods::{self, method_name};
 use crate::desk::outcome::redirect;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
 
@@ -50,6 +51,8 @@ struct Settlement {
 #[derive(Serialize)]
 pub(super) struct Task {
     amount: String,
+    /// The amount in cash, if it is rounded.
+    in_cash: Option<String>,
     form: FormView,
 }
 
@@ -76,7 +79,9 @@ pub(super) fn payout(bill: &Bill<'_>) -> Option<Task> {
     let amount = credit.min(payment.left());
     let method = payment.method.unwrap_or(HotelMethod::BankTransfer);
     let form = refund_of(bill, payment.id, amount, Some(method)).view_for("payout");
-    Some(Task { amount: bill.price(amount), form })
+    let in_cash =
+        methods::rounded(&bill.desk.hotel, credit).filter(|cash| credit.max(*cash) <= payment.left());
+    Some(Task { amount: bill.price(amount), in_cash: in_cash.map(|cash| bill.price(cash)), form })
 }
 
 fn refund_of(
@@ -91,8 +96,15 @@ fn refund_of(
         form.fill("/amount", format::amount_field(bill.context.locale, amount, bill.reservation.currency));
     }
     if let Some(method) = method {
+        // Money goes back the way it came, even if the hotel no longer takes it that way.
+        let method = if method == HotelMethod::MovedCredit { HotelMethod::BankTransfer } else { method };
+        let hotel = &bill.desk.hotel;
+        let former = hotel.methods().all(|one| one.as_str() != method.as_str()).then_some(method);
         form.fill("/method", method.as_str());
-        form.offer("/method", methods(bill, |one| bill.takes(one) || one == method));
+        form.offer(
+            "/method",
+            methods::choices(bill.context.locale, former.into_iter().chain(hotel.methods())),
+        );
     }
     form
 }
@@ -104,7 +116,7 @@ pub(super) fn unexplained(bill: &Bill<'_>, payment: &ReceivedPayment) -> Option<
         let mut form = Form::<Explanation>::new(bill.context);
         form.fill("/payment", payment.id.to_string());
         bill.tab.restore(bill.context, &name, &mut form);
-        Task { amount: bill.price(payment.unexplained), form: form.view_for(name) }
+        Task { amount: bill.price(payment.unexplained), in_cash: None, form: form.view_for(name) }
     })
 }
 
@@ -121,9 +133,9 @@ pub(in crate::desk) async fn give_refund(
     if let Some(NewRefund { payment, amount, reason, beyond_credit, method, lines }) =
         form.submitted(&context, &fields)?
     {
-        let method = HotelMethod::named(&method);
+        let (method, amount) = payout_of(&opened, payment, &method, amount)?;
         let request = RequestRefund { payment, amount: Some(amount), reason, method, expect: None };
-        let choice = RefundChoice { beyond_credit, lines: numbers(&lines) };
+        let choice = RefundChoice { beyond_credit, lines: numbers(&lines), expect: None };
         let call = form.keyed(&context, &opened.desk.call);
         let started = match use_cases::payments::refund(context.client(), &call, request, choice).await {
             Ok(refund) => Some(refund),
@@ -137,6 +149,23 @@ pub(in crate::desk) async fn give_refund(
         }
     }
     Ok(tab.again(&mut context, &opened, &form.value.payment.to_string(), &form))
+}
+
+/// The method and the amount of a refund. The whole credit is rounded if it is paid out in cash.
+fn payout_of(
+    Opened { desk, reservation }: &Opened,
+    payment: PaymentId,
+    code: &str,
+    amount: i64,
+) -> Result<(Option<HotelMethod>, i64), PageError> {
+    let payment = reservation.accepted_payments().find(|one| one.id == payment);
+    let own = payment.and_then(|one| one.method).filter(|own| own.as_str() == code);
+    let method = if own.is_some() { own } else { methods::chosen(&desk.hotel, code)? };
+    let settles = |one: &&ReceivedPayment| {
+        method.is_some_and(HotelMethod::is_cash) && amount == reservation.totals_of(one.payer).credit
+    };
+    let left = payment.filter(settles).map_or(0, ReceivedPayment::left);
+    Ok((method, methods::rounded(&desk.hotel, amount).filter(|rounded| *rounded <= left).unwrap_or(amount)))
 }
 
 #[handler]
@@ -168,7 +197,7 @@ pub(in crate::desk) async fn settle(mut context: PageContext, fields: Fields) ->
     let opened = Opened::of(&mut context).await?;
     let Settlement { payment, refund, method, mut note } = Form::of_button(&context, &fields)?;
     let tab = Tab::of(&context)?;
-    let method = HotelMethod::named(&method);
+    let method = methods::chosen(&opened.desk.hotel, &method)?;
     if let Some(method) = method.filter(|_| note.trim().is_empty()) {
         note = method_name(context.locale, method);
     }

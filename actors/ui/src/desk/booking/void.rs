@@ -9,8 +9,8 @@ use serde::Serialize;
 
 use super::Opened;
 use super::bill::{Bill, Tab};
-use super::money::methods;
 use super::refunds::finish;
+use crate::desk::methods;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
 
 /// The number of business days, from that of a payment on, in which the next cash count is looked for.
@@ -28,7 +28,8 @@ struct Void {
 
 #[derive(Serialize)]
 pub(super) struct VoidForms {
-    method: FormView,
+    /// `None` for moved credit.
+    method: Option<FormView>,
     void: FormView,
 }
 
@@ -48,13 +49,18 @@ pub(super) fn forms(bill: &Bill<'_>, payment: &Payment) -> Option<VoidForms> {
     let mut void = Form::<Void>::new(context);
     method.fill("/payment", payment.id.to_string());
     void.fill("/payment", payment.id.to_string());
-    let others = methods(bill, |one| one != entered && bill.takes(one));
+    let others = methods::choices(
+        context.locale,
+        bill.desk.hotel.methods().filter(|one| one.as_str() != entered.as_str()),
+    );
     method.fill("/method", others.first()?.value.clone());
     method.offer("/method", others);
     method.fill("/reason", text!(context.locale, "desk-wrong-method"));
     let name = format!("void-{}", payment.id);
     bill.tab.restore(context, &name, &mut void);
-    Some(VoidForms { method: method.view_for(format!("method-{}", payment.id)), void: void.view_for(name) })
+    let method =
+        (entered != HotelMethod::MovedCredit).then(|| method.view_for(format!("method-{}", payment.id)));
+    Some(VoidForms { method, void: void.view_for(name) })
 }
 
 /// The counts that have absorbed the errors of voided payments, and are not reversed.
@@ -62,7 +68,7 @@ pub(super) fn forms(bill: &Bill<'_>, payment: &Payment) -> Option<VoidForms> {
 /// For example, 645 was entered as cash but paid by card, and the evening's count was 645 short. The void takes the 645 out of the
 /// cash book a second time, until that difference is reversed.
 pub(super) async fn counts(bill: &Bill<'_>, payments: &[Payment]) -> Vec<Count> {
-    let is_cash = |payment: &Payment| payment.hotel_method == Some(HotelMethod::Cash);
+    let is_cash = |payment: &Payment| payment.hotel_method.is_some_and(HotelMethod::is_cash);
     let mut counts: Vec<Count> = Vec::new();
     for voided in payments {
         if voided.status != PaymentStatus::Voided {
@@ -123,7 +129,8 @@ pub(in crate::desk) async fn send(mut context: PageContext, fields: Fields) -> R
     let Some(Void { payment, reason, method }) = form.submitted(&context, &fields)? else {
         return Ok(tab.again(&mut context, &opened, &format!("void-{}", form.value.payment), &form));
     };
-    let request = VoidPayment { payment, reason, replace_with: HotelMethod::named(&method), expect: None };
+    let replace_with = methods::chosen(&opened.desk.hotel, &method)?;
+    let request = VoidPayment { payment, reason, replace_with, expect: None };
     let done = if request.replace_with.is_some() { "desk-payment-replaced" } else { "desk-payment-voided" };
     let call = form.keyed(&context, &opened.desk.call);
     let voided = use_cases::payments::void(context.client(), &call, request).await;

@@ -23,7 +23,6 @@ enum Sheet {
     Deposits,
     Guests,
     Companies,
-    Portals,
 }
 
 impl Sheet {
@@ -34,7 +33,6 @@ impl Sheet {
             "deposits" => (Self::Deposits, "desk-books-deposits-hint"),
             "guests" => (Self::Guests, "desk-books-guests-hint"),
             "companies" => (Self::Companies, "desk-books-companies-hint"),
-            "portals" => (Self::Portals, "desk-books-portals-hint"),
             _ => return None,
         })
     }
@@ -45,8 +43,7 @@ impl Sheet {
             (Self::TrialBalance, _)
                 | (Self::Deposits, LedgerAccount::Deposits)
                 | (Self::Guests, LedgerAccount::Guests)
-                | (Self::Companies, LedgerAccount::Company(_))
-                | (Self::Portals, LedgerAccount::Portal(_) | LedgerAccount::Agent(_))
+                | (Self::Companies, LedgerAccount::Company { .. })
         )
     }
 }
@@ -100,6 +97,11 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         let after = context.unseal(&fields, "after");
         let request = GetBalances { hotel: desk.hotel.id, date, ledger, after, limit: LISTED_MAX };
         let mut found = context.find(&desk.call, request).await?;
+        if sheet == Sheet::TrialBalance {
+            let start = desk.hotel.accounting.fiscal_year_start(date.min(found.books.open_day));
+            use_cases::books::open_year(context.client(), &desk.call, desk.hotel.id, start, &mut found)
+                .await?;
+        }
         found.accounts.retain(|balance| sheet.includes(&balance.account));
         let words = Rows { locale, hotel: &desk.hotel, books: found.books };
         let rows = match sheet {
@@ -107,7 +109,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
                 by_account(&found.accounts).iter().map(|one| words.of_account(one)).collect()
             }
             Sheet::Deposits | Sheet::Guests => of_bookings(&context, &desk, words, &found).await?,
-            Sheet::Companies | Sheet::Portals => of_parties(&desk, words, &found),
+            Sheet::Companies => of_parties(&desk, words, &found),
         };
         (is_test, query) = (found.books.is_test, format!("?date={date}"));
         let sealed = found.next.map(|next| context.site.dependencies.sessions.seal(&next, None));
@@ -169,9 +171,7 @@ async fn of_bookings(
 fn of_parties(desk: &Desk, words: Rows<'_>, found: &Balances) -> Vec<AmountRow> {
     let row = |balance: &JournalPosting| {
         let href = match balance.account {
-            LedgerAccount::Company(id) | LedgerAccount::Agent(id) => {
-                Some(desk.href(&format!("/companies/{id}")))
-            }
+            LedgerAccount::Company { company: id } => Some(desk.href(&format!("/companies/{id}"))),
             _ => None,
         };
         words.named(

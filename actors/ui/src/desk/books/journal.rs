@@ -135,6 +135,10 @@ fn entry(desk: &Desk, rows: Rows<'_>, companies: &[(CompanyId, String)], entry: 
         }
         Origin::CompanyPayment(id, _) => Some((text!(locale, "desk-company"), format!("/companies/{id}"))),
         Origin::Invoice(id) => Some((text!(locale, "desk-books-invoice"), format!("/invoices/{id}.pdf"))),
+        Origin::Sale(number) => Some((
+            text!(locale, "desk-sale-with-number", number = number.to_string()),
+            format!("/sales/{number}"),
+        )),
         Origin::CashBook(_) => None,
     };
     let row = |posting: &JournalPosting| {

@@ -15,7 +15,7 @@ const TABS: [(&str, &str); 7] = [
     ("/deposits", "desk-books-deposits"),
     ("/guests", "desk-books-guests"),
     ("/companies", "desk-books-companies"),
-    ("/portals", "desk-books-portals"),
+    ("/adjustments", "desk-books-adjustments"),
     ("/accountant", "desk-books-accountant"),
 ];
 
@@ -29,7 +29,7 @@ pub(super) struct BooksTab {
 /// The title of the page at `path`, and the tabs. Those of balances get the `query`, so that they keep their date.
 pub(super) fn tabs(locale: Locale, desk: &Desk, path: &str, query: &str) -> (String, Vec<BooksTab>) {
     let tab = |(own, key): (&str, &str)| {
-        let query = if matches!(own, "" | "/accountant") { "" } else { query };
+        let query = if matches!(own, "" | "/adjustments" | "/accountant") { "" } else { query };
         BooksTab {
             name: text!(locale, key),
             href: desk.href(&format!("/books{own}{query}")),
@@ -78,7 +78,7 @@ impl Rows<'_> {
         // The title of a VAT has its rate already.
         if let Some(rate) = posting.rate.filter(|_| !account.starts_with("tax:vat:")) {
             let percent = language::percentage(self.locale, rate.to_f64());
-            name = if matches!(posting.account, LedgerAccount::Tax(_)) {
+            name = if matches!(posting.account, LedgerAccount::Tax { .. }) {
                 format!("{name} {percent}\u{a0}%")
             } else {
                 text!(self.locale, "desk-books-with-vat", account = name, percent = percent)
@@ -92,11 +92,10 @@ impl Rows<'_> {
 /// The name of the company, the agent or the portal of an account.
 pub(super) fn party(account: &LedgerAccount, companies: &[(domain::CompanyId, String)]) -> Option<String> {
     match account {
-        LedgerAccount::Company(id) | LedgerAccount::Agent(id) => {
+        LedgerAccount::Company { company: id } => {
             let known = companies.iter().find(|(known, _)| known == id);
             Some(known.map_or_else(|| id.to_string(), |(_, name)| name.clone()))
         }
-        LedgerAccount::Portal(name) => Some(name.clone()),
         _ => None,
     }
 }

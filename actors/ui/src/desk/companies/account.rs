@@ -1,7 +1,7 @@
 //! The account of a company: its terms, its open items, and the buttons of its entries.
 
 use contracts::reservations::{
-    AccountEntry, AccountItem, AllocateCompanyPayment, EntryKind, GetAccount, IssueCreditNote,
+    AccountEntry, AccountItem, AllocateCompanyPayment, BookingNumber, EntryKind, GetAccount, IssueCreditNote,
     REASON_CHARS_MAX, ReverseCompanyPayment, STATEMENT_ROWS_MAX,
 };
 use contracts::scope;
@@ -31,6 +31,8 @@ struct AccountPage {
     has_credit: bool,
     /// The sum of the charges that are on no invoice, if there are any.
     uninvoiced: Option<String>,
+    /// The net amount of the bookings that are not settled, if there are any.
+    unsettled: Option<String>,
 }
 
 template!(AccountPage, "desk/companies/account.html");
@@ -80,9 +82,9 @@ impl EntryRow {
                     .collect(),
             ),
             (AccountItem::Payment { method, reference, value_date }, kind) => {
-                let key = format!("desk-method-{}", method.as_str());
+                let method = crate::desk::methods::method_name(locale, *method);
                 let paid_on = value_date.map(|date| format::day(locale, date));
-                let parts = [Some(text!(locale, &key)), paid_on, reference.clone(), Some(settled())];
+                let parts = [Some(method), paid_on, reference.clone(), Some(settled())];
                 let name = match kind {
                     EntryKind::Payment => "desk-payment",
                     EntryKind::Refund => "desk-refund",
@@ -90,6 +92,15 @@ impl EntryRow {
                     _ => "desk-company-entry-reversal",
                 };
                 (text!(locale, name), joined(&parts))
+            }
+            (AccountItem::Settlement { bookings }, kind) => {
+                let name = if kind == EntryKind::Settlement {
+                    text!(locale, "desk-company-entry-settlement")
+                } else {
+                    text!(locale, "desk-company-entry-settlement-reversal")
+                };
+                let numbers = bookings.iter().map(|item| BookingNumber::from(item.reservation).to_string());
+                (name, joined(&[Some(numbers.collect::<Vec<_>>().join(", ")), Some(settled())]))
             }
             (AccountItem::WriteOff { kind, .. }, entry_kind) => {
                 let name = if entry_kind == EntryKind::WriteOff {
@@ -151,6 +162,8 @@ pub(in crate::desk) async fn show(mut context: PageContext) -> Result<Response, 
         has_credit: account.ages.credit > 0,
         uninvoiced: (!account.uninvoiced.is_empty())
             .then(|| format::amount(locale, account.uninvoiced_total, account.currency)),
+        unsettled: (!account.unsettled.is_empty())
+            .then(|| format::amount(locale, account.unsettled_total, account.currency)),
     };
     desk.show(&mut context, Section::Companies, &details.name, &page)
 }
@@ -196,6 +209,7 @@ pub(in crate::desk) async fn act(mut context: PageContext, fields: Fields) -> Re
         let command = ReverseCompanyPayment { hotel, company, entry, reason };
         context.attempt(&desk.call, command).await?.map(|entry| match entry.kind() {
             EntryKind::RefundReversal => text!(locale, "desk-company-refund-reversed"),
+            EntryKind::SettlementReversal => text!(locale, "desk-company-settlement-reversed"),
             EntryKind::WriteOffReversal => text!(locale, "desk-company-write-off-reversed"),
             _ => text!(locale, "desk-company-payment-reversed"),
         })

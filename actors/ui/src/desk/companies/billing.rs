@@ -13,6 +13,7 @@ use serde::Serialize;
 
 use super::{href, open};
 use crate::desk::frame::Section;
+use crate::desk::methods;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 
@@ -155,13 +156,7 @@ async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Re
     if is_refund {
         form = Form::showing(&context, NewPayment { amount: account.ages.credit, ..form.value });
     }
-    let method = |method: HotelMethod| {
-        let key = format!("desk-method-{}", method.as_str());
-        Choice::new(method.as_str(), text!(locale, &key))
-    };
-    let offered =
-        HotelMethod::ALL.into_iter().filter(|one| desk.hotel.takes_cash() || *one != HotelMethod::Cash);
-    form.offer("/method", offered.map(method));
+    form.offer("/method", methods::choices(locale, desk.hotel.methods()));
     form.fill("/method", HotelMethod::BankTransfer.as_str());
     let invoices = account.open_items.iter().filter_map(|entry| Some((entry.document()?, entry.open())));
     let choices = invoices
@@ -172,7 +167,7 @@ async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Re
             hotel,
             company,
             amount: if is_refund { -new.amount } else { new.amount },
-            method: HotelMethod::named(&new.method).ok_or(PageError::BadRequest)?,
+            method: desk.hotel.method(&new.method).ok_or(PageError::BadRequest)?,
             reference: new.reference,
             value_date: new.value_date,
             invoices: new.invoice_ids,

@@ -1,7 +1,8 @@
 //! The fields of a new booking on which its price depends.
 
 use contracts::reservations::{
-    CHILD_AGE_MAX, ExtraChoice, GetOffers, PARTS_MAX, REASON_CHARS_MAX, ROOMS_MAX, RoomChoice,
+    CHILD_AGE_MAX, ExtraChoice, GetOffers, LATE_ENTRY_DAYS, PARTS_MAX, REASON_CHARS_MAX, ROOMS_MAX,
+    RoomChoice,
 };
 use domain::{CompanyId, Date, Extra, Hotel, RatePlan, RatePlanId, RoomType, StayDates};
 use input::{Input, Int, List, Text};
@@ -100,8 +101,8 @@ impl Stay {
     fn request(self, locale: Locale, desk: &Desk, fields: &Fields) -> Result<GetOffers, String> {
         let stay = StayDates::new(self.check_in, self.check_out)
             .map_err(|_| text!(locale, "desk-departure-after-arrival", max = StayDates::NIGHTS_MAX))?;
-        if self.check_in < desk.today {
-            return Err(text!(locale, "desk-arrival-in-past"));
+        if self.check_in < desk.today.plus_days(-LATE_ENTRY_DAYS) {
+            return Err(text!(locale, "desk-arrival-too-long-ago", days = LATE_ENTRY_DAYS.unsigned_abs()));
         }
         let choice = |line: &Line| {
             let found = rates(&desk.hotel).find(|(_, plan)| Some(plan.id) == line.rate);

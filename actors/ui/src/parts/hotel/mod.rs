@@ -23,6 +23,8 @@ pub(crate) struct Sheet {
     pub subject: &'static str,
     pub form: FormView,
     pub warnings: Vec<String>,
+    /// The bookings that saving would give other taxes.
+    pub tax_change: Option<taxes::TaxChange>,
 }
 
 /// The result of a request for a form.
@@ -54,6 +56,7 @@ impl Editor<'_> {
         apply: impl FnOnce(T, &mut Form<T>, &mut Edit),
     ) -> Result<Outcome, PageError> {
         form.set_scope("settings");
+        let mut tax_change = None;
         let unread = form.snapshot();
         let is_read = form.submitted(self.context, self.fields)?.is_some();
         if (is_read || !form.is_valid()) && form.is_based_on(&unread) {
@@ -62,8 +65,20 @@ impl Editor<'_> {
             apply(form.value.clone(), &mut form, &mut edit);
             let names: Vec<_> = edit.input.room_types.iter().map(rate_plans::names).collect();
             if form.is_valid() {
-                match hotels::save(self.context.client(), self.call, self.stored, edit).await {
-                    Ok(saved) => return Ok(Outcome::Saved(Box::new(saved))),
+                let saved =
+                    match taxes::to_review(self.context, self.call, self.fields, self.stored, &edit).await {
+                        Ok(None) => {
+                            hotels::save(self.context.client(), self.call, self.stored, edit).await.map(Some)
+                        }
+                        Ok(change) => {
+                            tax_change = change;
+                            Ok(None)
+                        }
+                        Err(rejected) => Err(rejected),
+                    };
+                match saved {
+                    Ok(Some(saved)) => return Ok(Outcome::Saved(Box::new(saved))),
+                    Ok(None) => {}
                     Err(Rejected::Invalid(faults)) => {
                         rate_plans::report(&mut form, self.context.locale, &faults, &names);
                     }
@@ -71,6 +86,6 @@ impl Editor<'_> {
                 }
             }
         }
-        Ok(Outcome::Shown(Sheet { subject, form: form.view(), warnings: Vec::new() }))
+        Ok(Outcome::Shown(Sheet { subject, form: form.view(), warnings: Vec::new(), tax_change }))
     }
 }

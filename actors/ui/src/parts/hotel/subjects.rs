@@ -11,7 +11,7 @@ use crate::kit::{Form, Locale, PageError, text};
 use crate::parts::amenities;
 
 /// Each subject with its members. A member's label is the message `settings-field-NAME`, and its hint the same with `-hint`.
-const SUBJECTS: [(&str, &[&str]); 7] = [
+const SUBJECTS: [(&str, &[&str]); 8] = [
     ("profile", &["name", "stars", "email", "phone", "language", "description", "amenities", "active"]),
     (
         "front-desk",
@@ -21,6 +21,7 @@ const SUBJECTS: [(&str, &[&str]); 7] = [
     ("seasons", &["seasons"]),
     ("terms", &["cancellation_policies", "payment_terms", "transfer_days"]),
     ("promotions", &["promotions"]),
+    ("payment-methods", &["payment_methods", "cash_step_amount"]),
     ("invoicing", &["vat_id", "invoicing"]),
 ];
 
@@ -39,6 +40,7 @@ pub(crate) async fn edit(mut editor: Editor<'_>, subject: &str) -> Result<Outcom
         name_terms(&mut editor.input, locale);
     }
     let mut form = Form::showing_only(editor.context, editor.input.hotel.clone(), members);
+    form.hide(&["/payment_methods/id"]);
     form.offer("/amenities", amenities::choices(locale, amenities::OF_HOTELS));
     let known = language::Language::ALL.map(|one| Choice::new(one.code(), one.name()));
     // REST can set any language, which saving the form must keep.

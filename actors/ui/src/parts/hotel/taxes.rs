@@ -1,10 +1,60 @@
 //! The forms of a hotel's taxes, and of its extras, which choose one of them.
 
+use contracts::reservations::{BookingNumber, GetTaxProgress, ManagedHotel, RetaxedReservation};
 use domain::{ExtraTax, Hotel, TaxKind, TaxRule};
+use group::Call;
+use protocol::codec;
+use serde::Serialize;
+use use_cases::hotels::{self, Edit, Rejected};
 
 use super::{Editor, Outcome, usual_taxes};
 use crate::kit::form::Choice;
-use crate::kit::{Form, Locale, PageError, text};
+use crate::kit::{Fields, Form, Locale, PageContext, PageError, format, text};
+
+/// The bookings that a form would give other taxes.
+#[derive(Serialize)]
+pub(crate) struct TaxChange {
+    /// Stands for these taxes. The form sends it back, so that taxes that are edited again are shown again.
+    digest: String,
+    count: u32,
+    difference: String,
+    tax_difference: String,
+    /// The address, the number, the check-in and the difference of the first ones.
+    bookings: Vec<[String; 4]>,
+}
+
+/// The bookings that staff has to see before `edit` is saved; `None` if there are none, or if staff has seen them.
+pub(super) async fn to_review(
+    context: &PageContext,
+    call: &Call,
+    fields: &Fields,
+    stored: Option<&ManagedHotel>,
+    edit: &Edit,
+) -> Result<Option<TaxChange>, Rejected> {
+    let Some(stored) = stored else { return Ok(None) };
+    let (hotel, preview) = hotels::preview(context.client(), call, &stored.hotel, edit).await?;
+    let taxes = (&hotel.taxes, &hotel.tourist_taxes, &hotel.extras, hotel.absorbs_tax_changes);
+    let digest = codec::hash128(&[codec::encode(&taxes).as_slice()]).to_string();
+    if preview.count == 0 || fields.sealed("reviewed") == digest {
+        return Ok(None);
+    }
+    let locale = context.locale;
+    let booking = |one: &RetaxedReservation| {
+        [
+            format!("/desk/{}/bookings/{}", hotel.id, one.reservation),
+            BookingNumber::from(one.reservation).to_string(),
+            format::day(locale, one.check_in),
+            format::amount(locale, one.difference, hotel.currency),
+        ]
+    };
+    Ok(Some(TaxChange {
+        digest,
+        count: preview.count,
+        difference: format::amount(locale, preview.difference, hotel.currency),
+        tax_difference: format::amount(locale, preview.tax_difference, hotel.currency),
+        bookings: preview.shown.iter().map(booking).collect(),
+    }))
+}
 
 /// A tax in a list to choose from: `VAT 19 %`.
 pub(crate) fn label(locale: Locale, tax: &TaxRule) -> String {
@@ -24,8 +74,17 @@ pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
         hotel.taxes = usual_taxes::of_country(&hotel.country, language).unwrap_or_else(unknown);
     }
     let lacks_rate = is_suggested && hotel.taxes.first().is_some_and(|tax| tax.rate.millionths() == 0);
-    let mut form = Form::showing_only(editor.context, hotel, &["taxes", "tourist_taxes", "vat_on_fees"]);
+    let includes_vat = hotel.night_taxes().any(|tax| tax.kind == TaxKind::Vat && tax.included);
+    let progress = match editor.stored {
+        Some(_) => editor.context.client().call(editor.call, GetTaxProgress { hotel: hotel.id }).await.ok(),
+        None => None,
+    };
+    let names = ["taxes", "tourist_taxes", "absorbs_tax_changes", "vat_on_fees"];
+    let mut form = Form::showing_only(editor.context, hotel, &names);
     form.hide(&["/taxes/id", "/tourist_taxes/id"]);
+    if includes_vat {
+        form.fill_new_rows("taxes", "/included", "1");
+    }
     if lacks_rate {
         form.fill("/taxes/0/percent", "");
     }
@@ -38,6 +97,12 @@ pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
         edit.input.hotel = hotel;
     });
     let mut outcome = saved.await?;
+    if let Some(progress) = progress.filter(|progress| progress.remaining > 0)
+        && let Outcome::Shown(sheet) = &mut outcome
+    {
+        let (changed, remaining) = (progress.changed, progress.remaining);
+        sheet.warnings.push(text!(locale, "settings-tax-progress", changed = changed, remaining = remaining));
+    }
     if is_suggested && let Outcome::Shown(sheet) = &mut outcome {
         sheet.warnings.push(text!(locale, "settings-taxes-suggested"));
         sheet.warnings.extend(is_german.then(|| text!(locale, "settings-taxes-german-drinks")));
@@ -55,10 +120,12 @@ pub(super) async fn edit_items(editor: Editor<'_>, list: &'static str) -> Result
     }
     let mut form = Form::showing_only(editor.context, hotel, &[list]);
     form.hide(&[
+        "/extras/id",
         "/extras/tax/name",
         "/extras/tax/kind",
         "/extras/tax/percent",
         "/extras/tax/included",
+        "/articles/id",
         "/articles/tax/name",
         "/articles/tax/kind",
         "/articles/tax/percent",
