@@ -1,6 +1,7 @@
 """Runs the comparisons each night, and proves that each of them can fail."""
 
 from dataclasses import replace
+from datetime import date
 
 from books import Books
 from business import Blocks, Commission, CompanyAccounts
@@ -10,6 +11,7 @@ from feed import EventFeed
 from guests import ErasedGuests, GuestRegister, ReturningGuests
 from installation import Installation
 from ledger import Ledger
+from reports import InvoiceVat, NightReports
 from today import TodayPage
 from waiting import attempts
 
@@ -17,7 +19,7 @@ TRIED_ACCOUNTS_MAX = 400_000
 
 
 class Auditor:
-    def __init__(self, site: Installation, patience: float) -> None:
+    def __init__(self, site: Installation, patience: float, closings: set[date]) -> None:
         self._site, self._patience = site, patience
         self.books = Books()
         self._comparisons = [
@@ -36,7 +38,9 @@ class Auditor:
             Inventory(),
             ChannelManager(),
             EventFeed(),
+            NightReports(),
             self.books,
+            InvoiceVat(closings),
         ]
         self._reported: set[tuple[str, str]] = set()
         self.unproven = {comparison.name for comparison in self._comparisons}

@@ -69,6 +69,7 @@ class Beds24:
             "lastName": last_name,
             "email": booking.email,
             "price": (booking.agreed_price or 0) * len(stay.nights) / 100,
+            "commission": booking.stated_commission * len(stay.nights) / 100,
             "infoItems": [{"code": "BOOKINGCOMBANKTRANS", "text": ""}] if booking.is_paid_elsewhere else [],
         }
         if reference in self._ids:

@@ -2,37 +2,42 @@
 
 import hashlib
 import json
-from collections import Counter
-from dataclasses import replace
+from collections import Counter, defaultdict
 from datetime import date
 from typing import Any
 
-from comparisons import Comparison, Facts
+import vat
+from comparisons import Comparison, Facts, with_wrong_fee
 from installation import Installation
 from ledger import Account, Ledger
 from rows import DAY
+from vat import Charge
 from waiting import Failure
 
-# Revenue counts with its VAT here, so that it is exact. The final audit has each account.
-NIGHTS = "nights and fees, with VAT"
-OTHERS = "parking and incidentals, with VAT"
-TOURIST_TAX = "tourist tax"
-GROUPS = {
-    "revenue:rooms": NIGHTS,
-    "revenue:fees": NIGHTS,
-    "tax:vat:6": NIGHTS,
-    "revenue:extras:parking": OTHERS,
-    "revenue:other": OTHERS,
-    "tax:vat:23": OTHERS,
-    # They add up to zero. The amounts have a comparison of their own.
-    "agents": "commission",
+# All discounts of the play are on nights.
+OF_KIND = {
+    "room_night": "revenue:rooms",
+    "discount": "revenue:rooms",
+    "fee": "revenue:fees",
+    "extra": "revenue:extras",
+    "incidental": "revenue:other",
+    "tax": "tax:tourist",
+    "tip": "liabilities:tips",
+    "voucher": "liabilities:vouchers",
 }
-OF_METHOD = {"cash": "cash", "card_terminal": "terminal", "bank_transfer": "bank"}
-LEDGERS = ("deposits", "guests")
+OF_METHOD = {
+    "cash": "cash",
+    "card_terminal": "terminal",
+    "bank_transfer": "transfers",
+    "mb_way": "clearing:method:mb_way",
+    "voucher": "liabilities:vouchers",
+    "moved_credit": "moved_credit",
+}
+MONEY = (*OF_METHOD.values(), "card_clearing", "disputes")
 
 
 class Books(Comparison):
-    """The ledgers and card clearing of tonight, and the sums of all entries until last night."""
+    """The ledgers and the accounts of money tonight, and the sums of all entries until last night."""
 
     name = "the books"
 
@@ -42,8 +47,9 @@ class Books(Comparison):
         self._balances: dict[date, Counter[str]] = {}
         """The expected ones at the end of each day."""
         self._sums: Counter[str] = Counter()
+        """Of the closed days, without the entries that round VAT to that of invoices."""
         self.accounts: Counter[str] = Counter()
-        """The sums of the closed days, without the entries that round VAT to that of invoices."""
+        """With those entries, and by the journal's own names."""
         self._unbalanced: list[str] = []
 
     def forget(self, day: date) -> None:
@@ -54,32 +60,46 @@ class Books(Comparison):
         facts: Facts = {("the hotel", "open day"): ledger.today}
         sums: Counter[str] = Counter()
         for reference, account in ledger.accounts.items():
-            own = _balances(account, ledger)
+            own, deposits = _balances(account, ledger)
             sums.update(own)
-            facts |= {(reference, name): own[name] for name in LEDGERS if own.get(name)}
-        for one in ledger.receivables.values():
-            sums.update(bank=one.transferred, companies=-one.transferred - one.written_off)
-            for _, kind, amount in one.write_offs:
-                sums[f"write_offs:{kind}"] += amount
-        sums.update(cash=-ledger.cash_missing, cash_differences=ledger.cash_missing)
+            facts |= {(reference, f"deposit at {rate} %"): -amount for rate, amount in deposits.items() if amount}
+            if own["guests"]:
+                facts[reference, "guests"] = own["guests"]
+        for company, one in ledger.receivables.items():
+            paid, written_off = -one.sum_of("payment", "refund"), -one.sum_of("write_off")
+            sums.update(
+                {"transfers": paid, f"write_offs:{one.expense}": written_off, company.name: -paid - written_off}
+            )
+        for sale in ledger.sales:
+            for charge in sale.charges:
+                _credit(sums, charge)
+                sums[OF_METHOD[sale.method]] += charge.gross
+        sums.update({"cash_differences": ledger.cash_missing, "liabilities:tips": ledger.tips_paid_out})
+        sums["cash"] -= ledger.cash_missing + ledger.tips_paid_out
         # Later calls of a night have a planted mistake.
         self._balances.setdefault(ledger.today, sums)
-        facts["the hotel", "card clearing tonight"] = facts["the bank", "balance"] = sums["card_clearing"]
+        facts |= {(name, "balance tonight"): sums[name] for name in MONEY}
+        facts["the bank", "balance"], facts["the cash book", "balance"] = sums["card_clearing"], sums["cash"]
         return facts | self._closed(ledger, self._balances.get(ledger.today - DAY, Counter()))
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         facts: Facts = {("the hotel", "open day"): self.read_closed_days(site)}
-        for name in LEDGERS:
-            for one in site.books.items(f"ledgers/{name}", {"limit": 100}):
-                facts[site.reference(one["reservation_id"]), name] = one["balance"]["amount"]
+        for one in site.books.items("ledgers/guests", {"limit": 100}):
+            facts[site.reference(one["reservation_id"]), "guests"] = one["balance"]["amount"]
+        for one in site.books.items("ledgers/deposits", {"limit": 100}):
+            for part in one["accounts"]:
+                rate = part.get("tax_percent") or 0
+                facts[site.reference(one["reservation_id"]), f"deposit at {rate:g} %"] = part["amount"]
         accounts = site.books.get("trial-balance").json()["accounts"]
-        clearing = sum(one["amount"] for one in accounts if one["account"] == "card_clearing")
-        facts["the hotel", "card clearing tonight"], facts["the bank", "balance"] = clearing, site.bank.balance()
+        for name in MONEY:
+            facts[name, "balance tonight"] = sum(one["amount"] for one in accounts if one["account"] == name)
+        facts["the bank", "balance"] = site.bank.balance()
+        facts["the cash book", "balance"] = site.cashier.get("cash-book").json()["closing_balance"]["amount"]
         facts["the journal", "entries that do not balance"] = self._unbalanced
         return facts | self._closed(ledger, self._sums)
 
     def mistake(self, account: Account) -> Account:
-        return replace(account, fees=account.fees + 1)
+        return with_wrong_fee(account)
 
     def read_closed_days(self, site: Installation) -> date:
         """Adds up those that are new. Returns the open day."""
@@ -90,11 +110,9 @@ class Books(Comparison):
             for entry in entries:
                 if sum(posting["amount"] for posting in entry["postings"]):
                     self._unbalanced.append(entry["id"])
-                for posting in entry["postings"] if entry["kind"] != "rounding" else []:
-                    name = posting["account"]
-                    group = TOURIST_TAX if name.startswith("tax:tourist:") else GROUPS.get(name, name)
-                    self._sums[group] += posting["amount"]
-                    self.accounts[name] += posting["amount"]
+                for posting in entry["postings"]:
+                    self.accounts[posting["account"]] += posting["amount"]
+                    self._sums[_name(site, posting)] += posting["amount"] * (entry["kind"] != "rounding")
             day += DAY
         return date.fromisoformat(books["open_day"])
 
@@ -111,41 +129,73 @@ class Books(Comparison):
 
 
 def read_day(site: Installation, day: date) -> tuple[list[Any], str]:
-    """The entries of a closed day, and a hash of them, its report and the server's own hash."""
+    """The entries of a closed day, and a hash of them, the money in its report and the server's own hash."""
     period: dict[str, object] = {"from": day, "to": day}
     entries = list(site.books.items("journal", period))
     report = site.books.get("reports/summary", period).json()["period"]
+    # A late no-show corrects the rooms, guests and room revenue of its night.
+    report = [report[name] for name in ("taxes", "tourist_taxes", "payments")]
     seals = site.books.get("books", period).json()["closed_days"]
     if [seal["entry_count"] for seal in seals] != [len(entries)]:
         raise Failure(f"{day} has {len(entries)} entries, and is closed as {seals}")
     return entries, hashlib.sha256(json.dumps([entries, report, seals], sort_keys=True).encode()).hexdigest()
 
 
-def _balances(account: Account, ledger: Ledger) -> dict[str, int]:
-    """A booking's part of each account tonight."""
-    if account.status == "held":
-        return {}
-    due, is_imported = account.until(ledger.today), account.booking.channel == "import"
-    of_company, deposit = due.company_charges(), account.paid if account.status == "confirmed" else 0
-    sums = {
-        NIGHTS: account.discounts - sum(room.rooms + room.fees for room in due.each_room),
-        OTHERS: -sum(room.extras + room.incidentals for room in due.each_room),
-        TOURIST_TAX: -sum(room.tourist_tax for room in due.each_room),
-        "deposits": -deposit,
-        "guests": due.charges - of_company - account.paid - account.written_off + deposit,
-        "companies": of_company,
-        "card_clearing": account.paid_by_card - account.disputed - account.charged_back,
-        "disputes": account.disputed,
-        "opening" if is_imported else "portals": account.paid_elsewhere,
-    }
+def _name(site: Installation, posting: Any) -> str:
+    """Each company has an account of its own here, and all extras have one."""
+    if posting["account"] == "companies":
+        return site.company_name(posting["company_id"])
+    groups = ("revenue:extras", "tax:tourist")
+    return next((group for group in groups if posting["account"].startswith(group)), str(posting["account"]))
+
+
+def _credit(sums: Counter[str], charge: Charge) -> None:
+    sums[OF_KIND[charge.kind]] -= charge.gross - charge.vat
+    sums[f"tax:vat:{charge.percent}"] -= charge.vat
+
+
+def _deposits(account: Account, today: date) -> Counter[int]:
+    """The money for later nights, by rate. It covers the stay first and then the charges that are due at the hotel, each by date.
+    The amount that a portal collects comes before it, and is no deposit."""
+    deposits: Counter[int] = Counter()
+    days = defaultdict(list)
+    for line in account.guest_lines if account.paid else []:
+        days[line.kind in ("tax", "incidental", "tip"), line.day].append(line)
+    earlier = 0
+    for (_, day), lines in sorted(days.items()):
+        gross = dict(sorted(vat.by_rate(lines)[0].items()))
+        for money, sign in ((account.paid, 1), (account.collected, -1)) if day > today else ():
+            shares = vat.allocate(min(max(money - earlier, 0), sum(gross.values())), list(gross.values()))
+            deposits.update({rate: sign * share for rate, share in zip(gross, shares, strict=True)})
+        earlier += sum(gross.values())
+    return deposits
+
+
+def _balances(account: Account, ledger: Ledger) -> tuple[Counter[str], Counter[int]]:
+    """A booking's part of each account tonight, and its deposits by rate."""
+    sums, deposits, company = Counter[str](), _deposits(account, ledger.today), account.booking.company
+    due = [line for line in account.lines if line.day <= ledger.today]
+    for line in due:
+        sums[company.name if company and account.is_of_company(line) else "guests"] += line.gross
+        if line.day < ledger.first_day:
+            # It is the revenue of the old system.
+            sums["opening"] -= line.gross
+        else:
+            _credit(sums, line)
+    sums.update(deposits=-deposits.total(), guests=deposits.total() - account.paid + account.collected)
+    for party, (collected, commission) in account.items.items():
+        # A portal owes its amount night by night, and earns its commission on the day of arrival.
+        owed = min(collected, sum(line.gross for line in due if line.kind in ("room_night", "fee")))
+        earned = commission if account.has_ended or account.stay.check_in <= ledger.today else 0
+        sums.update({party.name: owed - earned, "guests": -owed, "commission": earned})
+    sums.update(
+        card_clearing=account.paid_by_card - account.disputed - account.charged_back,
+        disputes=account.disputed,
+        opening=account.paid_elsewhere + account.paid_back - account.collected,
+        transfers=-account.paid_back,
+    )
     for method, amount in account.desk_payments:
-        sums[OF_METHOD[method]] = sums.get(OF_METHOD[method], 0) + amount
+        sums[OF_METHOD[method]] += amount
     for kind, amount in account.write_offs:
-        sums[f"write_offs:{kind}"] = sums.get(f"write_offs:{kind}", 0) + amount
-    if is_imported:
-        # These nights are the revenue of the old system.
-        before = account.until(ledger.first_day - DAY)
-        sums[NIGHTS] += before.rooms
-        sums[TOURIST_TAX] += before.tourist_tax
-        sums["opening"] -= before.rooms + before.tourist_tax
-    return sums
+        sums.update({f"write_offs:{kind}": amount, "guests": -amount})
+    return sums, deposits

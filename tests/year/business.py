@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 
 import hotel
-from comparisons import Comparison, Facts
+from comparisons import Comparison, Facts, with_wrong_fee
 from installation import Installation
 from ledger import Account, Ledger
 from parties import Company, Group
@@ -15,7 +15,8 @@ from rows import DAY
 
 def _busy_companies(ledger: Ledger) -> set[Company]:
     """Those with a booking that changed today."""
-    return {company for reference in ledger.changed if (company := ledger.accounts[reference].booking.company)}
+    bookings = (ledger.accounts[reference].booking for reference in ledger.changed)
+    return {company for booking in bookings if (company := booking.company or booking.portal)}
 
 
 class CompanyAccounts(Comparison):
@@ -24,19 +25,29 @@ class CompanyAccounts(Comparison):
     name = "the companies' accounts"
 
     def expected(self, ledger: Ledger) -> Facts:
-        today, charges, facts = ledger.today, ledger.charges_of_companies(date.max), Facts()
+        today, facts = ledger.today, Facts()
+        charges, items = Counter[Company | None](), Counter[Company]()
+        for one in ledger.accounts.values():
+            charges[one.booking.company] += one.company_charges
+            items.update({company: collected - commission for company, (collected, commission) in one.items.items()})
         for company, own in ledger.receivables.items():
             if own.open_items:
                 facts[company.name, "open items by age"] = own.ages(today)
-            if total := dict(own.invoices).get(today):
-                facts[company.name, "today's invoices"] = [(total, own.open_items.get(today, 0), company.payment_days)]
+            facts[company.name, "today's invoices"] = [
+                (one.amount, own.open_items.get(one, 0), company.payment_days)
+                for one in own.postings
+                if (one.day, one.kind) == (today, "invoice")
+            ]
         for company in self._chosen(ledger):
             own, first = ledger.receivables.get(company, Receivable(company)), today.replace(day=1)
             facts |= {
-                (company.name, "on no invoice"): charges[company] - own.invoiced,
-                (company.name, "open items"): list(own.open_items.items()),
-                (company.name, "opening balance"): sum(amount for day, _, amount in own.entries if day < first),
-                (company.name, "statement"): [entry for entry in own.entries if entry[0] >= first],
+                (company.name, "on no invoice"): charges[company] - own.sum_of("invoice"),
+                (company.name, "in no settlement"): items[company] - own.sum_of("settlement"),
+                (company.name, "open items"): [(one.number, left) for one, left in own.open_items.items()],
+                (company.name, "opening balance"): sum(one.amount for one in own.postings if one.day < first),
+                (company.name, "statement"): [
+                    (one.day, one.kind, one.amount) for one in own.postings if one.day >= first
+                ],
                 (company.name, "closing balance"): sum(own.open_items.values()),
             }
         return facts
@@ -45,11 +56,12 @@ class CompanyAccounts(Comparison):
         api, today, facts = site.accountant.properties, ledger.today, Facts()
 
         def read(company: Company) -> Facts:
-            account = api.get_company_account(site.id, site.companies[company])
-            month = api.get_company_statement(site.id, site.companies[company], from_=today.replace(day=1), to=today)
+            account = site.books.get(f"companies/{site.company_id(company)}/account").json()
+            month = api.get_company_statement(site.id, site.company_id(company), from_=today.replace(day=1), to=today)
             return {
-                (company.name, "on no invoice"): account.uninvoiced_total.amount,
-                (company.name, "open items"): [(one.date, one.open.amount) for one in account.open_items],
+                (company.name, "on no invoice"): account["uninvoiced_total"]["amount"],
+                (company.name, "in no settlement"): account["unsettled_total"]["amount"],
+                (company.name, "open items"): [(one["number"], one["open"]["amount"]) for one in account["open_items"]],
                 (company.name, "opening balance"): month.opening_balance.amount,
                 (company.name, "statement"): [(one.date, one.kind, one.amount.amount) for one in month.account_entries],
                 (company.name, "closing balance"): month.closing_balance.amount,
@@ -63,8 +75,8 @@ class CompanyAccounts(Comparison):
             amounts = [one.amount for one in (ages.not_due, *overdue, ages.overdue_over_90_days)]
             facts[debtor.name, "open items by age"], facts[debtor.name, "credit"] = amounts, ages.credit.amount
         issued = list(api.list_invoices(site.id, from_=today, to=today, limit=100)) if ledger.billed else []
-        for company, id_ in site.companies.items():
-            facts[company.name, "today's invoices"] = [
+        for name, id_ in site.companies.items():
+            facts[name, "today's invoices"] = [
                 (one.total.amount, one.open.amount, (one.due_on - one.issued_on).days)
                 for one in issued
                 if one.company_id == id_
@@ -72,7 +84,7 @@ class CompanyAccounts(Comparison):
         return facts
 
     def mistake(self, account: Account) -> Account:
-        return replace(account, fees=account.fees + 1)
+        return with_wrong_fee(account)
 
     def can_show_mistake(self, account: Account, today: date) -> bool:
         return account.booking.company_pays != "nothing"
@@ -106,7 +118,7 @@ class Commission(Comparison):
         api, (first, last) = site.accountant.properties, self._month(ledger)
 
         def read(company: Company) -> Facts:
-            report = api.get_company_commission(site.id, site.companies[company], from_=first, to=last)
+            report = api.get_company_commission(site.id, site.company_id(company), from_=first, to=last)
             facts: Facts = {(company.name, "total"): report.commission.amount}
             for one in report.reservations:
                 figures = (one.room_night_count, one.room_revenue.amount, one.commission.amount)

@@ -113,8 +113,11 @@ class Portal:
             "status": "cancelled" if account.status == "cancelled" else "confirmed",
             "guest": {"name": booking.name, "email": booking.email},
             "paid_at_channel": booking.is_paid_elsewhere,
+            "commission": euros(booking.stated_commission * len(stay.nights)).model_dump(),
             "stays": [room],
         }
+        if not booking.stated_commission:
+            del body["commission"]
         response = site.channel_manager.insist("PUT", f"channel-reservations/portal/{booking.reference}", body)
         if response.status_code == 202:
             return self._wait_until_applied(site, "portal", account)

@@ -3,7 +3,7 @@
 from abc import ABC, abstractmethod
 from collections import Counter
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 
 from auberge.models import HotelStay, Invoice
@@ -12,24 +12,10 @@ import hotel
 from installation import Installation
 from ledger import Account, Ledger
 from rows import DAY
+from vat import Charge
 
 Facts = dict[tuple[str, str], object]
 """By subject, which is usually a booking's reference, and aspect. A fact that is left out equals 0 and `False`."""
-
-
-@dataclass(frozen=True, eq=False)
-class About:
-    """An expected amount that may differ by so many cents, because the documentation leaves open where a tax is rounded."""
-
-    amount: int
-    cents: int
-
-    def __eq__(self, other: object) -> bool:
-        own = other.amount if isinstance(other, About) else other
-        return isinstance(own, int) and abs(own - self.amount) <= self.cents
-
-    def __repr__(self) -> str:
-        return f"{self.amount} ± {self.cents}"
 
 
 class Comparison(ABC):
@@ -49,6 +35,10 @@ class Comparison(ABC):
     def can_show_mistake(self, account: Account, today: date) -> bool:
         """Whether an account that has changed today is a case for `mistake`."""
         return True
+
+
+def with_wrong_fee(account: Account) -> Account:
+    return replace(account, posted=(*account.posted, Charge("fee", date.min, 1)))
 
 
 def is_live(account: Account) -> bool:
@@ -76,6 +66,8 @@ LISTS_OF_BOOKINGS: dict[str, Callable[[Account, date], bool]] = {
     "open balance": lambda one, _: one.status not in ("held", "confirmed", "checked_in") and one.balance > 0,
     "owed to guest": lambda one, _: one.balance < 0,
     "dispute": lambda one, _: one.disputed > 0,
+    "portal amount": lambda one, _: one.has_portal_question,
+    "missing invoice": lambda one, today: one.lacks_invoice and one.status_date < today,
 }
 
 
@@ -149,7 +141,15 @@ class NightAudit(Comparison):
 
     def expected(self, ledger: Ledger) -> Facts:
         overdue = ("overdue arrival", "overdue departure", "overdue deposit")
-        names = (*overdue, "payment requested", "open balance", "owed to guest", "dispute")
+        names = (
+            *overdue,
+            "payment requested",
+            "open balance",
+            "owed to guest",
+            "dispute",
+            "portal amount",
+            "missing invoice",
+        )
         tasks: Facts = {(one.booking.reference, name): True for name in names for one in listed(ledger, name)}
         return tasks | {("the hotel", "business date"): ledger.today}
 
@@ -207,13 +207,12 @@ class Folios(Comparison):
         facts: Facts = {}
         for one in self._chosen(ledger):
             charges: Counter[str] = Counter()
-            for room in one.each_room:
-                charges.update({f"room_night {night}": price for night, price in room.prices.items()})
-                charges.update(extra=room.extras, tax=room.tourist_tax, fee=room.fees, incidental=room.incidentals)
+            for line in one.lines:
+                aspect = {"room_night": f"room_night {line.day}", "tip": "incidental"}.get(line.kind, line.kind)
+                charges.update({aspect: line.gross, f"VAT at {line.percent} % in {aspect}": line.vat})
             sums = dict(charges) | {
-                "of the company": one.company_charges(),
+                "of the company": one.company_charges,
                 "payment": -one.paid_by_card - one.paid_at_desk,
-                "discount": -one.discounts,
                 "write_off": -one.written_off,
                 "chargeback": one.charged_back,
                 "paid_elsewhere": -one.paid_elsewhere,
@@ -221,9 +220,6 @@ class Folios(Comparison):
                 "due on account": one.on_account,
             }
             facts |= {(one.booking.reference, aspect): amount for aspect, amount in sums.items()}
-            for kind, (gross, percent) in one.taxed.items():
-                vat = About(hotel.included_vat(gross, percent), one.roundings)
-                facts[one.booking.reference, f"VAT at {percent} % in {kind}"] = vat
         return facts
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
@@ -236,13 +232,13 @@ class Folios(Comparison):
                 sums[reference, aspect] += line.amount
                 sums[reference, "of the company"] += line.amount * (line.payer.kind == "company")
                 for tax in (tax for tax in line.taxes if tax.percent):
-                    sums[reference, f"VAT at {tax.percent:g} % in {line.kind}"] += tax.amount
+                    sums[reference, f"VAT at {tax.percent:g} % in {aspect}"] += tax.amount
             sums[reference, "balance"] = folio.balance.amount
             sums[reference, "due on account"] = folio.due_on_account.amount
         return dict(sums)
 
     def mistake(self, account: Account) -> Account:
-        return replace(account, fees=account.fees + 1)
+        return with_wrong_fee(account)
 
     def _chosen(self, ledger: Ledger) -> list[Account]:
         changed = [ledger.accounts[reference] for reference in sorted(ledger.changed)]

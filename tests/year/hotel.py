@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from auberge.models import Money, PropertyCreate
 
+import vat
 from rows import DAY, GUESTS_MAX
 
 ZONE = ZoneInfo("Europe/Lisbon")
@@ -20,13 +21,14 @@ EVENING = time(21)
 WEEKEND_SUPPLEMENT = 2150
 ADULT_SUPPLEMENT = 1475
 CHILD_PRICE = 990
-PARKING_PRICE = 1200
+# Its VAT is a whole number of cents at both rates.
+PARKING_PRICE = 1230
+WINE_PRICE = 1450
+VOUCHER_VALUE = 5000
 TOURIST_TAX = 200
 TOURIST_TAX_NIGHTS_MAX = 7
 CARD_CHARGE_MIN = 50
-VAT_PERCENT = 6
-# Of parking and incidentals.
-OTHER_VAT_PERCENT = 23
+PORTAL_COMMISSION_PERCENT = 15
 # The payment terms that the desk chooses for a deposit by transfer. The rest is paid at the hotel.
 TRANSFER = "Transfer"
 TRANSFER_PERCENT = 30
@@ -53,6 +55,14 @@ FLEXIBLE = Terms("Flexible", 100, deposit_percent=0, rest_days_before=None, free
 DEPOSIT = Terms("Deposit", 95, deposit_percent=30, rest_days_before=2, free_days_before=1, fee_percent=50)
 SAVER = Terms("Saver", 88, deposit_percent=100, rest_days_before=None, free_days_before=None, fee_percent=100)
 RATE_PLANS = (FLEXIBLE, DEPOSIT, SAVER)
+
+PAYMENT_METHODS = [{"id": "mb_way", "name": "MB WAY"}, {"id": "voucher", "name": "Gift voucher", "kind": "voucher"}]
+# By the kind of their charges.
+ARTICLES = {
+    "extra": {"name": "Wine", "amount": WINE_PRICE, "tax": {"id": "others"}},
+    "voucher": {"name": "Gift voucher", "amount": VOUCHER_VALUE, "liability": "vouchers"},
+    "tip": {"name": "Tip", "amount": 100, "liability": "tips"},
+}
 
 
 @dataclass(frozen=True)
@@ -82,21 +92,6 @@ class Stay:
 def share(amount: int, percent: int) -> int:
     """Rounded half up."""
     return (amount * percent + 50) // 100
-
-
-def vat(prices: Mapping[date, int], kept: Mapping[date, int]) -> dict[date, int]:
-    """The tax in each night. It is rounded once, and spread by largest remainder over the nights that have not `kept` theirs."""
-    rest = included_vat(sum(prices.values()), VAT_PERCENT) - sum(kept.values())
-    new = {night: price for night, price in prices.items() if night not in kept}
-    parts = {night: divmod(rest * price, sum(new.values()) or 1) for night, price in new.items()}
-    missing = rest - sum(part for part, _ in parts.values())
-    raised = sorted(parts, key=lambda night: -parts[night][1])[:missing]
-    return {**kept, **{night: part + (night in raised) for night, (part, _) in parts.items()}}
-
-
-def included_vat(amount: int, percent: int) -> int:
-    """Rounded half up."""
-    return (2 * amount * percent + 100 + percent) // (2 * (100 + percent))
 
 
 def base_price(room_type: str) -> int:
@@ -131,10 +126,7 @@ def settings(rooms: Mapping[str, int]) -> PropertyCreate:
             "vat_id": "PT501964843",
             "check_in_time": f"{CHECK_IN:%H:%M}",
             "day_end_time": f"{DAY_END:%H:%M}",
-            "taxes": [
-                {"name": "VAT", "percent": VAT_PERCENT, "included": True},
-                {"name": "VAT", "percent": OTHER_VAT_PERCENT, "included": True, "applies_to": "other"},
-            ],
+            "taxes": taxes(date.max),
             "tourist_taxes": [
                 {
                     "name": "City tax",
@@ -144,14 +136,7 @@ def settings(rooms: Mapping[str, int]) -> PropertyCreate:
                     "max_nights": TOURIST_TAX_NIGHTS_MAX,
                 }
             ],
-            "extras": [
-                {
-                    "name": "Parking",
-                    "amount": PARKING_PRICE,
-                    "per": "night",
-                    "tax": {"name": "VAT", "percent": OTHER_VAT_PERCENT, "included": True},
-                }
-            ],
+            "extras": [{"name": "Parking", "amount": PARKING_PRICE, "per": "night", "tax": {"id": "others"}}],
             "seasons": [{"name": "Weekend", "weekdays": ["friday", "saturday"]}],
             "cancellation_policies": [
                 {"name": terms.name, "cancellation": _cancellation(terms)} for terms in RATE_PLANS
@@ -166,6 +151,15 @@ def settings(rooms: Mapping[str, int]) -> PropertyCreate:
             ],
         }
     )
+
+
+def taxes(new_from: date) -> list[dict[str, object]]:
+    found: list[dict[str, object]] = []
+    for id_, part, (old, new) in (("nights", "all", vat.OF_NIGHTS), ("others", "other", vat.OF_OTHERS)):
+        tax = {"id": id_, "name": "VAT", "percent": old, "included": True, "applies_to": part}
+        successor = tax | {"id": f"new-{id_}", "percent": new, "valid_from": str(new_from)}
+        found += [tax] if new_from == date.max else [tax | {"valid_until": str(new_from - DAY)}, successor]
+    return found
 
 
 def room_type_name(code: str) -> str:

@@ -5,7 +5,7 @@ import re
 from collections import Counter
 from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
-from datetime import date, datetime
+from datetime import datetime
 from ipaddress import IPv4Address
 
 import httpx
@@ -46,9 +46,11 @@ class Installation:
         """By reference: the card payments that were refunded after a restore, and that the guest has made again."""
         self.erased: dict[str, str] = {}
         """The record that each erased guest had, by reference."""
-        self.companies: dict[Company, str] = {}
+        self.companies: dict[str, str] = {}
+        """By name."""
         self.blocks: dict[Group, str] = {}
-        self.invoices: dict[tuple[Company, date], str] = {}
+        self.invoices: dict[tuple[Company, int], str] = {}
+        """By the number of their posting."""
 
         self.visitor = Auberge(cluster.url, http_client=httpx.Client(transport=self._balancer))
         self.partner = self._client("--name", "Travel agent", "--scope", BOOKING_SCOPES)
@@ -65,7 +67,8 @@ class Installation:
         self.revenue_manager = self._of_hotel("Revenue manager", "rates:read")
         self.accountant = self._of_hotel("Accountant", "books:read")
         self.books = self._plain("Auditor", "books:read")
-        self.cashier = self._plain("Cashier", "billing:write")
+        self.cashier = self._plain("Cashier", "billing:write refunds:write")
+        self.settings = self._plain("Settings", "hotel:write")
         self.channel_manager = self._plain("Channel manager", "channel:write")
         self.receptionist = self._plain("Receptionist", "reservations:read")
         self.connector = self._plain("Connector", "connections:write")
@@ -73,6 +76,9 @@ class Installation:
         by_name = {room_type.name: room_type for room_type in created.room_types}
         self.room_types = {code: by_name[hotel.room_type_name(code)] for code in rooms}
         self.parking_id = created.extras[0].id
+        till = {"articles": list(hotel.ARTICLES.values()), "payment_methods": hotel.PAYMENT_METHODS}
+        articles = self.settings.insist("PATCH", f"/v1/properties/{self.id}", till).json()["articles"]
+        self.articles: dict[str, str] = {kind: one["id"] for kind, one in zip(hotel.ARTICLES, articles, strict=True)}
         doors = [
             RoomCreate(number=f"{code}{number + 1}", room_type_id=self.room_types[code].id)
             for code, count in rooms.items()
@@ -115,6 +121,21 @@ class Installation:
         """An unknown reservation keeps its id, and so appears as a difference."""
         return self.references.get(reservation_id or "", str(reservation_id))
 
+    def company_id(self, company: Company) -> str:
+        if company.name not in self.companies:
+            self._find_portals()
+        return self.companies[company.name]
+
+    def company_name(self, id_: str) -> str:
+        if id_ not in self.companies.values():
+            self._find_portals()
+        return next(name for name, own in self.companies.items() if own == id_)
+
+    def _find_portals(self) -> None:
+        """The server adds each with its first booking."""
+        listed = self.desk.properties.list_companies(self.id, limit=100)
+        self.companies = self.companies | {one.name.lower(): one.id for one in listed if one.kind == "portal"}
+
     def rate_plan_id(self, room_type: str, terms: Terms) -> str:
         return next(plan.id for plan in self.room_types[room_type].rate_plans if plan.name == terms.name)
 
@@ -130,7 +151,7 @@ class Installation:
             reservation_id=changes,
             extras=self.parking_id if booking.has_parking and not changes else None,
             block_id=self.blocks[group] if group else None,
-            company_id=self.companies[company] if company and not group and client is self.desk else None,
+            company_id=self.company_id(company) if company and not group and client is self.desk else None,
             promo_code=company.code if company and client is self.partner else None,
         )
         for offer in offers:

@@ -1,16 +1,20 @@
 """The expected state of each booking, by the rules in docs/domain-model.md. Nothing here comes from the server."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time
+from functools import cached_property
 
 import hotel
 import steps
+import vat
 from hotel import Stay, share
 from parties import Company, Group
-from receivables import Bill, Receivable
+from receivables import Item, Posting, Receivable
 from rows import DAY
+from sales import Sale, of_evening
 from steps import Booking, Step
+from vat import Charge
 
 
 @dataclass
@@ -25,16 +29,15 @@ class Account:
     """The nights that are charged and take a room."""
     vat: dict[date, int] = field(default_factory=dict)
     """The tax in the price of each night."""
-    cancelled_prices: dict[date, int] = field(default_factory=dict)
-    fees: int = 0
-    incidentals: int = 0
-    moved_to_company: int = 0
-    """A part of the incidentals."""
+    new_vat_from: date = date.max
+    """As far as it has been re-taxed."""
+    given_up: dict[date, int] = field(default_factory=dict)
+    """The prices of the nights of a cancellation, a no-show or an early departure."""
+    posted: tuple[Charge, ...] = ()
+    """Fees, incidentals, tips and discounts."""
     unpaid_deposit: int = 0
     card_charges: int = 0
     card_refunds: int = 0
-    discounts: int = 0
-    """On the nights."""
     disputed: int = 0
     """The bank keeps it until its decision."""
     charged_back: int = 0
@@ -43,6 +46,11 @@ class Account:
     write_offs: tuple[tuple[str, int], ...] = ()
     """The kind and the amount of each."""
     paid_elsewhere: int = 0
+    paid_back: int = 0
+    """Money of the old system, by transfer. It is no longer part of `paid_elsewhere`."""
+    stated_nights: int = 0
+    """By the portal, which does not learn of changes at the desk."""
+    has_portal_question: bool = False
     is_payment_requested: bool = False
     invoices: tuple[tuple[int, int], ...] = ()
     """The total and the days to pay of each that the desk has written, and of their credit notes."""
@@ -63,6 +71,10 @@ class Account:
         return [self, self.second] if self.second else [self]
 
     @property
+    def has_ended(self) -> bool:
+        return self.status in ("checked_out", "cancelled", "no_show")
+
+    @property
     def departure(self) -> date:
         return max(self.prices) + DAY if self.prices else self.stay.check_out
 
@@ -81,38 +93,63 @@ class Account:
     @property
     def charges(self) -> int:
         """Of all payers."""
-        each = (one.rooms + one.extras + one.tourist_tax + one.fees + one.incidentals for one in self.each_room)
-        return sum(each) - self.discounts
+        each = (
+            one.rooms + one.extras + one.tourist_tax + sum(line.gross for line in one.posted) for one in self.each_room
+        )
+        return sum(each)
 
     @property
-    def taxed(self) -> dict[str, tuple[int, int]]:
-        """By the kind of line: the charges with their VAT, and its rate."""
-        return {
-            "room_night": (sum(one.rooms for one in self.each_room), hotel.VAT_PERCENT),
-            "discount": (-self.discounts, hotel.VAT_PERCENT),
-            "fee": (sum(one.fees for one in self.each_room), hotel.VAT_PERCENT),
-            "extra": (sum(one.extras for one in self.each_room), hotel.OTHER_VAT_PERCENT),
-            "incidental": (sum(one.incidentals for one in self.each_room), hotel.OTHER_VAT_PERCENT),
-        }
+    def fees(self) -> int:
+        return sum(line.gross for line in self.posted if line.kind == "fee")
+
+    @cached_property
+    def lines(self) -> list[Charge]:
+        """The same charges one by one, with their VAT. They are cached, so no step may read them. An option has none."""
+        lines = [*self._nights(self.prices), *self.posted, *(self.second.lines if self.second else [])]
+        for number, night in enumerate(self.prices):
+            if self.booking.has_parking:
+                lines.append(vat.other("extra", night, hotel.PARKING_PRICE, self.new_vat_from))
+            if number < hotel.TOURIST_TAX_NIGHTS_MAX:
+                lines.append(Charge("tax", night, hotel.TOURIST_TAX * self.stay.adults))
+        return [] if self.status == "held" else lines
 
     @property
-    def roundings(self) -> int:
-        """The most cents by which the VAT of one kind of line can be off: one for each night, and a few for fees and checks."""
-        return len(self.stay.nights) + 3
+    def guest_lines(self) -> list[Charge]:
+        return [line for line in self.lines if not self.is_of_company(line)]
 
-    def until(self, day: date) -> "Account":
-        """Without the later nights, and so without their extras and taxes."""
-        prices = {night: price for night, price in self.prices.items() if night <= day}
-        if not self.second and len(prices) == len(self.prices):
-            return self
-        return replace(self, prices=prices, second=self.second and self.second.until(day))
+    def is_of_company(self, line: Charge) -> bool:
+        pays = self.booking.company_pays
+        return pays == "all" or (pays == "room" and (line.kind in ("room_night", "fee") or line.is_moved))
 
-    def company_charges(self, until: date = date.max) -> int:
-        """`until` is today or later, so it leaves out only nights, with their extras and taxes."""
-        if self.booking.company_pays == "nothing":
-            return 0
-        past = self.until(until)
-        return past.charges if self.booking.company_pays == "all" else past.rooms + self.fees + self.moved_to_company
+    @property
+    def lacks_invoice(self) -> bool:
+        """An imported booking gets no automatic one."""
+        has_ended_here = self.booking.channel == "import" and self.has_ended and self.status_date > date.min
+        return has_ended_here and self.charges > sum(total for total, _ in self.invoices)
+
+    @property
+    def items(self) -> dict[Company, Item]:
+        """A portal keeps its commission on a stay that does not take place as far as there is a fee. An agent earns it at check-out."""
+        portal, agent = self.booking.portal, self.booking.company
+        if portal:
+            stated = self.booking.stated_commission * self.stated_nights
+            commission = min(stated, self.fees) if self.status in ("cancelled", "no_show") else stated
+            return {portal: (self.collected, commission)}
+        if agent and self.status == "checked_out":
+            net = sum(price - self.vat[night] for night, price in self.prices.items())
+            return {agent: (0, share(net, agent.commission_percent))}
+        return {}
+
+    @property
+    def company_charges(self) -> int:
+        if self.booking.company_pays == "room":
+            return self.rooms + sum(line.gross for line in self.posted if self.is_of_company(line))
+        return self.charges if self.booking.company_pays == "all" else 0
+
+    @property
+    def collected(self) -> int:
+        """By a portal. The hotel's terms make no fee from it."""
+        return self.paid_elsewhere if self.booking.channel == "portal" else 0
 
     @property
     def paid_by_card(self) -> int:
@@ -135,7 +172,7 @@ class Account:
         """An option has no folio yet, and so no tourist tax."""
         if self.status == "held":
             return self.rooms + self.extras
-        return self.charges - self.company_charges() - self.paid - self.written_off
+        return self.charges - self.company_charges - self.paid - self.written_off
 
     def after(self, step: Step, now: datetime) -> "Account":
         """The account after a step."""
@@ -147,11 +184,19 @@ class Account:
             account.events += (f"reservation.{account.status}",)
         return account
 
+    def retaxed(self, new_from: date) -> "Account":
+        """An option and a cancelled booking get the new rates when they take effect."""
+        if self.status not in ("confirmed", "checked_in") or self.new_vat_from == new_from:
+            return self
+        kept = {night: self.vat[night] for night in self.prices if night < new_from}
+        second = self.second and self.second.retaxed(new_from)
+        return replace(self, new_vat_from=new_from, vat=vat.of_nights(self.prices, new_from, kept, {}), second=second)
+
     def after_timer(self) -> "Account":
         assert self.timer
         account = replace(self, revision=self.revision + 1, timer=None)
         if self.status == "held":
-            account._end("expired", 0)
+            account._end("expired", 0, self.timer)
             return account
         account._settle_card(self.timer)
         if not self.booking.card:
@@ -171,36 +216,43 @@ class Account:
                 self._set_stay(stay, now)
             case steps.InSecondRoom(own):
                 if isinstance(own, steps.Book):
-                    self.second = Account(replace(self.booking, name=f"Friend of {self.booking.name}"), own.stay)
+                    friend = replace(self.booking, name=f"Friend of {self.booking.name}")
+                    self.second = Account(friend, own.stay, new_vat_from=self.new_vat_from)
                 assert self.second
                 self.second = self.second.after(own, now)
             case steps.Import(stay, status):
                 self._import(stay, status, now)
             case steps.Cancel() if self.booking.channel == "portal":
-                # The portal states no fee, so that of the terms is kept from the money that it has collected.
-                self.paid_elsewhere = min(self._fee(self.rooms, now), self.paid_elsewhere)
-                self._end("cancelled", self.paid_elsewhere)
+                # The portal states no fee, so there is none.
+                self.has_portal_question = self._fee(self.rooms, now) > 0
+                self._end("cancelled", 0, now)
             case steps.Cancel():
                 # The hotel charges nothing when it cancels.
-                self._end("cancelled", self._fee(self.rooms, now) if self.booking.card else 0)
+                self._end("cancelled", self._fee(self.rooms, now) if self.booking.card else 0, now)
                 self._settle_card(now)
             case steps.Reinstate():
-                self.status, self.prices = "confirmed", self.cancelled_prices
+                self.status, self.prices = "confirmed", self.given_up
             case steps.NoShow():
-                fee = self._fee(self.rooms, now)
-                self._end(
-                    "no_show", fee if self.booking.card or self.booking.channel == "desk" else min(fee, self.paid)
-                )
+                fee, is_owed = self._fee(self.rooms, now), self.booking.card or self.booking.channel == "desk"
+                self._end("no_show", fee if is_owed else min(fee, self.paid - self.collected), now)
                 self._settle_at_day_end(now)
             case steps.WaiveFees():
-                self.fees -= self.balance
+                self.posted += tuple(line.reversed(now.date()) for line in self.posted if line.kind == "fee")
                 self.is_payment_requested = False
             case steps.CheckIn():
                 self.status = "checked_in"
             case steps.Post(_, amount):
-                self.incidentals += amount
-            case steps.MoveToCompany(check):
-                self.moved_to_company += check.amount
+                self.posted += (vat.other("incidental", now.date(), amount, self.new_vat_from),)
+            case steps.MoveToCompany():
+                self.posted = (*self.posted[:-1], self.posted[-1]._replace(is_moved=True))
+            case steps.Tip(amount):
+                self.posted += (Charge("tip", now.date(), amount),)
+            case steps.CorrectCollected(less):
+                self.paid_elsewhere -= less
+            case steps.AnswerPortal(fee_percent) if self.has_portal_question:
+                fee = share(sum(self.given_up.values()), fee_percent) * self.booking.is_paid_elsewhere
+                self._post_fee(fee, self.given_up, now)
+                self.paid_elsewhere, self.has_portal_question = self.paid_elsewhere + fee, False
             case steps.Register():
                 self.is_registered = True
             case steps.Erase():
@@ -208,8 +260,7 @@ class Account:
             case steps.Extend():
                 night = self.stay.check_out
                 self.stay = replace(self.stay, check_out=night + DAY)
-                self.prices = self.prices | {night: self._price(night)}
-                self.vat = hotel.vat(self.prices, self.vat)
+                self._set_prices(self.prices | {night: self._price(night)}, keeps_taxes=True)
             case steps.CheckOut(waives_fee):
                 self._check_out(waives_fee, now)
             case steps.Invoice(payment_days):
@@ -219,19 +270,25 @@ class Account:
             case steps.Pay(method, deducted):
                 self.desk_payments += ((method, max(self.balance - deducted, 0)),)
                 self.on_account = min(self.on_account, max(self.balance, 0))
+            case steps.RedeemVoucher():
+                self.desk_payments += (("voucher", min(max(self.balance, 0), hotel.VOUCHER_VALUE)),)
+            case steps.MoveCredit(amount):
+                self.desk_payments += (("moved_credit", amount),)
             case steps.PayAgain():
                 self.desk_payments += self.desk_payments[-1:]
             case steps.Void(right_method):
                 *earlier, (_, amount) = self.desk_payments
                 self.desk_payments = (*earlier, (right_method, amount)) if right_method else tuple(earlier)
+            case steps.PayBack() if self.balance < 0 and self.booking.is_paid_elsewhere:
+                self.paid_elsewhere, self.paid_back = self.paid_elsewhere + self.balance, -self.balance
             case steps.PayBack() if self.balance < 0:
                 last_method = next(method for method, amount in reversed(self.desk_payments) if amount > 0)
                 self.desk_payments += ((last_method, self.balance),)
             case steps.WriteOff(kind):
                 self.write_offs += ((kind, max(self.balance, 0)),)
                 self.on_account = 0
-            case steps.Refund(amount):
-                self.discounts += amount
+            case steps.Refund(amount, at_bank):
+                self._discount(self._nights(self.prices)[: None if at_bank else 1], amount, now.date())
                 self.card_refunds += amount
             case steps.CorrectInvoice() if self.invoices:
                 self.invoices += ((self.invoices[-1][0], 0), (self.charges, 0))
@@ -255,16 +312,33 @@ class Account:
     def _set_stay(self, stay: Stay, now: datetime) -> None:
         terms, agreed = self.booking.terms, self.booking.agreed_price
         if self.booking.card and terms.fee_percent is not None:
-            given_up = sum(price for night, price in self.prices.items() if night not in stay.nights)
-            self.fees += self._fee(given_up, now)
+            given_up = {night: price for night, price in self.prices.items() if night not in stay.nights}
+            self._post_fee(self._fee(sum(given_up.values()), now), given_up, now)
         is_same_party_and_arrival = replace(stay, check_out=self.stay.check_out) == self.stay
-        kept = {night: tax for night, tax in self.vat.items() if is_same_party_and_arrival and night < stay.check_out}
-        self.stay = stay
-        self.prices = {night: self._price(night) if agreed is None else agreed for night in stay.nights}
-        self.vat = hotel.vat(self.prices, kept)
+        self.stay, self.stated_nights = stay, len(stay.nights)
+        prices = {night: self._price(night) if agreed is None else agreed for night in stay.nights}
+        self._set_prices(prices, keeps_taxes=is_same_party_and_arrival and not self.booking.portal)
         if self.booking.is_paid_elsewhere:
             self.paid_elsewhere = self.rooms
         self._settle_card(now)
+
+    def _set_prices(self, prices: dict[date, int], keeps_taxes: bool) -> None:
+        same = {night: self.vat[night] for night, price in prices.items() if self.prices.get(night) == price}
+        self.prices, self.vat = prices, vat.of_nights(prices, self.new_vat_from, same if keeps_taxes else {}, same)
+
+    def _nights(self, prices: dict[date, int]) -> list[Charge]:
+        return [
+            Charge("room_night", night, price, vat.OF_NIGHTS[night >= self.new_vat_from], self.vat[night])
+            for night, price in prices.items()
+        ]
+
+    def _post_fee(self, fee: int, given_up: dict[date, int], now: datetime) -> None:
+        self.posted += tuple(vat.part_of(self._nights(given_up), fee, "fee", now.date()))
+
+    def _discount(self, nights: list[Charge], amount: int, today: date) -> None:
+        """Each night's part takes back its own share of VAT."""
+        for night, part in zip(nights, vat.allocate(amount, [night.gross for night in nights]), strict=True):
+            self.posted += tuple(line.reversed(today) for line in vat.part_of([night], part, "discount", today))
 
     def _import(self, stay: Stay, status: str, now: datetime) -> None:
         self.status = status
@@ -279,20 +353,26 @@ class Account:
             return 0
         return self.prices[self.stay.check_in] if terms.fee_percent is None else share(given_up, terms.fee_percent)
 
-    def _end(self, status: str, fee: int) -> None:
-        self.status, self.prices, self.cancelled_prices = status, {}, self.prices
-        self.fees += fee
+    def _end(self, status: str, fee: int, now: datetime) -> None:
+        self.status = status
+        self._give_up(date.min, fee, now)
+
+    def _give_up(self, first: date, fee: int, now: datetime) -> None:
+        """The nights from `first` on. The amount that a portal collects falls with them."""
+        self.given_up = {night: price for night, price in self.prices.items() if night >= first}
+        self.prices = {night: price for night, price in self.prices.items() if night < first}
+        self._post_fee(fee, self.given_up, now)
+        if self.collected > self.rooms:
+            self.paid_elsewhere, self.has_portal_question = self.rooms, True
 
     def _check_out(self, waives_fee: bool, now: datetime) -> None:
         self.status = "checked_out"
-        left = [night for night in self.prices if night >= now.date()]
-        if left:
-            self.fees += 0 if waives_fee else self._fee(sum(self.prices[night] for night in left), now)
-            self.prices = {night: price for night, price in self.prices.items() if night not in left}
+        if left := [price for night, price in self.prices.items() if night >= now.date()]:
+            self._give_up(now.date(), 0 if waives_fee or self.collected else self._fee(sum(left), now), now)
             self._settle_at_day_end(now)
 
     def _invoice(self, payment_days: int) -> None:
-        total = self.charges - self.company_charges() - sum(total for total, _ in self.invoices)
+        total = self.charges - self.company_charges - sum(total for total, _ in self.invoices)
         # A correction of an earlier invoice would be a credit note.
         if total > 0:
             self.on_account = max(self.balance, 0) if payment_days else 0
@@ -339,6 +419,7 @@ class Ledger:
     rooms: dict[str, int]
     """The number of rooms of each type."""
     groups: list[Group]
+    last_day: date
     first_day: date = date.max
     """That of the import."""
     today: date = date.min
@@ -349,9 +430,12 @@ class Ledger:
     receivables: dict[Company, Receivable] = field(default_factory=dict)
     """Of the companies that had a booking by the last closing."""
     billed: set[Company] = field(default_factory=set)
-    """The companies that have got an invoice or paid today."""
+    """The companies that have got a posting today."""
     cash_missing: int = 0
     """The sum of the differences of all counts."""
+    new_vat_from: date = date.max
+    sales: list[Sale] = field(default_factory=list)
+    tips_paid_out: int = 0
 
     def begin(self, day: date) -> None:
         self.first_day = min(self.first_day, day)
@@ -359,39 +443,77 @@ class Ledger:
 
     def enter(self, booking: Booking, step: Step, now: datetime) -> Entry:
         if isinstance(step, steps.Book | steps.Import):
-            self.accounts[booking.reference] = Account(booking, step.stay)
+            self.accounts[booking.reference] = Account(booking, step.stay, new_vat_from=self.new_vat_from)
         before = self.accounts[booking.reference]
-        return self._record(Entry(step, before, before.after(step, now)))
+        return self._record(Entry(step, before, before.after(step, now).retaxed(self.new_vat_from)))
 
     def run_timers(self, now: datetime) -> list[Entry]:
         due = [account for account in self.accounts.values() if account.timer and account.timer <= now]
         return [self._record(Entry(None, account, account.after_timer())) for account in due]
 
-    def close(self, is_last: bool) -> list[Bill]:
-        """Each company gets an invoice for its charges until tonight, and pays as is its habit."""
-        bills = []
-        for company, charges in self.charges_of_companies(self.today).items():
-            before = self.receivables.get(company, Receivable(company))
-            self.receivables[company], bill = before.after_closing(self.today, charges, is_last)
-            if bill.invoice or bill.transfer or bill.write_offs:
-                bills.append(bill)
-        self.billed = {bill.company for bill in bills}
+    def change_vat(self, new_from: date) -> None:
+        self.new_vat_from = new_from
+        for account in list(self.accounts.values()):
+            if (after := account.retaxed(new_from)).lines != account.lines:
+                self.changed.add(account.booking.reference)
+            self.accounts[account.booking.reference] = after
+
+    def move_credit(self, now: datetime) -> list[tuple[Entry, Entry]]:
+        """Half of each double transfer goes to a guest in the house, as far as they owe it by tonight. The rest is paid back."""
+        moves = []
+        for source in (self.accounts[reference] for reference in sorted(self.changed)):
+            if source.status != "checked_out" or source.balance >= 0 or source.booking.card or source.paid_elsewhere:
+                continue
+            # With a bank for tests, no credit moves between its bookings and those of a portal or the old system.
+            for target in (one for one in self.accounts.values() if one.booking.channel == source.booking.channel):
+                owed = sum(line.gross for line in target.guest_lines if line.day <= self.today) - target.paid
+                if target.status == "checked_in" and (amount := min(-source.balance // 2, owed)) > 0:
+                    out = self.enter(source.booking, steps.MoveCredit(-amount), now)
+                    moves.append((out, self.enter(target.booking, steps.MoveCredit(amount), now)))
+                    break
+        return moves
+
+    def sell(self) -> list[Sale]:
+        new = of_evening(self.sales, self.today, self.new_vat_from)
+        self.sales += new
+        return new
+
+    def close(self) -> dict[Company, list[Posting]]:
+        """Each company gets an invoice for its charges until tonight, settles the bookings that have ended, and pays as is its habit."""
+        charges: dict[Company, list[Charge]] = defaultdict(list)
+        items: dict[Company, dict[str, Item]] = defaultdict(dict)
+        for reference, one in self.accounts.items():
+            if company := one.booking.company or one.booking.portal:
+                charges[company] += (line for line in one.lines if one.is_of_company(line) and line.day <= self.today)
+                if one.has_ended:
+                    items[company][reference] = one.items.get(company, (0, 0))
+        bills = {}
+        for company in charges:
+            own = self.receivables.setdefault(company, Receivable(company))
+            if postings := own.close(self.today, charges[company], items[company], self.today == self.last_day):
+                bills[company] = postings
+        self.billed = set(bills)
         return bills
+
+    def pay_out_tips(self) -> int:
+        """As far as the drawer has cash."""
+        charges = [*(one.posted for one in self.accounts.values()), *(sale.charges for sale in self.sales)]
+        owed = sum(line.gross for own in charges for line in own if line.kind == "tip") - self.tips_paid_out
+        amount = max(min(owed, self._drawer()), 0)
+        self.tips_paid_out += amount
+        return amount
 
     def count_cash(self) -> int:
         """Returns the cash in the drawer, of which a coin is missing on some days."""
+        if self.today.day % 3 == 0:
+            self.cash_missing += min(50, self._drawer())
+        return self._drawer()
+
+    def _drawer(self) -> int:
         payments = (payment for account in self.accounts.values() for payment in account.desk_payments)
         taken = sum(amount for method, amount in payments if method == "cash")
-        if self.today.day % 3 == 0:
-            self.cash_missing = min(self.cash_missing + 50, taken)
-        return taken - self.cash_missing
-
-    def charges_of_companies(self, until: date) -> Counter[Company]:
-        sums: Counter[Company] = Counter()
-        for account in self.accounts.values():
-            if account.booking.company:
-                sums[account.booking.company] += account.company_charges(until)
-        return sums
+        sold = sum(line.gross for sale in self.sales if sale.method == "cash" for line in sale.charges)
+        return taken + sold - self.tips_paid_out - self.cash_missing
 
     def picked_up(self, groups: list[Group]) -> dict[Group, Counter[tuple[str, date]]]:
         """By room type and night."""

@@ -92,7 +92,7 @@ def parse() -> argparse.Namespace:
 def main(options: argparse.Namespace, beds24_url: str) -> int:
     selection = select(options)
     written = stories.write(selection.rows, options.seed, selection.days[0])
-    script = Script(written, selection.days)
+    script = Script(written, selection)
     introduce(selection, written, script)
 
     # So that the nodes are stopped in this case too.
@@ -123,6 +123,7 @@ def introduce(selection: Selection, written: list[stories.Story], script: Script
     print(f"{len(days)} days from {days[0]} to {days[-1]}, moved by {selection.moved_by.days // 7} weeks")
     print(f"{len(written)} bookings in {sum(script.rooms.values())} rooms: {listing(by_channel)}")
     print(f"{len(script.through_beds24)} of the portal's bookings come through Beds24")
+    print(f"VAT rises on {script.new_vat_from}, which the hotel enters on {script.vat_entered_on}")
     sizes = Counter(story.booking.group for story in written if story.booking.group).values()
     print(f"{len(script.companies)} companies and agents, {len(sizes)} groups of up to {max(sizes, default=0)} rooms")
     for why, numbers in selection.unplayable.items():

@@ -1,6 +1,7 @@
-"""The requests that concern no single booking: companies, blocks, rooming lists, the cash count, and the closing of a month."""
+"""The requests that concern no single booking: companies, blocks, rooming lists, taxes, sales, cash, and the closing of a month."""
 
 from collections import defaultdict
+from datetime import date
 
 from auberge import models
 
@@ -9,11 +10,13 @@ import steps
 from channels import as_csv
 from installation import Installation
 from ledger import Account, Entry
-from operations import ADDRESS
+from operations import ADDRESS, last_payment
 from parties import Company, Group
-from receivables import Bill
+from receivables import Posting, Receivable
 from rows import DAY
-from waiting import Failure
+from sales import Sale
+from vat import Charge
+from waiting import Failure, wait_for
 
 # A list can have 200 lines, and gets a wrong one first.
 LISTED_ROOMS_MAX = 199
@@ -29,7 +32,7 @@ def add_company(site: Installation, company: Company) -> None:
         "promo_code": company.code,
     }
     created = site.desk.properties.create_company(site.id, models.CompanyCreate.model_validate(terms | ADDRESS))
-    site.companies[company] = created.id
+    site.companies[company.name] = created.id
 
 
 def open_block(site: Installation, group: Group) -> None:
@@ -47,7 +50,7 @@ def open_block(site: Installation, group: Group) -> None:
         "name": group.name,
         "status": "definite",
         "cut_off": group.last_day + group.is_released * DAY,
-        "company_id": site.companies[group.organiser],
+        "company_id": site.company_id(group.organiser),
         "company_pays": group.pays,
         "rooms": rooms,
     }
@@ -69,24 +72,64 @@ def send_rooming_lists(site: Installation, entries: list[Entry]) -> None:
             _send_list(site, group, accounts[first : first + LISTED_ROOMS_MAX])
 
 
-def send_bill(site: Installation, bill: Bill) -> None:
-    api, company = site.desk.properties, site.companies[bill.company]
-    if bill.invoice:
-        invoice = api.create_company_invoice(site.id, company, models.CompanyInvoiceCreate(until=bill.day))
-        site.invoices[bill.company, bill.day] = invoice.id
-    if bill.transfer:
-        invoices = [site.invoices[bill.company, day] for day in bill.settles]
-        transfer = models.CompanyPaymentCreate(amount=hotel.euros(bill.transfer), invoice_ids=invoices)
-        api.create_company_payment(site.id, company, transfer)
-    for day, kind, amount in bill.write_offs:
-        items, invoice_id = api.get_company_account(site.id, company).open_items, site.invoices[bill.company, day]
-        number = next(one.number for one in items if one.invoice_id == invoice_id)
-        write_off = {"entry_number": number, "kind": kind, "amount": hotel.euros(amount)}
-        api.create_company_write_off(site.id, company, models.CompanyWriteOffCreate.model_validate(write_off))
+def change_vat(site: Installation, new_from: date) -> None:
+    site.settings.insist("PATCH", f"/v1/properties/{site.id}", {"taxes": hotel.taxes(new_from)})
+    wait_for("the bookings to be re-taxed", lambda: not site.settings.get("tax-change").json()["remaining_count"])
 
 
-def count_cash(site: Installation, counted: int) -> None:
-    site.cashier.post("cash-book/entries", {"kind": "count", "amount": {"amount": counted, "currency": "EUR"}})
+def move_credit(site: Installation, source: Entry, target: Entry) -> None:
+    payment = last_payment(site, site.ids[source.after.booking.reference])
+    move = {"reservation_id": site.ids[target.after.booking.reference]}
+    site.cashier.post(f"/v1/payments/{payment}/move-credit", move | _amount(target.after.paid - target.before.paid))
+
+
+def send_sale(site: Installation, sale: Sale) -> None:
+    def line(charge: Charge) -> dict[str, object]:
+        if charge.kind == "incidental":
+            return {"description": "Day pass", "unit_amount": charge.gross, "tax_percent": charge.percent}
+        size = (
+            {"quantity": charge.gross // hotel.WINE_PRICE} if charge.kind == "extra" else {"unit_amount": charge.gross}
+        )
+        return {"extra_id": site.articles[charge.kind], **size}
+
+    if sale.is_reversal:
+        site.cashier.post(f"sales/{sale.number}/reverse", {"reason": "Entered twice"})
+    else:
+        site.cashier.post("sales", {"lines": [line(charge) for charge in sale.charges], "method": sale.method})
+
+
+def send_bill(site: Installation, account: Receivable, postings: list[Posting]) -> None:
+    """A transfer that is only for a settlement is entered with it."""
+    api, company = site.desk.properties, site.company_id(account.company)
+    transfers = {one.settles: one for one in postings if one.kind in ("payment", "refund")}
+    for one in postings:
+        if one.kind == "invoice":
+            invoice = api.create_company_invoice(site.id, company, models.CompanyInvoiceCreate(until=one.day))
+            site.invoices[account.company, one.number] = invoice.id
+        elif one.kind == "settlement":
+            settlement: dict[str, object] = {"reservation_ids": [site.ids[reference] for reference in one.references]}
+            if payout := transfers.pop((one.number,), None):
+                settlement["payout"] = _transfer(payout)
+            site.cashier.post(f"companies/{company}/settlements", settlement)
+        elif one.kind == "write_off":
+            write_off = {"entry_number": one.settles[0], "kind": account.expense} | _amount(-one.amount)
+            api.create_company_write_off(site.id, company, models.CompanyWriteOffCreate.model_validate(write_off))
+        elif one.settles in transfers:
+            invoices = [id_ for number in one.settles if (id_ := site.invoices.get((account.company, number)))]
+            transfer = models.CompanyPaymentCreate.model_validate(_transfer(one) | {"invoice_ids": invoices})
+            api.create_company_payment(site.id, company, transfer)
+
+
+def enter_cash(site: Installation, kind: str, amount: int) -> None:
+    site.cashier.post("cash-book/entries", {"kind": kind} | _amount(amount))
+
+
+def _transfer(posting: Posting) -> dict[str, object]:
+    return {"pay_out": posting.kind == "refund"} | _amount(abs(posting.amount))
+
+
+def _amount(cents: int) -> dict[str, object]:
+    return {"amount": {"amount": cents, "currency": "EUR"}}
 
 
 def _send_list(site: Installation, group: Group, accounts: list[Account]) -> None:

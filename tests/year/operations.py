@@ -8,7 +8,7 @@ from auberge import ProblemCode, ProblemError, models
 import steps
 from channels import CHANNELS, Desk
 from comparisons import is_written
-from hotel import OTHER_VAT_PERCENT, euros
+from hotel import euros
 from installation import Installation
 from ledger import Account, Entry
 from waiting import Failure, attempts, wait_for
@@ -55,8 +55,16 @@ def send(site: Installation, entry: Entry) -> None:
             _post(site, id_, check, after, desk.get(id_).stays[0] if check.by_door else None)
         case steps.MoveToCompany(check) if booking.company:
             line = next(one for one in desk.get_folio(id_).lines if one.reference == _reference(check, after))
-            payer = models.Payer(kind="company", company_id=site.companies[booking.company])
+            payer = models.Payer(kind="company", company_id=site.company_id(booking.company))
             desk.move_folio_lines(id_, models.FolioLinesMove(lines=[line.number], payer=payer))
+        case steps.Tip(amount):
+            desk.create_folio_line(id_, models.FolioLineCreate(extra_id=site.articles["tip"], amount=amount))
+        case steps.AnswerPortal() if after.fees != before.fees:
+            _correct(site, id_, "fee", after.fees)
+        case steps.AnswerPortal() if before.has_portal_question:
+            _correct(site, id_, "collected", after.collected)
+        case steps.CorrectCollected():
+            _correct(site, id_, "collected", after.collected)
         case steps.CheckOutUnbilled():
             with _refused("overstayed", "the guest was checked out with a night that is not on the folio"):
                 desk.check_out(id_, models.ReservationCheckOut())
@@ -95,21 +103,31 @@ def send(site: Installation, entry: Entry) -> None:
             wait_for("the end of the reconciliation", lambda: _charge(site, id_, payment))
         case steps.Pay(method) if payment.amount:
             site.desk.payments.create(models.PaymentCreate(reservation_id=id_, payment_method=method, amount=payment))
+        case steps.RedeemVoucher() if payment.amount:
+            site.desk.payments.create(
+                models.PaymentCreate(reservation_id=id_, payment_method="voucher", amount=payment)
+            )
         case steps.PayAgain() if payment.amount:
             transfer = models.PaymentCreate(reservation_id=id_, payment_method="bank_transfer", amount=payment)
             site.desk.payments.create(transfer)
         case steps.Void(right_method) if before.desk_payments[-1][1]:
             void = {"reason": "The wrong button"} | ({"payment_method": right_method} if right_method else {})
-            site.desk.payments.void_payment(_last_payment(site, id_), models.PaymentVoid.model_validate(void))
+            site.desk.payments.void_payment(last_payment(site, id_), models.PaymentVoid.model_validate(void))
+        case steps.PayBack() if after.paid_back != before.paid_back:
+            _correct(site, id_, "paid_back_by_transfer", after.paid_back)
         case steps.PayBack() if payment.amount:
             pay_back = models.RefundCreate(amount=euros(-payment.amount), reason="Paid too much")
-            site.desk.payments.create_refund(_last_payment(site, id_), pay_back)
+            site.desk.payments.create_refund(last_payment(site, id_), pay_back)
         case steps.WriteOff(kind) if after.written_off != before.written_off:
             write_off = {"amount": euros(after.written_off - before.written_off), "kind": kind}
             desk.create_write_off(id_, models.WriteOffCreate.model_validate(write_off))
 
 
-def _last_payment(site: Installation, id_: str) -> str:
+def _correct(site: Installation, id_: str, kind: str, amount: int) -> None:
+    site.cashier.post(f"/v1/reservations/{id_}/correct-external-amount", {"kind": kind, "amount": amount})
+
+
+def last_payment(site: Installation, id_: str) -> str:
     lines = site.desk.reservations.get_folio(id_).lines
     return next(str(line.payment_id) for line in reversed(lines) if line.kind == "payment")
 
@@ -137,7 +155,7 @@ def _post(site: Installation, id_: str, check: steps.Post, room: Account, stay: 
     line = models.FolioLineCreate(
         description=check.description,
         amount=check.amount,
-        tax_percent=OTHER_VAT_PERCENT,
+        tax_percent=room.posted[-1].percent,
         reference=_reference(check, room),
     )
     if stay:

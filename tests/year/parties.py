@@ -22,7 +22,7 @@ _HABITS: tuple[Habit, ...] = ("prompt", "late", "short")
 @dataclass(frozen=True)
 class Company:
     name: str
-    kind: Literal["company", "agent", "tour_operator"]
+    kind: Literal["company", "agent", "tour_operator", "portal"]
     pays: Pays
     commission_percent: int
     payment_days: int
@@ -34,6 +34,11 @@ class Company:
     @property
     def code(self) -> str:
         return self.name.upper().replace(" ", "-")
+
+
+# A portal states its commission with each booking.
+BOOKING_COM = Company("booking.com", "portal", "nothing", 0, 0, "prompt")
+OTHER_PORTAL = Company("portal", "portal", "nothing", 0, 0, "short")
 
 
 @dataclass(frozen=True, eq=False)

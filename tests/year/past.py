@@ -56,7 +56,7 @@ def parse() -> argparse.Namespace:
 
 def main(options: argparse.Namespace) -> None:
     selection = select(STRETCH)
-    script = Script(stories.write(selection.rows, STRETCH.seed, selection.days[0]), selection.days)
+    script = Script(stories.write(selection.rows, STRETCH.seed, selection.days[0]), selection)
     account = Beds24(options.beds24, script.rooms, script.through_beds24)
     with ThreadPoolExecutor(REQUESTS) as pool:
         site = Installation(Running(options), account, pool, script.rooms)

@@ -1,5 +1,6 @@
 """A client without the SDK, which drops the members that it does not know, hides the status, and gets no files of the journal."""
 
+import uuid
 from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
@@ -17,17 +18,16 @@ class PlainClient:
         self._headers: dict[str, str] = {}
 
     def get(self, path: str, query: dict[str, object] | None = None) -> httpx.Response:
-        return self._send("GET", path, {name: str(value) for name, value in (query or {}).items()}, None)
+        return _checked(self._request("GET", path, {name: str(value) for name, value in (query or {}).items()}, None))
 
     def post(self, path: str, body: object) -> None:
-        """Only for requests that do no harm if they are repeated."""
-        self._send("POST", path, {}, body)
+        self.insist("POST", path, body, key=str(uuid.uuid4()))
 
-    def insist(self, method: str, path: str, body: object = None) -> httpx.Response:
+    def insist(self, method: str, path: str, body: object = None, key: str | None = None) -> httpx.Response:
         """Repeats a request while the server is unavailable."""
         for _ in attempts(STUCK_SECS):
             with suppress(httpx.TransportError):
-                response = self._request(method, path, None, body)
+                response = self._request(method, path, None, body, key)
                 if response.status_code not in (429, 503, 504):
                     return _checked(response)
         raise Failure(f"{method} {path}: the server stays unavailable")
@@ -40,19 +40,19 @@ class PlainClient:
                 return _checked(response).json()
         return None
 
-    def _send(self, method: str, path: str, params: dict[str, str], body: object) -> httpx.Response:
-        return _checked(self._request(method, path, params, body))
-
-    def _request(self, method: str, path: str, params: dict[str, str] | None, body: object) -> httpx.Response:
+    def _request(
+        self, method: str, path: str, params: dict[str, str] | None, body: object, key: str | None = None
+    ) -> httpx.Response:
         """A path without a leading slash is below the hotel's."""
         path = path if path.startswith("/") else f"/v1/properties/{self._hotel_id}/{path}"
-        response = self._http.request(method, path, params=params, json=body, headers=self._headers)
+        once = {"Idempotency-Key": key} if key else {}
+        response = self._http.request(method, path, params=params, json=body, headers=self._headers | once)
         if response.status_code == 401:
             token = self._http.post("/oauth/token", data={"grant_type": "client_credentials"}, auth=self._credentials)
             if not token.is_success:
                 return token
             self._headers = {"Authorization": f"Bearer {token.json()['access_token']}"}
-            response = self._http.request(method, path, params=params, json=body, headers=self._headers)
+            response = self._http.request(method, path, params=params, json=body, headers=self._headers | once)
         return response
 
     def items(self, path: str, query: dict[str, object]) -> Iterator[Any]:

@@ -3,7 +3,7 @@
 import threading
 from collections import Counter, defaultdict
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from random import Random
 
@@ -20,17 +20,17 @@ from bank import Charge
 from hotel import CHECK_IN, EVENING, MORNING
 from installation import Installation
 from ledger import Entry, Ledger
-from parties import Group
-from receivables import Bill
+from parties import BOOKING_COM, Company, Group
+from receivables import Posting
 from rows import DAY
+from sales import Sale
+from selection import Selection
+from steps import PORTAL_STEPS
 from stories import Story
 from waiting import Failure, wait_for
 
 # Changes are shipped every 20 seconds. A backup that takes longer than this makes the restore easier, and no less correct.
 BACKUP_LEAD = timedelta(seconds=45)
-PORTAL_STEPS = (steps.Book, steps.Change, steps.Cancel)
-# One in so many of the portal's bookings is delivered over the API.
-DELIVERED_EVERY = 8
 
 
 @dataclass(frozen=True)
@@ -40,12 +40,16 @@ class Shift:
     now: datetime
     timers: list[Entry]
     steps: list[Entry]
-    new_blocks: list[Group]
-    """Before the steps."""
-    releases: list[Group]
-    bills: list[Bill]
+    new_vat_from: date | None = None
+    new_blocks: list[Group] = field(default_factory=list)
+    """These two are before the steps, and all that follow are after them."""
+    releases: list[Group] = field(default_factory=list)
+    moves: list[tuple[Entry, Entry]] = field(default_factory=list)
+    sales: list[Sale] = field(default_factory=list)
+    bills: dict[Company, list[Posting]] = field(default_factory=dict)
+    tips: int = 0
     cash: int | None = None
-    """As it is counted. These three are after the steps."""
+    """As it is counted."""
 
     @property
     def entries(self) -> list[Entry]:
@@ -62,16 +66,19 @@ class Backup:
 class Script:
     """All stories, by time."""
 
-    def __init__(self, stories: list[Story], days: list[date]) -> None:
+    def __init__(self, stories: list[Story], selection: Selection) -> None:
+        days, arrival_days = selection.days, selection.arrival_days
         self.days = days
+        self.new_vat_from = arrival_days[len(arrival_days) // 2]
+        self.vat_entered_on = max(self.new_vat_from - max(len(arrival_days) // 12, 2) * DAY, days[0] + DAY)
         self.companies = list(dict.fromkeys(one.booking.company for one in stories if one.booking.company))
         self.groups = list(dict.fromkeys(one.booking.group for one in stories if one.booking.group))
         self.rooms = _enough_rooms(stories, self.groups)
-        self.through_beds24 = _through_beds24(stories)
-        self._closings = {day for day in days if (day + DAY).day == 1} | {days[-1]}
-        if len(self._closings) == 1:
+        self.through_beds24 = {one.booking.reference for one in stories if one.booking.portal is BOOKING_COM}
+        self.closings = {day for day in days if (day + DAY).day == 1} | {days[-1]}
+        if len(self.closings) == 1:
             # So that one transfer can pay several invoices.
-            self._closings.add(days[len(days) // 2])
+            self.closings.add(days[len(days) // 2])
         self._steps = defaultdict(list)
         for story in stories:
             for now, step in story.steps:
@@ -83,16 +90,27 @@ class Script:
 
     def _shift(self, ledger: Ledger, now: datetime) -> Shift:
         day, timers = now.date(), ledger.run_timers(now)
+        new_vat_from = self.new_vat_from if now == datetime.combine(self.vat_entered_on, MORNING) else None
+        if new_vat_from:
+            ledger.change_vat(new_vat_from)
         entries = [ledger.enter(booking, step, now) for booking, step in self._steps[now]]
         if now.time() == MORNING:
-            return Shift(now, timers, entries, [group for group in self.groups if group.booked_on == day], [], [])
-        releases = [group for group in self.groups if group.is_released and group.last_day == day]
-        bills = ledger.close(is_last=day == self.days[-1]) if day in self._closings else []
-        return Shift(now, timers, entries, [], releases, bills, ledger.count_cash())
+            return Shift(now, timers, entries, new_vat_from, [group for group in self.groups if group.booked_on == day])
+        return Shift(
+            now,
+            timers,
+            entries,
+            releases=[group for group in self.groups if group.is_released and group.last_day == day],
+            moves=ledger.move_credit(now),
+            sales=ledger.sell(),
+            bills=ledger.close() if day in self.closings else {},
+            tips=ledger.pay_out_tips() if day in self.closings else 0,
+            cash=ledger.count_cash(),
+        )
 
     def card_entries(self) -> dict[date, list[Entry]]:
         """A dry run: the entries of each day that charge or refund a card."""
-        ledger = Ledger(self.rooms, self.groups)
+        ledger = Ledger(self.rooms, self.groups, self.days[-1])
         shifts = {day: self.enter(ledger, day) for day in self.days}
         return {
             day: [
@@ -107,9 +125,9 @@ class Script:
 
 class Play:
     def __init__(self, script: Script, site: Installation, seed: int, patience: float) -> None:
-        self.script, self.ledger = script, Ledger(script.rooms, script.groups)
+        self.script, self.ledger = script, Ledger(script.rooms, script.groups, script.days[-1])
         self.site = site
-        self.auditor = Auditor(self.site, patience)
+        self.auditor = Auditor(self.site, patience, script.closings)
         self.counts: Counter[str] = Counter()
         """The steps and faults so far, by kind."""
         self._random, self._patience = Random(seed), patience
@@ -138,12 +156,13 @@ class Play:
             self.auditor.books.expected(self.ledger)
         cluster.restart_killed()
         self.counts.update(type(entry.step).__name__ for entry in morning.steps + evening.steps)
-        self.counts.update("CompanyInvoice" for bill in evening.bills if bill.invoice)
-        self.counts.update("CompanyTransfer" for bill in evening.bills if bill.transfer)
-        self.counts.update("CompanyWriteOff" for bill in evening.bills for _ in bill.write_offs)
+        self.counts.update(f"{company.kind} {one.kind}" for company, own in evening.bills.items() for one in own)
+        self.counts += Counter(MoveCredit=len(evening.moves), Sale=len(evening.sales))
         return differences
 
     def _begin(self, shift: Shift) -> None:
+        if shift.new_vat_from:
+            office.change_vat(self.site, shift.new_vat_from)
         for group in shift.new_blocks:
             office.open_block(self.site, group)
         office.send_rooming_lists(self.site, shift.steps)
@@ -151,9 +170,16 @@ class Play:
     def _end(self, shift: Shift) -> None:
         for group in shift.releases:
             office.release_block(self.site, group)
-        list(self.site.pool.map(lambda bill: office.send_bill(self.site, bill), shift.bills))
+        for source, target in shift.moves:
+            office.move_credit(self.site, source, target)
+        for sale in shift.sales:
+            office.send_sale(self.site, sale)
+        accounts = self.ledger.receivables
+        list(self.site.pool.map(lambda one: office.send_bill(self.site, accounts[one], shift.bills[one]), shift.bills))
+        if shift.tips:
+            office.enter_cash(self.site, "tip_payout", shift.tips)
         if shift.cash is not None:
-            office.count_cash(self.site, shift.cash)
+            office.enter_cash(self.site, "count", shift.cash)
 
     def _work(self, shift: Shift, fault: Callable[[], str] | None) -> list[str]:
         self.site.advance(shift.now)
@@ -233,17 +259,6 @@ class Play:
             return None
 
         return [refusal for refusal in self.site.pool.map(attempt, by_booking) if refusal]
-
-
-def _through_beds24(stories: list[Story]) -> set[str]:
-    """Beds24 shows only the latest state of a booking. After a restore, the server could not see two steps of the lost day."""
-
-    def has_one_step_a_day(story: Story) -> bool:
-        days = [now.date() for now, step in story.steps if isinstance(step, PORTAL_STEPS)]
-        return len(days) == len(set(days))
-
-    of_portal = enumerate(story for story in stories if story.booking.channel == "portal")
-    return {one.booking.reference for number, one in of_portal if number % DELIVERED_EVERY and has_one_step_a_day(one)}
 
 
 def _enough_rooms(stories: list[Story], groups: list[Group]) -> dict[str, int]:

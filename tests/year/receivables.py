@@ -1,87 +1,101 @@
-"""The ledger's accounts of companies: their invoices, transfers and write-offs. Amounts are in cents."""
+"""The ledger's accounts of companies, agents and portals: invoices, settlements, transfers and write-offs. Amounts are in cents."""
 
-from dataclasses import dataclass, replace
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from datetime import date
+from typing import Literal
 
 from parties import Company
 from steps import WriteOffKind
+from vat import Charge
 
 SHORT_PAYMENT_STEP = 1000
+SETTLED_BOOKINGS_MAX = 1000
+
+Item = tuple[int, int]
+"""Of a booking: the amount that a portal has collected, and the commission."""
+Kind = Literal["invoice", "settlement", "payment", "refund", "write_off"]
 
 
 @dataclass(frozen=True)
-class Bill:
-    """The work of one closing for one company. An amount of 0 needs no request."""
-
-    company: Company
+class Posting:
+    number: int
     day: date
-    invoice: int
-    transfer: int
-    settles: tuple[date, ...]
-    """The dates of the invoices that the transfer names."""
-    write_offs: tuple[tuple[date, WriteOffKind, int], ...] = ()
-    """Each with the date of its invoice."""
+    kind: Kind
+    amount: int
+    """Positive if it raises the company's debt."""
+    settles: tuple[int, ...] = ()
+    """The numbers of the open items for which it is."""
+    references: tuple[str, ...] = ()
+    """The bookings of a settlement."""
 
 
-@dataclass(frozen=True)
+@dataclass
 class Receivable:
     company: Company
-    invoices: tuple[tuple[date, int], ...] = ()
-    transfers: tuple[tuple[date, int], ...] = ()
-    write_offs: tuple[tuple[date, WriteOffKind, int], ...] = ()
+    postings: list[Posting] = field(default_factory=list)
+    invoiced: list[Charge] = field(default_factory=list)
+    settled: dict[str, Item] = field(default_factory=dict)
+    """By reference."""
 
     @property
-    def invoiced(self) -> int:
-        return sum(total for _, total in self.invoices)
+    def expense(self) -> WriteOffKind:
+        return "bank_fee" if self.company.habit == "short" else "bad_debt"
+
+    def sum_of(self, *kinds: Kind) -> int:
+        return sum(one.amount for one in self.postings if one.kind in kinds)
 
     @property
-    def transferred(self) -> int:
-        return sum(amount for _, amount in self.transfers)
-
-    @property
-    def written_off(self) -> int:
-        return sum(amount for _, _, amount in self.write_offs)
-
-    @property
-    def open_items(self) -> dict[date, int]:
-        """By the date of the invoice. Transfers settle the oldest first."""
-        paid, found = self.transferred + self.written_off, {}
-        for day, total in self.invoices:
-            if total > paid:
-                found[day] = total - paid
-            paid = max(paid - total, 0)
+    def open_items(self) -> dict[Posting, int]:
+        """Credit settles the oldest debts first, and none is left after a closing."""
+        credit, found = -sum(min(one.amount, 0) for one in self.postings), {}
+        for one in self.postings:
+            if one.amount > credit:
+                found[one] = one.amount - credit
+            credit = max(credit - max(one.amount, 0), 0)
         return found
-
-    @property
-    def entries(self) -> list[tuple[date, str, int]]:
-        """As on a statement."""
-        invoices = [(day, "invoice", total) for day, total in self.invoices]
-        payments = [(day, "payment", -amount) for day, amount in self.transfers]
-        write_offs = [(day, "write_off", -amount) for day, _, amount in self.write_offs]
-        return sorted(invoices + payments + write_offs, key=lambda entry: entry[0])
 
     def ages(self, today: date) -> list[int]:
         """The open amounts that are not due, and overdue by up to 30, 60, 90 and more days."""
         ages = [0] * 5
-        for day, amount in self.open_items.items():
-            overdue = (today - day).days - self.company.payment_days
+        for one, amount in self.open_items.items():
+            overdue = (today - one.day).days - self.company.payment_days * (one.kind == "invoice")
             ages[sum(overdue > limit for limit in (0, 30, 60, 90))] += amount
         return ages
 
-    def after_closing(self, day: date, charges: int, is_last: bool) -> tuple["Receivable", Bill]:
-        """`charges` are all until that day. If invoiced ones were reversed since, the next invoice is so much lower.
-        The last closing writes off whatever stays open."""
-        total = max(charges - self.invoiced, 0)
-        after = replace(self, invoices=(*self.invoices, (day, total))) if total else self
-        open_items = after.open_items
-        transfer = sum(open_items.values())
-        if self.company.habit == "late" and not self.open_items:
-            transfer = 0
-        elif self.company.habit == "short":
-            transfer -= transfer % SHORT_PAYMENT_STEP
-        if transfer:
-            after = replace(after, transfers=(*self.transfers, (day, transfer)))
-        kind: WriteOffKind = "bank_fee" if self.company.habit == "short" else "bad_debt"
-        write_offs = tuple((issued_on, kind, left) for issued_on, left in after.open_items.items() if is_last)
-        after = replace(after, write_offs=tuple((day, kind, left) for _, _, left in write_offs))
-        return after, Bill(self.company, day, total, transfer, tuple(open_items), write_offs)
+    def close(self, day: date, charges: list[Charge], items: Mapping[str, Item], is_last: bool) -> list[Posting]:
+        """Returns the new postings. `charges` are all until that day, and `items` are those of all bookings that have ended. If
+        invoiced charges were reversed since, the next invoice is so much lower. The last closing writes off whatever stays open."""
+        since, had_debts = len(self.postings), bool(self.open_items)
+        if (total := sum(one.gross for one in charges) - self.sum_of("invoice")) > 0:
+            self._post(day, "invoice", total)
+            self.invoiced = charges
+        self._settle(day, items)
+        balance = sum(one.amount for one in self.postings)
+        if balance < 0:
+            # The hotel pays the commission.
+            is_alone = balance == self.postings[-1].amount and len(self.postings) == since + 1
+            self._post(day, "refund", -balance, settles=(since + 1,) * is_alone)
+        elif self.company.habit != "late" or had_debts:
+            transfer = balance - balance % SHORT_PAYMENT_STEP * (self.company.habit == "short")
+            if transfer:
+                self._post(day, "payment", -transfer, settles=tuple(one.number for one in self.open_items))
+        for one, left in self.open_items.items() if is_last else ():
+            self._post(day, "write_off", -left, settles=(one.number,))
+        return self.postings[since:]
+
+    def _settle(self, day: date, items: Mapping[str, Item]) -> None:
+        """A booking that has changed since its settlement is in the next one with the difference."""
+        changed = [reference for reference, item in items.items() if item != self.settled.get(reference, (0, 0))]
+        for first in range(0, len(changed), SETTLED_BOOKINGS_MAX):
+            references, before = tuple(changed[first : first + SETTLED_BOOKINGS_MAX]), self._settled_total()
+            self.settled |= {reference: items[reference] for reference in references}
+            self._post(day, "settlement", self._settled_total() - before, references=references)
+
+    def _settled_total(self) -> int:
+        return sum(collected - commission for collected, commission in self.settled.values())
+
+    def _post(
+        self, day: date, kind: Kind, amount: int, settles: tuple[int, ...] = (), references: tuple[str, ...] = ()
+    ) -> None:
+        self.postings.append(Posting(len(self.postings) + 1, day, kind, amount, settles, references))

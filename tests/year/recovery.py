@@ -44,8 +44,8 @@ def repeat(site: Installation, entries: list[Entry], patience: float) -> None:
                 continue
             case steps.Dispute() | steps.DecideDispute():
                 continue
-            case steps.Refund(amount):
-                _repeat_discount(site, site.ids[booking.reference], amount, patience)
+            case steps.Refund() as refund:
+                _repeat_discount(site, site.ids[booking.reference], refund, patience)
             case steps.Cancel() if booking.card and not is_lost:
                 _wait_for_cancellation(site, entry.after, patience)
             case steps.Change() if booking.card and not is_lost:
@@ -89,11 +89,14 @@ def _repeat_change(site: Installation, entry: Entry) -> None:
         operations.send(site, entry)
 
 
-def _repeat_discount(site: Installation, id_: str, amount: int, patience: float) -> None:
+def _repeat_discount(site: Installation, id_: str, refund: steps.Refund, patience: float) -> None:
     """The bank has the refund, but not the discount that went with it."""
     desk = site.desk.reservations
-    wait_for("the refund to be recovered", lambda: desk.get_folio(id_).balance.amount == amount, patience)
-    desk.create_folio_line(id_, models.FolioLineCreate(discount=amount, lines=[operations.first_night(site, id_)]))
+    wait_for("the refund to be recovered", lambda: desk.get_folio(id_).balance.amount == refund.amount, patience)
+    discount = models.FolioLineCreate(discount=refund.amount)
+    if not refund.at_bank:
+        discount.lines = [operations.first_night(site, id_)]
+    desk.create_folio_line(id_, discount)
 
 
 def _wait_for_cancellation(site: Installation, account: Account, patience: float) -> None:

@@ -10,8 +10,8 @@ from rows import DAY, HORIZON_DAYS, Row
 
 # A test clock goes at most 730 days ahead. The move by whole weeks takes up to nine of them.
 PLAYED_DAYS_MAX = 720
-# After the last arrival of a file, so that its guests leave and its companies pay.
-CLOSING_DAYS = 30
+# After the last arrival of a file, so that its guests leave, and even the slowest pay.
+CLOSING_DAYS = 60
 
 
 @dataclass(frozen=True)

@@ -4,11 +4,11 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Literal
 
-from hotel import Stay, Terms
+from hotel import PORTAL_COMMISSION_PERCENT, Stay, Terms, share
 from parties import Company, Group, Pays
 
 Channel = Literal["website", "partner", "portal", "desk", "import"]
-DeskMethod = Literal["cash", "card_terminal", "bank_transfer"]
+DeskMethod = Literal["cash", "card_terminal", "bank_transfer", "mb_way", "voucher"]
 WriteOffKind = Literal["bad_debt", "bank_fee", "rounding"]
 
 
@@ -34,6 +34,12 @@ class Booking:
     option_until: date | None = None
     deposit_due_on: date | None = None
     """Of a deposit by transfer."""
+    portal: Company | None = None
+
+    @property
+    def stated_commission(self) -> int:
+        """For each night."""
+        return share(self.agreed_price or 0, PORTAL_COMMISSION_PERCENT) if self.portal else 0
 
     @property
     def company_pays(self) -> Pays:
@@ -119,6 +125,26 @@ class MoveToCompany:
 
 
 @dataclass(frozen=True)
+class Tip:
+    amount: int
+
+
+@dataclass(frozen=True)
+class CorrectCollected:
+    """The portal has collected so much less than it has stated. The guest pays that at the hotel."""
+
+    less: int
+
+
+@dataclass(frozen=True)
+class AnswerPortal:
+    """If a task asks what the portal will pay, the desk enters a fee, or confirms the amount that is left."""
+
+    fee_percent: int
+    """Of the nights that were given up, if the portal had collected them."""
+
+
+@dataclass(frozen=True)
 class CheckOutUnbilled:
     """The desk overlooks the night that the guest has stayed on, and must be refused."""
 
@@ -150,6 +176,18 @@ class Pay:
 
 
 @dataclass(frozen=True)
+class RedeemVoucher:
+    """As far as the balance goes."""
+
+
+@dataclass(frozen=True)
+class MoveCredit:
+    """Negative for the booking that it comes from. The ledger chooses both bookings, and `office` sends it."""
+
+    amount: int
+
+
+@dataclass(frozen=True)
 class PayAgain:
     """The last transfer arrives a second time."""
 
@@ -163,7 +201,7 @@ class Void:
 
 @dataclass(frozen=True)
 class PayBack:
-    """The desk refunds any credit, from the last payment that it has taken."""
+    """The desk refunds any credit, from the last payment that it has taken, or else from the money of the old system."""
 
 
 @dataclass(frozen=True)
@@ -185,7 +223,8 @@ class Erase:
 
 @dataclass(frozen=True)
 class Refund:
-    """Goodwill, to the card. The desk names the line of the first night; a refund in the bank's dashboard is explained afterwards."""
+    """Goodwill, to the card. The desk names the line of the first night; a refund in the bank's dashboard is explained afterwards,
+    as a discount on all nights."""
 
     amount: int
     at_bank: bool
@@ -229,11 +268,16 @@ Step = (
     | Register
     | Post
     | MoveToCompany
+    | Tip
+    | CorrectCollected
+    | AnswerPortal
     | CheckOutUnbilled
     | Extend
     | CheckOut
     | Invoice
     | Pay
+    | RedeemVoucher
+    | MoveCredit
     | PayAgain
     | Void
     | PayBack
@@ -246,3 +290,4 @@ Step = (
     | DecideDispute
     | InSecondRoom
 )
+PORTAL_STEPS = (Book, Change, Cancel)

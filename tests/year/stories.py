@@ -1,5 +1,6 @@
 """Turns a row into the steps of a booking. The seed supplies the names, payments and changes, which the row lacks."""
 
+import itertools
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
@@ -8,7 +9,7 @@ from random import Random
 import parties
 import steps
 from hotel import DEPOSIT, EVENING, FLEXIBLE, MORNING, SAVER, Stay
-from parties import BUSINESS_SEGMENTS, Company, Group
+from parties import BOOKING_COM, BUSINESS_SEGMENTS, OTHER_PORTAL, Company, Group
 from rows import DAY, NIGHTS_MAX, Row
 from steps import Booking, Channel, Step
 
@@ -21,6 +22,9 @@ COMPANY_PAYMENT_DAYS = 14
 GOODWILL = 750
 DISPUTED = 1100
 BANK_FEE = 150
+NOT_COLLECTED = 1000
+# One in so many of the portals' bookings is delivered over the API.
+DELIVERED_EVERY = 8
 
 Timed = tuple[datetime, Step]
 
@@ -35,7 +39,15 @@ class Story:
 def write(rows: list[Row], seed: int, opening: date) -> list[Story]:
     """The hotel starts to use the server on the day `opening`, and imports the bookings that were made before."""
     groups = parties.groups(rows, seed, opening)
-    return [_story(row, groups.get(row.number), seed, opening) for row in rows]
+    written, numbers = (_story(row, groups.get(row.number), seed, opening) for row in rows), itertools.count()
+    return [_with_portal(one, next(numbers)) if one.booking.channel == "portal" else one for one in written]
+
+
+def _with_portal(story: Story, number: int) -> Story:
+    """Beds24 shows only the latest state of a booking. After a restore, the server could not see two steps of the lost day."""
+    days = [now.date() for now, step in story.steps if isinstance(step, steps.PORTAL_STEPS)]
+    portal = BOOKING_COM if number % DELIVERED_EVERY and len(days) == len(set(days)) else OTHER_PORTAL
+    return replace(story, booking=replace(story.booking, portal=portal))
 
 
 def _story(row: Row, group: Group | None, seed: int, opening: date) -> Story:
@@ -49,6 +61,8 @@ def _story(row: Row, group: Group | None, seed: int, opening: date) -> Story:
         # A spreadsheet has no ages.
         stay = replace(stay, children=(8,) * len(ages))
     wish = random.choice(_wishes(row, booking))
+    if wish == "agreed price":
+        booking = replace(booking, agreed_price=row.adr)
 
     if booking.channel == "import":
         status = _status_before(opening, row, stay, cancelled_on)
@@ -78,29 +92,43 @@ def _story(row: Row, group: Group | None, seed: int, opening: date) -> Story:
         delay = random.choice([0, 0, 1, 2])
         story.append((_at(row.arrival + delay * DAY, MORNING if delay else EVENING), steps.NoShow()))
     else:
-        if booking.terms is DEPOSIT and len(story) == 1 and random.random() < 0.2:
-            story.append((story[0][0], steps.Invoice(payment_days=None)))
+        is_invoiced_early = booking.terms is DEPOSIT and len(story) == 1 and random.random() < 0.2
         if wish == "second room":
             story += _second_room(stay, story[-1][0])
-        visit = _visit(row, booking, stay, random, keeps_dates=wish == "second room")
+        visit = _visit(row, booking, stay, random, keeps_dates=wish in ("second room", "late entry"))
         story += (timed for timed in visit if timed[0].date() >= opening)
         story.sort(key=lambda timed: timed[0])
+        if is_invoiced_early:
+            story = _with_early_invoice(story)
+        elif wish == "late entry":
+            story = _entered_late(stay, story, _at(row.arrival + random.choice([1, 1, 2, 3, 7]) * DAY, MORNING))
         story += _erasure(booking, stay, story, random)
         story = _with_aftermath(booking, stay, story, random)
         story = _with_mistake_in_payment(booking, story, random)
         if wish == "deposit":
             # After an early departure, the deposit can exceed the bill.
-            story = _with_pay_back(story)
-        elif wish != "option" and booking.channel == "desk" and not group and random.random() < 0.15:
+            story = _after_check_out(story, steps.PayBack())
+        elif (
+            wish not in ("option", "late entry") and booking.channel == "desk" and not group and random.random() < 0.15
+        ):
             story = _with_wrong_cancellation(story)
     owes_fee = booking.channel == "desk" and row.status == "No-Show" and booking.company_pays == "nothing"
     if booking.card == steps.DECLINED_LATER or owes_fee:
         story.append((story[-1][0] + 3 * DAY, steps.WaiveFees()))
+    if booking.channel == "import":
+        story += [(story[-1][0] + DAY, steps.PayBack())] * booking.is_paid_elsewhere
+        story += [(story[-1][0] + 2 * DAY, steps.Invoice(payment_days=None))] * (not cancelled_on)
+    elif booking.channel == "portal" and _left_on(story) < stay.check_out:
+        story.append((story[-1][0] + random.choice([1, 2]) * DAY, steps.AnswerPortal(random.choice([0, 50, 100]))))
     return Story(booking, story)
 
 
 def _at(day: date, hour: time) -> datetime:
     return datetime.combine(day, hour)
+
+
+def _left_on(story: list[Timed]) -> date:
+    return next((now.date() for now, step in story if isinstance(step, steps.CheckOut)), date.min)
 
 
 def _booking(row: Row, group: Group | None, last_day: date, random: Random, is_imported: bool) -> Booking:
@@ -160,6 +188,8 @@ def _wishes(row: Row, booking: Booking) -> list[str]:
         wishes += ["option"] * (row.status == "Canceled" or (comes and row.lead_time > 0))
         wishes += ["deposit"] * (comes and row.lead_time > 0)
         wishes += ["second room"] * (comes and row.nights > 1 and not booking.has_parking)
+        wishes += ["late entry"] * 3 * (comes and row.lead_time < 3 and not row.booking_changes)
+        wishes += ["agreed price"]
     return [*wishes, *wishes, "nothing"]
 
 
@@ -181,11 +211,25 @@ def _second_room(first: Stay, added_at: datetime) -> list[Timed]:
     ]
 
 
+def _with_early_invoice(story: list[Timed]) -> list[Timed]:
+    """The guest asks for one when they book. It may be outdated by their departure, so the desk replaces it then."""
+    booked, *rest = (timed for timed in story if not isinstance(timed[1], steps.Invoice))
+    story = [booked, (booked[0], steps.Invoice(payment_days=None)), *rest]
+    return _after_check_out(story, steps.CorrectInvoice())
+
+
+def _entered_late(stay: Stay, story: list[Timed], entered_at: datetime) -> list[Timed]:
+    """The night porter has let the guest in without a booking. A stay that is over is only checked out."""
+    is_over = entered_at.date() > stay.check_out
+    missed = (steps.Post, steps.Tip, steps.Register, *[steps.CheckIn] * is_over)
+    return [(max(now, entered_at), step) for now, step in story if now > entered_at or not isinstance(step, missed)]
+
+
 def _erasure(booking: Booking, stay: Stay, story: list[Timed], random: Random) -> list[Timed]:
     """Money that is on its way or owed would be a reason to refuse it. So it comes after the night's comparison has seen the last
     payment, and never after an early departure, whose refund follows later."""
-    left_on = next(now.date() for now, step in story if isinstance(step, steps.CheckOut))
-    if booking.name in steps.REGULARS or left_on < stay.check_out or random.random() >= 0.06:
+    is_kept = booking.name in steps.REGULARS or booking.channel == "import"
+    if is_kept or _left_on(story) < stay.check_out or random.random() >= 0.06:
         return []
     return [(_at(story[-1][0].date() + DAY, MORNING), steps.Erase())]
 
@@ -206,7 +250,9 @@ def _with_aftermath(booking: Booking, stay: Stay, story: list[Timed], random: Ra
     if random.random() < (0.8 if booking.company else 0.3):
         return story
     if kind not in ("won", "lost"):
-        refund = steps.Refund(GOODWILL, at_bank=kind == "at the bank")
+        # The odd cents of a discount on all nights follow the order of their lines, which a change can mix.
+        is_changed = any(isinstance(step, steps.Change) for _, step in story)
+        refund = steps.Refund(GOODWILL, at_bank=kind == "at the bank" and not is_changed)
         return [*story, (later, refund), (later + DAY, steps.CorrectInvoice())]
     decided_at = later + random.choice([1, 1, 25]) * DAY
     story = [*story, (later, steps.Dispute(DISPUTED)), (decided_at, steps.DecideDispute(is_won=kind == "won"))]
@@ -224,18 +270,17 @@ def _with_mistake_in_payment(booking: Booking, story: list[Timed], random: Rando
     ]
     if last.method != "bank_transfer":
         endings += [
-            [(now, steps.Pay("cash")), (now, steps.Void(right_method="card_terminal"))],
+            [(now, steps.Pay("cash")), (now, steps.Void(random.choice(["card_terminal", "mb_way"])))],
             [(now, steps.Pay("card_terminal")), (now, steps.Void(right_method=None)), (now, last)],
         ]
-    # Money that was paid elsewhere cannot be paid back here.
     if not booking.is_paid_elsewhere:
         endings.append([(now, steps.Pay("bank_transfer")), (now, steps.PayAgain()), (now + DAY, steps.PayBack())])
     return before + random.choice(endings)
 
 
-def _with_pay_back(story: list[Timed]) -> list[Timed]:
-    index = next(index for index, (_, step) in enumerate(story) if isinstance(step, steps.CheckOut))
-    return [*story[: index + 1], (story[index][0], steps.PayBack()), *story[index + 1 :]]
+def _after_check_out(story: list[Timed], step: Step) -> list[Timed]:
+    index = next(index for index, (_, own) in enumerate(story) if isinstance(own, steps.CheckOut))
+    return [*story[: index + 1], (story[index][0], step), *story[index + 1 :]]
 
 
 def _with_wrong_cancellation(story: list[Timed]) -> list[Timed]:
@@ -260,7 +305,8 @@ def _until_arrival(row: Row, booking: Booking, stay: Stay, last_day: date, rando
     """The booking and its changes. The row has the last stay, so the earlier ones are made up backwards."""
     booked_at = _at(row.booked_on, random.choice([MORNING, EVENING]))
     days = [row.booked_on + day * DAY for day in range(1, (last_day - row.booked_on).days + 1)]
-    count = 0 if booking.agreed_price == 0 else min(row.booking_changes, CHANGES_MAX, len(days))
+    is_fixed = booking.agreed_price == 0 or (booking.channel == "desk" and booking.agreed_price is not None)
+    count = 0 if is_fixed else min(row.booking_changes, CHANGES_MAX, len(days))
     changes: list[Timed] = []
     for day in sorted(random.sample(days, count), reverse=True):
         changes.insert(0, (_at(day, MORNING), steps.Change(stay)))
@@ -278,8 +324,7 @@ def _earlier_stays(booking: Booking, stay: Stay, now: datetime) -> Iterator[Stay
         yield replace(stay, check_out=stay.check_out - DAY)
     if len(stay.nights) < NIGHTS_MAX and (is_free or booking.terms.fee_percent is not None):
         yield replace(stay, check_out=stay.check_out + DAY)
-    # The documentation leaves open how the tax of a stay that moves is spread, and commission depends on that.
-    if is_free and not (booking.company and booking.company.commission_percent):
+    if is_free:
         yield replace(stay, check_in=stay.check_in + DAY, check_out=stay.check_out + DAY)
     if stay.adults > 1:
         yield replace(stay, adults=stay.adults - 1)
@@ -289,6 +334,9 @@ def _visit(row: Row, booking: Booking, stay: Stay, random: Random, keeps_dates: 
     yield _at(stay.check_in, EVENING), steps.CheckIn()
     if booking.channel != "import" and random.random() < 0.1:
         yield _at(stay.check_in, EVENING), steps.Register()
+    has_collected = booking.channel == "portal" and booking.is_paid_elsewhere and row.adr > NOT_COLLECTED
+    if has_collected and random.random() < 0.25:
+        yield _at(stay.check_in, EVENING), steps.CorrectCollected(NOT_COLLECTED)
     is_entertaining = booking.company_pays == "room" and random.random() < 0.2
     has_dinner = row.meal in ("HB", "FB") or is_entertaining
     if has_dinner:
@@ -306,6 +354,10 @@ def _visit(row: Row, booking: Booking, stay: Stay, random: Random, keeps_dates: 
     has_banquet = has_guarantee and random.random() < 0.25
     if has_banquet:
         yield _at(departure.date() - DAY, EVENING), steps.Post("Banquet", BANQUET_PRICE)
+    # The card covers the agreed stay, and incidentals up to the price of a night.
+    is_card_charged = has_guarantee and not has_banquet and not has_dinner and extra_nights <= 0
+    if not is_card_charged and booking.company_pays != "all" and random.random() < 0.1:
+        yield departure, steps.Tip(random.randint(100, 1000))
     if extra_nights > 0:
         yield departure, steps.CheckOutUnbilled()
         yield departure, steps.Extend()
@@ -319,8 +371,9 @@ def _visit(row: Row, booking: Booking, stay: Stay, random: Random, keeps_dates: 
         yield departure, steps.Invoice(payment_days=None)
     if has_banquet:
         yield departure, steps.Overcharge()
-    # The card covers the agreed stay, and incidentals up to the price of a night.
-    if has_guarantee and not has_banquet and not has_dinner and extra_nights <= 0:
+    if is_card_charged:
         yield departure, steps.Pay("saved_card")
-    else:
-        yield departure, steps.Pay("cash" if random.random() < 0.3 else "card_terminal")
+        return
+    if random.random() < 0.08:
+        yield departure, steps.RedeemVoucher()
+    yield departure, steps.Pay(random.choice(["cash", "cash", "card_terminal", "card_terminal", "mb_way"]))

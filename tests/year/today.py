@@ -19,6 +19,9 @@ SECTIONS = {
     "departures": "departure",
     "in-house": "overnight",
 }
+# "tasks" contains other sections. The ledger knows neither numbered rooms nor the lines of an invoice. The other lists are compared with
+# the night audit, which has all their rows.
+SKIPPED = ("tasks", "no-room", "outdated", "balances", "portal-amounts", "uninvoiced")
 FREE_ROOMS_NIGHTS = 7
 
 
@@ -59,9 +62,7 @@ class TodayPage(Comparison):
             if link.attributes["href"] != "#tasks":
                 facts["the hotel", link.attributes["href"]] = int(link.text.split()[0])
         for section in page.find("section"):
-            # "tasks" contains other sections. The ledger knows neither numbered rooms nor the lines of an invoice.
-            # Open balances are compared with the night audit, which has all of them.
-            if section.attributes.get("id") in ("tasks", "outdated", "no-room", "balances"):
+            if section.attributes.get("id") in SKIPPED:
                 continue
             # This list shows only its first rows. The night audit has all.
             if section.attributes.get("id") == "owed":
