@@ -12,7 +12,7 @@ import { describeRun, table, writePages } from "./support/tables.mjs";
 
 const PARTS = ["search", "checkout", "desk", "failover", "balance", "holds", "channels", "pages"];
 // These take too long for a whole run.
-const EXTRA_PARTS = ["backups", "million", "upgrade"];
+const EXTRA_PARTS = ["backups", "million", "taxes", "upgrade"];
 
 for (const name of named) assert([...PARTS, ...EXTRA_PARTS].includes(name), `the parts are ${[...PARTS, ...EXTRA_PARTS].join(", ")}`);
 const isTrial = options.quick || options.profile;

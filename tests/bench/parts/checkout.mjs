@@ -43,13 +43,14 @@ async function measure({ server, book }) {
   for (const id of ids) assert.equal((await server.api("GET", `/v1/reservations/${id}`)).status, "confirmed");
   const aloneMs = await medianMs(size(7, 1), book);
   await server.untilDelivered();
-  return { cpuMs, aloneMs };
+  return { cpuMs, rate: 1000 / cpuMs, aloneMs };
 }
 
 export default async function checkout(builds) {
   const subjects = await prepare([...builds, { ...builds[0], name: "one shard", settings: ONE_SHARD }], setUp);
-  const { cpuMs, aloneMs } = await inTurns("checkouts", size(3, 1), subjects, measure);
+  const { cpuMs, rate, aloneMs } = await inTurns("checkouts", size(3, 1), subjects, measure);
   figure("Time for one guest alone", "ms", aloneMs);
   figure("CPU per checkout", "ms", cpuMs, { ratioMax: 0.5, headline: "CPU of a guest's checkout on three nodes" });
   figure("The same", "ms", cpuMs, { against: "one shard", ratioMax: 1.2 });
+  figure("Confirmed bookings per CPU-second", "", rate, { ratioMin: 0.9 });
 }

@@ -208,7 +208,8 @@ pub fn refunds_fit_the_folio(
         if world.exists(payment.reservation)? { Some(world.reservation(payment.reservation)?) } else { None };
     let posted =
         |item: FolioItem| reservation.as_ref().map_or(0, |found| found.folio.sum(|own| *own == item));
-    let posted = (-posted(FolioItem::Payment { payment: id }), posted(FolioItem::Refund { payment: id }));
+    let refunds = |is_move| posted(FolioItem::Refund { payment: id, is_move });
+    let posted = (-posted(FolioItem::Payment { payment: id }), refunds(false) + refunds(true));
     if posted == (captured, made) || (posted == (0, 0) && promised == captured) {
         return Ok(());
     }

@@ -154,6 +154,7 @@ impl World {
             152..154 => self.keep_cash_book(),
             154..159 => self.lower_bill(),
             159..165 => self.use_portal(),
+            165..167 => self.keep_portal_account(),
             _ => self.perform_some().and_then(|_| self.cluster.tick()),
         }
     }

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    AllocateCompanyPayment, CompanyDetails, CompanyPays, CreateCompany, GetAccount, InvoiceCompany,
-    IssueCreditNote, RecordCompanyPayment, ReverseCompanyPayment, UpdateCompany,
+    AccountEntry, AllocateCompanyPayment, CompanyDetails, CompanyPays, CreateCompany, GetAccount,
+    InvoiceCompany, IssueCreditNote, Payout, RecordCompanyPayment, ReverseCompanyPayment, SettleBookings,
+    UpdateCompany,
 };
 use domain::{CompanyId, Date, HotelId, Percent, StayDates};
 use reservations::Reservations;
@@ -30,7 +31,35 @@ impl World {
             _ => {}
         }
         let until = today.plus_days(self.rng.between(0, 8) as i32);
+        // Its commission lowers its debt like a payment, and is reversed like one.
+        if self.rng.chance(40)
+            && let Some(entry) = self.settle_bookings(hotel, company, false)?
+        {
+            self.known.company_payments.insert((company, entry.number), -entry.amount);
+        }
         self.keep_account(hotel, company, until)
+    }
+
+    /// Settles most open items of a portal's or an agent's bookings. A payout is sometimes short.
+    pub fn settle_bookings(
+        &mut self,
+        hotel: HotelId,
+        company: CompanyId,
+        has_payout: bool,
+    ) -> Result<Option<AccountEntry>, Violation> {
+        let account = self.call::<Reservations, _>(&staff(hotel), GetAccount { hotel, company })?;
+        let mut items = account.map(|account| account.unsettled).unwrap_or_default();
+        items.retain(|_| self.rng.chance(80));
+        let net: i64 = items.iter().map(|(_, item)| item.net()).sum();
+        let amount = if self.rng.chance(40) { net - 200 * net.signum() } else { net };
+        let payout = Payout { amount, method: HotelMethod::BankTransfer, reference: None, value_date: None };
+        let request = SettleBookings {
+            hotel,
+            company,
+            reservations: items.iter().map(|(_, item)| item.reservation).collect(),
+            payout: (has_payout && amount != 0).then_some(payout),
+        };
+        Ok(self.call::<Reservations, _>(&staff(hotel), request)?.ok())
     }
 
     /// Creates the hotel's company, and now and then changes its terms.
@@ -107,7 +136,7 @@ impl World {
     }
 }
 
-/// A company owes its charges on all folios, less the payments that staff has recorded: on open invoices, or not yet invoiced.
+/// A company owes its charges on all folios, less its payments and its settled commission: on open invoices, or not yet invoiced.
 ///
 /// # Errors
 /// The first company for which this does not hold.

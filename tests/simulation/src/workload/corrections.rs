@@ -1,8 +1,9 @@
-//! Staff refunds payments, and puts mistakes right: by a void, a write-off or a reinstatement.
+//! Staff refunds payments, and puts mistakes right: by a void, a move of credit, a write-off or a reinstatement.
 
 use contracts::payments::{CheckRefund, HotelMethod, RequestRefund, VoidPayment};
 use contracts::reservations::{
-    BeyondCredit, FolioItem, PrepareRefund, Reinstate, Reservation, Status, WriteOff, WriteOffKind,
+    BeyondCredit, FolioItem, MoveCredit, PrepareRefund, Reinstate, Reservation, Status, WriteOff,
+    WriteOffKind,
 };
 use domain::{Money, PaymentId};
 use payments::Payments;
@@ -28,6 +29,8 @@ impl World {
             payment,
             amount,
             left: found.left,
+            others: found.others.clone(),
+            method: None,
             beyond_credit: Some(choice).filter(|_| self.rng.chance(90)),
             lines,
             reason: None,
@@ -39,7 +42,7 @@ impl World {
             amount
         };
         let request =
-            RequestRefund { payment, amount, reason: "the noise".into(), method: None, expect: None };
+            RequestRefund { payment, amount, reason: "the noise".into(), method: None, expect: Some(found) };
         self.call::<Payments, _>(&administrator(), request).map(drop)
     }
 
@@ -54,6 +57,13 @@ impl World {
                 let request = Reinstate { reservation: id, reason: None, expect: Some(found.version) };
                 return self.call::<Reservations, _>(&administrator(), request).map(drop);
             }
+            if let Some(&payment) =
+                by_hand.last().filter(|_| found.totals().credit > 0 && self.rng.chance(50))
+                && let Some((to, _)) = self.some_reservation()
+            {
+                let request = MoveCredit { reservation: id, payment, amount: None, to };
+                return self.call::<Reservations, _>(&administrator(), request).map(drop);
+            }
             if let Some(payment) = self.rng.pick(&by_hand).copied().filter(|_| self.rng.chance(70)) {
                 return self.void(payment);
             }
@@ -65,7 +75,7 @@ impl World {
     }
 
     fn void(&mut self, payment: PaymentId) -> Result<(), Violation> {
-        let replace_with = self.rng.pick(&HotelMethod::ALL).copied().filter(|_| self.rng.chance(50));
+        let replace_with = self.rng.pick(&HotelMethod::BUILT_IN).copied().filter(|_| self.rng.chance(50));
         let request =
             VoidPayment { payment, reason: "The wrong button".to_owned(), replace_with, expect: None };
         self.call::<Payments, _>(&administrator(), request).map(drop)

@@ -119,7 +119,8 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
         amenities: vec!["wifi".into()],
         currency: currency.parse().unwrap_or(Currency::EUR),
         taxes: vec![
-            TaxRule::new("VAT", Percent::from_basis_points(700), true),
+            // An update of the hotel may change the rate of its bookings.
+            TaxRule::new("VAT", Percent::from_basis_points(if rng.chance(80) { 700 } else { 1_000 }), true),
             TaxRule::new("City tax", Percent::from_basis_points(500), false).of_kind(domain::TaxKind::Sales),
         ],
         email: Some("desk@hotel.example".into()),
@@ -137,6 +138,8 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
             exempt_below_age: None,
             nights_max: Some(2),
             due: if place.is_multiple_of(2) { TaxDue::AtHotel } else { TaxDue::Online },
+            valid_from: None,
+            valid_until: None,
         }],
         extras: extras(id),
         promotions: Vec::new(),
@@ -146,9 +149,19 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
         invoicing: domain::Invoicing { iban: Some("DE89370400440532013000".into()), ..Default::default() },
         transfer_days: Some(2),
         card_incidentals_max: None,
+        payment_methods: Vec::new(),
+        cash_step_amount: None,
         articles: Vec::new(),
         ..Default::default()
     }
+}
+
+/// Gives a [`hotel`] a VAT of 21 % from a night on.
+pub fn change_vat(hotel: &mut Hotel, from: domain::Date) {
+    let rate = Percent::from_basis_points(2_100);
+    let new = TaxRule { id: "new".into(), rate, valid_from: Some(from), ..hotel.taxes[0].clone() };
+    hotel.taxes[0].valid_until = Some(from.plus_days(-1));
+    hotel.taxes.insert(1, new);
 }
 
 fn extras(hotel: HotelId) -> Vec<Extra> {

@@ -52,7 +52,9 @@ impl World {
         let (hotel, walks_in) = (hotel_id(place), self.rng.chance(55));
         let (staff, today) = (receptionist(hotel), self.hotel_date(place)?);
         let days_ahead = if walks_in { 0 } else { self.rng.between(0, 5) };
-        let check_in = today.plus_days(days_ahead as i32);
+        // Some walk-ins are entered on a later day.
+        let days_ago = if walks_in && self.rng.chance(20) { self.rng.between(1, 3) as i32 } else { 0 };
+        let check_in = today.plus_days(days_ahead as i32 - days_ago);
         let Ok(stay) = StayDates::new(check_in, check_in.plus_days(self.rng.between(1, 4) as i32)) else {
             return Ok(());
         };
@@ -112,7 +114,7 @@ impl World {
         }
         let reservation = self.reservation(id)?;
         let staff = receptionist(reservation.hotel);
-        let method = self.rng.pick(&HotelMethod::ALL).copied().unwrap_or(HotelMethod::Cash);
+        let method = self.rng.pick(&HotelMethod::BUILT_IN).copied().unwrap_or(HotelMethod::Cash);
         let payer = self.some_paying_guest(&reservation);
         let due = payer.map_or_else(|| reservation.totals(), |payer| reservation.totals_of(payer)).due;
         let excess = if self.rng.chance(15) { 600 } else { 0 };
@@ -230,7 +232,7 @@ impl Acted {
         Err(format!("{:?} of room {:?} has changed other rooms: {:?}", self.action, self.stay, self.after))
     }
 
-    /// An undo for all rooms also takes back earlier actions, and that of a check-out checks in a room whose arrival was not recorded.
+    /// An undo for all rooms also takes back earlier actions, and that of a check-out may check in a room whose arrival was not recorded.
     fn is_undone_exactly(&self) -> bool {
         let result = match self.action {
             DeskAction::CheckIn => StayStatus::InHouse,
@@ -288,7 +290,7 @@ pub fn payments_at_hotels_are_folio_and_refunds(world: &mut World) -> Result<(),
     for (id, ..) in world.known.payments.clone() {
         let payment = world.payment(id)?;
         let is_at_hotel =
-            HotelMethod::ALL.iter().any(|method| payment.method.as_deref() == Some(method.label()));
+            HotelMethod::BUILT_IN.iter().any(|method| payment.method.as_deref() == Some(method.label()));
         let is_voided = payment.status == PaymentStatus::Voided;
         if !is_at_hotel || !(is_voided || succeeded(payment.status)) {
             continue;

@@ -16,7 +16,7 @@ use reservations::{Reservations, zone};
 
 use crate::Violation;
 use crate::outside::bank::CARDS;
-use crate::workload::fixtures::{GUESTS, PLACES, administrator, guest, hotel, hotel_id, staff};
+use crate::workload::fixtures::{GUESTS, PLACES, administrator, change_vat, guest, hotel, hotel_id, staff};
 use crate::workload::front_desk::BeforeActions;
 use crate::world::World;
 
@@ -40,7 +40,7 @@ pub struct Known {
     pub before_actions: BeforeActions,
     /// The company of each hotel that has one.
     pub companies: BTreeMap<HotelId, CompanyId>,
-    /// The payments of companies that were not reversed, by the number of their entry, in minor units.
+    /// The payments and settled commissions of companies that were not reversed, by the number of their entry, in minor units.
     pub company_payments: BTreeMap<(CompanyId, u32), i64>,
     /// Blocks and their places.
     pub blocks: Vec<(usize, BlockId)>,
@@ -69,7 +69,10 @@ impl World {
     /// Creates or updates a hotel.
     pub fn import(&mut self) -> Result<(), Violation> {
         let place = self.rng.below(PLACES.len());
-        let profile = hotel(place, &mut self.rng);
+        let mut profile = hotel(place, &mut self.rng);
+        if self.rng.chance(40) {
+            change_vat(&mut profile, self.today(place).plus_days(self.rng.between(0, 6) as i32));
+        }
         let request = ImportHotels { hotels: vec![profile] };
         if self.call::<Reservations, _>(&administrator(), request)?.is_ok() {
             self.known.hotels[place] = true;

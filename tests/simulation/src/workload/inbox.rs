@@ -1,18 +1,42 @@
-//! A channel manager delivers bookings over the API, and staff resolves those that wait. The services' own invariants check them.
+//! A channel manager delivers bookings over the API, and staff resolves those that wait and settles the portal's account. The
+//! services' own invariants check them.
 
 use channels::Channels;
 use contracts::channels::{
     ChannelBooking, ChannelPayment, ChannelStay, ChannelTouristTax, DeliverBooking, ListMessages,
     MessageStatus, Resolution, ResolveMessage, Side,
 };
-use contracts::reservations::Reservation;
+use contracts::reservations::{
+    CompanyKind, ListCompanies, Reservation, ReverseCompanyPayment, WriteOffCompanyItem, WriteOffKind,
+};
 use domain::Money;
+use reservations::Reservations;
 
 use crate::Violation;
 use crate::workload::fixtures::staff;
 use crate::world::World;
 
 impl World {
+    /// After a message, staff enters the portal's payout, and then writes off the rest or reverses the settlement.
+    pub fn keep_portal_account(&mut self) -> Result<(), Violation> {
+        let Some(found) = self.some_confirmed()? else { return Ok(()) };
+        self.use_inbox(&found)?;
+        self.cluster.wait(200)?;
+        let (hotel, manager) = (found.hotel, staff(found.hotel));
+        let companies = self.call::<Reservations, _>(&manager, ListCompanies { hotel })?.unwrap_or_default();
+        let portal = companies.iter().find(|one| one.details.kind == CompanyKind::Portal);
+        let Some(company) = portal.map(|portal| portal.id) else { return Ok(()) };
+        let Some(settled) = self.settle_bookings(hotel, company, true)? else { return Ok(()) };
+        let (entry, amount) = (settled.number, Money::new(settled.open().abs(), found.currency));
+        if self.rng.chance(30) {
+            let request = ReverseCompanyPayment { hotel, company, entry, reason: "Wrong month".into() };
+            return self.call::<Reservations, _>(&manager, request).map(drop);
+        }
+        let kind = WriteOffKind::Rounding;
+        let request = WriteOffCompanyItem { hotel, company, entry, amount, kind, reason: None };
+        self.call::<Reservations, _>(&manager, request).map(drop)
+    }
+
     /// Resolves a message, or delivers one for the nights of a reservation.
     pub fn use_inbox(&mut self, found: &Reservation) -> Result<(), Violation> {
         let (hotel, manager) = (found.hotel, staff(found.hotel));
@@ -41,18 +65,22 @@ impl World {
             nights: Vec::new(),
             guest_name: None,
         };
+        let is_cancelled = self.rng.chance(30);
+        let money = |amount| Money::new(amount, found.currency);
+        let payments = [ChannelPayment::AtHotel, ChannelPayment::AtChannel, ChannelPayment::VirtualCard];
         let booking = ChannelBooking {
             channel: "portal".into(),
             id: self.rng.below(2).to_string(),
             revision: self.rng.below(9) as u64,
-            is_cancelled: self.rng.chance(40),
+            is_cancelled,
             guest: found.booker.guest.clone(),
             country: None,
             requests: None,
             stays: vec![stay],
-            cancellation_fee: None,
-            commission: None,
-            payment: ChannelPayment::AtHotel,
+            cancellation_fee: (is_cancelled && self.rng.chance(50)).then(|| money(9_000)),
+            commission: self.rng.chance(80).then(|| money(4_500)),
+            collected: self.rng.chance(30).then(|| money(10_000)),
+            payment: payments[self.rng.below(payments.len())],
             tourist_tax: ChannelTouristTax::AsConfigured,
         };
         self.send::<Channels>(&manager, DeliverBooking { hotel, booking, expect: None }.into()).map(drop)
